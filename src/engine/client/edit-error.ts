@@ -1,3 +1,5 @@
+// Checks a manual edit of a server or an in-flight message, such as setting `currentTerm`, before it is made.
+
 import { dequal } from 'dequal'
 import { formatClaim } from '#content/narration/facts/claim.ts'
 import { describeNoEffect } from '#content/narration/facts/world.ts'
@@ -7,18 +9,15 @@ import type { Edit } from '#core/simulation/model/script.ts'
 import type { Frame } from '../protocol/protocol.ts'
 
 /**
- * Returns a translated sentence that says why an edit cannot be made in the displayed frame, or `null` if it can.
- * The edit's values need not be valid: they may be fractions, `NaN` or out of range.
+ * Returns a translated sentence that says why an edit cannot be made in the displayed state, or `null` if it
+ * can. The edit's values need not be valid: they may be fractions, `NaN` or out of range.
  */
 export function findEditError(
   { servers, inFlightMessages }: Pick<Frame, 'servers' | 'inFlightMessages'>,
   edit: Edit,
 ): string | null {
   const issue = interventionCodec.validate(edit)
-  if (issue !== null) {
-    const field = issue.path.findLast((part) => typeof part === 'string') ?? ''
-    return issue.describe(field === 'value' && issue.path.length === 1 ? nameEditedValue(edit) : field)
-  }
+  if (issue !== null) return issue.describe(nameInvalidField(edit, issue.path))
   const obstacle = findEditObstacle(edit, {
     servers,
     findMessage: (name) => inFlightMessages.find((flight) => dequal(flight.name, name))?.message,
@@ -26,7 +25,15 @@ export function findEditError(
   return obstacle === null ? null : formatClaim(describeNoEffect(obstacle))
 }
 
-function nameEditedValue(edit: Edit): string {
+/**
+ * Returns the name by which the user knows the field of `edit` at `path`. It is empty for the edit as a
+ * whole.
+ */
+function nameInvalidField(edit: Edit, path: readonly (string | number)[]): string {
+  const field = path.findLast((part) => typeof part === 'string') ?? ''
+  const isNewValue = field === 'value' && path.length === 1
+  if (!isNewValue) return field
+  // The new value is named after the variable or message field that it is for.
   if (edit.kind === 'SetVariable') return edit.name
   return edit.kind === 'SetMessageField' ? edit.field : 'value'
 }

@@ -1,15 +1,13 @@
+// Undo and redo for a scenario, the document that defines a simulation. Each change also remembers playback
+// positions, so that undoing or redoing it shows the place in the run where it was made.
+
 import { applyPatches, enablePatches, type Patch } from 'immer'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 
 enablePatches()
 
-/**
- * A position in a run, given as a time in µs.
- * Several events can share one time, so `skip` says how many of them have run (`null` for all).
- */
-
-/** One step in a scenario's edit history: a change, an undo or a redo. */
+/** One operation in a scenario's edit history: a change, an undo or a redo. */
 export type EditOperation = ScenarioChange | 'undo' | 'redo'
 
 /** One undoable change to a scenario, as Immer patches. */
@@ -59,57 +57,68 @@ export const createEditHistory = (scenario: Scenario): EditHistory => ({
  * redo. Deterministic, so replaying the saved operations rebuilds the whole history.
  */
 export function applyEditOperation(edits: EditHistory, operation: EditOperation): EditHistory {
-  const { scenario, undoable, redoable, abandoned } = edits
-  const operations = [...edits.operations, operation]
-  if (operation === 'undo') {
-    const last = undoable.at(-1)
-    if (last === undefined) return edits
-    const outgoing = { ...last, scenario }
-    return {
-      scenario: last.scenario,
-      operations,
-      positionAfterEdit: last.before,
-      undoable: undoable.slice(0, -1),
-      redoable: [...redoable, outgoing],
-      abandoned,
-    }
+  if (operation === 'undo') return undo(edits)
+  if (operation === 'redo') return redo(edits)
+  return applyChange(edits, operation)
+}
+
+function undo(edits: EditHistory): EditHistory {
+  const { scenario, operations, undoable, redoable, abandoned } = edits
+  const entry = undoable.at(-1)
+  if (entry === undefined) return edits
+  return {
+    scenario: entry.scenario,
+    operations: [...operations, 'undo'],
+    positionAfterEdit: entry.before,
+    undoable: undoable.slice(0, -1),
+    redoable: [...redoable, { ...entry, scenario }],
+    abandoned,
   }
-  if (operation === 'redo') {
-    const next = redoable.at(-1)
-    if (next === undefined) return edits
-    const outgoing = { ...next, scenario }
-    return {
-      scenario: next.scenario,
-      operations,
-      positionAfterEdit: next.after,
-      undoable: [...undoable, outgoing],
-      redoable: redoable.slice(0, -1),
-      abandoned,
-    }
+}
+
+function redo(edits: EditHistory): EditHistory {
+  const { scenario, operations, undoable, redoable, abandoned } = edits
+  const entry = redoable.at(-1)
+  if (entry === undefined) return edits
+  return {
+    scenario: entry.scenario,
+    operations: [...operations, 'redo'],
+    positionAfterEdit: entry.after,
+    undoable: [...undoable, { ...entry, scenario }],
+    redoable: redoable.slice(0, -1),
+    abandoned,
   }
-  const { patches, before, after, joins } = operation
-  const joined = joins === true && redoable.length === 0 ? undoable.at(-1) : undefined
+}
+
+function applyChange(edits: EditHistory, change: ScenarioChange): EditHistory {
+  const { scenario, operations, undoable, redoable, abandoned } = edits
+  const { patches, before, after, joins } = change
+  // A change that follows an undo always gets an entry of its own.
+  const joinedEntry = joins === true && redoable.length === 0 ? undoable.at(-1) : undefined
   return {
     scenario: applyPatches(scenario, patches),
-    operations,
+    operations: [...operations, change],
     positionAfterEdit: after,
     undoable:
-      joined === undefined
+      joinedEntry === undefined
         ? [...undoable, { scenario, before, after }]
-        : [...undoable.slice(0, -1), { ...joined, after }],
+        : [...undoable.slice(0, -1), { ...joinedEntry, after }],
     redoable: [],
+    // Of the versions that can no longer be redone, keep the newest, which is at the bottom of the redo
+    // stack.
     abandoned: [...abandoned, ...redoable.slice(0, 1)],
   }
 }
 
 /**
  * Lists the scenario versions that were lost by editing after an undo, newest first. Omits duplicates, and
- * versions whose script is a prefix of the current one.
+ * versions whose script (the list of crashes, commands and so on) is a prefix of the current one.
  */
 export function listAbandonedScenarioVersions({
   scenario,
   abandoned,
 }: Pick<EditHistory, 'scenario' | 'abandoned'>): readonly UndoEntry[] {
+  // Without its closing bracket, a script's JSON is a prefix of the JSON of any script that extends it.
   const scriptPrefix = ({ script }: Scenario) => JSON.stringify(script).slice(0, -1)
   const versions = new Map(abandoned.toReversed().map((edit) => [scriptPrefix(edit.scenario), edit]))
   return [...versions]

@@ -1,4 +1,9 @@
-// Finds where the step buttons lead, simulating no further than it takes to know.
+// Finds where the ‹ and › buttons lead, simulating no further than it takes to know.
+//
+// They stop at *rests*. There is one for each group of key events (similar important events that share a
+// caption, such as a round of votes), one at each safety violation, and one at the end of the run. There is
+// also one wherever the cluster falls quiet and turns out to be stuck in a new way, such as without a
+// majority.
 
 import { micros } from '#core/base/ids.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
@@ -10,19 +15,25 @@ import type { RestKind } from './state.ts'
 import { listStuckStates } from './stuck-states.ts'
 
 /**
- * If this many of the longest election timeouts pass without a key event or an intervention, the run counts as idle.
- * Looking further than necessary would stretch the seek bar.
+ * If this many of the longest election timeouts pass without a key event or an intervention, the run counts
+ * as idle. Looking further than necessary would stretch the seek bar.
  */
 const IDLE_TIMEOUTS = { usual: 10, patient: 40 } as const
-/** Where heartbeats are very frequent, the search gives up after this many rounds, so that a press is answered at once. */
+/**
+ * Where heartbeats are very frequent, the search gives up after this many rounds, so that the button responds
+ * at once.
+ */
 const MAX_IDLE_HEARTBEATS = 1000
 
-/** Where a step ends, and what it shows there. */
+/** A position at which stepping stops, and what it shows there. */
 export interface Rest extends PlaybackPosition {
   readonly kind: RestKind
 }
 
-/** Returns the first rest after a position. It is `null` if the run is idle from there on, or on failure or cancellation. */
+/**
+ * Returns the first rest after a position. It is `null` if the run is idle from there on, or on failure or
+ * cancellation.
+ */
 export async function findNextRest(
   run: Run,
   from: PlaybackPosition,
@@ -32,23 +43,31 @@ export async function findNextRest(
   if (frame === null) return null
   const { electionTimeoutMax, latencyMax } = frame.settings
   const idleAt = findIdleTime(run, frame, from)
-  // Until a rest turns up, the search doubles its reach. Then it goes on for as long as events join that step.
-  for (let at = from.at + Math.max(1, latencyMax); ; ) {
-    const ahead = await fetchFrame(run, at, isCancelled)
-    if (ahead === null) return null
-    const later = listPossibleRests(run, ahead).filter((other) => comparePositions(other, from) > 0)
-    const rest = await findFirstRest(run, later, isCancelled)
+  let searchTo = from.at + Math.max(1, latencyMax)
+  for (;;) {
+    const frameAhead = await fetchFrame(run, searchTo, isCancelled)
+    if (frameAhead === null) return null
+    const hasRunEnded = frameAhead.end !== null
+    const candidates = listPossibleRests(run, frameAhead).filter((rest) => comparePositions(rest, from) > 0)
+    const rest = await findFirstRest(run, candidates, isCancelled)
     if (rest === undefined) {
-      if (at >= idleAt || ahead.end !== null) return null
-      at = Math.min(idleAt, at + (at - from.at))
+      if (searchTo >= idleAt || hasRunEnded) return null
+      // Look twice as far ahead.
+      searchTo = Math.min(idleAt, searchTo + (searchTo - from.at))
     } else {
-      // The steps may be known further ahead, but only a frame tells of the violations before it.
-      if (ahead.end !== null || (rest.at <= at && run.player.getSteppingSchedule().isRestFinal(rest, at)))
-        return rest
-      at = Math.max(at, rest.at) + electionTimeoutMax
+      if (hasRunEnded || isRestCertain(run, rest, searchTo)) return rest
+      searchTo = Math.max(searchTo, rest.at) + electionTimeoutMax
     }
   }
 }
+
+/**
+ * Whether searching beyond the time `searchedTo` (µs) could not change the first rest. A rest beyond that
+ * time may come after a violation that has not been seen yet. An earlier one still moves if more events join
+ * its group.
+ */
+const isRestCertain = ({ player }: Run, rest: Rest, searchedTo: number): boolean =>
+  rest.at <= searchedTo && player.getSteppingSchedule().isRestFinal(rest, searchedTo)
 
 const fetchFrame = (run: Run, at: number, isCancelled: () => boolean): Promise<Frame | null> =>
   run.frameAt({ kind: 'time', at: micros(at) }, SMALLEST_LOG_WINDOW, isCancelled)
@@ -56,10 +75,13 @@ const fetchFrame = (run: Run, at: number, isCancelled: () => boolean): Promise<F
 /** Returns the time at which a search for the next key event gives up, in µs. */
 function findIdleTime({ state, records }: Run, frame: Frame, from: PlaybackPosition): number {
   const { electionTimeoutMax, heartbeatInterval } = frame.settings
-  const timeouts = IDLE_TIMEOUTS[canMissHeartbeats(frame) || isAnyoneWaiting(frame) ? 'patient' : 'usual']
-  const affordable = Math.max(MAX_IDLE_HEARTBEATS * heartbeatInterval, 2 * electionTimeoutMax)
+  const needsPatience = canMissHeartbeats(frame) || isAnyoneWaiting(frame)
+  const idleMicros = (needsPatience ? IDLE_TIMEOUTS.patient : IDLE_TIMEOUTS.usual) * electionTimeoutMax
+  const affordableMicros = Math.max(MAX_IDLE_HEARTBEATS * heartbeatInterval, 2 * electionTimeoutMax)
   const lastInterventionAt = Math.max(from.at, state.getState().scenario.script.at(-1)?.at ?? 0)
-  return Math.max(records.knownTo, lastInterventionAt + Math.min(timeouts * electionTimeoutMax, affordable))
+  const idleAt = lastInterventionAt + Math.min(idleMicros, affordableMicros)
+  // Whatever has already been simulated is searched too.
+  return Math.max(records.knownTo, idleAt)
 }
 
 /** Whether a follower of a healthy leader may time out by chance, after any length of quiet. */
@@ -79,36 +101,42 @@ export async function findPreviousRest(
   from: PlaybackPosition,
   isCancelled: () => boolean,
 ): Promise<Rest> {
-  // In the middle of a round of votes, the latest one looks like a rest until the others are known.
+  // Simulate a little ahead first. In the middle of a round of votes, the latest vote would otherwise look
+  // like the end of its group, and so like a rest.
   const { frame, scenario } = run.state.getState()
   await run.simulateTo(micros(from.at + (frame ?? scenario).settings.electionTimeoutMax), isCancelled)
-  const find = (known: Frame | null) => {
-    const earlier = known && listPossibleRests(run, known).filter((rest) => comparePositions(rest, from) < 0)
-    return earlier && findFirstRest(run, earlier.reverse(), isCancelled)
+  const findLastRest = (knownFrame: Frame | null) => {
+    if (knownFrame === null) return undefined
+    const candidates = listPossibleRests(run, knownFrame).filter((rest) => comparePositions(rest, from) < 0)
+    return findFirstRest(run, candidates.reverse(), isCancelled)
   }
-  return (
-    (await find(frame)) ??
-    (await find(await fetchEarlierRecords(run))) ?? { kind: 'keyEvents', at: 0, eventCount: 0 }
-  )
+  const rest = (await findLastRest(frame)) ?? (await findLastRest(await fetchEarlierRecords(run)))
+  return rest ?? { kind: 'keyEvents', at: 0, eventCount: 0 }
 }
 
-/** The page has only the recent records of a long run. This fetches those around the last notable event before them. */
+/**
+ * The page has only the recent records of a long run. This fetches those around the last notable event before
+ * the displayed position, and returns that event's frame, or `null` if there is none.
+ */
 async function fetchEarlierRecords(run: Run): Promise<Frame | null> {
   const from = run.state.getState().frame?.eventCount ?? 0
-  const found = await run.request({ kind: 'find', what: 'notable', from, direction: -1 })
-  const eventCount = found?.eventCount
+  const match = await run.request({ kind: 'find', what: 'notable', from, direction: -1 })
+  const eventCount = match?.eventCount
   return typeof eventCount === 'number'
     ? run.frameAt({ kind: 'events', eventCount }, SMALLEST_LOG_WINDOW)
     : null
 }
 
-/** Returns the first of some possible rests at which a step does stop. */
+/**
+ * Returns the first candidate that really is a rest. A quiet position is one only if the cluster is newly
+ * stuck.
+ */
 async function findFirstRest(
   run: Run,
-  rests: readonly Rest[],
+  candidates: readonly Rest[],
   isCancelled: () => boolean,
 ): Promise<Rest | undefined> {
-  for (const rest of rests)
+  for (const rest of candidates)
     if (rest.kind !== 'stuck' || (await isNewlyStuck(run, rest, isCancelled))) return rest
   return undefined
 }
@@ -125,37 +153,43 @@ async function isNewlyStuck(
   }
   const states = await listStatesAt(position)
   if (states.length === 0) return false
-  const before = await listStatesAt(listQuietPositions(run).findLast(({ at }) => at < position.at))
-  return states.some((state) => !before.includes(state))
+  const earlierStates = await listStatesAt(listQuietPositions(run).findLast(({ at }) => at < position.at))
+  return states.some((state) => !earlierStates.includes(state))
 }
 
-/** Lists where the news of a step has arrived before the next step begins. Nothing is predicted of other programs. */
+/**
+ * Lists the positions at which the messages that matter after a group have arrived, and the next group has
+ * not begun. A trace and a learner's program have none, because there is no telling whether they are stuck.
+ */
 function listQuietPositions(run: Run): Rest[] {
   if (run.isRecorded || run.hasProgram) return []
-  const steps = listSteps(run)
-  return steps.flatMap(({ quietAt: at }, i) => {
-    // An action that the user took at this rest has the same time, and comes after it.
-    const next = steps[i + 1]
-    return at === null ? [] : { kind: 'stuck', at, eventCount: next?.at === at ? next.event : undefined }
+  const groups = listRecordedGroups(run)
+  return groups.flatMap(({ quietAt: at }, i) => {
+    if (at === null) return []
+    // If the user acted at this rest, the next group starts at the same time. The event count puts the rest
+    // first.
+    const next = groups[i + 1]
+    return { kind: 'stuck', at, eventCount: next?.at === at ? next.event : undefined }
   })
 }
 
-/** Lists the steps whose records the page still has. */
-const listSteps = ({ player, records }: Run): KeyEventGroup[] =>
+/** Lists the groups of key events whose records the page still has. */
+const listRecordedGroups = ({ player, records }: Run): KeyEventGroup[] =>
   player.getSteppingSchedule().keyEventGroups.filter(({ event }) => event >= (records.facts[0]?.event ?? 0))
 
 /**
- * Lists, in order, the rests of the known steps, the quiet positions between them, and where ordinary playback stops up
- * to `frame`: at violations and at the end.
+ * Lists, in order, the rests of the known groups, the quiet positions between them, the violations up to
+ * `frame`, and the end of the run if `frame` has reached it.
  */
 function listPossibleRests(run: Run, frame: Frame): Rest[] {
   const { records } = run
   const violations = frame.safety.pauseEvents.flatMap((event) => {
-    const record = records.facts[records.factsUpTo(event + 1) - 1]
-    return record?.event === event ? { at: record.at, eventCount: event + 1 } : []
+    // The event's time is taken from its last fact. An event without a cached fact is left out.
+    const lastFact = records.facts[records.factsUpTo(event + 1) - 1]
+    return lastFact?.event === event ? { at: lastFact.at, eventCount: event + 1 } : []
   })
   const end = frame.end === null ? [] : [{ at: frame.at, eventCount: frame.eventCount }]
-  const positions = [...listSteps(run).map(({ rest }) => rest), ...violations, ...end]
+  const positions = [...listRecordedGroups(run).map(({ rest }) => rest), ...violations, ...end]
   return [
     ...positions.map((position): Rest => ({ ...position, kind: 'keyEvents' })),
     ...listQuietPositions(run),
@@ -164,7 +198,10 @@ function listPossibleRests(run: Run, frame: Frame): Rest[] {
     .sort(comparePositions)
 }
 
-/** Returns the last instant of the next round of heartbeats after `from`, in µs. The run must be simulated that far. */
+/**
+ * Returns the last instant of the next round of heartbeats after `from`, in µs. The run must be simulated
+ * that far.
+ */
 export function findEndOfHeartbeatRound({ records, state }: Run, from: PlaybackPosition): number {
   const { frame, scenario } = state.getState()
   const heartbeat = records.messages.find(

@@ -1,9 +1,12 @@
+// The page's shared `requestAnimationFrame` loop. It runs only while something keeps requesting redraws, so a
+// paused page does no work.
+
 import { reportErrorOnce } from './report-error.ts'
 
 /** The cap on an animation frame's elapsed time, so that playback does not jump after a stall. */
-const MAX_STEP_MS = 100
+const MAX_ELAPSED_MS = 100
 /** The elapsed time assumed for the first animation frame after an idle period. */
-const FIRST_STEP_MS = 16
+const FIRST_ELAPSED_MS = 16
 
 const callbacks = new Set<(elapsedMs: number) => void>()
 let isRequested = false
@@ -41,7 +44,7 @@ export const isAnimating = (): boolean => previousTime !== null
 
 function runFrame(time: number): void {
   isRequested = false
-  const elapsedMs = previousTime === null ? FIRST_STEP_MS : Math.min(time - previousTime, MAX_STEP_MS)
+  const elapsedMs = previousTime === null ? FIRST_ELAPSED_MS : Math.min(time - previousTime, MAX_ELAPSED_MS)
   for (const callback of callbacks) {
     try {
       callback(elapsedMs)
@@ -49,5 +52,6 @@ function runFrame(time: number): void {
       reportErrorOnce(error)
     }
   }
+  // The loop goes idle unless a callback has requested another animation frame.
   previousTime = isRequested ? time : null
 }

@@ -1,3 +1,10 @@
+// A *moment* is everything that is needed to draw one instant of playback: the cluster's state (a *frame*),
+// the records of what has happened in the run (*facts* and messages), and the progress of animations.
+//
+// Animations run in *viewing time*, the milliseconds that playback takes at the default speed, Auto. It keeps
+// running while playback *holds*, or stops simulated time, at an important event. Some events are shown in
+// several *stages*, one per Raft rule, each with its own caption.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
@@ -10,46 +17,54 @@ import { countFactsAfter, getFrameAfterStage } from './partial-frame.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 
 /**
- * One position of playback, with everything that a scene may depend on. Playing, scrubbing and exporting to the
- * same position give equal moments, so they give the same picture.
+ * One position of playback, with everything that a picture may depend on. Playing, scrubbing and exporting to
+ * the same position give equal moments, so they give the same picture.
  */
 export interface PlaybackMoment {
-  /** Inside an event, it shows the state after the stage of `position`. */
+  /** The cluster's state. If `position` is inside an event, the stages that are still to come are undone. */
   readonly frame: Frame
   readonly position: PlaybackPosition
   /** The simulated time in µs. It may be fractional, and stands still while playback holds at an event. */
   readonly now: number
   /**
-   * How far the transition into `frame.lastEvent` has run, from 0 to 1. It is 1 except during the first part of a
-   * hold, so a change that must be seen to happen is drawn between its states before and after that event.
+   * How far the animation of `frame.lastEvent` has run, from 0 to 1. It is 1 except during the first part of
+   * a hold. Pictures use it to blend the states before and after that event.
    */
   readonly transition: number
-  /** The recorded facts, in event order. Those from `factCount` on lie in the future and must not be drawn. */
+  /**
+   * The recorded facts, in event order. Those from `factCount` on lie in the future and must not be drawn.
+   */
   readonly facts: readonly FactRecord[]
   readonly factCount: number
   /** The recorded messages, in sending order. Those with `event >= frame.eventCount` lie in the future. */
   readonly messages: readonly MessageRecord[]
-  /** Each server's first status and its changes, in event order. Those with `event >= frame.eventCount` lie in the future. */
+  /**
+   * Each server's first status and its changes, in event order. Those with `event >= frame.eventCount` lie in
+   * the future.
+   */
   readonly statusChanges: readonly ServerStatusChange[]
-  /** Returns how long ago playback at Auto speed reached an earlier event, in milliseconds of viewing time. */
+  /**
+   * Returns how long ago playback at Auto speed reached an earlier event, in milliseconds of viewing time.
+   */
   ageOf(record: { readonly event: number; readonly at: number }): number
-  /** The stage that the caption tells and the one before it, as far as those captions are stages. The latest is first. */
+  /** The stages of the latest two captions, latest first. A caption that is not about a stage is left out. */
   readonly stages: readonly ShownStage[]
-  /** The simulated time before which repairs are told in stages, in µs. */
+  /** The simulated time before which log repairs are shown in stages, in µs. */
   readonly repairsStagedUntil: number
 }
 
 /** A stage of a command or a repair that playback has reached. Times are in milliseconds of viewing time. */
 export interface ShownStage {
   readonly kind: Stage
-  /** The facts that it has told so far. The first is the one that makes it this stage. */
+  /** The stage's facts that have happened so far. The first one determines its kind. */
   readonly facts: readonly FactRecord[]
+  /** How long ago the stage began. */
   readonly ageMs: number
   /** The age at which its caption ends. */
   readonly lifetimeMs: number
 }
 
-/** Whether a stage still has the caption. */
+/** Whether a stage's caption is still on screen. */
 export const isStageCurrent = ({ ageMs, lifetimeMs }: ShownStage): boolean => ageMs < lifetimeMs
 
 interface PlaybackMomentSource extends Pick<PlaybackMoment, 'frame' | 'now'> {
@@ -63,6 +78,7 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
   const { frame, now, viewingMs, records, schedule } = source
   const { eventCount } = frame
   const scheduled = schedule.positionAt(viewingMs)
+  // If the schedule is not holding at this frame's last event, that event is shown as complete.
   const { stage, transition } =
     scheduled.eventCount === eventCount ? scheduled : { stage: undefined, transition: 1 }
   const position = { at: now, eventCount, stage }
@@ -81,6 +97,10 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
   }
 }
 
+/**
+ * Counts the recorded facts of the first `eventCount` events, except those that come after `stage` in the
+ * last.
+ */
 function countShownFacts(
   records: RunRecordsCache,
   eventCount: number,
@@ -88,26 +108,30 @@ function countShownFacts(
 ): number {
   const count = records.factsUpTo(eventCount)
   if (stage === undefined) return count
-  const ofLastEvent = records.facts.slice(records.factsUpTo(eventCount - 1), count).map(({ fact }) => fact)
-  return count - countFactsAfter(stage, ofLastEvent)
+  const lastEventFacts = records.facts.slice(records.factsUpTo(eventCount - 1), count).map(({ fact }) => fact)
+  return count - countFactsAfter(stage, lastEventFacts)
 }
 
+/** Builds `PlaybackMoment.stages`. The schedule has one group of events for each caption. */
 function listShownStages(
   schedule: PlaybackSchedule,
   position: PlaybackPosition & { readonly eventCount: number },
   viewingMs: number,
 ): ShownStage[] {
   const count = schedule.countGroupsUpTo(position)
-  const groups = schedule.keyEventGroups.slice(Math.max(0, count - 2), count).reverse()
-  return groups.flatMap((group, i) => {
+  const latestGroups = schedule.keyEventGroups.slice(Math.max(0, count - 2), count).reverse()
+  return latestGroups.flatMap((group, i) => {
     if (group.stage === undefined) return []
     const facts = group.facts.filter(({ event }) => event < position.eventCount)
+    // A caption ends when its reading time is over, or when the next group begins. While stepping, it also
+    // ends just before the cluster falls quiet, because stepping can stop there to show that the cluster is
+    // stuck.
     const expiryMs = schedule.viewingTimeOfEvent(facts.at(-1) ?? group) + MAX_READING_MS
-    // A step can rest again once the cluster is quiet, and that rest is not about the stage.
+    const nextGroupMs = latestGroups[i - 1]?.viewingMs ?? Infinity
     const { quietAt } = group
     const isQuiet = schedule.pacing === 'stepping' && quietAt !== null && position.at >= quietAt
     const quietMs = isQuiet ? schedule.viewingTimeOf({ at: quietAt - 1 }) : Infinity
-    const endMs = Math.min(expiryMs, quietMs, groups[i - 1]?.viewingMs ?? Infinity)
+    const endMs = Math.min(expiryMs, quietMs, nextGroupMs)
     return {
       kind: group.stage,
       facts,
@@ -117,7 +141,7 @@ function listShownStages(
   })
 }
 
-/** Returns how far the change that an event or one of its facts made has been shown, from 0 to 1. */
+/** Returns how far the animation of an event, or of one of its facts, has run, from 0 to 1. */
 export function getTransitionOf(moment: PlaybackMoment, record: Pick<FactRecord, 'event' | 'at'>): number {
   const { frame, transition } = moment
   if (transition === 1 || record.event !== frame.eventCount - 1) return 1

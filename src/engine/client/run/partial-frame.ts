@@ -1,4 +1,7 @@
-// The simulation runs whole events. To show the state inside one, playback undoes the facts that are still to come.
+// Shows the cluster's state in the middle of an event. Playback presents some events in *stages*, one per
+// Raft rule: a single AppendEntries may match, delete entries and then append others. The simulation only
+// runs whole events, so this file takes the state after the event (a *frame*) and undoes the *facts*, or
+// recorded changes, that belong to later stages.
 
 import { logIndex, type Term } from '#core/base/ids.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
@@ -6,7 +9,7 @@ import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
 import type { InnerStage } from '../schedule/stages.ts'
 
-/** After each stage, an event goes on with the first of these facts that it has. */
+/** The kinds of fact that end each stage. The first such fact of an event, and all after it, come later. */
 const NEXT_FACTS: Readonly<Record<InnerStage, readonly FactKind[]>> = {
   roleChange: [
     'VoteRefused',
@@ -26,51 +29,53 @@ const NEXT_FACTS: Readonly<Record<InnerStage, readonly FactKind[]>> = {
 
 /** Returns how many of an event's facts are still to come after a stage. */
 export function countFactsAfter(stage: InnerStage, facts: readonly Fact[]): number {
-  const next = facts.findIndex(({ kind }) => NEXT_FACTS[stage].includes(kind))
-  return next === -1 ? 0 : facts.length - next
+  const firstLater = facts.findIndex(({ kind }) => NEXT_FACTS[stage].includes(kind))
+  return firstLater === -1 ? 0 : facts.length - firstLater
 }
 
 /** Views compare frames by identity, so each partial frame is built once. */
 const partialFrames = new WeakMap<Frame, Partial<Record<InnerStage, Frame>>>()
 
 /**
- * Returns the frame as it was after a stage of its last event, or `frame` itself without a stage. The event has then sent
- * nothing. Logs, commit indexes, state machines and configurations are taken back; timers and client sessions are not.
+ * Returns the frame as it was after a stage of its last event, or `frame` itself if there is no stage. The
+ * messages that the event sent are removed. Logs, commit indexes, state machines and configurations are
+ * rolled back, but timers and client sessions are not.
  */
 export function getFrameAfterStage(frame: Frame, stage: InnerStage | undefined): Frame {
   if (stage === undefined) return frame
-  const known = partialFrames.get(frame) ?? {}
-  partialFrames.set(frame, known)
-  known[stage] ??= undoLaterStages(frame, stage)
-  return known[stage]
+  const framesByStage = partialFrames.get(frame) ?? {}
+  partialFrames.set(frame, framesByStage)
+  framesByStage[stage] ??= undoLaterStages(frame, stage)
+  return framesByStage[stage]
 }
 
 function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
   const { lastEvent } = frame
   if (lastEvent === null) return frame
   const shownCount = lastEvent.facts.length - countFactsAfter(stage, lastEvent.facts)
-  const later = lastEvent.facts.slice(shownCount)
+  const laterFacts = lastEvent.facts.slice(shownCount)
   const inFlightMessages = frame.inFlightMessages.filter(({ cause }) => cause !== lastEvent.event)
   return {
     ...frame,
-    servers: frame.servers.map((server) =>
-      later
-        .filter((fact) => 'server' in fact && fact.server === server.id)
-        .reduceRight((state, fact) => undoFact(state, fact, frame), server),
-    ),
+    servers: frame.servers.map((server) => undoServerFacts(server, laterFacts, frame)),
     inFlightMessages,
     inFlightCount: frame.inFlightCount - (frame.inFlightMessages.length - inFlightMessages.length),
     lastEvent: { ...lastEvent, facts: lastEvent.facts.slice(0, shownCount) },
+    // After `commit`, all that remains is to send messages. After other stages, list only the term and the
+    // vote as changed.
     changes:
       stage === 'commit'
         ? frame.changes
         : frame.changes.filter(({ name }) => name === 'currentTerm' || name === 'votedFor'),
-    clients: later.some(({ kind }) => kind === 'EntriesErased') ? undoLosses(frame) : frame.clients,
+    clients: laterFacts.some(({ kind }) => kind === 'EntriesErased') ? undoLosses(frame) : frame.clients,
     violation: null,
   }
 }
 
-/** A command is lost when its last copy is deleted. This takes back the losses of the frame's last event. */
+/**
+ * A command is lost when its last copy is deleted. This undoes the losses that happened in the frame's last
+ * event.
+ */
 function undoLosses({ clients, eventCount }: Frame): Frame['clients'] {
   const undo = (operation: ClientOperation): ClientOperation => {
     const { lostIn, ...before } = operation
@@ -78,6 +83,12 @@ function undoLosses({ clients, eventCount }: Frame): Frame['clients'] {
   }
   return clients.map((client) => ({ ...client, open: client.open.map(undo), done: client.done.map(undo) }))
 }
+
+/** Undoes those of `facts` that concern a server, latest first. */
+const undoServerFacts = (server: ServerViewModel, facts: readonly Fact[], frame: Frame): ServerViewModel =>
+  facts
+    .filter((fact) => 'server' in fact && fact.server === server.id)
+    .reduceRight((state, fact) => undoFact(state, fact, frame), server)
 
 function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerViewModel {
   switch (fact.kind) {
@@ -88,6 +99,7 @@ function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerView
       return { ...server, commitIndex: logIndex(fact.first - 1) }
     case 'ConfigurationAdopted':
     case 'ConfigurationRolledBack':
+      // A configuration without learners omits that field, so clear it first.
       return { ...server, members: { ...server.members, learners: [], ...fact.was } }
     case 'EntriesAppended':
       return removeEntriesFrom(server, fact.first)
@@ -100,23 +112,28 @@ function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerView
 
 function removeEntriesFrom(server: ServerViewModel, first: number): ServerViewModel {
   const entries = server.entries.filter(({ index }) => index < first)
-  const tail = server.tail.slice(0, first - 1 - server.lastIndex)
+  const removedCount = server.lastIndex - first + 1
+  // `tail` has the terms of the log's last few entries.
+  const tail = server.tail.slice(0, -removedCount)
   const lastTerm = tail.at(-1) ?? entries.at(-1)?.term ?? server.snapshot?.lastIncludedTerm ?? (0 as Term)
   return { ...server, entries, tail, lastTerm, lastIndex: logIndex(first - 1) }
 }
 
-/** The fact lists only the first few dozen of the deleted entries, so a longer suffix is drawn only that far. */
+/**
+ * Puts deleted entries back. The fact lists only the first few dozen, so a longer suffix is drawn only that
+ * far.
+ */
 function restoreEntries(
   server: ServerViewModel,
-  { removed = [], last, mine }: FactOfKind<'EntriesErased'>,
+  { removed = [], last, mine: firstRemovedTerm }: FactOfKind<'EntriesErased'>,
 ): ServerViewModel {
   return {
     ...server,
     entries: [...server.entries, ...removed],
     tail: [...server.tail, ...removed.map(({ term }) => term)],
     lastIndex: last,
-    lastTerm: removed.at(-1)?.term ?? mine,
-    // The write in progress is that of the entries that replace these.
+    lastTerm: removed.at(-1)?.term ?? firstRemovedTerm,
+    // Hide the disk write in progress, which stores the entries that replace these.
     writing: null,
   }
 }

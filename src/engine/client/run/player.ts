@@ -1,20 +1,32 @@
+// The playback controls of a run: seeking, playing to a position, and stepping with the ‹ and › buttons.
+//
+// A *frame* is the state of the cluster at one position, as the worker sends it. A *schedule* maps positions
+// to *viewing time*, the milliseconds that playback takes to reach them at the default speed, Auto. At an
+// important event, it stops simulated time to animate the change (a *transition*), and may show the event in
+// several *stages*, one per Raft rule. A *rest* is a position at which stepping stops.
+
 import type { StoreApi } from 'zustand/vanilla'
-import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { RunPosition, StoredPosition } from '#core/simulation/history/position.ts'
+import {
+  beforeEventsAt,
+  type RunPosition,
+  type StoredPosition,
+  toRunPosition,
+} from '#core/simulation/history/position.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
-import { isFrameAt, type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
-import { measureHurriedAdvance } from '../schedule/quiet-stretches.ts'
+import { type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
 import type { Pacing, PlaybackSchedule } from '../schedule/schedule.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
+import { PlaybackAdvancer } from './advancer.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
 import type { PlaybackMoment } from './moment.ts'
+import type { Destination, PlayerMode } from './player-mode.ts'
 import { Playhead } from './playhead.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import { type PlayToOptions, SharedClockFollower, type SharedPlaybackClock } from './shared-clock.ts'
 import type { RestKind, RunState } from './state.ts'
-import { stepViewingTime, ViewingClock, type ViewingTime } from './viewing-clock.ts'
+import { ViewingClock, type ViewingTime } from './viewing-clock.ts'
 
 /**
  * A callback that draws one animation frame. It can return `'done'` to unsubscribe.
@@ -26,77 +38,45 @@ export type PlaybackTickListener = (now: number, frame: Frame, elapsedMs: number
 
 /** The parts of a `Run` that its player uses. */
 interface PlayerHost {
+  /** Whether the run is a trace that another Raft implementation recorded. */
   readonly isRecorded: boolean
+  /** Whether the servers run a learner's program. */
   readonly hasProgram: boolean
   afterQueuedActions(action: () => void): void
   frameAt(position: RunPosition, window: LogWindow, isCancelled: () => boolean): Promise<Frame | null>
 }
 
-/** A `playTo` call that has not resolved yet. */
-interface Destination {
-  readonly position: RunPosition
-  /** Whether ordinary playback takes over on arrival, instead of a pause. */
-  readonly playsOn: boolean
-  readonly resolve: () => void
-}
-
-/** What moves a player while its run is playing. */
-type PlayerMode =
-  /** Ordinary playback, which stops at breakpoints, at violations and at the end of the run. */
-  | { readonly kind: 'ordinary' }
-  /** Playback waits until a destination has been simulated. */
-  | { readonly kind: 'planning'; readonly destination: Destination }
-  /** Playback heads for a destination that lies at `end`, `speedup` times as fast as usual. */
-  | {
-      readonly kind: 'approaching'
-      readonly destination: Destination
-      readonly end: Pick<Frame, 'at' | 'eventCount'>
-      readonly speedup: number
-      readonly hurriesWhenQuiet?: boolean
-    }
-  /** A step heads for its rest at `end`, at most `rate` times as fast as usual where there is something to see. */
-  | {
-      readonly kind: 'stepping'
-      readonly end: PlaybackPosition
-      readonly rate: number
-    }
-  /** Another run's clock sets the time, even while paused, and handles all seeks. */
-  | { readonly kind: 'following'; readonly follower: SharedClockFollower }
-
-/** The least real time that a step through a round of heartbeats takes. Auto speed rushes through them. */
-const MIN_HEARTBEAT_STEP_MS = 2500
+/** The least real time in which stepping plays a round of heartbeats. Auto speed rushes through them. */
+const MIN_HEARTBEAT_ROUND_MS = 2500
 const WATCHDOG_INTERVAL_MS = 500
-/** The real time that a message would take to cross its link while the user points at it. */
-const POINTED_CROSSING_MS = 10_000
 
 /**
- * The playback clock of a run. It converts real time to simulated time, moves the `Playhead` there, decides where to
- * pause, and drives the run's animations.
+ * Decides where a run's playback is heading and where it pauses, and drives the run's animations. Its
+ * `PlaybackAdvancer` works out how far each animation frame gets, and its `Playhead` displays that position.
  */
 export class Player {
   private mode: PlayerMode = { kind: 'ordinary' }
-  private pointedMessage: InFlightMessage | null = null
-  /** The player of a compared run, which follows this one. */
+  /** The player of the run that *What if* shows beside this one. It follows this player's clock. */
   private companion: Player | null = null
   private readonly playhead: Playhead
+  private readonly advancer: PlaybackAdvancer
   private readonly clock: ViewingClock
   private readonly state: StoreApi<RunState>
-  private readonly records: RunRecordsCache
   private readonly run: PlayerHost
-  private readonly wholeEventConditions: (() => boolean)[] = []
+  private readonly skipStagesConditions: (() => boolean)[] = []
   private stopLoop: (() => void) | null = null
   private readonly listeners = new Set<PlaybackTickListener>()
 
   constructor(state: StoreApi<RunState>, records: RunRecordsCache, run: PlayerHost) {
     this.run = run
     this.clock = new ViewingClock(state, records, {
-      // In a trace or a learner's program, the order of the rules within an event is unknown. Two compared runs
-      // share only the time, so they would differ if one of them stopped inside an event.
+      // A trace and a learner's program have no stages, because the order of the rules within their events is
+      // unknown. Compared runs have none either: they share only the time, so they would differ if one of
+      // them stopped inside an event.
       hasStages: () => !run.isRecorded && !run.hasProgram && this.companion === null && !this.isFollowing(),
       choosePacing: () => this.choosePacing(),
     })
     this.state = state
-    this.records = records
     this.playhead = new Playhead({
       state,
       records,
@@ -109,14 +89,19 @@ export class Player {
         onLoad: (frame) => this.restAfterAppend(frame),
       },
     })
-    state.subscribe(({ playing }, before) => {
-      if (before.playing && !playing) this.playhead.cancelPlaybackRequest()
-      if (playing && state.getState().ruleStop !== null) state.setState({ ruleStop: null })
-      const pausesStep = before.playing && !playing && this.mode.kind === 'stepping'
-      const playsOnFromRest = !before.playing && playing && this.mode.kind !== 'stepping'
-      if (pausesStep || playsOnFromRest) this.stopStepping()
-      requestRedraw()
-    })
+    this.advancer = new PlaybackAdvancer({ state, records, clock: this.clock, playhead: this.playhead })
+    state.subscribe((current, before) => this.onStateChange(current, before))
+  }
+
+  private onStateChange({ playing }: RunState, before: RunState): void {
+    const hasPaused = before.playing && !playing
+    const hasResumed = !before.playing && playing
+    if (hasPaused) this.playhead.cancelPlaybackRequest()
+    if (playing && this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
+    // Stepping ends if the user pauses before reaching the rest, or starts ordinary playback from there.
+    const isHeadingForRest = this.mode.kind === 'stepping'
+    if ((hasPaused && isHeadingForRest) || (hasResumed && !isHeadingForRest)) this.stopStepping()
+    requestRedraw()
   }
 
   /** The displayed time in µs. It advances continuously between events. */
@@ -133,7 +118,7 @@ export class Player {
     return this.playhead.seekTarget
   }
 
-  /** See `Playhead.connect`. */
+  /** Sets the worker to fetch frames from. `epoch` is the scenario's revision number. */
   connect(client: SimulationWorkerClient, epoch: number): void {
     this.playhead.connect(client, epoch)
   }
@@ -152,6 +137,7 @@ export class Player {
     }
   }
 
+  /** Undoes `start`, and abandons any `playTo` or stepping. */
   stop(): void {
     this.stopLoop?.()
     this.dropDestination()
@@ -184,7 +170,9 @@ export class Player {
     this.now = clock.getTime().now
   }
 
-  /** Whether an external clock sets the time. The displayed frame then lags behind a seek that has resolved. */
+  /**
+   * Whether an external clock sets the time. The displayed frame then lags behind a seek that has resolved.
+   */
   isFollowing(): boolean {
     return this.mode.kind === 'following'
   }
@@ -195,8 +183,10 @@ export class Player {
    */
   playUntilEndOf(companion: Player): () => void {
     this.companion = companion
+    this.advancer.compared = companion.advancer
     return () => {
       this.companion = null
+      this.advancer.compared = null
     }
   }
 
@@ -205,37 +195,47 @@ export class Player {
     return this.companion !== null && this.companion.state.getState().frame?.end == null
   }
 
-  /** The schedule of Auto speed, as far as the run has been simulated. The seek bar and videos go by it. Do not keep it. */
+  /**
+   * The schedule of Auto speed, as far as the run has been simulated. The seek bar and videos use it. Do not
+   * store a schedule, because an edit replaces it.
+   */
   get schedule(): PlaybackSchedule {
     return this.clock.getSchedule('auto')
   }
 
-  /** The schedule that the picture and the caption go by at present. Do not keep it. */
+  /**
+   * The schedule that the picture and the caption use now. It differs from `schedule` while stepping, for
+   * example.
+   */
   get currentSchedule(): PlaybackSchedule {
     return this.clock.schedule
   }
 
-  /** Returns the schedule of the step buttons, which from now on follows the server that is selected. Do not keep it. */
+  /** Returns the schedule for stepping, and makes it show the stages of the selected server from now on. */
   getSteppingSchedule(): PlaybackSchedule {
     const { selection } = this.state.getState()
     this.clock.followServer(selection?.kind === 'server' ? selection.server : null)
     return this.clock.getSchedule('stepping')
   }
 
-  /** Makes playback show whole events instead of their stages while a condition holds, unless the user is stepping. */
+  /**
+   * Makes playback show whole events instead of their stages while a condition holds, unless the user is
+   * stepping.
+   */
   skipStagesWhile(condition: () => boolean): void {
-    this.wholeEventConditions.push(condition)
+    this.skipStagesConditions.push(condition)
   }
 
   private skipsStages(): boolean {
-    return this.wholeEventConditions.some((holds) => holds())
+    return this.skipStagesConditions.some((holds) => holds())
   }
 
   private choosePacing(): Pacing {
     const { stepping, playing, frame } = this.state.getState()
     if (stepping !== null) return 'stepping'
-    const isAtSingleEvent = !playing && this.clock.displayed === null && this.now === frame?.at
-    return isAtSingleEvent || this.skipsStages() ? 'wholeEvents' : 'auto'
+    // A seek to an event, as when the user moves by single events, shows that event whole.
+    const isPausedAtEvent = !playing && this.clock.displayed === null && this.now === frame?.at
+    return isPausedAtEvent || this.skipsStages() ? 'wholeEvents' : 'auto'
   }
 
   /** Returns the displayed viewing time in milliseconds, by default in the schedule of Auto speed. */
@@ -244,23 +244,21 @@ export class Player {
     return frame === null ? 0 : this.clock.getTime(frame, this.now, schedule)
   }
 
-  /** The displayed viewing time in the current schedule. */
-  private get currentMs(): number {
-    return this.getViewingTime(this.currentSchedule)
-  }
-
-  /** Skips the rest of the displayed transition. Call it when pausing to show the result of an event. */
+  /** Skips the remainder of the displayed transition. Call it when pausing to show the result of an event. */
   finishTransition(): void {
     this.clock.displayed = null
     requestRedraw()
   }
 
-  /** Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is displayed. */
+  /**
+   * Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is
+   * displayed.
+   */
   seek(position: RunPosition): Promise<void> {
     return this.queueSeek(() => this.requestPosition(position))
   }
 
-  /** Like `seek`, but to a viewing time in milliseconds. Inside a hold, it shows the partial transition. */
+  /** Like `seek`, but to a viewing time in milliseconds. It can stop in the middle of a transition. */
   seekToViewingTime(viewingMs: number, pacing: Pacing = 'auto'): Promise<void> {
     return this.queueSeek(() => {
       const ms = Math.max(0, viewingMs)
@@ -269,6 +267,7 @@ export class Player {
     })
   }
 
+  /** Runs a seek after the user's earlier edits, and abandons any `playTo` or stepping. */
   private queueSeek(seek: () => Promise<void>): Promise<void> {
     return new Promise((resolve) =>
       this.run.afterQueuedActions(() => {
@@ -292,7 +291,8 @@ export class Player {
 
   /**
    * Plays forward and pauses at `position` once its transition has run.
-   * Resolves on arrival, or when a seek or an edit interrupts it. It passes breakpoints and violations.
+   * Resolves on arrival, or when a seek or an edit interrupts it. It does not stop at breakpoints or
+   * violations.
    */
   playTo(position: RunPosition, options: PlayToOptions = {}): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
@@ -307,19 +307,19 @@ export class Player {
   }
 
   /**
-   * Plays one step, and pauses at `end`, up to which the run must have been simulated. A pause, a seek or an edit on
-   * the way ends the step, and leaves the run paused.
+   * Plays to the rest at `end`, and pauses there. The run must have been simulated that far. A pause, a seek
+   * or an edit before then ends the stepping, and leaves the run paused.
    */
   playToRest(kind: RestKind, end: PlaybackPosition): void {
     this.dropPlayTo()
     const schedule = this.clock.getSchedule('stepping')
     const durationMs = schedule.viewingTimeOf(end) - this.getViewingTime(schedule)
-    const rate = kind === 'heartbeats' ? Math.min(1, durationMs / MIN_HEARTBEAT_STEP_MS) : 1
+    const rate = kind === 'heartbeats' ? Math.min(1, durationMs / MIN_HEARTBEAT_ROUND_MS) : 1
     this.mode = { kind: 'stepping', end, rate }
     this.state.setState({ playing: true, stepping: kind })
   }
 
-  /** Pauses at the rest of a step without playing it. Resolves when that is displayed. */
+  /** Pauses at a rest without playing up to it. Resolves when the rest is displayed. */
   jumpToRest(kind: RestKind, rest: PlaybackPosition): Promise<void> {
     return new Promise((resolve) => this.run.afterQueuedActions(() => resolve(this.restAt(kind, rest))))
   }
@@ -329,7 +329,8 @@ export class Player {
     if (this.mode.kind === 'stepping') this.mode = { kind: 'ordinary' }
     this.companion?.finishTransition()
     this.state.setState({ playing: false, stepping: kind })
-    // The frame alone tells neither a stage nor a time between two events, but the viewing time does.
+    // An event count identifies neither a stage nor a time between two events, so pass the rest's viewing
+    // time too, provided that the schedule maps it back to the same event count.
     const schedule = this.currentSchedule
     const ms = schedule.viewingTimeOf(rest)
     const isScheduled =
@@ -337,32 +338,35 @@ export class Player {
     return this.requestPosition(toSeekPosition(rest), isScheduled ? { schedule, ms } : undefined)
   }
 
-  /** A paused user who hands a command to a leader gets to act after it has appended the entry, and before it sends it. */
+  /**
+   * If the user has just given a leader a command while paused, shows only the first stage of that event. The
+   * user can then act after the leader has appended the entry, and before it sends it.
+   */
   private restAfterAppend(frame: Frame): void {
     const { at, eventCount, lastEvent } = frame
-    const isHandedOver =
+    const hasUserAppendedCommand =
       lastEvent?.what?.kind === 'Act' && lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
-    if (
-      !isHandedOver ||
-      this.now !== at ||
-      this.state.getState().playing ||
-      this.isFollowing() ||
-      this.skipsStages()
-    )
-      return
+    const isPausedAtEvent = this.now === at && !this.state.getState().playing
+    if (!hasUserAppendedCommand || !isPausedAtEvent) return
+    if (this.isFollowing() || this.skipsStages()) return
     const schedule = this.getSteppingSchedule()
     this.clock.displayed = { schedule, ms: schedule.viewingTimeOf({ at, eventCount, stage: 'append' }) }
     this.state.setState({ stepping: 'keyEvents' })
     this.playhead.publishStage()
   }
 
+  /** Leaves stepping. If playback was still heading for a rest, it pauses where it is. */
   private stopStepping(): void {
     if (this.isFollowing() || this.state.getState().stepping === null) return
-    const wasOnItsWay = this.mode.kind === 'stepping'
-    if (wasOnItsWay) this.mode = { kind: 'ordinary' }
-    this.state.setState({ stepping: null, ...(wasOnItsWay && { playing: false }) })
+    const wasHeadingForRest = this.mode.kind === 'stepping'
+    if (wasHeadingForRest) this.mode = { kind: 'ordinary' }
+    this.state.setState({ stepping: null, ...(wasHeadingForRest && { playing: false }) })
   }
 
+  /**
+   * Simulates the run up to a destination, and then starts to approach it, fast enough to arrive within
+   * `maxMs`. If even `maxSpeedup` is too slow for that, it skips the beginning.
+   */
   private async planApproach(destination: Destination, options: PlayToOptions): Promise<void> {
     const { maxMs = Infinity, maxSpeedup = Infinity, hurriesWhenQuiet = false } = options
     const { position } = destination
@@ -373,22 +377,28 @@ export class Player {
     if (frame === null) return this.jumpToDestination()
     const end = { at: position.kind === 'time' ? position.at : frame.at, eventCount: frame.eventCount }
     const endMs = this.currentSchedule.viewingTimeOf(end)
-    if (endMs - this.currentMs > maxMs * maxSpeedup) {
-      await this.playhead.requestPosition(this.findLateStart(endMs - maxMs * maxSpeedup, endMs - maxMs / 2))
+    const maxDistanceMs = maxMs * maxSpeedup
+    if (endMs - this.advancer.currentMs > maxDistanceMs) {
+      // Skip ahead, but leave at least half of `maxMs` to play.
+      await this.playhead.requestPosition(this.findLateStart(endMs - maxDistanceMs, endMs - maxMs / 2))
       if (isDropped()) return
     }
-    const speedup = Math.max(1, (endMs - this.currentMs) / maxMs)
+    const speedup = Math.max(1, (endMs - this.advancer.currentMs) / maxMs)
     this.mode = { kind: 'approaching', destination, end, speedup, hurriesWhenQuiet }
   }
 
-  /** Returns where to start between two viewing times: just before an intervention if there is one, or else at the first. */
+  /**
+   * Returns a position between two viewing times to start playing from: just before the first intervention
+   * there, such as a crash, or else at `earliestMs`.
+   */
   private findLateStart(earliestMs: number, latestMs: number): RunPosition {
     const earliest = this.currentSchedule.positionAt(earliestMs)
     const latest = this.currentSchedule.positionAt(latestMs)
     const item = this.state.getState().scenario.script.find(({ at }) => at > earliest.at && at <= latest.at)
-    return item === undefined ? toSeekPosition(earliest) : { kind: 'time', at: item.at, eventCountAtTime: 0 }
+    return item === undefined ? toSeekPosition(earliest) : toRunPosition(beforeEventsAt(item.at))
   }
 
+  /** Makes a frame the destination, so that playback pauses once the transition into it has run. */
   private pauseAfterTransition({ at, eventCount }: Frame): void {
     const position = { kind: 'events', eventCount } as const
     const destination = { position, playsOn: false, resolve: () => undefined }
@@ -404,7 +414,10 @@ export class Player {
     return 'destination' in this.mode ? this.mode.destination : null
   }
 
-  /** Ends `playTo` or a step now, if one is under way: pauses at its position or, with `playsOn`, plays on from here. */
+  /**
+   * Finishes any `playTo` or stepping at once, by pausing at its destination. A `playTo` with `playsOn`
+   * instead continues as ordinary playback from the displayed position.
+   */
   jumpToDestination(): void {
     const { stepping } = this.state.getState()
     if (this.mode.kind === 'stepping' && stepping !== null) return void this.restAt(stepping, this.mode.end)
@@ -417,7 +430,7 @@ export class Player {
     void this.playhead.requestPosition(destination.position).then(destination.resolve)
   }
 
-  /** Ends `playTo` or a step, if one is under way, without moving. */
+  /** Abandons any `playTo` or stepping, without moving. */
   private dropDestination(): void {
     this.stopStepping()
     this.dropPlayTo()
@@ -463,9 +476,10 @@ export class Player {
 
   /** Slows playback enough for the user to click a moving message. `null` restores the speed. */
   slowDownFor(message: InFlightMessage | null): void {
-    this.pointedMessage = message
+    this.advancer.pointedMessage = message
   }
 
+  /** Handles one animation frame: advances playback, and then calls the listeners that draw it. */
   private tick(elapsedMs: number): void {
     const { playing, frame } = this.state.getState()
     if (frame === null) return
@@ -480,42 +494,24 @@ export class Player {
   }
 
   private advance(frame: Frame, elapsedMs: number): void {
-    const { mode } = this
+    const { mode, advancer } = this
     if (mode.kind === 'ordinary') {
       if (this.hasFinished(frame)) this.state.setState({ playing: false })
-      else this.advanceBySchedule(frame, elapsedMs)
+      else advancer.advance(frame, elapsedMs)
     } else if (mode.kind === 'approaching') {
-      const way = { fromMs: this.currentMs, endMs: this.currentSchedule.viewingTimeOf(mode.end) }
-      const { autoRate } = this.state.getState()
-      const stepMs = mode.hurriesWhenQuiet
-        ? measureHurriedAdvance(this.currentSchedule, way, elapsedMs * autoRate) / autoRate
-        : elapsedMs
-      this.approach(frame, stepMs * mode.speedup, way.endMs - way.fromMs)
-    } else if (mode.kind === 'stepping')
-      this.approach(frame, this.measureStepAdvance(elapsedMs * mode.rate), this.measureTimeUntil(mode.end))
+      const advanceMs = advancer.measureApproachAdvance(mode, elapsedMs)
+      this.approach(frame, advanceMs, advancer.measureTimeUntil(mode.end))
+    } else if (mode.kind === 'stepping') {
+      const advanceMs = advancer.measureSteppingAdvance(elapsedMs * mode.rate)
+      this.approach(frame, advanceMs, advancer.measureLongerTimeUntil(mode.end))
+    }
   }
 
-  /** Advances by `stepMs` toward a destination that is `remainingMs` of viewing time away, or arrives there. */
-  private approach(frame: Frame, stepMs: number, remainingMs: number): void {
-    const isArriving = remainingMs <= stepMs * this.state.getState().autoRate
+  /** Advances toward a destination that is `remainingMs` of viewing time away, or arrives there. */
+  private approach(frame: Frame, advanceMs: number, remainingMs: number): void {
+    const isArriving = remainingMs <= advanceMs * this.state.getState().autoRate
     if (isArriving || this.hasFinished(frame)) this.jumpToDestination()
-    else this.advanceBySchedule(frame, stepMs)
-  }
-
-  /** Returns the viewing time that a step covers in `elapsedMs`. It hurries only where a compared run can too. */
-  private measureStepAdvance(elapsedMs: number): number {
-    const { stepping, autoRate } = this.state.getState()
-    const viewingMs = this.currentMs
-    if (stepping === 'heartbeats' && this.currentSchedule.positionAt(viewingMs).eventCount === undefined)
-      return elapsedMs
-    const ownMs = this.currentSchedule.measureStepAdvance(viewingMs, elapsedMs * autoRate) / autoRate
-    return Math.min(ownMs, this.companion?.measureStepAdvance(elapsedMs) ?? Infinity)
-  }
-
-  /** Returns the viewing time that is left until `end`, in this run or a compared one, whichever is longer. */
-  private measureTimeUntil(end: PlaybackPosition): number {
-    const ownMs = this.currentSchedule.viewingTimeOf(end) - this.currentMs
-    return Math.max(ownMs, this.companion?.measureTimeUntil({ at: end.at }) ?? 0)
+    else this.advancer.advance(frame, advanceMs)
   }
 
   /** Whether the run has ended and its last transition has been shown. */
@@ -525,52 +521,18 @@ export class Player {
     return transition === 1 && position.stage === undefined
   }
 
-  /** Returns how far playback may advance in one animation frame while the user points at a message, in µs. */
-  private maxStep(elapsedMs: number): number {
-    const pointed = this.pointedMessage ?? this.companion?.pointedMessage ?? null
-    return pointed === null ? Infinity : (elapsedMs * messageTransitTime(pointed)) / POINTED_CROSSING_MS
-  }
-
+  /**
+   * Shows the time of the external clock, and requests another frame if the displayed one does not cover it.
+   */
   private syncToClock(frame: Frame, follower: SharedClockFollower): void {
     const { playhead } = this
-    const step = follower.sync(
+    const update = follower.sync(
       playhead.isSettledAt(frame) ? frame : null,
       playhead.epoch,
       this.clock.getPosition()?.eventCount,
     )
-    if (step === null) return
-    if ('now' in step) this.now = step.now
-    else void this.playhead.requestPosition(step.position)
-  }
-
-  private advanceBySchedule(frame: Frame, elapsedMs: number): void {
-    // The schedule cannot know what to hold at until the records have arrived.
-    if (this.lacksRecords() || this.companion?.lacksRecords()) return
-    const { currentSchedule: schedule, companion } = this
-    const from = this.currentMs
-    const viewingMs = stepViewingTime(
-      { schedule, from },
-      {
-        stepMs: elapsedMs * this.state.getState().autoRate,
-        limit: this.now + this.maxStep(elapsedMs),
-        compared: companion && { clock: companion.clock, from: companion.currentMs },
-      },
-    )
-    const point = schedule.positionAt(viewingMs)
-    if (isFrameAt(frame, point)) return this.playhead.showTime(frame, { schedule, ms: viewingMs })
-    // Keep moving up to the next event while its frame is on the way.
-    const edgeMs = schedule.viewingTimeOf({ at: frame.until - 1, eventCount: frame.eventCount })
-    if (edgeMs > from && edgeMs < viewingMs) this.playhead.showTime(frame, { schedule, ms: edgeMs })
-    this.playhead.requestForPlayback(toSeekPosition(point), { schedule, ms: viewingMs })
-  }
-
-  /** Whether the records up to the displayed position are still to come from a working worker. */
-  private lacksRecords(): boolean {
-    const { frame, status } = this.state.getState()
-    return status.kind !== 'failed' && (frame === null || this.records.lacksFactsUpTo(frame.eventCount))
+    if (update === null) return
+    if ('now' in update) this.now = update.now
+    else void playhead.requestPosition(update.position)
   }
 }
-
-/** Returns how long a message would take to cross its whole link at its current speed, in µs. */
-const messageTransitTime = ({ legAt, legFrom, arrivesAt }: InFlightMessage): number =>
-  Math.max(1, arrivesAt - legAt) / Math.max(0.01, 1 - legFrom / MESSAGE_PROGRESS_AT_ARRIVAL)

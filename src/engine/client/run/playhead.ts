@@ -1,3 +1,11 @@
+// Fetches *frames*, the states of the cluster at requested positions, from the simulation worker and displays
+// them.
+//
+// Playback asks for a *viewing time*: milliseconds on screen, which include pauses to animate important
+// events. A *schedule* maps that time to a position, but can only guess beyond the *records* (messages and
+// facts) that the worker has sent so far. Each frame brings more records, so the playhead checks the guess
+// when the frame arrives, and asks again if it was wrong.
+
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '#core/base/ids.ts'
@@ -18,16 +26,17 @@ import type { PlaybackMoment } from './moment.ts'
 import { findPlaybackStop } from './playback-stop.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import type { RunState } from './state.ts'
-import type { ViewingClock } from './viewing-clock.ts'
-import { convertViewingTime, type ViewingTime } from './viewing-clock.ts'
+import { convertViewingTime, type ViewingClock, type ViewingTime } from './viewing-clock.ts'
 
 /** What a playhead needs to know about the playback that moves it. */
 interface PlaybackPolicy {
+  /** Whether another run's clock sets the time, as for the second of two compared runs. */
   isFollowing(): boolean
+  /** Whether time may pass beyond the end of this run, because a compared run is still playing. */
   canPlayPastEnd(): boolean
   /** Whether playback has no destination, and so stops at breakpoints and violations. */
   isOrdinary(): boolean
-  /** Makes playback pause once the transition into `frame` has run. */
+  /** Makes playback pause once the last event of `frame` has been animated. */
   pauseAfterTransition(frame: Frame): void
   /** Called when the frame at which an edit or a scenario opens has been displayed. */
   onLoad(frame: Frame): void
@@ -44,6 +53,7 @@ interface PositionRequest {
 /** The viewing time that a request was made for, and where the schedule puts it, given the latest records. */
 interface ScheduleTarget {
   readonly time: ViewingTime
+  /** `transition` is the progress of the last event's animation, from 0 to 1. */
   readonly point: PlaybackPosition & { readonly transition: number }
 }
 
@@ -55,8 +65,8 @@ interface PlayheadOptions {
 }
 
 /**
- * The displayed position of a run. It fetches the frames of requested positions from the worker and displays them.
- * At most one frame request is in flight, and a newer seek replaces an older one.
+ * The displayed position of a run. At most one frame request is in flight, and a newer seek replaces an older
+ * one.
  */
 export class Playhead {
   /** The displayed time in µs. It advances continuously between events. */
@@ -66,17 +76,19 @@ export class Playhead {
   client: SimulationWorkerClient | null = null
   /** The revision number of the scenario whose frames are displayed. */
   epoch = 0
-  private busy = false
+  private isFetching = false
   /**
    * Whether the displayed frame must be fetched again, to get other log entries or missing messages and
    * facts.
    */
-  private stale = false
+  private needsRefresh = false
+  /** The range of log entries that frames include. */
   window: LogWindow = { first: 'head', columns: 10 }
   /** Whether the pending frame request belongs to a cancelled seek, so its result must not be displayed. */
   private isCancelled = false
-  /** The latest state that the current seek has passed on its way, whether or not it is displayed. */
+  /** The latest intermediate frame of a long seek, whether or not it is displayed. */
   private unfinishedFrame: Frame | null = null
+  /** The latest result of `getMoment`, and the frame that it was built from. */
   private lastDrawn: { readonly frame: Frame; readonly moment: PlaybackMoment } | null = null
   private settleCallbacks: (() => void)[] = []
   private readonly state: StoreApi<RunState>
@@ -97,12 +109,12 @@ export class Playhead {
   }
 
   /**
-   * Connects the player to a worker. `epoch` is the scenario's revision number; frames of other revisions are
-   * ignored.
+   * Connects the playhead to a worker. `epoch` is the scenario's revision number; frames of other revisions
+   * are ignored.
    */
   connect(client: SimulationWorkerClient, epoch: number): void {
     // A request to a replaced worker will never complete.
-    if (client !== this.client) this.busy = false
+    if (client !== this.client) this.isFetching = false
     this.client = client
     this.epoch = epoch
   }
@@ -129,13 +141,13 @@ export class Playhead {
   private request(request: PositionRequest): Promise<void> {
     if (this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
     this.pending = request
-    this.pump()
+    this.fetchIfNeeded()
     return this.settled()
   }
 
   /**
    * Cancels the current seek, including the request in flight, and stays at the displayed time.
-   * If that belongs to an earlier version of the scenario, it shows how far the seek has come instead.
+   * If the displayed frame predates the last edit, it shows the seek's latest intermediate frame instead.
    */
   cancelSeek(): void {
     const frame = this.unfinishedFrame
@@ -147,9 +159,9 @@ export class Playhead {
     this.isCancelled = this.state.getState().frame !== null
     this.pending = null
     this.notifySettled()
-    // An intermediate frame of a seek comes without the surrounding records.
-    this.stale = true
-    this.pump()
+    // Fetch the displayed frame again, because an intermediate frame comes without the surrounding records.
+    this.needsRefresh = true
+    this.fetchIfNeeded()
   }
 
   /** Abandons the frame that playback last requested, so that pausing stays at the displayed time. */
@@ -175,8 +187,8 @@ export class Playhead {
   setLogWindow(window: LogWindow): void {
     if (window.first === this.window.first && window.columns === this.window.columns) return
     this.window = window
-    this.stale = true
-    this.pump()
+    this.needsRefresh = true
+    this.fetchIfNeeded()
   }
 
   /** Returns the displayed position. `frame` is the displayed frame. */
@@ -194,7 +206,7 @@ export class Playhead {
   getMoment(): PlaybackMoment | null {
     const { frame } = this.state.getState()
     if (frame === null) return null
-    // After an edit, the records no longer belong to the displayed frame, so its picture stands still.
+    // After an edit, the records no longer match the displayed frame, so reuse its last picture.
     if (frame.epoch === this.epoch || this.lastDrawn?.frame !== frame)
       this.lastDrawn = { frame, moment: this.clock.getMoment(frame, this.now) }
     return this.lastDrawn.moment
@@ -206,7 +218,10 @@ export class Playhead {
     this.publishStage()
   }
 
-  /** Tells the views if playback has entered or left a stage of the displayed frame's last event. */
+  /**
+   * Updates `RunState.stage` if playback has entered or left a stage of the displayed frame's last event. A
+   * stage is the part of an event that one Raft rule accounts for.
+   */
   publishStage(): void {
     const { frame, stage: published } = this.state.getState()
     const stage = frame === null ? undefined : this.findStage(frame)
@@ -218,50 +233,59 @@ export class Playhead {
     return position?.eventCount === frame.eventCount ? position.stage : undefined
   }
 
+  /**
+   * Displays a viewing time. Simulated time stops at the run's end, unless a compared run is still playing.
+   */
   private setTime({ end }: Frame, time: ViewingTime): void {
-    this.now = end === null || this.playback.canPlayPastEnd() ? time.schedule.positionAt(time.ms).at : end.at
+    const isStoppedAtEnd = end !== null && !this.playback.canPlayPastEnd()
+    this.now = isStoppedAtEnd ? end.at : time.schedule.positionAt(time.ms).at
     this.clock.displayed = time
   }
 
-  private pump(): void {
+  /** Starts to fetch a frame if one is wanted, unless a fetch is already in flight. */
+  private fetchIfNeeded(): void {
     const { client } = this
-    if (client === null || this.busy || this.findPositionToFetch() === null) return
-    this.busy = true
+    if (client === null || this.isFetching || this.findPositionToFetch() === null) return
+    this.isFetching = true
     const fetched = client.withFrameLock(async () => {
       if (this.client === client) await this.fetchFrame(client)
     })
+    // Browser tests wait for pending work, which must not include playback, since that never finishes.
     if (this.isSeeking() || !this.state.getState().playing) void trackWork(fetched)
   }
 
+  /** Returns the requested position, or else the displayed one if it needs a refresh, or else `null`. */
   private findPositionToFetch(): RunPosition | null {
+    if (this.pending !== null) return this.pending.position
     const { frame } = this.state.getState()
-    return (
-      this.seekTarget ?? (this.stale && frame !== null ? toRunPosition(this.currentPosition(frame)) : null)
-    )
+    return this.needsRefresh && frame !== null ? toRunPosition(this.currentPosition(frame)) : null
   }
 
-  /** Requests and displays the frame that is wanted now, which may have changed during the wait for the lock. */
+  /**
+   * Requests and displays the frame that is wanted now, which may have changed during the wait for the lock.
+   */
   private async fetchFrame(client: SimulationWorkerClient): Promise<void> {
     const { pending, window } = this
     const { frame, breakpoints: rules } = this.state.getState()
     const position = this.findPositionToFetch()
-    this.busy = position !== null
+    this.isFetching = position !== null
     if (position === null) return
     this.isCancelled = false
-    this.stale = false
+    this.needsRefresh = false
     const stopsAtBreakpoints = pending?.kind === 'playback' && this.playback.isOrdinary()
     const breakpoints =
       stopsAtBreakpoints && frame !== null && rules.length > 0 ? { rules, from: frame.eventCount } : undefined
     const onResponse = (response: Frame) => {
       if (this.client !== client) return
+      // Written this way, the check also rejects `NaN` and a missing time.
       if (!(response.time >= 0)) throw new Error('it has no time')
-      this.busy = false
+      this.isFetching = false
       // Records are sent only once, so apply them even if the frame is obsolete.
       this.records.applyDelta(response.recordDelta)
       requestRedraw()
       if (response.epoch === this.epoch && !this.isCancelled) this.applyFrame(response, pending)
       if (this.pending === null) this.notifySettled()
-      this.pump()
+      this.fetchIfNeeded()
     }
     const onFailure = () => {
       // `Run` reports the failure to the user.
@@ -299,19 +323,20 @@ export class Playhead {
 
     this.moveClock(frame, request, target)
     this.display(frame)
-    // Long seeks and large record sets take several responses. A seek forward shows its progress.
+    // A long seek takes several responses, so its request stays pending until a frame has reached the
+    // position.
     if (request !== this.pending || !frame.reached) return
     this.pending = null
     if (request.kind === 'load') this.playback.onLoad(frame)
   }
 
   /**
-   * A refresh must not reset the clock, which may have advanced since the request. After a cancelled seek, the worker
-   * may need several replies to return to the displayed time.
+   * Displays a new copy of the displayed frame. It leaves the clock alone, which may have advanced since the
+   * request. After a cancelled seek, the worker may need several responses to return to the displayed time.
    */
   private applyRefresh(frame: Frame): void {
     if (frame.reached) this.display(frame)
-    else this.stale = true
+    else this.needsRefresh = true
   }
 
   /** Whether a frame is still wanted, and is either the requested one or progress toward it. */
@@ -320,31 +345,42 @@ export class Playhead {
     if (frame.reached) return true
     // Skip intermediate frames while catching up with the external clock.
     if (this.playback.isFollowing()) return false
-    // The worker simulates forward from a saved state, which can lie well before the displayed one.
+    // Show only forward progress. The worker resumes from a saved state, which can lie well before the
+    // display.
     return this.isAheadOfDisplay(frame)
   }
 
-  /** Returns `null` if the request was made without a viewing time, or is no longer pending. */
+  /**
+   * Looks up a request's viewing time in the latest schedule. Returns `null` if the request has no viewing
+   * time, or is no longer pending.
+   */
   private findScheduleTarget(request: PositionRequest): ScheduleTarget | null {
     if (request !== this.pending || request.time === undefined) return null
-    // In a long run, the new records may cover another part of it, which replaces the schedule and shifts its times.
+    // In a long run, the new records may cover a different stretch, which replaces the schedule and shifts
+    // its times.
     const schedule = this.clock.getSchedule(request.time.schedule.pacing)
     const ms = convertViewingTime(request.time, schedule)
     return { time: { schedule, ms }, point: schedule.positionAt(ms) }
   }
 
-  /** Returns the position to fetch instead, if the records that came with `frame` show that it is the wrong one. */
+  /**
+   * Returns the position to fetch instead, if the records that came with `frame` show that it is the wrong
+   * one.
+   */
   private findCorrectedPosition(
     frame: Frame,
     request: PositionRequest,
     target: ScheduleTarget | null,
   ): RunPosition | null {
-    if (target !== null && this.isMissed(frame, target.point, request.position))
+    if (target !== null && this.isWrongFrame(frame, target.point, request.position))
       return toSeekPosition(target.point)
     if (!this.playback.isFollowing() || request !== this.pending) return null
-    // The shared clock moved before this run's records showed a hold on the way, so it must catch up at its own pace.
-    const ownPoint = this.clock.getPosition()
-    return ownPoint !== null && isFramePast(frame, ownPoint) ? toSeekPosition(ownPoint) : null
+    // The shared clock can pass an event before this run's records show that its schedule pauses there. Go
+    // back to where the schedule is, so that this run catches up at its own pace.
+    const scheduledPoint = this.clock.getPosition()
+    return scheduledPoint !== null && isFramePast(frame, scheduledPoint)
+      ? toSeekPosition(scheduledPoint)
+      : null
   }
 
   /** Finds where playback has to pause on its way from the displayed frame to `frame`, if anywhere. */
@@ -368,7 +404,8 @@ export class Playhead {
     const request: PositionRequest = { kind: 'seek', position: { kind: 'events', eventCount } }
     this.pending = request
     this.state.setState({ playing: false })
-    if (eventCount < frame.eventCount || frame.time > frame.at) return
+    const isFrameBeyondStop = eventCount < frame.eventCount || frame.time > frame.at
+    if (isFrameBeyondStop) return
     this.now = frame.at
     this.clock.displayed = null
     this.display(frame)
@@ -376,11 +413,16 @@ export class Playhead {
   }
 
   private display(frame: Frame): void {
-    const stop = frame.breakpoint && {
+    const breakpointState = frame.breakpoint && {
       ruleStop: { rule: frame.breakpoint, event: frame.eventCount - 1, isBreakpoint: true },
     }
-    this.state.setState({ frame, stage: this.findStage(frame), status: { kind: 'ready' }, ...stop })
-    if (frame.recordDelta.unfinished) this.stale = true
+    this.state.setState({
+      frame,
+      stage: this.findStage(frame),
+      status: { kind: 'ready' },
+      ...breakpointState,
+    })
+    if (frame.recordDelta.unfinished) this.needsRefresh = true
   }
 
   private isAheadOfDisplay({ epoch, eventCount }: Frame): boolean {
@@ -395,12 +437,15 @@ export class Playhead {
   }
 
   /**
-   * Whether the frame that was fetched for `requested` is not the one at `point`. The records that came with it can
-   * put a viewing time elsewhere, such as in the hold of an event on the way.
+   * Whether another frame must be fetched to show `point`, after `frame` was fetched for `requested`. The
+   * records that came with it can move a viewing time to another position, such as a pause at an earlier
+   * event.
    */
-  private isMissed(frame: Frame, point: PlaybackPosition, requested: RunPosition): boolean {
+  private isWrongFrame(frame: Frame, point: PlaybackPosition, requested: RunPosition): boolean {
     if (!frame.reached || this.records.lacksFactsUpTo(frame.eventCount)) return true
+    // A frame that stopped at a breakpoint is meant to fall short, so it is wrong only if it went too far.
     if (frame.breakpoint) return isFramePast(frame, point)
+    // Repeating the same request would only return the same frame.
     return !isFrameAt(frame, point) && !dequal(toSeekPosition(point), requested)
   }
 
@@ -408,7 +453,7 @@ export class Playhead {
   private resetViewingTime(frame: Frame, { kind }: PositionRequest): void {
     const { playing, frame: previous } = this.state.getState()
     const isEdit = kind === 'load' && frame.eventCount !== previous?.eventCount
-    // What the user has just done skips the rest of any hold, but gets its own transition.
+    // After an edit during playback, go straight to the start of the new event, so that it is animated next.
     if (playing && isEdit) {
       const { schedule } = this.clock
       this.clock.displayed = {

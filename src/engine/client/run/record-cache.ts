@@ -3,32 +3,45 @@ import { RunRecords } from '#core/simulation/history/records.ts'
 import type { RunRecordsDelta } from '../../protocol/protocol.ts'
 
 /**
- * The main thread's copy of the messages, facts and server status changes that the worker has recorded. It is
- * mutated in place, so check `version` to detect changes.
+ * The page's copy of what the worker has recorded about a run: messages, server status changes and facts
+ * (structured notes of what happened in each event). The worker sends them in numbered updates, or deltas.
+ * The cache is mutated in place, so check `version` to detect changes.
  */
 export class RunRecordsCache extends RunRecords {
   /** How far the run has been simulated, in µs. */
   knownTo = 0
   /** Incremented on every update. */
   version = 0
-  /** Incremented when existing records are changed or removed, which invalidates anything cached from them. */
+  /**
+   * Incremented when existing records are changed or removed, which invalidates anything cached from them.
+   */
   rewriteCount = 0
   /** Incremented when records are removed from the end, or all replaced. */
   truncationCount = 0
   /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
   /** The index of the first event whose records may not have arrived from the worker yet. */
-  private upTo = 0
+  private firstMissingEvent = 0
 
+  /**
+   * Returns the number to send with the next request, so that the worker knows which records the page has.
+   */
   lastDeltaNumber(): number {
     return this.deltaNumber
   }
 
+  /**
+   * Replaces the records from the event `delta.from` on, updates changed messages, and evicts the oldest
+   * records.
+   */
   applyDelta(delta: RunRecordsDelta): void {
     const { from, changed } = delta
-    if (from < this.upTo || changed.length > 0) this.rewriteCount++
-    if (from < this.upTo) this.truncationCount++
-    if (from < this.upTo) this.copyLists()
+    const isTruncating = from < this.firstMissingEvent
+    if (isTruncating || changed.length > 0) this.rewriteCount++
+    if (isTruncating) {
+      this.truncationCount++
+      this.copyLists()
+    }
     this.truncateFrom(from)
     for (const record of delta.messages) this.messages.push(record)
     for (const change of delta.statusChanges) this.statusChanges.push(change)
@@ -40,23 +53,23 @@ export class RunRecordsCache extends RunRecords {
     if (this.isOverfull) this.copyLists()
     this.evictOldest()
     this.deltaNumber = delta.number
-    this.upTo = delta.upTo
+    this.firstMissingEvent = delta.upTo
     this.knownTo = delta.knownTo
     this.version++
   }
 
-  /** Leaves the current lists to the playback moments that are still being drawn, before records are removed. */
+  /**
+   * Switches to copies of the lists before records are removed, because pictures may still be drawing from
+   * them.
+   */
   private copyLists(): void {
     this.messages = this.messages.slice()
     this.facts = this.facts.slice()
   }
 
-  /**
-   * Whether the cache has yet to receive some of the facts about the run's first events, up to the given
-   * count.
-   */
+  /** Whether some facts of the run's first `eventCount` events have yet to arrive. */
   lacksFactsUpTo(eventCount: number): boolean {
-    return this.upTo < eventCount
+    return this.firstMissingEvent < eventCount
   }
 
   /** Counts the cached facts that precede the given event index. */

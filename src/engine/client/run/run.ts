@@ -1,3 +1,8 @@
+// The page's handle on one simulation. A *scenario* defines it: a seed, settings and a script of
+// *interventions*, such as crashes and client commands. A worker simulates the scenario and answers with
+// *frames*, each the state of the cluster at one position, along with *records* of the messages and events
+// around it.
+
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '#core/base/ids.ts'
@@ -40,7 +45,10 @@ export class Run {
   keepsLaterInterventions = false
   /** Whether this is a read-only trace recorded by another program. */
   readonly isRecorded: boolean
-  /** Whether the servers run a learner's program, which has only Figure 2 and whose state cannot be edited. */
+  /**
+   * Whether the servers run a learner's program, which implements only Figure 2 and whose state cannot be
+   * edited.
+   */
   readonly hasProgram: boolean
   private client: SimulationWorkerClient | null = null
   private makePort: (() => FrameSourcePort) | null = null
@@ -55,7 +63,8 @@ export class Run {
     this.state = createErrorIsolatingStore(createInitialRunState(scenario))
     this.player = new Player(this.state, this.records, this)
     this.state.subscribe(() => {
-      // The player finishes a seek just after it publishes the frame.
+      // Wait for a microtask, because the player marks a seek as finished only after it has published the
+      // frame.
       if (this.queuedActions.length > 0) queueMicrotask(() => this.runQueuedActions())
     })
   }
@@ -127,10 +136,10 @@ export class Run {
   }
 
   /**
-   * Calls `action` with the displayed frame, once that frame reflects every earlier edit and seek. This is usually
-   * immediate. Edits must go through it, because the frame that is displayed during a seek may be outdated, and
-   * an intervention inserted there could discard the rest of the script. Waiting actions run in order, and are dropped
-   * if another scenario is opened first.
+   * Calls `action` with the displayed frame, once that frame reflects every earlier edit and seek. This is
+   * usually immediate. Edits must go through it, because the frame that is displayed during a seek may be
+   * outdated, and an intervention inserted there could discard the rest of the script. Waiting actions run in
+   * order, and are dropped if another scenario is opened first.
    */
   withSettledFrame(action: (frame: Frame) => void): void {
     const frame = this.getSettledFrame()
@@ -139,8 +148,8 @@ export class Run {
   }
 
   /**
-   * Calls `action` after those that wait in `withSettledFrame`, or immediately if there are none. It keeps a seek
-   * or an undo from overtaking an edit that the user made first.
+   * Calls `action` after those that wait in `withSettledFrame`, or immediately if there are none. It keeps a
+   * seek or an undo from overtaking an edit that the user made first.
    */
   afterQueuedActions(action: () => void): void {
     if (this.queuedActions.length === 0) action()
@@ -152,6 +161,7 @@ export class Run {
     this.queuedActions = []
   }
 
+  /** Returns the displayed frame, or `null` if an edit or a seek is about to replace it. */
   private getSettledFrame(): Frame | null {
     const { frame } = this.state.getState()
     return frame !== null && this.isCurrentFrame(frame) && !this.player.isSeeking() ? frame : null
@@ -176,12 +186,15 @@ export class Run {
   /**
    * Fetches the frame at a position without displaying it, and updates the record cache.
    * Resolves to `null` if the request fails or the scenario is edited in the meantime.
-   * @param isCancelled Makes it give up and resolve to `null`. Playback and other calls wait until it has finished.
+   * @param isCancelled Checked before each request to the worker. If it returns true, the call resolves to
+   * `null`. Until the call has finished, playback and other calls must wait.
    */
   async frameAt(position: RunPosition, window: LogWindow, isCancelled = () => false): Promise<Frame | null> {
     const { client, epoch, records } = this
     if (client === null) return null
     return client.withFrameLock(async () => {
+      // The worker answers in time slices, so ask again until it has reached the position and sent all
+      // records.
       while (this.epoch === epoch && !isCancelled()) {
         const frame = await client
           .request({ kind: 'frame', position, window, lastDelta: records.lastDeltaNumber() })
@@ -196,40 +209,40 @@ export class Run {
     })
   }
 
-  /** Extends the records up to the time `at` (µs) without moving the playhead. `isCancelled` is as in `frameAt`. */
+  /**
+   * Extends the records up to the time `at` (µs) without moving the playhead. `isCancelled` is as in
+   * `frameAt`.
+   */
   async simulateTo(at: Micros, isCancelled: () => boolean): Promise<void> {
     if (at <= this.records.knownTo) return
     await trackWork(this.frameAt({ kind: 'time', at }, SMALLEST_LOG_WINDOW, isCancelled))
-    // The records are not part of the state, so a paused run's views would not notice them.
+    // Notify the views with an empty update. The records are not part of the state, so they would go
+    // unnoticed.
     this.state.setState({})
   }
 
   /**
-   * Fetches the moment that playback shows at a viewing time, in milliseconds, without displaying it.
+   * Fetches everything that is needed to draw playback `viewingMs` after its start, without displaying it.
    * Resolves to `null` if a request fails or the scenario is edited in the meantime.
-   * @param previous The result of an earlier call with the same window, whose frame is reused if it still applies.
+   * @param previous The result of an earlier call with the same window, whose frame is reused if it still
+   * applies.
    */
   async momentAt(
     viewingMs: number,
     window: LogWindow,
     previous?: PlaybackMoment,
   ): Promise<PlaybackMoment | null> {
+    // A frame that shows only part of its last event (a stage) cannot be reused.
     let frame = previous !== undefined && previous.position.stage === undefined ? previous.frame : null
     let requested: RunPosition | null = null
+    // The records that come with a frame can move `viewingMs` to another position, so fetch until they agree.
     for (;;) {
       const { records } = this
       const { schedule } = this.player
       const point = schedule.positionAt(viewingMs)
       if (frame !== null && (isFrameAt(frame, point) || dequal(requested, toSeekPosition(point)))) {
         const now = frame.end?.at ?? point.at
-        return createPlaybackMoment({
-          frame,
-          now,
-
-          viewingMs,
-          records,
-          schedule,
-        })
+        return createPlaybackMoment({ frame, now, viewingMs, records, schedule })
       }
       requested = toSeekPosition(point)
       frame = await this.frameAt(requested, window)
@@ -237,7 +250,7 @@ export class Run {
     }
   }
 
-  /** Terminates the worker and stops playback for good. */
+  /** Terminates the worker and stops playback permanently. */
   close(): void {
     this.client?.stop()
     this.makePort = null
@@ -248,12 +261,14 @@ export class Run {
     if (this.makePort === null) return
     this.client?.stop()
     this.client = new SimulationWorkerClient(this.makePort(), (message) => {
+      // `null` means that a worker that had timed out has responded after all.
       if (message === null) this.state.setState({ status: { kind: 'ready' } })
       else this.state.setState({ status: { kind: 'failed', message }, playing: false })
     })
   }
 }
 
+/** The parts of the state that are reset when a scenario is opened or the run is restarted. */
 const INITIAL_TOOL_STATE = {
   tool: 'select',
   selectedLink: null,
@@ -266,8 +281,8 @@ const INITIAL_TOOL_STATE = {
 export function memoizePerRun<T>(make: (run: Run) => T): (run: Run) => T {
   const cache = new WeakMap<Run, { readonly value: T }>()
   return (run) => {
-    const found = cache.get(run) ?? { value: make(run) }
-    cache.set(run, found)
-    return found.value
+    const entry = cache.get(run) ?? { value: make(run) }
+    cache.set(run, entry)
+    return entry.value
   }
 }

@@ -1,3 +1,7 @@
+// In *What if*, two runs play side by side. The second has no clock of its own: it follows the first one's
+// simulated time, and forwards its seeks there. This file has that clock's interface, and the logic for
+// following it.
+
 import { dequal } from 'dequal'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
@@ -5,11 +9,11 @@ import type { Frame } from '../../protocol/protocol.ts'
 
 /** How `Player.playTo` gets to its position. */
 export interface PlayToOptions {
-  /** The viewing time in milliseconds beyond which the way there is sped up to fit. Unlimited by default. */
+  /** Playback speeds up to take at most this many ms at the default speed. Unlimited by default. */
   readonly maxMs?: number
-  /** The most that the way is sped up. If it still does not fit, its beginning is skipped. Unlimited by default. */
+  /** Playback skips the beginning instead of speeding up by more than this factor. Unlimited by default. */
   readonly maxSpeedup?: number
-  /** Whether to fast-forward through long stretches without a key event. See `measureHurriedAdvance`. */
+  /** Whether to fast-forward through long stretches in which nothing important happens. */
   readonly hurriesWhenQuiet?: boolean
   /** Whether ordinary playback takes over on arrival, instead of a pause. */
   readonly playsOn?: boolean
@@ -17,11 +21,14 @@ export interface PlayToOptions {
 
 /** A clock that drives a `Player` from outside, to keep two side-by-side runs in sync. */
 export interface SharedPlaybackClock {
-  /** Returns the simulated time in µs, which may be fractional. `eventCountAtTime` is as in `RunPosition`. */
+  /**
+   * Returns the simulated time in µs, which may be fractional. `eventCountAtTime` is how many of the events
+   * at exactly that time have run, or `undefined` for all of them.
+   */
   getTime(): { readonly now: number; readonly eventCountAtTime: number | undefined }
   /** Called in place of the player's own seek while the player follows this clock. */
   seek(position: RunPosition): Promise<void>
-  /** Likewise, in place of `Player.playTo`. */
+  /** Called in place of `Player.playTo` while the player follows this clock. */
   playTo(position: RunPosition, options: PlayToOptions): Promise<void>
 }
 
@@ -35,10 +42,12 @@ export class SharedClockFollower {
   }
 
   /**
-   * Returns the time at which to draw the displayed frame, or the position to fetch, or `null` if it is on its way.
+   * Returns the time at which to draw the displayed frame (the cluster's state), or else the position whose
+   * frame must be fetched. Returns `null` if that frame has already been requested.
    * @param frame The displayed frame, or `null` if it is about to be replaced.
    * @param epoch The revision number of the player's scenario.
-   * @param heldEventCount The number of events to show while the shared clock waits for this run's own schedule.
+   * @param heldEventCount Set while this run's playback pauses at an event to show it, which makes the shared
+   * clock wait: the number of events to show.
    */
   sync(
     frame: Frame | null,
@@ -59,6 +68,7 @@ export class SharedClockFollower {
   }
 }
 
+/** Whether a frame is the one to show at a position. It is valid between its last event and the next one. */
 function isWithinFrame(position: RunPosition, { eventCount, at, until, end }: Frame): boolean {
   if (position.kind === 'events') return position.eventCount === eventCount
   return at < position.at && (position.at < until || end !== null)

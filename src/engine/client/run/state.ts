@@ -1,3 +1,5 @@
+// The state that the views of a run (one open simulation) subscribe to, and its initial values.
+
 import type { ServerId } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { Scenario, SelectedServerOrMessage } from '#core/scenario/scenario.ts'
@@ -5,7 +7,7 @@ import type { Frame } from '../../protocol/protocol.ts'
 import type { InnerStage } from '../schedule/stages.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
-/** The playback speeds that the user can choose, as multiples of Auto speed. */
+/** The playback speeds that the user can choose, as multiples of the default speed, Auto. */
 export const AUTO_RATES = [0.25, 0.5, 1, 2, 4] as const
 
 /** The health of a run's worker. */
@@ -17,7 +19,7 @@ type RunStatus =
 
 /**
  * The active tool of the cluster diagram, which mostly decides what a click on a server does. `command` and
- * `members` open an input box, and `point` picks the highlights of a step.
+ * `members` open an input box.
  */
 export type ClusterDiagramTool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members'
 
@@ -34,16 +36,21 @@ export interface RunState extends EditHistory {
   readonly restartCount: number
   /** Whether the scenario was edited since it was opened. */
   readonly edited: boolean
-  /** The displayed frame; `null` until the worker's first response. */
+  /** The displayed state of the cluster; `null` until the worker's first response. */
   readonly frame: Frame | null
-  /** Set while playback is inside that frame's last event, which has been shown only through this stage. */
+  /**
+   * Playback shows some events in stages, one per Raft rule. This is set while the frame's last event has
+   * been shown only up to and including this stage.
+   */
   readonly stage: InnerStage | undefined
-  /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
+  /**
+   * How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress.
+   */
   readonly seekProgress: Pick<Frame, 'time' | 'eventCount'> | null
   readonly playing: boolean
-  /** Set while a step button's step plays, and while playback rests at its end. */
+  /** What the ‹ or › button leads to, while playback heads there or is paused there. Otherwise `null`. */
   readonly stepping: RestKind | null
-  /** How many milliseconds of the schedule's viewing time pass in a real one: 1 at Auto, 2 at twice its speed. */
+  /** The playback speed, as a multiple of Auto speed. See `AUTO_RATES`. */
   readonly autoRate: number
   readonly selection: SelectedServerOrMessage | null
   /** The link that the user last clicked. It is not saved, and `selection` takes precedence over it. */
@@ -58,14 +65,14 @@ export interface RunState extends EditHistory {
   readonly draftPartition: readonly number[]
   /**
    * A warning that the run may differ from what its author saw, or `null`: its engine version is older, its
-   * state hash differs, or its link names a step that does not exist.
+   * state hash differs, or its link names a lesson step that does not exist.
    */
   readonly replayMismatchWarning: string | null
   /** The rules at which playback pauses when they take effect. */
   readonly breakpoints: readonly RuleId[]
   /**
-   * The rule that playback stopped for, by a breakpoint or a jump, and the index of the event in which it took
-   * effect. Reset to `null` as soon as playback moves.
+   * The rule that playback stopped for, by a breakpoint or a jump, and the index of the event in which it
+   * took effect. Reset to `null` as soon as playback moves.
    */
   readonly ruleStop: { readonly rule: RuleId; readonly event: number; readonly isBreakpoint: boolean } | null
 }
@@ -92,5 +99,11 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   ruleStop: null,
 })
 
-/** What a step shows: the key events of one caption, a state that will not change by itself, or a round of heartbeats. */
-export type RestKind = 'keyEvents' | 'stuck' | 'heartbeats'
+/** What playback shows at a rest, which is a position at which the ‹ and › buttons stop. */
+export type RestKind =
+  /** The important events that share one caption, such as a round of votes. */
+  | 'keyEvents'
+  /** A problem that will not go away by itself, such as the lack of a majority. */
+  | 'stuck'
+  /** One round of heartbeats, when nothing else will happen. */
+  | 'heartbeats'

@@ -1,3 +1,6 @@
+// Recognizes the ways in which a cluster can be stuck until the user intervenes. The ‹ and › buttons make an
+// extra stop wherever the cluster is stuck in a new way, so that a caption can explain it.
+
 import {
   areConnected,
   canSendMessage,
@@ -10,45 +13,49 @@ import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
 
 /**
- * Names what is wrong in a frame and will not change by itself, such as a write that cannot be committed. The names are
- * only compared: a step rests where a new one appears.
+ * Names what is wrong with the cluster and will not change by itself, such as a write that cannot be
+ * committed. The names are never displayed. They are only compared with those of an earlier position.
  */
 export function listStuckStates(frame: Frame): string[] {
   const { servers, diagnosis, safety, clients } = frame
-  // A bug or an edit can get a cluster out of any state.
+  // Predict nothing after a deliberate bug or an unsafe edit, which can get a cluster out of any state.
   if (safety.hasHadUnsafeSetting || safety.hasUnsafeEdit) return []
   if (diagnosis?.standingCause) return ['repeating elections']
 
   const reachesQuorum = (server: ServerViewModel) => canServerReachQuorum(frame, server)
   const leaders = runningLeaders(servers)
-  const working = leaders.find(reachesQuorum)
-  const isTimingOut = ({ state, role }: ServerViewModel) =>
+  const workingLeader = leaders.find(reachesQuorum)
+  const isCampaigning = ({ state, role }: ServerViewModel) =>
     state === 'up' && role !== 'follower' && role !== 'leader'
+  // A command that is sent only `once` is not retried when no reply comes.
   const awaitsFormerLeader = ({ once, state, server }: ClientOperation) =>
     once === true && state === 'waiting' && !leaders.some(({ id }) => id === server)
+  const [manualClient] = clients
   const conditions = {
     'no majority': listServersWithQuorum(frame).length === 0,
     'leader that keeps its followers without hearing them': leaders.some(
       (leader) => !reachesQuorum(leader) && servers.every(({ id }) => canSendMessage(frame, leader.id, id)),
     ),
-    'read without a majority': leaders.some(
-      (leader) => !reachesQuorum(leader) && leader.leaderState?.reads.length,
-    ),
+    'read without a majority': leaders.some((leader) => !reachesQuorum(leader) && hasPendingReads(leader)),
     'two leaders': leaders.length > 1 && !leaders.every(reachesQuorum),
     'elections in a minority':
-      working !== undefined && servers.some((server) => isTimingOut(server) && !reachesQuorum(server)),
-
-    'unanswered command': working !== undefined && clients[0]?.open.some(awaitsFormerLeader),
+      workingLeader !== undefined &&
+      servers.some((server) => isCampaigning(server) && !reachesQuorum(server)),
+    'unanswered command': workingLeader !== undefined && manualClient?.open.some(awaitsFormerLeader),
   }
-  return [
-    ...Object.entries(conditions).flatMap(([name, holds]) => (holds ? name : [])),
-    ...leaders
-      .filter((leader) => hasStuckWrite(frame, leader))
-      .map(({ id, lastIndex }) => `write ${id}:${lastIndex}`),
-  ]
+  const stuckWrites = leaders
+    .filter((leader) => hasStuckWrite(frame, leader))
+    .map(({ id, lastIndex }) => `write ${id}:${lastIndex}`)
+  const metConditions = Object.entries(conditions).filter(([, isMet]) => isMet)
+  return [...metConditions.map(([name]) => name), ...stuckWrites]
 }
 
-/** Whether a leader's last entry is its own and uncommitted, and no majority is in reach with working disks. */
+const hasPendingReads = ({ leaderState }: ServerViewModel): boolean => Boolean(leaderState?.reads.length)
+
+/**
+ * Whether a leader's last entry is from its own term and uncommitted, and the leader cannot reach a majority
+ * of servers whose disks are not stalled.
+ */
 export const hasStuckWrite = (frame: Frame, leader: ServerViewModel): boolean =>
   leader.lastTerm === leader.currentTerm &&
   leader.commitIndex < leader.lastIndex &&

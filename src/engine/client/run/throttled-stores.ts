@@ -1,17 +1,25 @@
+// Limits how often React renders during playback and long seeks. Views subscribe to copies of a run's store
+// in which `frame`, the displayed state of the cluster, changes less often. The load is measured in *facts*
+// (recorded happenings, such as a vote or a commit) per second of real time.
+
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { beginWork } from '../pending-work.ts'
 import { getFrameAfterStage } from './partial-frame.ts'
 import { memoizePerRun, type Run } from './run.ts'
 import type { RunState } from './state.ts'
 
+/** The usual interval between text updates, and that between graphics updates under heavy load. */
 const THROTTLE_MS = 100
 /** The interval between text updates while playback produces events too fast to read. */
 const CROWDED_THROTTLE_MS = 500
+/** The interval between text updates during a long seek. */
 const SEEK_THROTTLE_MS = 2000
 const MAX_READABLE_FACTS_PER_SECOND = 8
 /** The rate of reported facts, per second of real time, above which graphics are updated less often. */
 const MAX_LIVE_FACTS_PER_SECOND = 120
-/** Beyond this many messages in flight, nobody follows a single one. */
+/**
+ * With more messages in flight than this, nobody can follow a single one, so graphics are updated less often.
+ */
 const MAX_FOLLOWED_MESSAGES = 100
 
 /**
@@ -30,13 +38,17 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   const isOverloaded = ({ playing, frame }: RunState) =>
     playing &&
     (factsPerSecond > MAX_LIVE_FACTS_PER_SECOND || (frame?.inFlightCount ?? 0) > MAX_FOLLOWED_MESSAGES)
-  const textInterval = (current: RunState) =>
-    isSeeking(current) ? SEEK_THROTTLE_MS : isCrowded() ? CROWDED_THROTTLE_MS : THROTTLE_MS
+  const chooseGraphicsIntervalMs = (current: RunState) =>
+    isSeeking(current) || isOverloaded(current) ? THROTTLE_MS : 0
+  const chooseTextIntervalMs = (current: RunState) => {
+    if (isSeeking(current)) return SEEK_THROTTLE_MS
+    return isCrowded() ? CROWDED_THROTTLE_MS : THROTTLE_MS
+  }
   return {
     /** The store for graphics, which is updated on every frame except under heavy load. */
-    live: throttleFrames(state, (current) => (isSeeking(current) || isOverloaded(current) ? THROTTLE_MS : 0)),
+    live: throttleFrames(state, chooseGraphicsIntervalMs),
     /** The run state limited to ten frames per second, for views that display text. */
-    throttled: throttleFrames(state, textInterval, measureFactRate),
+    throttled: throttleFrames(state, chooseTextIntervalMs, measureFactRate),
     /** Whether playback is producing events faster than the user can read their descriptions. */
     isCrowded,
   }
@@ -47,7 +59,8 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
  * the same animation frames, so that their changes share one repaint. Returns a function that unsubscribes.
  */
 export function onThrottledTick({ player, state }: Run, listener: (now: number) => void): () => void {
-  let lastSlot = -1
+  // Real time is divided into slots of `THROTTLE_MS`, and the listener runs once in each.
+  let lastSlot: number | null = null
   return player.onTick((now) => {
     const slot = Math.floor(performance.now() / THROTTLE_MS)
     if (slot === lastSlot && state.getState().playing) return
@@ -59,15 +72,18 @@ export function onThrottledTick({ player, state }: Run, listener: (now: number) 
 /**
  * Returns a copy of the `source` store in which `frame` updates about once per interval, always ending on
  * the latest value. Changes to other fields are copied immediately.
+ * @param chooseIntervalMs Returns the interval for a state. With 0, every frame is copied.
+ * @param onInterval Called at the end of each interval, with its actual length.
  */
 function throttleFrames(
   source: StoreApi<RunState>,
-  intervalMs: (state: RunState) => number,
+  chooseIntervalMs: (state: RunState) => number,
   onInterval?: (elapsedMs: number) => void,
 ): StoreApi<RunState> {
   const mirror = createStore(() => withShownFrame(source.getState()))
-  let lastAt = -Infinity
+  let lastIntervalEndMs = -Infinity
   let timer: ReturnType<typeof setTimeout> | undefined
+  // While playback is paused, a delayed update counts as pending work, which browser tests wait for.
   let endWork: (() => void) | undefined
   const flush = () => {
     clearTimeout(timer)
@@ -78,14 +94,15 @@ function throttleFrames(
   }
   const endInterval = () => {
     timer = undefined
-    onInterval?.(performance.now() - lastAt)
-    lastAt = performance.now()
+    onInterval?.(performance.now() - lastIntervalEndMs)
+    lastIntervalEndMs = performance.now()
     flush()
   }
   source.subscribe((current, before) => {
-    if ((isSeeking(before) && !isSeeking(current)) || !differsOnlyInFrame(current, before)) return flush()
-    const interval = intervalMs(current)
-    const waitMs = interval === 0 ? 0 : roundToSlot(lastAt + interval) - performance.now()
+    const hasSeekEnded = isSeeking(before) && !isSeeking(current)
+    if (hasSeekEnded || !differsOnlyInFrame(current, before)) return flush()
+    const intervalMs = chooseIntervalMs(current)
+    const waitMs = intervalMs === 0 ? 0 : roundToSlot(lastIntervalEndMs + intervalMs) - performance.now()
     if (waitMs > 0) {
       timer ??= setTimeout(endInterval, waitMs)
       if (!current.playing) endWork ??= beginWork()
@@ -97,7 +114,10 @@ function throttleFrames(
   return mirror
 }
 
-/** Inside an event, views show the state after the current stage, whereas actions apply to the end of the event. */
+/**
+ * While playback has shown only part of an event (up to `stage`), replaces the frame with the state at that
+ * point. Only views get this frame. The run's own store keeps the whole event, because edits apply after it.
+ */
 function withShownFrame(state: RunState): RunState {
   const { frame, stage } = state
   return frame === null || stage === undefined ? state : { ...state, frame: getFrameAfterStage(frame, stage) }

@@ -1,3 +1,6 @@
+// A scenario's *view state* is the playback position and selection with which it opens. These functions
+// capture it from an open run, so that a link, an exported file or an autosave reopens where the user was.
+
 import { dequal } from 'dequal'
 import { MAX_SERVERS, type Micros } from '#core/base/ids.ts'
 import {
@@ -19,15 +22,17 @@ import type { RunState } from './state.ts'
 export function getScenarioForExport(run: Run): Scenario {
   const state = run.state.getState()
   const { seekTarget, now } = run.player
-  const next = seekTarget?.kind === 'time' ? toStoredPosition(seekTarget) : {}
+  const seekPosition = seekTarget?.kind === 'time' ? toStoredPosition(seekTarget) : {}
   return {
     ...state.scenario,
     engine: ENGINE_VERSION,
-    view: { ...getScenarioViewStateAtTime(now, state), ...next },
+    view: { ...getScenarioViewStateAtTime(now, state), ...seekPosition },
   }
 }
 
-/** Waits for any pending seek to finish, then returns the run's scenario, set to open at the displayed time. */
+/**
+ * Waits for any pending seek to finish, then returns the run's scenario, set to open at the displayed time.
+ */
 export async function waitForScenarioToExport(run: Run): Promise<Scenario> {
   await run.player.settled()
   return getScenarioForExport(run)
@@ -43,11 +48,7 @@ export function getViewStateToSave(run: Run): ScenarioViewState {
   const { frame, scenario, positionAfterEdit } = state
   if (frame !== null && run.isCurrentFrame(frame) && !isOpening(run))
     return getScenarioViewStateAtTime(run.player.now, state)
-  return getScenarioViewStateAtTime(0, {
-    ...state,
-    frame: null,
-    scenario: { ...scenario, view: { ...scenario.view, ...positionAfterEdit } },
-  })
+  return { ...scenario.view, ...positionAfterEdit, selection: dropStaleSelection(state.selection, scenario) }
 }
 
 /** Whether an unedited scenario is still seeking to its initial position. */
@@ -64,10 +65,10 @@ export function getScenarioViewStateAtTime(
   now: number,
   { frame, scenario, selection }: Pick<RunState, 'frame' | 'scenario' | 'selection'>,
 ): ScenarioViewState {
-  const view = { selection: dropStaleSelection(selection, scenario) }
-  if (frame === null) return { ...scenario.view, ...view }
+  const validSelection = dropStaleSelection(selection, scenario)
+  if (frame === null) return { ...scenario.view, selection: validSelection }
   const at = Math.floor(now) as Micros
-  return { at, skip: countEventsShownAt(frame, at), ...view }
+  return { at, skip: countEventsShownAt(frame, at), selection: validSelection }
 }
 
 /** Returns the selection, or `null` if it refers to a server that the scenario no longer has. */
@@ -76,7 +77,10 @@ function dropStaleSelection(
   scenario: Scenario,
 ): SelectedServerOrMessage | null {
   if (selection === null) return null
-  const { server, message } = { server: 0, message: { from: 0, to: 0 }, ...selection }
-  const named = [server, message.from, message.to].filter((id) => id <= MAX_SERVERS)
-  return Math.max(...named) <= countScenarioServers(scenario) ? selection : null
+  const nodeIds =
+    selection.kind === 'server' ? [selection.server] : [selection.message.from, selection.message.to]
+  const serverCount = countScenarioServers(scenario)
+  // IDs above `MAX_SERVERS` belong to clients.
+  const isStale = nodeIds.some((id) => id > serverCount && id <= MAX_SERVERS)
+  return isStale ? null : selection
 }

@@ -1,3 +1,10 @@
+// Tracks a run's *viewing time*: the milliseconds that playback takes to reach a position at the default
+// speed. It keeps running while simulated time stands still to show an important event, whole or in *stages*
+// (one per Raft rule).
+//
+// A *schedule* maps viewing time to positions and back. A run has one for each *pacing*: ordinary playback,
+// playback without stages, and stepping with the ‹ and › buttons.
+
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Frame } from '../../protocol/protocol.ts'
@@ -14,15 +21,16 @@ export interface ViewingTime {
 }
 
 interface ClockOptions {
-  /** Whether any schedule has stages at present. */
+  /** Whether events may be shown in stages at present. If not, no schedule has any. */
   hasStages(): boolean
   /** Returns the pacing that playback has at present. */
   choosePacing(): Pacing
 }
 
 /**
- * Keeps a run's playback schedules up to date with its records, and tracks the displayed viewing time. The frame alone
- * does not determine that time, because it stays the same throughout a hold and all the stages of an event.
+ * Keeps a run's schedules up to date with the worker's records of it, and tracks the displayed viewing time.
+ * The displayed frame (the cluster's state) does not determine that time, because one frame stays on screen
+ * throughout all the stages of its last event.
  */
 export class ViewingClock {
   /** The displayed viewing time, or `null` to take it from the frame, whose last event is then complete. */
@@ -35,8 +43,8 @@ export class ViewingClock {
     Pacing,
     { readonly schedule: PlaybackSchedule; version: number | null }
   >()
-  /** What those schedules were built from. */
-  private source: readonly unknown[] = []
+  /** The values that the schedules were built from. If any of them changes, the schedules are discarded. */
+  private dependencies: readonly unknown[] = []
   private followedServer: number | null = null
 
   constructor(state: StoreApi<RunState>, records: RunRecordsCache, options: ClockOptions) {
@@ -45,7 +53,7 @@ export class ViewingClock {
     this.options = options
   }
 
-  /** The schedule that playback goes by at present. */
+  /** The schedule that playback uses at present. */
   get schedule(): PlaybackSchedule {
     return this.getSchedule(this.options.choosePacing())
   }
@@ -55,9 +63,9 @@ export class ViewingClock {
     const { scenario } = this.state.getState()
     const { truncationCount, version } = this.records
     const hasStages = this.options.hasStages()
-    const source = [scenario.script, truncationCount, hasStages]
-    if (source.some((value, i) => value !== this.source[i])) this.schedules.clear()
-    this.source = source
+    const dependencies = [scenario.script, truncationCount, hasStages]
+    if (dependencies.some((value, i) => value !== this.dependencies[i])) this.schedules.clear()
+    this.dependencies = dependencies
     const selected = pacing === 'stepping' ? this.followedServer : null
     const entry = this.schedules.get(pacing) ?? {
       schedule: new PlaybackSchedule(scenario, { pacing, selected, hasStages }),
@@ -69,7 +77,10 @@ export class ViewingClock {
     return entry.schedule
   }
 
-  /** Makes the step buttons follow a server through its stages, or with `null`, the one with the most to repair. */
+  /**
+   * Chooses the server whose stages are shown while stepping. `null` chooses the one whose log needs most
+   * repair.
+   */
   followServer(server: number | null): void {
     if (server !== this.followedServer) this.schedules.delete('stepping')
     this.followedServer = server
@@ -89,6 +100,7 @@ export class ViewingClock {
     return schedule.positionAt(convertViewingTime(this.displayed, schedule))
   }
 
+  /** Returns everything that is needed to draw the displayed frame at the simulated time `now` (µs). */
   getMoment(frame: Frame, now: number): PlaybackMoment {
     const { schedule, records } = this
     return createPlaybackMoment({
@@ -105,38 +117,6 @@ export class ViewingClock {
 export function convertViewingTime({ schedule, ms }: ViewingTime, target: PlaybackSchedule): number {
   if (schedule === target) return ms
   const position = schedule.positionAt(ms)
+  // Keep the time if the schedules agree there. Converting by position would skip a running animation.
   return dequal(target.positionAt(ms), position) ? ms : target.viewingTimeOf(position)
-}
-
-/** Keeps rounding from leaving a shared clock just short of an event that the compared run holds at. */
-const SHARED_CLOCK_MARGIN_MICROS = 0.01
-
-interface ViewingStep {
-  readonly stepMs: number
-  /** The simulated time that the step must not pass, in µs. */
-  readonly limit: number
-  /** The clock and viewing time of a run that shares the simulated time. It is advanced too. */
-  readonly compared: { readonly clock: ViewingClock; readonly from: number } | null
-}
-
-/** Returns the viewing time after one step of playback. Two compared runs go at the pace of the slower one. */
-export function stepViewingTime(
-  { schedule, from }: { readonly schedule: PlaybackSchedule; readonly from: number },
-  { stepMs, limit, compared }: ViewingStep,
-): number {
-  const comparedNow = compared?.clock.schedule.positionAt(compared.from + stepMs).at ?? Infinity
-  const to = stepUpTo(schedule, from, stepMs, Math.min(limit, comparedNow + SHARED_CLOCK_MARGIN_MICROS))
-  if (compared !== null) {
-    const other = compared.clock.schedule
-    compared.clock.displayed = {
-      schedule: other,
-      ms: stepUpTo(other, compared.from, stepMs, schedule.positionAt(to).at),
-    }
-  }
-  return to
-}
-
-function stepUpTo(schedule: PlaybackSchedule, from: number, stepMs: number, limit: number): number {
-  if (schedule.positionAt(from + stepMs).at <= limit) return from + stepMs
-  return Math.max(from, schedule.viewingTimeOf({ at: limit }))
 }

@@ -1,3 +1,7 @@
+// The page's side of the connection to the Web Worker that runs a simulation or replays a recorded trace. Its
+// main request is for a *frame*: the cluster's state at a position, plus any new records of the run's
+// messages and events.
+
 import { t } from '#core/i18n/translate.ts'
 import { type EncodedWorkerResponse, WorkerResponseDecoder } from '../../protocol/encoding.ts'
 import type {
@@ -40,16 +44,17 @@ export class SimulationWorkerClient {
     this.onFailure = onFailure
     port.onmessage = ({ data }) => {
       this.resetWatchdog()
-      const settle = this.pending.get(data.id)
+      const request = this.pending.get(data.id)
       this.pending.delete(data.id)
-      if (data.kind === 'response') return settle?.resolve(data.response as never)
-      if (data.kind === 'unsupported') return settle?.reject(new Error('unsupported request'))
-      settle?.reject(new Error(data.message))
+      if (data.kind === 'response') return request?.resolve(data.response as never)
+      if (data.kind === 'unsupported') return request?.reject(new Error('unsupported request'))
+      request?.reject(new Error(data.message))
       this.fail(data.message)
     }
     port.onerror = ({ message }) => this.fail(message || t('the simulation could not be started'))
   }
 
+  /** Sends a request. The promise rejects if the worker does not support it, fails or is stopped. */
   request<Kind extends WorkerRequest['kind']>(
     request: WorkerRequest & { kind: Kind },
   ): Promise<WorkerResponseMap[Kind]> {
@@ -62,9 +67,9 @@ export class SimulationWorkerClient {
   }
 
   /**
-   * Runs `task` once the earlier ones have finished, or immediately if there are none. Every frame request must be
-   * sent from such a task, which must also apply the response's records. The worker has one position and one stream
-   * of records, so requests that overlapped would make each other start over.
+   * Runs `task` once the earlier ones have finished, or immediately if there are none. Every frame request
+   * must be sent from such a task, which must also apply the response's records. The worker has one position
+   * and one stream of records, so requests that overlapped would make each other start over.
    */
   async withFrameLock<T>(task: () => Promise<T>): Promise<T> {
     const turn = new Promise<void>((resolve) => this.frameTasks.push(resolve))
@@ -79,11 +84,14 @@ export class SimulationWorkerClient {
 
   /** Adds to the time spent waiting for a response, and reports a failure once the wait is too long. */
   advanceWatchdog(ms: number): void {
-    if (this.pending.size === 0) this.silentMs = 0
-    if (this.pending.size === 0 || this.failure !== null) return
-    const before = this.silentMs
+    if (this.pending.size === 0) {
+      this.silentMs = 0
+      return
+    }
+    if (this.failure !== null) return
+    const hadTimedOut = this.silentMs >= this.timeoutMs
     this.silentMs += ms
-    if (before < this.timeoutMs && this.silentMs >= this.timeoutMs)
+    if (!hadTimedOut && this.silentMs >= this.timeoutMs)
       this.onFailure(
         t(/* id: workerUnresponsive */ 'no response for {seconds} seconds', {
           seconds: this.timeoutMs / 1000,
@@ -91,6 +99,7 @@ export class SimulationWorkerClient {
       )
   }
 
+  /** Notes that the worker has responded. If it had timed out, reports that it has recovered. */
   private resetWatchdog(): void {
     if (this.silentMs >= this.timeoutMs && this.failure === null) this.onFailure(null)
     this.silentMs = 0
@@ -110,6 +119,7 @@ export class SimulationWorkerClient {
     this.pending.clear()
   }
 
+  /** Terminates the worker and rejects pending requests, without calling `onFailure`. */
   stop(): void {
     this.failure ??= 'stopped'
     this.port.terminate()

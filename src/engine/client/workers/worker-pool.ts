@@ -1,3 +1,6 @@
+// Spreads one long computation over several Web Workers. The page sends each worker jobs, and gets reports
+// back.
+
 import { t } from '#core/i18n/translate.ts'
 import type { WorkerPort } from './worker-port.ts'
 
@@ -7,7 +10,10 @@ interface WorkerPoolOptions<Job, Report> {
   /** Returns the first job for worker number `index` (0-based) in a pool of `size` workers. */
   readonly job: (index: number, size: number) => Job
   readonly onReport: (report: Report, index: number) => void
-  /** Called once per failed worker with a sentence for the user, possibly before `startWorkerPool` returns. */
+  /**
+   * Called once per failed worker with a sentence for the user and the number of workers left, possibly
+   * before `startWorkerPool` returns.
+   */
   readonly onFail: (message: string, index: number, remaining: number) => void
 }
 
@@ -25,7 +31,10 @@ const MAX_POOL_SIZE = 8
 export const workerPoolSize = (cores = navigator.hardwareConcurrency): number =>
   Math.min(MAX_POOL_SIZE, Math.max(1, (cores || 1) - 1))
 
-/** Starts `size` workers and sends each its first job. A failed worker is not replaced, and the others continue. */
+/**
+ * Starts `size` workers and sends each its first job. A failed worker is not replaced, and the others
+ * continue.
+ */
 export function startWorkerPool<Job, Report>(options: WorkerPoolOptions<Job, Report>): WorkerPool<Job> {
   const { startWorker, size, job, onReport, onFail } = options
   const ports = new Map(Array.from({ length: size }, (_, index) => [index, startWorker()]))
@@ -51,6 +60,7 @@ export function startWorkerPool<Job, Report>(options: WorkerPoolOptions<Job, Rep
   }
 }
 
+/** Words a failure for the user. A worker that has not reported yet is taken not to have started. */
 function describeFailure(reason: string, hasReported: boolean): string {
   if (hasReported)
     return reason

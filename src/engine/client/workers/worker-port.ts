@@ -13,7 +13,8 @@ export interface WorkerPort<Request, Response> {
 /**
  * Opens a typed connection to a worker. Failures are passed to `onerror` instead of being thrown.
  * Each later `postMessage` reports the failure again, in case the handler was attached late.
- * @param create Returns the worker or its port. The bundler needs a worker and its URL in one expression.
+ * @param create Returns the worker or its port. The caller constructs it, because the bundler recognizes a
+ * worker only if `new Worker` and its URL are in one expression.
  * @param onLoadError Also called if the script cannot be downloaded, typically after a new deployment.
  */
 export function openWorkerPort<Request, Response>(
@@ -50,7 +51,8 @@ export function openWorkerPort<Request, Response>(
         if (!filename) onLoadError?.()
         fail(message)
       }
-    // `startWorker` waits for this. A port leads to a worker that already has it.
+    // A new worker expects the page's translation catalog as its first message. A `MessagePort` leads to a
+    // worker that is already running, and so has the catalog.
     if (!(target instanceof MessagePort)) target.postMessage(activeCatalog())
   } catch (error) {
     fail(error instanceof Error ? error.message : String(error))
