@@ -1,3 +1,9 @@
+// Shrinks the *frames* (states of the cluster) that the worker posts to the page many times a second.
+// Consecutive frames are mostly alike, so the encoder uses two techniques, which the decoder reverses:
+// - A server's fields, and the frame's rarely changing fields, are left out unless they have changed.
+// - Immutable objects (messages, log entries, client operations) are *interned*: sent once, and then named by
+//   ID.
+
 import { dequal } from 'dequal'
 import { klona } from 'klona'
 import type {
@@ -39,14 +45,14 @@ const isFrame = (response: WorkerResponseMap[keyof WorkerResponseMap]): response
 const isEncodedFrame = (response: EncodedResult): response is EncodedFrame => 'inFlightMessages' in response
 
 /**
- * Delta-encodes frames in the worker. Each message, log entry and command is sent once, and server fields
- * only when they change. This cuts cloning costs and preserves the identity of unchanged objects on the main
- * thread.
+ * Encodes responses in the worker. This cuts the cost of cloning them, and lets unchanged objects keep their
+ * identity on the page.
  */
 export class WorkerResponseEncoder {
   private readonly interner = new ObjectInterner()
-  private servers: EncodedServer[] = []
-  private readonly stableFields: Partial<StableFields> = {}
+  /** The values that the decoder already has. */
+  private sentServers: EncodedServer[] = []
+  private readonly sentStableFields: Partial<StableFields> = {}
 
   encode(reply: WorkerResponseEnvelope): EncodedWorkerResponse {
     if (reply.kind !== 'response') return reply
@@ -56,20 +62,23 @@ export class WorkerResponseEncoder {
 
   private encodeFrame({ settings, clients, cuts, links, topology, changes, ...frame }: Frame): EncodedFrame {
     const { intern } = this.interner
-    const sentClients = clients.map((client) => ({
+    const encodedClients = clients.map((client) => ({
       ...client,
       open: client.open.map(intern),
       done: client.done.map(intern),
     }))
-    this.servers = frame.servers.map((_, i) => this.servers[i] ?? {})
+    this.sentServers = frame.servers.map((_, i) => this.sentServers[i] ?? {})
     return {
       ...frame,
-      ...diffAndUpdate({ settings, clients: sentClients, cuts, links, topology, changes }, this.stableFields),
+      ...diffAndUpdate(
+        { settings, clients: encodedClients, cuts, links, topology, changes },
+        this.sentStableFields,
+      ),
       inFlightMessages: frame.inFlightMessages.map(intern),
       servers: frame.servers.map((server, i) =>
         diffAndUpdate(
           { ...server, entries: server.entries.map(intern), waiting: server.waiting.map(intern) },
-          this.servers[i] ?? {},
+          this.sentServers[i] ?? {},
         ),
       ),
       internUpdate: this.interner.flush(),
@@ -87,7 +96,8 @@ function diffAndUpdate<T extends object>(current: T, known: Partial<T>): Partial
     const value = current[key]
     if (dequal(value, known[key])) continue
     changes[key] = value
-    // Each `structuredClone` would leave a buffer behind that the browser frees only minutes later.
+    // Copy with `klona`, because each `structuredClone` would leave a buffer behind that the browser frees
+    // only minutes later.
     known[key] = klona(value)
   }
   return changes
@@ -96,7 +106,7 @@ function diffAndUpdate<T extends object>(current: T, known: Partial<T>): Partial
 /** Rebuilds full frames from the output of `WorkerResponseEncoder`. It must see every response, in order. */
 export class WorkerResponseDecoder {
   private readonly internTable = new InternTable()
-  private last: Frame | null = null
+  private lastFrame: Frame | null = null
 
   decode(reply: EncodedWorkerResponse): WorkerResponseEnvelope {
     if (reply.kind !== 'response') return reply
@@ -105,20 +115,20 @@ export class WorkerResponseDecoder {
   }
 
   private decodeFrame({ internUpdate, clients, ...frame }: EncodedFrame): Frame {
-    const { last, internTable } = this
+    const { lastFrame, internTable } = this
     const { get } = internTable
     internTable.update(internUpdate)
-    // The first frame is sent whole, and so is each new server.
-    this.last = {
-      ...last,
+    // The cast is safe: the first frame is sent whole, and so is each new server.
+    this.lastFrame = {
+      ...lastFrame,
       ...frame,
       clients:
         clients?.map((client) => ({ ...client, open: client.open.map(get), done: client.done.map(get) })) ??
-        last?.clients,
+        lastFrame?.clients,
       inFlightMessages: frame.inFlightMessages.map(get),
-      servers: frame.servers.map((changes, i) => this.decodeServer(last?.servers[i], changes)),
+      servers: frame.servers.map((changes, i) => this.decodeServer(lastFrame?.servers[i], changes)),
     } as Frame
-    return this.last
+    return this.lastFrame
   }
 
   private decodeServer(before: ServerViewModel | undefined, changes: EncodedServer) {
@@ -144,7 +154,7 @@ export interface InternTableUpdate {
 class ObjectInterner {
   private readonly interned = new Map<object, { readonly id: number; isUsed: boolean }>()
   private added: [number, object][] = []
-  private last = 0
+  private lastId = 0
 
   readonly intern = <T extends object>(value: T): InternedId<T> => {
     const known = this.interned.get(value)
@@ -152,7 +162,7 @@ class ObjectInterner {
       known.isUsed = true
       return known.id as InternedId<T>
     }
-    const id = ++this.last
+    const id = ++this.lastId
     this.interned.set(value, { id, isUsed: true })
     this.added.push([id, value])
     return id as InternedId<T>

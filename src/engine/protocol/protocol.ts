@@ -1,4 +1,8 @@
-// The requests that the main thread sends to a simulation or trace worker, and the frames that it gets back.
+// The requests that the page sends to a simulation or trace worker, and the responses that it gets back.
+//
+// A run is a sequence of *events*: a message arrives, a timer fires, or a scripted *intervention*, such as a
+// crash, happens. *Facts* record what happened in an event. A *frame* is the cluster's state between two
+// events. All times are in simulated µs.
 
 import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.ts'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
@@ -26,6 +30,7 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Topology } from '#core/simulation/model/topology.ts'
 
+/** A kind of event that playback can jump to, such as an election win or a commit. */
 export type { SeekableEventKind as Landmark }
 
 /**
@@ -36,8 +41,8 @@ export interface FrameSource {
   /**
    * Returns the frame at a position.
    * @param request.lastDelta The sequence number of the last `RunRecordsDelta` that the caller received.
-   * @param request.breakpoints Stops short of the position, at the first event since the event count `from` in
-   * which one of the rules takes effect.
+   * @param request.breakpoints Stops short of the position, at the first event since the event count `from`
+   * in which one of the rules takes effect.
    */
   frame(request: {
     position: RunPosition
@@ -46,7 +51,8 @@ export interface FrameSource {
     breakpoints?: { rules: readonly RuleId[]; from: number } | undefined
   }): Frame
   /**
-   * Finds the next or previous event of a given kind, or in which a given rule takes effect.
+   * Finds the next or previous event of a given kind, or in which a given rule of Raft takes effect.
+   * @param request.from The event count to search from, forward (`direction` 1) or backward (−1).
    * @returns `eventCount`, the position just after the match (`null` if none), and how far the search looked.
    * `eventCount` is `'later'` if the worker ran out of time; repeat the request to continue.
    */
@@ -55,15 +61,11 @@ export interface FrameSource {
     searchedTo: Micros
   }
   /**
-   * Returns the index of the event that added an entry to a server's log, or −1 if it was there from the
-   * start.
+   * Returns the index of the event that added an entry to a server's log, or −1 if the entry is missing or
+   * was there from the start.
    */
   origin(request: { eventCount: number; server: ServerId; index: LogIndex }): { event: number }
-  /**
-   * Returns the events that led to the violation at `event`, oldest first. With
-   * `of: 'event'`, returns the event itself and its chain of causes instead, newest first. With `of: 'quorum'`,
-   * returns the faults that keep a leader or a candidate from a quorum after the event.
-   */
+  /** Returns the causes of something at `event`. `of` says of what, and defaults to `'violation'`. */
   causes(request: { event: number; of?: CauseTopic }): { links: readonly CausalEvent[] }
 }
 
@@ -78,7 +80,9 @@ export interface SimulationWorkerApi extends FrameSource {
    * the request to continue.
    */
   hash(request: { position: RunPosition }): { hash: number | 'later' }
-  /** Returns an earlier event with the rules that it evaluated, by replaying it. `null` if the run is shorter. */
+  /**
+   * Returns an earlier event with the rules that it evaluated, by replaying it. `null` if the run is shorter.
+   */
   event(request: { event: number }): { executed: ExecutedEvent | null }
   /** Predicts, for each server, whether it would win an election started at `position`. */
   winners(request: { position: RunPosition }): { electionForecasts: readonly ElectionForecast[] }
@@ -90,7 +94,9 @@ export interface SimulationWorkerApi extends FrameSource {
   differences(request: { from: SimulationConfig; until: Micros }): RunDifferences
 }
 
-/** The further requests that a worker answers when a learner's program takes the place of the built-in Raft. */
+/**
+ * The further requests that a worker answers when a learner's program takes the place of the built-in Raft.
+ */
 export interface ProgramWorkerApi {
   /** Sets the lines of the program, and the indexes of further events, after which playback pauses. */
   pauseAt(request: { lines: readonly number[]; events: readonly number[] }): { isSet: true }
@@ -151,6 +157,7 @@ export type WorkerResponseEnvelope =
  */
 export interface LogWindow {
   readonly first: LogIndex | 'head'
+  /** The number of log indexes in the range. */
   readonly columns: number
 }
 
@@ -159,6 +166,7 @@ export const SMALLEST_LOG_WINDOW: LogWindow = { first: 'head', columns: 1 }
 
 /** Everything the UI needs to draw the cluster at one position in a run. */
 export interface Frame {
+  /** The revision number of the scenario, by which the page recognizes frames from before an edit. */
   readonly epoch: number
   /** The number of events processed. */
   readonly eventCount: number
@@ -185,12 +193,16 @@ export interface Frame {
   readonly cuts: ClusterSummary['cuts']
   /** The directed links with their own network settings. */
   readonly links: ClusterSummary['links']
-  /** The sites and the clients' places. */
+  /** The sites (such as data centers) that the cluster is spread over, and where the clients are. */
   readonly topology: Topology
   readonly clients: readonly ClientViewModel[]
   readonly settings: Settings
+  /** The first index of the requested `LogWindow`, with `'head'` resolved to a number. */
   readonly firstLogIndex: LogIndex
-  /** The last processed event, or `null` at the start. Recorded traces lack its trigger and steps. */
+  /**
+   * The last processed event, or `null` at the start. Recorded traces lack its trigger (`what`) and its
+   * `inputs`.
+   */
   readonly lastEvent: (Omit<ExecutedEvent, 'what' | 'inputs'> & Partial<ExecutedEvent>) | null
   /** The rule whose breakpoint stopped this frame at `lastEvent`, if any. */
   readonly breakpoint?: RuleId | null
@@ -200,13 +212,21 @@ export interface Frame {
   readonly end: Omit<SimulationEndInfo<unknown>, 'verdict'> | null
   /** The violation first detected in the last event, if any. */
   readonly violation: SafetyViolation | null
-  /** The faults that this violation, or else the last event's failed invariant, does not need. */
+  /**
+   * The bugs and faults without which this violation, or else the last event's failed invariant, still
+   * happens.
+   */
   readonly harmlessFaults?: HarmlessFaults
   readonly safety: SafetyCheckSummary
-  /** Why there have been elections lately, if there have. A trace and a learner's program are not diagnosed. */
+  /**
+   * Why there have been elections lately, if there have. A trace and a learner's program are not diagnosed.
+   */
   readonly diagnosis?: ElectionDiagnosis | null
+  /** The records of the run that the page does not have yet. */
   readonly recordDelta: RunRecordsDelta
-  /** Set if the servers run a learner's program. Build Raft defines its contents. */
+  /**
+   * Set if the servers run a learner's program. Build Raft, the programming exercise, defines its contents.
+   */
   readonly program?: object
 }
 
@@ -215,7 +235,9 @@ export interface Frame {
  */
 export interface ServerViewModel {
   readonly id: ServerId
-  /** The state that a recorded trace does not show. Its fields hold placeholders, which must not be displayed. */
+  /**
+   * The state that a recorded trace does not show. Its fields hold placeholders, which must not be displayed.
+   */
   readonly unknown?: readonly ('term' | 'vote' | 'role' | 'commit' | 'log')[]
   readonly state: 'up' | 'down' | 'paused'
   readonly role: Role
@@ -231,8 +253,10 @@ export interface ServerViewModel {
   /** When the election timer fires; Infinity if it is not running. */
   readonly electionDue: Micros
   readonly electionSetAt: Micros
+  /** How fast the server's clock runs, relative to simulation time. */
   readonly clockRate: number
   readonly peers: readonly PeerViewModel[]
+  /** The state machine's keys and values. */
   readonly store: readonly (readonly [string, string])[]
   /** The entries in the requested `LogWindow`. */
   readonly entries: readonly LogEntry[]
@@ -264,7 +288,9 @@ export interface ServerViewModel {
   readonly diskLatency: Micros | null
   /** When the server's disk recovers from a stall, or `null` if it is not stalled. */
   readonly stalledUntil: Micros | null
-  /** When the page cache is due to be flushed, and the last log index on disk. `null` if nothing is unsynced. */
+  /**
+   * When the page cache is due to be flushed, and the last log index on disk. `null` if nothing is unsynced.
+   */
   readonly cache: { readonly flushAt: Micros; readonly syncedIndex: LogIndex } | null
   /** The disk write in progress, or `null` if there is none (Thesis §10.2.1). */
   readonly writing: DiskWriteViewModel | null
@@ -302,8 +328,10 @@ export interface MembershipViewModel {
 
 /** A client session in a server's state machine, used to detect duplicate commands (Thesis §6.3). */
 export interface ClientSessionViewModel {
+  /** The session's ID, which is the index of the entry that registered it. */
   readonly session: LogIndex
   readonly client: ClientId
+  /** The index of the last entry that used the session. */
   readonly usedAt: LogIndex
   /** The serial numbers of the commands whose responses are cached. */
   readonly answers: readonly number[]
@@ -332,6 +360,7 @@ export interface LeaderViewModel {
   readonly change: {
     readonly target: readonly ServerId[]
     readonly learners: readonly ServerId[]
+    /** The current round of catching up, which ends when the learners have the entries through `upTo`. */
     readonly round: number
     readonly upTo: LogIndex
     readonly due: Micros
@@ -373,11 +402,17 @@ export interface PeerViewModel {
   readonly sending: { readonly offset: number; readonly bytes: number } | null
 }
 
-/** The display state of one client: the server it believes is leader, and its pending and completed operations. */
+/**
+ * The display state of one client: the server it believes is leader, and its pending and completed
+ * operations.
+ */
 export type ClientViewModel = Readonly<
   Pick<Client, 'id' | 'leader'> & Record<'open' | 'done', readonly ClientOperation[]>
 > & {
-  /** How many requests it has sent to each server, starting at S1. This determines the `MessageId` of the next one. */
+  /**
+   * How many requests it has sent to each server, starting at S1. This determines the `MessageId` of the next
+   * one.
+   */
   readonly requestCounts: readonly number[]
 }
 
@@ -388,7 +423,10 @@ export type ClientViewModel = Readonly<
 export interface RunRecordsDelta {
   /** This update's sequence number. The page sends it back with its next request, as an acknowledgment. */
   readonly number: number
-  /** The index of the first event that this update covers. Cached records from there on are replaced. */
+  /**
+   * The index of the first event that this update covers. Cached records from there on are replaced, so
+   * `-Infinity` replaces them all.
+   */
   readonly from: number
   /** The index of the first event that this update does not cover. */
   readonly upTo: number
@@ -404,4 +442,12 @@ export interface RunRecordsDelta {
 }
 
 /** What a list of causes explains. */
-export type CauseTopic = 'violation' | 'event' | 'quorum'
+export type CauseTopic =
+  /** The safety violation at an event. The list has the events that led to it, oldest first. */
+  | 'violation'
+  /** An event. The list has the event itself and its chain of causes, newest first. */
+  | 'event'
+  /**
+   * Why a leader or a candidate lacks a quorum after an event. The list has the faults that keep it from one.
+   */
+  | 'quorum'

@@ -1,3 +1,6 @@
+// The worker's side of the request/response protocol with the page. A request's `kind` names the method to
+// call.
+
 import { type EncodedWorkerResponse, WorkerResponseEncoder } from '../protocol/encoding.ts'
 import type {
   FrameSource,
@@ -7,13 +10,15 @@ import type {
   WorkerResponseMap,
 } from '../protocol/protocol.ts'
 
+/** A method for each kind of request that a worker supports. */
 type Handlers = {
   [Kind in WorkerRequest['kind']]?: (
     request: WorkerRequestParams[Kind],
   ) => WorkerResponseMap[Kind] | Promise<WorkerResponseMap[Kind]>
 }
 
-const call = <Kind extends WorkerRequest['kind']>(
+/** Calls the method for a request, or returns `undefined` if `source` has none. */
+const callHandler = <Kind extends WorkerRequest['kind']>(
   source: Handlers,
   kind: Kind,
   request: WorkerRequestParams[Kind],
@@ -30,7 +35,7 @@ export function createWorkerRequestHandler(
   const encoder = new WorkerResponseEncoder()
   return async ({ data: { id, request } }: { data: WorkerRequestEnvelope }): Promise<void> => {
     try {
-      const result = call(source, request.kind, request)
+      const result = callHandler(source, request.kind, request)
       if (result === undefined) return post({ id, kind: 'unsupported' })
       const response = result instanceof Promise ? await result : result
       post(encoder.encode({ id, kind: 'response', response }))

@@ -1,3 +1,7 @@
+// Builds a *frame*: the plain data about the simulated cluster at one position that the worker posts to the
+// page to be drawn. A `Host` is a simulated machine, with a Raft server, a disk and a clock of its own. That
+// clock may run fast or slow, so the server's deadlines are converted to simulation time.
+
 import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import { findViolationAtEvent, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '#analysis/queries/world.ts'
@@ -37,7 +41,14 @@ import type {
 
 const MAX_MESSAGES_PER_FRAME = 600
 
-/** Builds the `Frame`, the data the UI draws, for the simulation state at `history`'s current position. */
+/**
+ * Builds the frame for `history`'s current position.
+ * @param epoch The revision number of the scenario.
+ * @param time The simulated time to show, which may lie after the last event.
+ * @param reached Whether this is the requested position, as opposed to progress toward it.
+ * @param window The range of log entries to include.
+ * @param recordDelta The records of messages and events that the page does not have yet.
+ */
 export function buildFrame(
   history: SafetyCheckedSimulationHistory,
   epoch: number,
@@ -91,11 +102,13 @@ export function buildFrame(
   }
 }
 
+/** Returns the first index of a log window. A `'head'` window scrolls along with the longest log. */
 function firstVisibleIndex({ first, columns }: LogWindow, world: World): LogIndex {
   if (first !== 'head') return first
-  const longest = Math.max(...world.hosts.map((host) => host.server.log.length))
+  const longestLogLength = Math.max(...world.hosts.map((host) => host.server.log.length))
   // Leave one empty column for the nextIndex marker.
-  return logIndex(Math.max(1, longest + 2 - columns))
+  const lastVisibleIndex = longestLogLength + 1
+  return logIndex(Math.max(1, lastVisibleIndex - columns + 1))
 }
 
 /** The number of entries in the miniature log under each server. */
@@ -103,6 +116,7 @@ const LOG_TAIL_LENGTH = 12
 
 const MAX_INBOX_MESSAGES = 60
 
+/** A shared empty list, which saves an allocation per server and frame. */
 const NONE: readonly never[] = []
 
 /** Builds the data that the UI shows for one simulated server, including the requested range of its log. */
@@ -112,17 +126,18 @@ export function buildSimulatedServerViewModel(
   flights: readonly InFlightMessage[],
   { first, columns }: { readonly first: LogIndex; readonly columns: number },
 ): ServerViewModel {
-  const { server, clock, up, paused } = host
+  const { server, clock, up } = host
   const { log } = server
   return {
     id: server.id,
-    state: up ? (paused ? 'paused' : 'up') : 'down',
+    state: getHostState(host),
     role: server.role,
     currentTerm: server.currentTerm,
     votedFor: server.votedFor,
     ...(server.role === 'candidate' && !server.hasOwnVote && { lacksOwnVote: true }),
     leaderId: server.leaderId,
-    // A crash forgets it, but a scenario may give one to a server that starts out crashed.
+    // commitIndex is volatile, so a crashed server shows only what its snapshot covers. Its own field cannot
+    // be used, because a scenario may set it on a server that starts out crashed.
     commitIndex: up ? server.commitIndex : lastSnapshotIndex(server),
     lastApplied: server.lastApplied,
     lastIndex: lastIndex(log),
@@ -149,6 +164,11 @@ export function buildSimulatedServerViewModel(
     followerReads: server.followerReads,
     leaderState: server.role === 'leader' ? buildLeaderState(host, settings, now) : null,
   }
+}
+
+function getHostState({ up, paused }: Host): ServerViewModel['state'] {
+  if (!up) return 'down'
+  return paused ? 'paused' : 'up'
 }
 
 function buildPeer({ clock }: Host, peer: Server['peers'][number]): PeerViewModel {
@@ -225,6 +245,7 @@ function buildLeaderState({ server, clock }: Host, settings: Settings, now: Micr
     change: change === null ? null : buildMembershipChange(change, clock),
     reads: reads.map((read) => ({
       ...read,
+      // A peer confirms a read by acknowledging an RPC that was sent after the read started (Thesis §6.4).
       confirmedBy: server.peers.filter(({ ackedRpc }) => ackedRpc > read.after).map(({ id }) => id),
     })),
     hasCommittedInTerm: hasCommittedInCurrentTerm(server),
@@ -245,8 +266,9 @@ function buildMembershipChange(
 /** Returns the terms of the last few entries of `log`, oldest first, for the miniature log under a server. */
 export function getTermsOfLastLogEntries(log: Log): Term[] {
   const tail: Term[] = []
-  for (let i = Math.max(log.base, log.length - LOG_TAIL_LENGTH) + 1; i <= log.length; i++)
-    tail.push(termAt(log, logIndex(i)))
+  // The entries up to `log.base` have been compacted into a snapshot.
+  const firstIndex = Math.max(log.base, log.length - LOG_TAIL_LENGTH) + 1
+  for (let i = firstIndex; i <= log.length; i++) tail.push(termAt(log, logIndex(i)))
   return tail
 }
 
@@ -265,7 +287,9 @@ function findPendingTruncation(server: Server, flights: readonly InFlightMessage
   return null
 }
 
-/** Whether a request would pass the term check and the consistency check. Compacted entries always match (§7). */
+/**
+ * Whether a request would pass the term check and the consistency check. Compacted entries always match (§7).
+ */
 function wouldAccept(
   { currentTerm, log }: Server,
   { term, prevLogIndex, prevLogTerm }: AppendEntries,

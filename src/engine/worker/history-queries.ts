@@ -1,3 +1,6 @@
+// Answers two questions about a simulation's past for the page: which events led to a safety violation, and
+// which event put an entry into a server's log.
+
 import { type CausalEvent, findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
 import { findViolationAtEvent } from '#analysis/queries/safety.ts'
 import { logHasEntry } from '#analysis/queries/world.ts'
@@ -6,15 +9,15 @@ import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history
 import { termAt } from '#core/raft/model/log.ts'
 
 /**
- * Lists the events that led to a violation at the given event index, or none if there is no violation. Either the
- * safety checker found it, or a server reported it with an `Impossible` fact.
+ * Lists the events that led to a violation at the given event index, or none if there is no violation. Either
+ * the safety checker found it, or a server reported it with an `Impossible` fact.
  */
 export function findViolationCauses(history: SafetyCheckedSimulationHistory, event: number): CausalEvent[] {
   const violation = findViolationAtEvent(history, event)
   if (violation !== null) return findEventsBehindViolation(history, { ...violation, violation })
 
-  // A server reports `Impossible` when it reaches a state that correct Raft rules out. That halts the run, so the fact
-  // is found at the history's end, and not among the checker's violations.
+  // A server reports `Impossible` when it reaches a state that correct Raft rules out. That halts the run, so
+  // the fact is found at the history's end, and not among the checker's violations.
   const { end } = history
   if (end?.event !== event || end.fact?.kind !== 'Impossible') return []
   const { at } = end
@@ -28,11 +31,13 @@ export function findViolationCauses(history: SafetyCheckedSimulationHistory, eve
   })
 }
 
-const NO_EVENT = -1
+/** The event index with which a search of the history reports that it found nothing. */
+export const NO_EVENT = -1
 
 /**
  * Returns the index of the event that gave a server a log entry, or the snapshot that ends with that entry.
- * Returns `NO_EVENT` (−1) if the entry is missing or was there from the start. Changes the history's position.
+ * Returns `NO_EVENT` (−1) if the entry is missing or was there from the start. Changes the history's
+ * position.
  * @param eventCount The position to search backward from, as a number of processed events.
  */
 export function findEventThatAddedLogEntry(

@@ -1,9 +1,20 @@
+// Keeps the page's copy of a run's *records* in sync with the worker's. Records are the run's messages,
+// server status changes and facts (structured notes of what happened in each event).
+//
+// Each response carries one numbered batch, which covers the events from `from` up to but not including
+// `upTo`. The page's next request acknowledges that number. If it does not, the batches start over.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { MessageRecord, RunRecords } from '#core/simulation/history/records.ts'
 import type { RunRecordsDelta } from '../protocol/protocol.ts'
 
 /** The approximate maximum number of records of each type per response, to keep the UI responsive. */
 const RECORDS_PER_BATCH = 2000
+
+/**
+ * The `from` of a batch that starts over. It precedes every event, so the page discards all of its records.
+ */
+const BEFORE_ALL_EVENTS = -Infinity
 
 type RecordBatch = Pick<
   RunRecordsDelta,
@@ -23,50 +34,56 @@ export interface RunRecordsSource
 
 /** Splits the recorded messages, facts and status changes into batches to send to the main thread. */
 export class RunRecordsBatcher {
-  /** The sequence number of the last batch. */
-  private number = 0
+  private lastBatchNumber = 0
   /** The index of the first event whose records have not been sent to the main thread. */
-  private upTo = 0
-  private recording: RunRecordsSource | null = null
+  private firstUnsentEvent = 0
+  private lastRecording: RunRecordsSource | null = null
 
   /**
-   * Returns the next batch of records. Starts over if the main thread has not acknowledged the previous
-   * batch.
+   * Returns the next batch of records. It starts over if `acknowledged` is not the last batch's number, if
+   * the recording has been replaced, or if records were evicted before they could be sent.
    */
   next(recording: RunRecordsSource, acknowledged: number): RecordBatch {
     const { messages, facts, statusChanges, completeFromEvent, end } = recording
     const isContinuation =
-      acknowledged === this.number && recording === this.recording && this.upTo >= completeFromEvent
-    const from = isContinuation ? this.upTo : -Infinity
+      acknowledged === this.lastBatchNumber &&
+      recording === this.lastRecording &&
+      this.firstUnsentEvent >= completeFromEvent
+    const from = isContinuation ? this.firstUnsentEvent : BEFORE_ALL_EVENTS
+    // Whatever the size limit, a batch covers at least one event, and all events whose records are
+    // incomplete.
     const minEnd = Math.max(completeFromEvent, from + 1)
     const upTo = Math.min(
       end,
       ...[messages, facts, statusChanges].map((list) => findBatchEnd(list, from, minEnd)),
     )
-    const part = <T extends EventRecord>(list: readonly T[]) =>
-      list.slice(countTo(list, from), countTo(list, upTo))
-    this.number++
-    this.upTo = upTo
-    this.recording = recording
+    const sliceBatch = <T extends EventRecord>(list: readonly T[]) =>
+      list.slice(countRecordsBefore(list, from), countRecordsBefore(list, upTo))
+    this.lastBatchNumber++
+    this.firstUnsentEvent = upTo
+    this.lastRecording = recording
     // A full resend already includes the changes.
     if (!isContinuation) recording.changed.clear()
     return {
-      number: this.number,
+      number: this.lastBatchNumber,
       from,
       upTo,
-      messages: part(messages),
+      messages: sliceBatch(messages),
       changed: drainChangedMessages(recording),
-      facts: part(facts),
-      statusChanges: part(statusChanges),
+      facts: sliceBatch(facts),
+      statusChanges: sliceBatch(statusChanges),
     }
   }
 
   /** Marks the records from `event` onward to be sent again. */
   invalidateFrom(event: number): void {
-    this.upTo = Math.min(this.upTo, event)
+    this.firstUnsentEvent = Math.min(this.firstUnsentEvent, event)
   }
 }
 
+/**
+ * Removes up to one batch of messages from `recording.changed`, and returns those that are still recorded.
+ */
 function drainChangedMessages(recording: RunRecordsSource): MessageRecord[] {
   const records: MessageRecord[] = []
   for (const serial of recording.changed) {
@@ -82,14 +99,14 @@ interface EventRecord {
   readonly event: number
 }
 
-const countTo = (list: readonly EventRecord[], event: number): number =>
+const countRecordsBefore = (list: readonly EventRecord[], event: number): number =>
   countLeadingMatches(list, (record) => record.event < event)
 
 /**
  * Returns the index of the event at which to end a batch of records so that it stays within the size limit.
- * The result is at least `minEnd`.
+ * The result is at least `minEnd`, and is `Infinity` if all remaining records fit.
  */
 function findBatchEnd(list: readonly EventRecord[], from: number, minEnd: number): number {
-  const after = list[countTo(list, from) + RECORDS_PER_BATCH]
-  return after === undefined ? Infinity : Math.max(minEnd, after.event)
+  const firstExcess = list[countRecordsBefore(list, from) + RECORDS_PER_BATCH]
+  return firstExcess === undefined ? Infinity : Math.max(minEnd, firstExcess.event)
 }

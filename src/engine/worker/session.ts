@@ -1,3 +1,11 @@
+// Answers the page's requests inside the simulation worker. `SimulationWorkerApi` documents each of them. The
+// main one is for a *frame*: the cluster's state at a position, along with new *records* of the run's
+// messages and events.
+//
+// Seeking, searching and hashing stop after a time slice, so that the worker stays responsive. The response
+// then says that it is incomplete (`reached: false` or `'later'`), and the page repeats the request to
+// continue.
+
 import { answerClusterQuestion } from '#analysis/ask/ask.ts'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
@@ -21,7 +29,7 @@ import type {
   WorkerResponseMap,
 } from '../protocol/protocol.ts'
 import { buildFrame } from './frame.ts'
-import { findEventThatAddedLogEntry, findViolationCauses } from './history-queries.ts'
+import { findEventThatAddedLogEntry, findViolationCauses, NO_EVENT } from './history-queries.ts'
 import { RunRecordsBatcher } from './record-sync.ts'
 
 /** The real time spent on a request before a partial result is returned. */
@@ -31,17 +39,22 @@ const SEEK_TIME_SLICE_MS = 60
 /** The distance, in events, from which a change of position counts as a jump rather than as playback. */
 const MAX_NEARBY_EVENTS = 100
 
-/**
- * Handles the simulation worker's requests. It owns the history of the loaded scenario, and time-slices long
- * computations to stay responsive.
- */
+const CAUSE_FINDERS = {
+  event: findCheckedEventCauses,
+  quorum: findQuorumCauses,
+  violation: findViolationCauses,
+}
+
+/** Owns the history of the loaded scenario, which simulates it on demand and can seek to any position. */
 export class SimulationWorkerSession implements SimulationWorkerApi {
   private scenario: Scenario | null = null
   private history: SafetyCheckedSimulationHistory | null = null
   private diagnoser: ElectionDiagnoser | null = null
   private epoch = 0
   private readonly recordSync = new RunRecordsBatcher()
-  /** Whether the page is still waiting for a position: the last frame fell short of it, or none has been sent. */
+  /**
+   * Whether the page is still waiting for a position: the last frame fell short of it, or none has been sent.
+   */
   private isSeeking = true
   /** The position of the last frame sent, as a number of processed events. */
   private lastEventCount = 0
@@ -49,10 +62,10 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   private readonly hashes = new Map<string, Generator<void, number>>()
   /** Returns the real time in ms. It affects how much work a request does, never the results. */
   private readonly clock: () => number
-  private readonly budget: SimulationHistoryMemoryLimits | undefined
+  private readonly memoryLimits: SimulationHistoryMemoryLimits | undefined
 
-  constructor(clock = () => performance.now(), budget?: SimulationHistoryMemoryLimits) {
-    this.budget = budget
+  constructor(clock = () => performance.now(), memoryLimits?: SimulationHistoryMemoryLimits) {
+    this.memoryLimits = memoryLimits
     this.clock = clock
   }
 
@@ -63,7 +76,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     } else {
       this.history = this.createHistory(scenario)
     }
-    // A diagnosis replays events, and assumes that the servers follow Raft.
+    // Explain elections only for the built-in Raft, and not when `history.raft` replaces it with a learner's
+    // program. A diagnosis replays events, and assumes that the servers follow Raft.
     this.diagnoser = this.history.raft === undefined ? new ElectionDiagnoser(this.history) : null
     this.hashes.clear()
     this.scenario = scenario
@@ -72,7 +86,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   }
 
   protected createHistory(scenario: Scenario): SafetyCheckedSimulationHistory {
-    return createSafetyCheckedHistory(scenario, this.budget)
+    return createSafetyCheckedHistory(scenario, this.memoryLimits)
   }
 
   private requireHistory(): SafetyCheckedSimulationHistory {
@@ -82,49 +96,57 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
 
   frame({ position, window, lastDelta, breakpoints }: WorkerRequestParams['frame']): Frame {
     const history = this.requireHistory()
-    const isOutOfTime = this.timer(this.isSeeking ? SEEK_TIME_SLICE_MS : TIME_SLICE_MS)
+    const isOutOfTime = this.startTimer(this.isSeeking ? SEEK_TIME_SLICE_MS : TIME_SLICE_MS)
     const hasArrived = history.goTo(position, isOutOfTime)
     const breakpoint = breakpoints
       ? history.rewindToFirstRuleEffect(breakpoints.rules, breakpoints.from)
       : null
     const reached = hasArrived || breakpoint !== null
-    const eventCount = history.world.eventCount
     this.isSeeking = !reached
-    // Answer a jump immediately. Rebuild the surrounding records only if the user stays nearby.
-    const isNearby = Math.abs(eventCount - this.lastEventCount) < MAX_NEARBY_EVENTS
-    const isRecorded =
-      !reached ||
-      history.isRecordedAround(eventCount) ||
-      (isNearby && history.record(eventCount, isOutOfTime))
+    const { eventCount } = history.world
+    const isRecordingPending = reached && !this.recordAround(eventCount, isOutOfTime)
     this.lastEventCount = eventCount
+    // Recording replays events, which moves the history away from the position.
     if (history.world.eventCount !== eventCount) history.seek(eventCount)
     const diagnosis = reached ? (this.diagnoser?.diagnose() ?? null) : null
     const batch = this.recordSync.next(history.recording, lastDelta)
     const { end, changed } = history.recording
-    const unfinished = !isRecorded || batch.upTo < end || changed.size > 0
+    const unfinished = isRecordingPending || batch.upTo < end || changed.size > 0
     const recordDelta = { ...batch, knownTo: history.knownTo, unfinished }
+    // A frame shows the requested time if the run got there, and otherwise the time of its last event.
     const isAtTime = hasArrived && breakpoint === null && position.kind === 'time' && !history.hasEnded()
     const time = isAtTime ? position.at : history.world.now
     return { ...buildFrame(history, this.epoch, time, reached, window, recordDelta), breakpoint, diagnosis }
   }
 
+  /**
+   * Rebuilds the records around a position if they are missing, and returns whether they are complete. After
+   * a jump, it leaves that to the next request, so that the jump is answered at once.
+   */
+  private recordAround(eventCount: number, isOutOfTime: () => boolean): boolean {
+    const history = this.requireHistory()
+    if (history.isRecordedAround(eventCount)) return true
+    const isNearby = Math.abs(eventCount - this.lastEventCount) < MAX_NEARBY_EVENTS
+    return isNearby && history.record(eventCount, isOutOfTime)
+  }
+
   /** Returns a function that reports whether the given time has elapsed. */
-  private timer(milliseconds: number): () => boolean {
+  private startTimer(milliseconds: number): () => boolean {
     const deadline = this.clock() + milliseconds
     return () => this.clock() >= deadline
   }
 
   hash({ position }: WorkerRequestParams['hash']): WorkerResponseMap['hash'] {
     const key = JSON.stringify(position)
-    const steps = this.hashes.get(key) ?? this.beginHash(position)
-    if (steps === null) return { hash: 'later' }
-    this.hashes.set(key, steps)
-    const isOutOfTime = this.timer(TIME_SLICE_MS)
+    const computation = this.hashes.get(key) ?? this.beginHash(position)
+    if (computation === null) return { hash: 'later' }
+    this.hashes.set(key, computation)
+    const isOutOfTime = this.startTimer(TIME_SLICE_MS)
     do {
-      const step = steps.next()
-      if (!step.done) continue
+      const progress = computation.next()
+      if (!progress.done) continue
       this.hashes.delete(key)
-      return { hash: step.value }
+      return { hash: progress.value }
     } while (!isOutOfTime())
     return { hash: 'later' }
   }
@@ -135,14 +157,13 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
 
   event({ event }: WorkerRequestParams['event']): WorkerResponseMap['event'] {
     const history = this.requireHistory()
-    return { executed: history.seek(event + 1) === event + 1 ? history.lastEvent : null }
+    const eventCount = event + 1
+    const isRunLongEnough = history.seek(eventCount) === eventCount
+    return { executed: isRunLongEnough ? history.lastEvent : null }
   }
 
   causes({ event, of = 'violation' }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
-    const find = { event: findCheckedEventCauses, quorum: findQuorumCauses, violation: findViolationCauses }[
-      of
-    ]
-    return { links: find(this.requireHistory(), event) }
+    return { links: CAUSE_FINDERS[of](this.requireHistory(), event) }
   }
 
   winners({ position }: WorkerRequestParams['winners']): WorkerResponseMap['winners'] {
@@ -175,9 +196,13 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return { setup: history.world.setup, state: history.world.snapshot() }
   }
 
+  /**
+   * Starts to hash the state at a position. Returns `null` if the position was not reached within a time
+   * slice.
+   */
   private beginHash(position: RunPosition): Generator<void, number> | null {
     const history = this.requireHistory()
-    return history.goTo(position, this.timer(TIME_SLICE_MS))
+    return history.goTo(position, this.startTimer(TIME_SLICE_MS))
       ? hashWorldStateIncrementally(history.world.snapshot())
       : null
   }
@@ -187,10 +212,10 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     const event =
       direction === -1
         ? history.findPreviousEvent(what, from)
-        : history.findNextEvent(what, from, this.timer(SEEK_TIME_SLICE_MS))
+        : history.findNextEvent(what, from, this.startTimer(SEEK_TIME_SLICE_MS))
     const searchedTo = history.knownTo
     if (event === 'later') return { eventCount: event, searchedTo }
-    return { eventCount: event === -1 ? null : event + 1, searchedTo }
+    return { eventCount: event === NO_EVENT ? null : event + 1, searchedTo }
   }
 }
 
