@@ -1,6 +1,9 @@
-const inlined = document.getElementById('licenses')?.textContent
+const inlinedLicenses = document.getElementById('licenses')?.textContent
 
-/** The address of the licenses of Whitewater and what it bundles. The single-file build holds them in the page. */
-export const LICENSES_URL = inlined
-  ? URL.createObjectURL(new Blob([inlined], { type: 'text/plain' }))
+/**
+ * The URL of the license texts of Whitewater and of the libraries that it bundles. They are normally a file
+ * beside the page. The build that packs the whole app into one HTML file has them in an element instead.
+ */
+export const LICENSES_URL = inlinedLicenses
+  ? URL.createObjectURL(new Blob([inlinedLicenses], { type: 'text/plain' }))
   : './licenses.txt'

@@ -1,4 +1,7 @@
-// The page's side of offline use. A visitor keeps what they have opened, and a teacher saves the whole app.
+// The page's side of offline use. It registers the service worker and asks it for one of two things:
+// - For every visitor, to cache the files that the page has loaded anyway.
+// - For someone who teaches with the app or installs it, to "save the app": to download all of its files, so
+//   that every page works without a connection.
 
 import { createStore } from 'zustand'
 import { activeCatalog } from '#core/i18n/translate.ts'
@@ -7,21 +10,29 @@ import { hasSavedApp, type OfflineRequest, type SaveReport } from './protocol.ts
 import { retryWithBackoff } from './retry.ts'
 import { updateUnsavedApp, watchForUpdates } from './updates.ts'
 
-/** How saving the app is going. `insecure` means plain HTTP, and `unsupported` any other refusal by the browser. */
+/**
+ * How saving the app is going. `insecure` means that the page is served over plain HTTP, which allows no
+ * service worker. `unsupported` means that the browser refuses one for any other reason.
+ */
 export type OfflineStatus = SaveReport | { readonly kind: 'unknown' | 'insecure' | 'unsupported' }
 
-/** The status of `saveAppOffline`. It stays `unknown` in the single file and on the development server. */
+/** The status of `saveAppOffline`. It stays `unknown` in builds that have no service worker. */
 export const offlineStatusStore = createStore<OfflineStatus>(() => ({ kind: 'unknown' }))
 
-/** The delay before a visitor's service worker is registered, so that it does not slow the initial page load. */
+/**
+ * The delay before a visitor's service worker is registered, so that it does not slow the initial page load.
+ */
 const REGISTRATION_DELAY_MS = 4000
-/** A browser may stop a service worker without a word. This is longer than one download may take. */
-const MAX_SILENCE_MS = 90_000
+/**
+ * How long to wait for a progress report before treating the save as interrupted, because a browser may stop
+ * a service worker without notice. This is longer than the download of one file may take.
+ */
+const REPORT_TIMEOUT_MS = 90_000
 
-let registering: Promise<ServiceWorkerRegistration | null> | undefined
+let registrationPromise: Promise<ServiceWorkerRegistration | null> | undefined
 let isSaving = false
 
-/** Keeps the files that this page loads, and saves the whole app once the user presents or installs it. */
+/** Caches the files that this page loads, and saves the whole app once the user presents or installs it. */
 export function enableOfflineSupport(): void {
   if (!hasServiceWorkerScript()) return
   setTimeout(() => void getRegistration(), REGISTRATION_DELAY_MS)
@@ -32,7 +43,10 @@ export function enableOfflineSupport(): void {
   })
 }
 
-/** Downloads whatever is missing of the app in the page's language, and retries until it has it all. Never rejects. */
+/**
+ * Downloads the app's files that are not cached yet, in the page's language, and retries after an
+ * interruption. Progress and the result appear in `offlineStatusStore`. Never rejects.
+ */
 export async function saveAppOffline(): Promise<void> {
   if (isSaving || !hasServiceWorkerScript()) return
   isSaving = true
@@ -44,43 +58,52 @@ export async function saveAppOffline(): Promise<void> {
 
 const setStatus = (status: OfflineStatus): void => offlineStatusStore.setState(status, true)
 
-/** The single-file build and the development server have none. */
+/**
+ * Whether this build has a service worker. The development server and the single-file build (the whole app in
+ * one HTML file) do not.
+ */
 const hasServiceWorkerScript = (): boolean =>
   import.meta.env.PROD && document.querySelector('link[rel=manifest]') !== null
 
-/** Registers the service worker once. Resolves when it is active, or to `null` if the browser does not allow one. */
+/**
+ * Registers the service worker once. Resolves when it is active, or to `null` if the browser does not allow
+ * one.
+ */
 function getRegistration(): Promise<ServiceWorkerRegistration | null> {
-  registering ??= new Promise((resolve) => {
+  registrationPromise ??= new Promise((resolve) => {
     void retryWithBackoff(async () => {
       try {
         resolve(await register())
       } catch (error) {
-        if (!(error instanceof TypeError)) resolve(null)
-        else {
-          // This is how a failed download of the script is reported.
+        // The browser throws a TypeError if the script could not be downloaded, which is worth a retry.
+        if (error instanceof TypeError) {
           setStatus({ kind: 'interrupted' })
           return false
         }
+        resolve(null)
       }
       return true
     })
   })
-  return registering
+  return registrationPromise
 }
 
 async function register(): Promise<ServiceWorkerRegistration | null> {
-  // Tools that block service workers resolve to nothing.
+  // With a tool that blocks service workers, `register` resolves to `undefined`.
   const registration = await navigator.serviceWorker?.register('./service-worker.js')
   if (registration === undefined) return null
   watchForUpdates(registration)
   await whenActive(registration)
   keepLoadedFiles(registration)
-  // The user may have switched to a language that is not saved yet.
+  // Save an already saved app again, because the user may have switched to a language that it lacks.
   if (await hasSavedApp(registration.scope)) void saveAppOffline()
   return registration
 }
 
-/** Unlike `navigator.serviceWorker.ready`, it does not settle for the worker of a deployment in a parent folder. */
+/**
+ * Resolves once this registration has an active worker. `navigator.serviceWorker.ready` would also resolve
+ * for the worker of another copy of the app that is deployed in a parent folder.
+ */
 async function whenActive(registration: ServiceWorkerRegistration): Promise<void> {
   while (registration.active === null) {
     const worker = registration.installing ?? registration.waiting
@@ -89,7 +112,10 @@ async function whenActive(registration: ServiceWorkerRegistration): Promise<void
   }
 }
 
-/** Tells the service worker about the files that it has missed, including any that are still on their way. */
+/**
+ * Asks the service worker to cache this page and every file that it has loaded or will load. The worker does
+ * not see requests that began before it took control of the page.
+ */
 function keepLoadedFiles(registration: ServiceWorkerRegistration): void {
   const keep = (urls: string[]) =>
     registration.active?.postMessage({ kind: 'keep', urls } satisfies OfflineRequest)
@@ -98,23 +124,23 @@ function keepLoadedFiles(registration: ServiceWorkerRegistration): void {
   observer.observe({ type: 'resource', buffered: true })
 }
 
-/** Resolves to `false` if another try may get further. */
+/** Tries once to save the app. Resolves to `false` if that was interrupted and should be retried. */
 async function trySaving(registration: ServiceWorkerRegistration): Promise<boolean> {
   await updateUnsavedApp(registration)
   const result = await requestSave(registration.active)
   setStatus(result)
   if (result.kind !== 'interrupted') return true
-  // A new deployment may have replaced the missing files.
+  // Check for a new version before the retry: a deployment may have removed the files that failed.
   registration.update().catch(() => undefined)
   return false
 }
 
 /** Has the worker download each missing file once, shows its progress, and resolves to its result. */
 function requestSave(worker: ServiceWorker | null): Promise<SaveReport> {
-  const { port1: reports, port2 } = new MessageChannel()
-  worker?.postMessage({ kind: 'save', locale: activeCatalog().locale } satisfies OfflineRequest, [port2])
+  const { port1: reports, port2: workerPort } = new MessageChannel()
+  worker?.postMessage({ kind: 'save', locale: activeCatalog().locale } satisfies OfflineRequest, [workerPort])
   return new Promise<SaveReport>((resolve) => {
-    const startTimer = () => setTimeout(() => resolve({ kind: 'interrupted' }), MAX_SILENCE_MS)
+    const startTimer = () => setTimeout(() => resolve({ kind: 'interrupted' }), REPORT_TIMEOUT_MS)
     let timer = startTimer()
     reports.onmessage = ({ data }: MessageEvent<SaveReport>) => {
       clearTimeout(timer)

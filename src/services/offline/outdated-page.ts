@@ -1,5 +1,6 @@
-// A link or a file that cannot be opened may be from a newer version than the one that is cached, or open in this tab.
-// Nothing in it need say so: a new field in a lesson looks like a mistake, and a new built-in ID like a typo.
+// Checks for a newer version of the app when a link or a file cannot be opened. The link may have been made
+// with a version that is newer than the one cached or running in this tab. The error does not always reveal
+// that: a new field in a lesson looks like a mistake, and a new built-in ID like a typo.
 
 import { t } from '#core/i18n/translate.ts'
 import { safeSessionStorage } from '../persistence/tab-state.ts'
@@ -9,27 +10,36 @@ import { reloadPage } from '../ui-state/reload.ts'
 import { isPresenting, setToast, showToast, uiStore } from '../ui-state/ui-store.ts'
 import { downloadUpdate, offerUpdate } from './updates.ts'
 
-/** How long an error waits for a host that does not answer. */
+/** How long the version check, and so the error message, waits for a host that does not answer. */
 const CHECK_TIMEOUT_MS = 3000
-/** A page that is still here after this long was kept by the user, whom the browser asks about unsaved work. */
+/**
+ * How long to wait for a reload to happen. The browser asks before discarding unsaved work, so a page that is
+ * still running after this time means that the user chose to stay.
+ */
 const RELOAD_TIMEOUT_MS = 5000
-/** Holds the version that this tab last tried to leave, so that a stale cache cannot make it reload forever. */
-const LEFT_VERSION_KEY = 'whitewater.leftVersion'
+/**
+ * The sessionStorage key of the version that this tab last reloaded away from. A tab does that only once per
+ * version, so that a stale cache cannot make it reload forever.
+ */
+const RELOADED_FROM_VERSION_KEY = 'whitewater.leftVersion'
 
 const UPDATING_MESSAGE = t(/* id: updatingForLink */ 'Updating Whitewater to open this link…')
 
 /**
- * Call this before reporting that the link in the URL cannot be opened. If there is a newer version, it reloads the page
- * in that. Otherwise it resolves, as it does if a reload would discard work or interrupt a presentation. Never rejects.
+ * Reloads the page in a newer version, if there is one, unless that would discard work or interrupt a
+ * presentation. Await this before reporting that the link in the URL cannot be opened: it resolves if the
+ * page is staying. Never rejects.
  */
 export async function retryLinkInNewerVersion(): Promise<void> {
   const { signal } = currentBrowserNavigation()
-  const version = getOwnVersion()
+  const version = getRunningVersion()
   const canReload = () => !signal.aborted && !hasVolatileWork() && !isPresenting()
-  if (version === undefined || safeSessionStorage.get(LEFT_VERSION_KEY) === version) return
+  if (version === undefined || safeSessionStorage.get(RELOADED_FROM_VERSION_KEY) === version) return
   if (!(await isOutdated(version)) || !canReload()) return
   showToast(UPDATING_MESSAGE)
-  if ((await prepareUpdate()) && canReload() && safeSessionStorage.set(LEFT_VERSION_KEY, version)) {
+  const isUpdateReady = await prepareUpdate()
+  // Reload only if the attempt can be recorded, since nothing else would prevent a reload loop.
+  if (isUpdateReady && canReload() && safeSessionStorage.set(RELOADED_FROM_VERSION_KEY, version)) {
     reloadPage()
     await new Promise((resolve) => setTimeout(resolve, RELOAD_TIMEOUT_MS))
   }
@@ -37,21 +47,23 @@ export async function retryLinkInNewerVersion(): Promise<void> {
 }
 
 /**
- * Offers a newer version, if there is one, after a file could not be opened. A reload would not open the file again, so
- * that is left to the user. An error that is still shown stays in the toast. Never rejects.
+ * Offers a newer version in a toast, if there is one, after a file could not be opened. It does not reload by
+ * itself, because a reload would not open the file again. If an error toast was showing, the offer repeats
+ * its text. Never rejects.
  */
 export async function offerNewerVersionForFile(): Promise<void> {
-  const version = getOwnVersion()
+  const version = getRunningVersion()
   const { toast } = uiStore.getState()
   if (version === undefined || !(await isOutdated(version)) || !(await prepareUpdate())) return
   if (!isPresenting()) offerUpdate(toast?.tone === 'bad' ? toast.text : '')
 }
 
 /**
- * Returns the path of the page's entry script, whose hash changes with any of the code or the lessons. The single file
- * and the development server have none.
+ * Identifies the running version by the path of the page's entry script, which contains a hash of all the
+ * code and lessons. Returns `undefined` on the development server and in the single-file build, which have no
+ * such script.
  */
-const getOwnVersion = (): string | undefined =>
+const getRunningVersion = (): string | undefined =>
   globalThis.document
     ?.querySelector('script[type=module][src^="./assets/"]')
     ?.getAttribute('src')
@@ -62,7 +74,8 @@ async function isOutdated(version: string): Promise<boolean> {
   if ((await findRegistration())?.waiting) return true
   if (!navigator.onLine) return false
   try {
-    // The service worker's script lists the host's files, and is the one file that it never answers for.
+    // The service worker's script lists the files of the host's current version, so look for this page's
+    // entry script in it. It is also the one file that the service worker never serves from its cache.
     const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS)
     const response = await fetch('./service-worker.js', { cache: 'no-cache', signal })
     const isScript = response.ok && /javascript/.test(response.headers.get('content-type') ?? '')
@@ -72,7 +85,7 @@ async function isOutdated(version: string): Promise<boolean> {
   }
 }
 
-/** Resolves to whether `reloadPage` will now load the newest version. */
+/** Downloads any update. Resolves to whether `reloadPage` will now load the newest version. */
 async function prepareUpdate(): Promise<boolean> {
   const registration = await findRegistration()
   return registration === undefined || downloadUpdate(registration)

@@ -2,8 +2,8 @@ const FIRST_DELAY_MS = 2000
 const MAX_DELAY_MS = 60_000
 
 /**
- * Calls `attempt` until it resolves to `true`. After each failure or rejection it waits twice as long, up to a
- * minute, but no longer than until the connection returns.
+ * Calls `attempt` until it resolves to `true`. After each `false` or rejection it waits twice as long as
+ * before, up to a minute. A wait ends early if the browser comes back online.
  */
 export async function retryWithBackoff(attempt: () => Promise<boolean>): Promise<void> {
   let delayMs = FIRST_DELAY_MS

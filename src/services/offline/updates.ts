@@ -1,3 +1,8 @@
+// Brings a new version of the app to a page that has a service worker. What happens depends on whether the
+// app is "saved", which means that all of its files are cached for offline use:
+// - A saved app loads from the cache, so the new version is downloaded first and then offered in a toast.
+// - Otherwise pages load from the network anyway, so the new service worker takes over without asking.
+
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { currentRoute } from '../routing/navigation.ts'
@@ -7,25 +12,26 @@ import { hasSavedApp } from './protocol.ts'
 import { retryWithBackoff } from './retry.ts'
 
 /**
- * Looks for a new version, and offers it in a toast once it is complete. It never forces a reload, unlike the PWA
- * plugin's `registerSW`, which reloads every tab when one of them accepts an update.
+ * Looks for a new version, and handles it once it has been downloaded. It never forces a reload, unlike
+ * `registerSW` of Vite's PWA plugin, which reloads every tab when one of them accepts an update.
  */
 export function watchForUpdates(registration: ServiceWorkerRegistration): void {
-  const check = () => {
+  const handleWaitingWorker = () => {
     // A first installation also passes through `waiting`, but it has no active worker to replace.
     if (registration.waiting !== null && registration.active !== null) void handleUpdate(registration.scope)
   }
-  const watchInstallation = () => registration.installing?.addEventListener('statechange', check)
+  const watchInstallation = () =>
+    registration.installing?.addEventListener('statechange', handleWaitingWorker)
   registration.addEventListener('updatefound', watchInstallation)
   // The browser's own update check may have started, or finished, before this code runs.
   watchInstallation()
-  check()
+  handleWaitingWorker()
   if (registration.active !== null) void retryWithBackoff(() => downloadUpdate(registration))
 }
 
 /**
- * Has the newest service worker take over, unless the app is saved. Until then pages come from the network, so the
- * worker may be older than the page, and would save the files of another version.
+ * Has the newest service worker take over, unless the app is saved. Call it before saving the app: the page
+ * came from the network, so the active worker may be older and would save the files of another version.
  */
 export async function updateUnsavedApp(registration: ServiceWorkerRegistration): Promise<void> {
   if (await hasSavedApp(registration.scope)) return
@@ -33,9 +39,12 @@ export async function updateUnsavedApp(registration: ServiceWorkerRegistration):
   await activateUpdate()
 }
 
-/** Installs the newest service worker. Resolves to `false` if there is a new version that could not be downloaded. */
+/**
+ * Installs the newest service worker. Resolves to `false` if there is a new version that could not be
+ * downloaded.
+ */
 export async function downloadUpdate(registration: ServiceWorkerRegistration): Promise<boolean> {
-  // Without a connection, the next visit is soon enough to ask.
+  // Ignore a failed check, as when offline. The next visit checks again.
   await registration.update().catch(() => undefined)
   const worker = registration.installing
   if (worker === null) return true
@@ -49,20 +58,19 @@ async function handleUpdate(scopeUrl: string): Promise<void> {
   else await activateUpdate()
 }
 
-/** Shows a toast with a button that reloads the page. `problem` is a sentence about what an update may solve. */
+/**
+ * Shows a toast with a button that reloads the page in the new version.
+ * @param problem An error message to show first, if the update may solve that error.
+ */
 export function offerUpdate(problem = ''): void {
-  // The speaker window is part of a running lecture.
+  // Do not interrupt the window with the presenter's notes, which is part of a running lecture.
   if (currentRoute().kind === 'speaker') return
-  // An error that offers the update already says more.
-  if (problem === '' && uiStore.getState().toast?.action?.run === reloadPage) return
-  showToast(
-    joinSentences(problem, t('A new version of this page is available.')),
-    problem === '' ? 'plain' : 'bad',
-    {
-      label: t('Update now'),
-      run: reloadPage,
-    },
-  )
+  const hasProblem = problem !== ''
+  // A plain offer must not replace a toast that already has a reload button, and may also explain an error.
+  const isReloadOffered = uiStore.getState().toast?.action?.run === reloadPage
+  if (isReloadOffered && !hasProblem) return
+  const text = joinSentences(problem, t('A new version of this page is available.'))
+  showToast(text, hasProblem ? 'bad' : 'plain', { label: t('Update now'), run: reloadPage })
 }
 
 /** Runs `callback` immediately or, in presentation mode, once the presentation ends. */
