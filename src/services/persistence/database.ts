@@ -1,23 +1,28 @@
+// A thin wrapper around IndexedDB, where the user's scenarios and lessons are saved, and a timeout for
+// callers that cannot wait for it indefinitely.
+
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb'
 import { trackWork } from '#engine/client/pending-work.ts'
 
-const STORE = 'works'
+const DATABASE_VERSION = 1
+const STORE_NAME = 'works'
 /** The name of the IndexedDB index that orders records by save time. */
 export const SAVE_TIME_INDEX_NAME = 'savedAt'
 
 type Mode = 'readonly' | 'readwrite'
-type ObjectStore<M extends Mode> = IDBPObjectStore<unknown, [typeof STORE], typeof STORE, M>
+type ObjectStore<M extends Mode> = IDBPObjectStore<unknown, [typeof STORE_NAME], typeof STORE_NAME, M>
 
 /**
  * An IndexedDB database with one object store, opened on first use.
  *
- * WebKit freezes a page's unfinished transactions when it enters the back/forward cache, and their locks then block every
- * other page of the origin. So transactions are aborted at that point, and run again if the page is restored.
+ * WebKit freezes a page's unfinished transactions when it enters the back/forward cache, and their locks then
+ * block every other page of the origin. So transactions are aborted at that point, and run again if the page
+ * is restored.
  */
 export class IndexedDbStore {
   private readonly name: string
   private connection: Promise<IDBPDatabase> | null = null
-  private readonly running = new Set<Abortable>()
+  private readonly activeTransactions = new Set<Abortable>()
   /**
    * A promise that resolves when the page returns from the browser's back/forward cache, or `null` if it is
    * not in that cache.
@@ -26,6 +31,7 @@ export class IndexedDbStore {
 
   constructor(name: string) {
     this.name = name
+    // `persisted` means that the page is entering the back/forward cache, instead of being discarded.
     globalThis.addEventListener?.('pagehide', ({ persisted }) => persisted && this.suspend())
   }
 
@@ -44,33 +50,37 @@ export class IndexedDbStore {
   ): Promise<T> {
     await this.suspension
     const database = await this.open()
+    // Start over if the page entered the back/forward cache while the database was opening.
     if (this.suspension !== null) return this.transact(mode, body)
-    const transaction = database.transaction(STORE, mode, { durability: 'strict' })
-    this.running.add(transaction)
+    const transaction = database.transaction(STORE_NAME, mode, { durability: 'strict' })
+    this.activeTransactions.add(transaction)
     try {
-      const run = async () => body(transaction.store)
-      const [result] = await Promise.all([run(), transaction.done])
+      // The async wrapper turns an exception thrown by `body` into a rejection.
+      const runBody = async () => body(transaction.store)
+      const [result] = await Promise.all([runBody(), transaction.done])
       return result
     } catch (error) {
-      const wasSuspended = !this.running.has(transaction)
+      // `suspend` removes the transactions that it aborts from the set. Those are retried.
+      const wasSuspended = !this.activeTransactions.has(transaction)
       if (wasSuspended) return this.transact(mode, body)
       abort(transaction)
       throw transaction.error ?? error
     } finally {
-      this.running.delete(transaction)
+      this.activeTransactions.delete(transaction)
     }
   }
 
   private open(): Promise<IDBPDatabase> {
-    this.connection ??= openDB(this.name, 1, {
+    this.connection ??= openDB(this.name, DATABASE_VERSION, {
       upgrade: (database) =>
         database
-          .createObjectStore(STORE, { keyPath: 'id' })
+          .createObjectStore(STORE_NAME, { keyPath: 'id' })
           .createIndex(SAVE_TIME_INDEX_NAME, SAVE_TIME_INDEX_NAME),
-      // Another tab is waiting to upgrade or delete the database.
+      // Close the connection when another tab is waiting to upgrade or delete the database.
       blocking: () => this.close(),
       terminated: () => this.close(),
     }).catch((error: unknown) => {
+      // Forget the failure, so that the next transaction tries to open the database again.
       this.connection = null
       throw error
     })
@@ -82,13 +92,14 @@ export class IndexedDbStore {
     this.connection = null
   }
 
+  /** Aborts the active transactions, and holds back new ones until the page is shown again. */
   private suspend(): void {
     const restored = new Promise((resolve) => addEventListener('pageshow', resolve, { once: true }))
     this.suspension = restored.then(() => {
       this.suspension = null
     })
-    this.running.forEach(abort)
-    this.running.clear()
+    this.activeTransactions.forEach(abort)
+    this.activeTransactions.clear()
   }
 }
 
@@ -98,14 +109,17 @@ function abort(transaction: Abortable): void {
   try {
     transaction.abort()
   } catch {
-    // It has already finished or begun to commit, which needs nothing more from this page.
+    // The transaction has already finished or begun to commit, which needs nothing more from this page.
   }
 }
 
 /** How long to wait for browser storage before reporting it unresponsive. The request is not cancelled. */
 export const STORAGE_TIMEOUT_MS = 3000
 
-/** Settles like `promise`, or resolves to `onTimeout()` if that takes more than `ms`. Does not cancel `promise`. */
+/**
+ * Settles like `promise`, or resolves to `onTimeout()` if that takes more than `ms`. Does not cancel
+ * `promise`.
+ */
 export function withTimeout<T, F>(promise: Promise<T>, ms: number, onTimeout: () => F): Promise<T | F> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => resolve(onTimeout()), ms)

@@ -1,3 +1,6 @@
+// Moves files between the page and the user's computer: downloading a scenario (the document that defines a
+// simulation) or any other content, reading a file, and receiving files that are dropped on the window.
+
 import { t } from '#core/i18n/translate.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -8,13 +11,18 @@ import { toScenarioFileName } from './names.ts'
 import type { UnreadableStoredRecord } from './repository.ts'
 import { serializeScenarioCompact } from './scenario-repository.ts'
 
+/** How long a download's blob URL stays valid, which gives the browser time to start reading it. */
+const DOWNLOAD_URL_LIFETIME_MS = 10_000
+
 /** Downloads the run's scenario as a file. Works even if the simulation worker has crashed. */
 export function downloadScenarioBackup(run: Run): void {
   const scenario = getScenarioForExport(run)
   downloadFile(toScenarioFileName(scenario.name), serializeScenarioCompact(scenario))
 }
 
-/** Downloads the run's scenario, set to open at the displayed position, once any pending seek has finished. */
+/**
+ * Downloads the run's scenario, set to open at the displayed position, once any pending seek has finished.
+ */
 export async function downloadCurrentScenario(run: Run): Promise<void> {
   downloadScenario(await waitForScenarioToExport(run))
 }
@@ -37,7 +45,7 @@ export function downloadFile(name: string, content: BlobPart, type = 'applicatio
   anchor.href = url
   anchor.download = name
   anchor.click()
-  setTimeout(() => URL.revokeObjectURL(url), 10_000)
+  setTimeout(() => URL.revokeObjectURL(url), DOWNLOAD_URL_LIFETIME_MS)
 }
 
 /** Resolves to a file's content as a base64 data URL. Rejects if it cannot be read. */
@@ -50,36 +58,36 @@ export const readAsDataUrl = (blob: Blob): Promise<string> =>
   })
 
 /**
- * Calls `onDrop` with the first file dropped on the window, and `onHover` as a dragged file enters or leaves
- * it. Returns a function that removes the listeners.
+ * Calls `onDrop` with the files that are dropped on the window, and `onHover` as a dragged file enters or
+ * leaves it. Returns a function that removes the listeners.
  */
 export function listenForFileDrops(
   onDrop: (file: File, ...others: File[]) => void,
   onHover: (isHovering: boolean) => void,
 ): () => void {
   const holdsFile = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true
-  const over = (event: DragEvent) => {
+  const onDragOver = (event: DragEvent) => {
     if (!holdsFile(event)) return
     event.preventDefault()
     onHover(true)
   }
-  const leave = (event: DragEvent) => {
+  const onDragLeave = (event: DragEvent) => {
     // A null `relatedTarget` means that the pointer left the window, not just an element.
     if (event.relatedTarget === null) onHover(false)
   }
-  const drop = (event: DragEvent) => {
+  const onFileDrop = (event: DragEvent) => {
     if (!holdsFile(event)) return
     event.preventDefault()
     onHover(false)
     const [file, ...others] = event.dataTransfer?.files ?? []
     if (file !== undefined) onDrop(file, ...others)
   }
-  addEventListener('dragover', over)
-  addEventListener('dragleave', leave)
-  addEventListener('drop', drop)
+  addEventListener('dragover', onDragOver)
+  addEventListener('dragleave', onDragLeave)
+  addEventListener('drop', onFileDrop)
   return () => {
-    removeEventListener('dragover', over)
-    removeEventListener('dragleave', leave)
-    removeEventListener('drop', drop)
+    removeEventListener('dragover', onDragOver)
+    removeEventListener('dragleave', onDragLeave)
+    removeEventListener('drop', onFileDrop)
   }
 }

@@ -1,13 +1,18 @@
+// Keeps a student's homework answers in localStorage, and guards against losing them if that is blocked or
+// full. The student can then keep them only in the result file, which is what they hand in to the teacher.
+
 import { t } from '#core/i18n/translate.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { setHasVolatileWork } from '../ui-state/language-switch.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 
+/** Canceling `beforeunload` makes the browser ask the user whether to leave the page. */
 const confirmLeaving = (event: Event) => event.preventDefault()
 
 /**
- * Saves an answer, a challenge's solution or checked code as JSON. If the browser can keep it only in memory, warns the user, and
- * closing the page needs confirmation until `markHomeworkSavedToFile`.
+ * Saves an answer, a challenge's solution or checked code as JSON under `key`. If the browser can keep it
+ * only in memory, warns the user, and asks for confirmation before the page closes, until
+ * `markHomeworkSavedToFile` is called.
  */
 export function saveHomeworkAnswer(key: string, answer: object): void {
   if (safeLocalStorage.set(key, JSON.stringify(answer))) return

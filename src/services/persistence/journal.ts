@@ -1,3 +1,7 @@
+// Reads a journal, the form in which the browser stores an edited scenario together with its undo history. A
+// journal is lines of JSON: the scenario as it was opened, then one line for each edit, undo or redo.
+// Replaying those lines rebuilds the scenario and its history.
+
 import { t } from '#core/i18n/translate.ts'
 import { fillMissingSpeakerNotes, parseScenarioFile } from '#core/scenario/file.ts'
 import { nonNegativeIntegerCodec, timestampCodec } from '#core/scenario/intervention-codec.ts'
@@ -22,11 +26,12 @@ export type EditJournalParseResult =
  * @param view The playback position and selection with which the scenario will open.
  */
 export function parseEditJournal(text: string, view: ScenarioViewState): EditJournalParseResult {
-  const [file = '', ...lines] = upgradeJournal(text).split('\n')
-  const opened = parseScenarioFile(file)
-  if (!opened.ok) return opened
-  let edits = createEditHistory(opened.scenario)
-  const scenarios = [edits.scenario]
+  const [firstLine = '', ...lines] = upgradeJournal(text).split('\n')
+  const original = parseScenarioFile(firstLine)
+  if (!original.ok) return original
+  let edits = createEditHistory(original.scenario)
+  // Undo can bring back any earlier version of the scenario, so all of them are validated.
+  const versions = [edits.scenario]
   for (const [i, line] of lines.entries()) {
     const next = applyJournalLine(edits, line)
     if (next === null)
@@ -35,42 +40,46 @@ export function parseEditJournal(text: string, view: ScenarioViewState): EditJou
         sentence: t('Edit {number} of {count} is damaged.', { number: i + 1, count: lines.length }),
       }
     edits = next
-    scenarios.push(edits.scenario)
+    versions.push(edits.scenario)
   }
   const scenario = { ...edits.scenario, view }
-  return findFirstInvalid([...scenarios, scenario]) ?? { ok: true, edits: { ...edits, scenario } }
+  return findFirstInvalid([...versions, scenario]) ?? { ok: true, edits: { ...edits, scenario } }
 }
 
+/** Returns the history after the operation on one line, or `null` if the line is damaged. */
 function applyJournalLine(edits: EditHistory, line: string): EditHistory | null {
   try {
     const operation: unknown = JSON.parse(line)
-    return isEditOperation(operation) ? upgrade(applyEditOperation(edits, operation)) : null
+    return isEditOperation(operation) ? upgradeEditedScenario(applyEditOperation(edits, operation)) : null
   } catch {
     return null
   }
 }
 
-/** An edit can replace any part of the scenario with one that an older version wrote. */
-function upgrade(edits: EditHistory): EditHistory {
+/**
+ * Converts the scenario to the current format. This is needed after every edit, because a saved edit can
+ * insert data in the format of an older version of the app. Returns `edits` itself if nothing changes.
+ */
+function upgradeEditedScenario(edits: EditHistory): EditHistory {
   const scenario = upgradeScenario(edits.scenario) as Scenario
   const steps = fillMissingSpeakerNotes(scenario.steps) as Scenario['steps']
-  return steps === scenario.steps && scenario === edits.scenario
-    ? edits
-    : { ...edits, scenario: { ...scenario, steps } }
+  const isUnchanged = steps === scenario.steps && scenario === edits.scenario
+  return isUnchanged ? edits : { ...edits, scenario: { ...scenario, steps } }
 }
 
 /**
  * Validates successive versions of a scenario and returns the first error, or `null`. To save time, it skips
- * a version if the next one only appends interventions to it.
+ * a version if the next one only appends to its script (the list of crashes, commands and other
+ * interventions), since validating the next one covers both.
  */
 function findFirstInvalid(
   scenarios: readonly Scenario[],
 ): Extract<ScenarioValidationResult, { ok: false }> | null {
-  const seen = new Set<Scenario>()
+  const validated = new Set<Scenario>()
   for (const [i, scenario] of scenarios.entries()) {
     const next = scenarios[i + 1]
-    if (seen.has(scenario) || (next !== undefined && onlyAppendsToScript(scenario, next))) continue
-    seen.add(scenario)
+    if (validated.has(scenario) || (next !== undefined && onlyAppendsToScript(scenario, next))) continue
+    validated.add(scenario)
     const checked = validateScenario(scenario)
     if (!checked.ok) return checked
   }
@@ -78,12 +87,12 @@ function findFirstInvalid(
 }
 
 function onlyAppendsToScript(before: Scenario, after: Scenario): boolean {
-  const { script, ...rest } = before
-  const keys = Object.keys(rest) as (keyof typeof rest)[]
+  const { script, ...otherFields } = before
+  const keys = Object.keys(otherFields) as (keyof typeof otherFields)[]
   return (
     Array.isArray(script) &&
     Array.isArray(after.script) &&
-    keys.every((key) => after[key] === rest[key]) &&
+    keys.every((key) => after[key] === otherFields[key]) &&
     script.every((item, i) => after.script[i] === item)
   )
 }
@@ -91,10 +100,10 @@ function onlyAppendsToScript(before: Scenario, after: Scenario): boolean {
 function isEditOperation(value: unknown): value is EditOperation {
   if (value === 'undo' || value === 'redo') return true
   const { patches, before, after } = (value ?? {}) as Record<string, unknown>
-  return Array.isArray(patches) && isTimePosition(before) && isTimePosition(after)
+  return Array.isArray(patches) && isStoredPosition(before) && isStoredPosition(after)
 }
 
-function isTimePosition(value: unknown): value is StoredPosition {
+function isStoredPosition(value: unknown): value is StoredPosition {
   const { at, skip } = (value ?? {}) as Record<string, unknown>
   return (
     timestampCodec.validate(at) === null && (skip === null || nonNegativeIntegerCodec.validate(skip) === null)

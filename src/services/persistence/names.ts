@@ -1,3 +1,5 @@
+// Cleans the names and texts that a user types for a scenario, and turns a name into a title or a file name.
+
 import { revealInvisibleChars, sanitizeDisplayName } from '#core/base/visible.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
@@ -16,18 +18,18 @@ export const sanitizeNameInput = (text: string): string =>
  * line breaks.
  */
 export const sanitizeMultilineInput = (text: string, maxLength: number): string =>
-  text
-    .slice(0, maxLength)
-    .replaceAll('\t', ' ')
-    .split('\n')
-    .map((line) => revealInvisibleChars(line).replaceAll('\ufffd', ''))
-    .join('\n')
+  text.slice(0, maxLength).replaceAll('\t', ' ').split('\n').map(removeInvisibleChars).join('\n')
+
+/** `revealInvisibleChars` turns each invisible or control character into U+FFFD, which is then removed. */
+const removeInvisibleChars = (line: string): string => revealInvisibleChars(line).replaceAll('\ufffd', '')
 
 /** Converts a name to a file name: `Log repair, part 2` becomes `log-repair-part-2.whitewater.json`. */
 export const toScenarioFileName = (name: string): string =>
   `${toFileNameStem(translateStoredName(name)) ?? 'scenario'}.whitewater.json`
 
-/** Joins the words of a name with hyphens, in lowercase. Returns `undefined` if it has no letters or digits. */
+/**
+ * Joins the words of a name with hyphens, in lowercase. Returns `undefined` if it has no letters or digits.
+ */
 export const toFileNameStem = (name: string): string | undefined =>
   name
     .toLowerCase()

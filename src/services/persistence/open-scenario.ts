@@ -1,3 +1,9 @@
+// Opens scenarios (the documents that define a simulation) in the simulator, and autosaves the open one, so
+// that switching to another never loses work. A scenario is saved in two places:
+// - In sessionStorage, so that Back and a reload restore it in this tab.
+// - Once it has been edited, also in `scenarioRepository`, which the Scenarios dialog lists.
+// Both hold its journal: the scenario as it was opened, followed by one line of JSON for each edit.
+
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -35,11 +41,13 @@ interface SaveState {
   id: string
   /** The id to save under if another tab has made conflicting edits. */
   conflictCopyId: string
+  /** The URL fragment that the scenario was opened from, if any. */
   link: string | null
   /** The scenario as it was opened, before any edit, serialized as one line of JSON. */
-  opened: string
+  originalJson: string
+  /** When it was last saved, in ms since the Unix epoch. Every save gets a later time than the one before. */
   savedAt: number
-  /** The serialized edit history at the last save, or `null` if nothing has been saved yet. */
+  /** The journal at the last save, or `null` if nothing has been saved yet. */
   savedJournal: string | null
 }
 
@@ -48,7 +56,7 @@ const getSaveState = memoizePerRun(
     id: createRandomId(),
     conflictCopyId: createRandomId(),
     link: null,
-    opened: serializeScenarioCompact(run.state.getState().scenario),
+    originalJson: serializeScenarioCompact(run.state.getState().scenario),
     savedAt: 0,
     savedJournal: null,
   }),
@@ -68,25 +76,31 @@ export function openScenario(run: Run, scenario: Scenario, link: string | null =
   return replaceScenario(run, scenario, null, {
     id: createRandomId(),
     link,
-    opened: serializeScenarioCompact(scenario),
+    originalJson: serializeScenarioCompact(scenario),
   })
 }
 
+/**
+ * Saves the open scenario and opens `scenario` in its place. Resolves when it is displayed.
+ * @param edits The undo history to restore, or `null` for a scenario that has not been edited.
+ */
 function replaceScenario(
   run: Run,
   scenario: Scenario,
   edits: EditHistory | null,
-  identity: Pick<SaveState, 'id' | 'link' | 'opened'>,
+  identity: Pick<SaveState, 'id' | 'link' | 'originalJson'>,
 ): Promise<void> {
   setToast(null)
-  saveOpenScenario(run, identity.id !== getOpenScenarioId(run))
+  const isLeaving = identity.id !== getOpenScenarioId(run)
+  saveOpenScenario(run, isLeaving)
   const saveState = Object.assign(getSaveState(run), identity)
   saveState.conflictCopyId = createRandomId()
   saveState.savedJournal = null
+  // An edited scenario no longer matches its link, so the link is left out of the address bar.
   pushScenarioHistoryEntry(identity.id, edits === null ? identity.link : null)
-  const shown = run.open(scenario, edits)
+  const displayed = run.open(scenario, edits)
   run.state.setState({ replayMismatchWarning: describeOlderEngine(scenario) || null })
-  return shown
+  return displayed
 }
 
 /**
@@ -94,36 +108,39 @@ function replaceScenario(
  * be parsed.
  */
 export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorageScenario): boolean {
-  const read = parseEditJournal(saved.journal, saved.view)
-  if (!read.ok) {
+  const parsed = parseEditJournal(saved.journal, saved.view)
+  if (!parsed.ok) {
     showToast(
       joinSentences(
         t(/* id: savedWorkUnreadable */ 'Your work was saved in this browser, but the page cannot read it.'),
-        read.sentence,
+        parsed.sentence,
       ),
       'bad',
       { label: t('Save to file'), run: () => downloadUnreadableRecords([saved]) },
     )
     return false
   }
-  const { edited, playing, strayed } = { edited: true, playing: false, strayed: null, ...saved }
+  // Only a copy from sessionStorage has these fields. A scenario from the repository was always edited.
+  const defaults = { edited: true, playing: false, strayed: null }
+  const { edited, playing, strayed: savedWarning } = { ...defaults, ...saved }
   const { id, link, journal } = saved
-  const [opened = ''] = journal.split('\n', 1)
-  void replaceScenario(run, read.edits.scenario, edited ? read.edits : null, { id, link, opened })
-  const engine = saved.engine ?? read.edits.scenario.engine
-  const notice = describeOlderEngine({ ...read.edits.scenario, engine })
-  run.state.setState({ playing, replayMismatchWarning: strayed ?? (notice || null) })
+  const { edits } = parsed
+  const [originalJson = ''] = journal.split('\n', 1)
+  void replaceScenario(run, edits.scenario, edited ? edits : null, { id, link, originalJson })
+  const engine = saved.engine ?? edits.scenario.engine
+  const olderEngineNotice = describeOlderEngine({ ...edits.scenario, engine }) || null
+  run.state.setState({ playing, replayMismatchWarning: savedWarning ?? olderEngineNotice })
   return true
 }
 
 /**
  * Saves the open scenario to sessionStorage and, if it was edited, to permanent storage.
- * @param left Whether the user is leaving this scenario. If so, their next visit does not reopen it.
+ * @param isLeaving Whether the user is leaving this scenario. If so, their next visit does not reopen it.
  */
-export function saveOpenScenario(run: Run, left = false): void {
+export function saveOpenScenario(run: Run, isLeaving = false): void {
   const saveState = getSaveState(run)
   const { scenario, operations, edited, replayMismatchWarning } = run.state.getState()
-  const { id, link, opened } = saveState
+  const { id, link, originalJson } = saveState
   saveState.savedAt = Math.max(Date.now(), saveState.savedAt + 1)
   const record: SavedScenario = {
     id,
@@ -132,10 +149,11 @@ export function saveOpenScenario(run: Run, left = false): void {
     acts: scenario.script.length,
     savedAt: saveState.savedAt,
     link,
-    left,
+    left: isLeaving,
     view: getViewStateToSave(run),
-    journal: serializeEditJournal(opened, operations),
-    // Until the user dismisses the notice of an older engine or makes an edit, it returns with the scenario.
+    journal: serializeEditJournal(originalJson, operations),
+    // Keep the scenario's own engine version while a warning is showing, so that the notice about an older
+    // simulation engine appears again on reopening. Dismissing the warning or making an edit ends that.
     engine: replayMismatchWarning === null ? ENGINE_VERSION : scenario.engine,
   }
   saveScenarioToSessionStorage({
@@ -144,23 +162,30 @@ export function saveOpenScenario(run: Run, left = false): void {
     playing: isPlayingOn(run),
     strayed: replayMismatchWarning,
   })
-  if (!edited) return
-  if (left) safeLocalStorage.remove(LAST_SCENARIO_STORAGE_KEY)
-  else
-    safeLocalStorage.set(
-      LAST_SCENARIO_STORAGE_KEY,
-      JSON.stringify({ id, savedAt: record.savedAt, view: record.view }),
-    )
-  const hasEdits = left || record.journal !== saveState.savedJournal
-  saveState.savedJournal = record.journal
-  void watchSave(id, scenarioRepository.save(record, saveState.conflictCopyId, { hasEdits })).then((saved) =>
-    onSaved(run, record, saved),
-  )
+  if (edited) saveToRepository(run, record)
 }
 
+/** Saves an edited scenario permanently, and records whether the next visit should reopen it. */
+function saveToRepository(run: Run, record: SavedScenario): void {
+  const saveState = getSaveState(run)
+  const { id, savedAt, view, journal, left: isLeaving } = record
+  if (isLeaving) safeLocalStorage.remove(LAST_SCENARIO_STORAGE_KEY)
+  else safeLocalStorage.set(LAST_SCENARIO_STORAGE_KEY, JSON.stringify({ id, savedAt, view }))
+  // A save that only updates the playback position needs no protection against the page closing.
+  const hasEdits = isLeaving || journal !== saveState.savedJournal
+  saveState.savedJournal = journal
+  const saving = scenarioRepository.save(record, saveState.conflictCopyId, { hasEdits })
+  void warnIfSaveFails(id, saving).then((result) => onSaved(run, record, result))
+}
+
+/**
+ * After a conflict with another tab, continues under the copy's ID. Confirms saving a scenario that was left.
+ */
 function onSaved(run: Run, record: SavedScenario, { id, problem }: DocumentSaveResult): void {
   const saveState = getSaveState(run)
-  if (id !== record.id && saveState.id === record.id) {
+  const wasSavedAsCopy = id !== record.id
+  const isStillOpen = saveState.id === record.id
+  if (wasSavedAsCopy && isStillOpen) {
     saveState.id = id
     saveState.conflictCopyId = createRandomId()
     replaceScenarioHistoryEntry(id, null)
@@ -174,7 +199,7 @@ function onSaved(run: Run, record: SavedScenario, { id, problem }: DocumentSaveR
 }
 
 function notifySaved(run: Run, { id, name }: SavedScenario): void {
-  const goBack = () => void openSavedScenarioById(run, id)
+  const reopen = () => void openSavedScenarioById(run, id)
   showToast(
     t(/* id: workSaved */ 'Your work “{name}” is saved under Scenarios.', {
       name: formatScenarioTitle(name),
@@ -182,17 +207,18 @@ function notifySaved(run: Run, { id, name }: SavedScenario): void {
     'plain',
     {
       label: t('Reopen'),
-      run: goBack,
+      run: reopen,
     },
   )
 }
 
-const watchSave = createSaveFailureNotifier(scenarioRepository, downloadSavedScenario)
+const warnIfSaveFails = createSaveFailureNotifier(scenarioRepository, downloadSavedScenario)
 
 async function downloadSavedScenario(id: string): Promise<void> {
   const record = await scenarioRepository.find(id)
-  const read = record === null ? null : parseEditJournal(record.journal, record.view)
-  if (read?.ok === true) downloadScenario(read.edits.scenario)
+  if (record === null) return
+  const parsed = parseEditJournal(record.journal, record.view)
+  if (parsed.ok) downloadScenario(parsed.edits.scenario)
 }
 
 /**
@@ -206,6 +232,7 @@ export async function listSavedScenariosExceptOpen(
   const withoutOpen = (all: StoredDocumentListing<SavedScenario>) => ({
     ...all,
     records: all.records.filter(({ id }) => id !== getOpenScenarioId(run)),
+    // Scenarios in a storage format that is no longer read can still be downloaded as raw data.
     unreadable: [...all.unreadable, ...listRetiredScenarios()],
   })
   return withoutOpen(await scenarioRepository.all((all) => onLate?.(withoutOpen(all))))
@@ -225,4 +252,4 @@ export function deleteSavedScenario(id: string): Promise<boolean> {
 
 /** Undoes `deleteSavedScenario`. Works until the page is closed. */
 export const restoreDeletedScenario = ({ id }: SavedScenario): void =>
-  void watchSave(id, scenarioRepository.restore(id))
+  void warnIfSaveFails(id, scenarioRepository.restore(id))

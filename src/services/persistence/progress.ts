@@ -1,3 +1,5 @@
+// Remembers which parts of the course the user has completed, in localStorage, which all tabs share.
+
 import { createStore } from 'zustand/vanilla'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
@@ -9,7 +11,7 @@ export interface CourseProgress {
   readonly isWelcomed: boolean
 }
 
-const KEY = 'whitewater.course'
+const STORAGE_KEY = 'whitewater.course'
 
 /** The user's course progress. `hasUnsaved` is set if storage rejected the latest completion. */
 export const courseProgressStore = createStore<CourseProgress & { readonly hasUnsaved: boolean }>()(() => ({
@@ -19,8 +21,8 @@ export const courseProgressStore = createStore<CourseProgress & { readonly hasUn
 
 function loadProgress(): CourseProgress {
   try {
-    const found: unknown = JSON.parse(safeLocalStorage.get(KEY) ?? '{}')
-    const { done, isWelcomed } = found as Partial<CourseProgress>
+    const stored: unknown = JSON.parse(safeLocalStorage.get(STORAGE_KEY) ?? '{}')
+    const { done, isWelcomed } = stored as Partial<CourseProgress>
     return {
       done: Array.isArray(done) ? done.filter((id) => typeof id === 'string') : [],
       isWelcomed: isWelcomed === true,
@@ -42,17 +44,20 @@ export function syncCourseProgress(): void {
   if (stored.isWelcomed && !isWelcomed) courseProgressStore.setState({ isWelcomed: true })
 }
 
+/** Applies a change and saves it, merged with other tabs' progress. Returns false if storage rejects it. */
 function saveProgress(change: Partial<CourseProgress>): boolean {
   courseProgressStore.setState(change)
   syncCourseProgress()
   const { done, isWelcomed } = courseProgressStore.getState()
-  return safeLocalStorage.set(KEY, JSON.stringify({ done, isWelcomed }))
+  return safeLocalStorage.set(STORAGE_KEY, JSON.stringify({ done, isWelcomed }))
 }
 
 /** Records a lesson, challenge or puzzle as completed, and saves the progress. */
 export function markCourseItemDone(id: string): void {
   const { done } = courseProgressStore.getState()
-  if (!done.includes(id)) courseProgressStore.setState({ hasUnsaved: !saveProgress({ done: [...done, id] }) })
+  if (done.includes(id)) return
+  const isSaved = saveProgress({ done: [...done, id] })
+  courseProgressStore.setState({ hasUnsaved: !isSaved })
 }
 
 /** Permanently hides the prompt that offers the first lesson. */

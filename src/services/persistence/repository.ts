@@ -1,3 +1,6 @@
+// Stores the user's documents, such as edited scenarios and lessons, in the browser. An edit survives even if
+// the page closes right after it, and if two tabs edit one document differently, both versions are kept.
+
 import { createSafeStorage } from '../storage/safe-storage.ts'
 import { IndexedDbStore, SAVE_TIME_INDEX_NAME, STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
 import { createRandomId } from './random.ts'
@@ -41,17 +44,22 @@ export interface DocumentSaveResult {
   readonly problem: 'full' | 'forbidden' | null
 }
 
+/** An entry of the write-ahead log: a record that IndexedDB may not have committed yet. */
 interface PendingWrite<T> {
+  /** The entry's key in localStorage. */
   readonly key: string
   readonly record: T
+  /** The ID to save the record under if it conflicts with the stored one. */
   readonly copyId: string
 }
 
 /** What `restore` needs to undo a deletion, which may still be in progress. */
 interface Removal<T> {
+  /** The record's entries that were removed from the write-ahead log. */
   readonly pending: readonly PendingWrite<T>[]
   /** The value that was deleted from the database, or `undefined` if none has been. */
   stored: unknown
+  /** Set by `restore`. A deletion that has not reached the database yet is then skipped. */
   isUndone: boolean
 }
 
@@ -59,56 +67,66 @@ interface Removal<T> {
 const LOOKUP_TIMEOUT_MS = 500
 
 /**
- * Saved documents of one kind, shared by all tabs. No method rejects, and no save discards another tab's edits.
+ * Saved documents of one kind, shared by all tabs. No method rejects, and no save discards another tab's
+ * edits.
  *
- * IndexedDB is durable within milliseconds, but cannot finish a write once the page is gone. localStorage is synchronous,
- * but small and slow to reach the disk. So it serves as a write-ahead log: a record stays there until IndexedDB has
- * committed it, and every read replays what is left. Without localStorage, the log is held in memory.
+ * IndexedDB is durable within milliseconds, but cannot finish a write once the page is gone. localStorage is
+ * synchronous, but small and slow to reach the disk. So it serves as a write-ahead log: a record stays there
+ * until IndexedDB has committed it, and every read replays what is left. Without localStorage, the log is
+ * held in memory.
  */
 export class DocumentRepository<T extends StoredRecord> {
   private readonly database: IndexedDbStore
   private readonly schema: Schema<T>
   private readonly log = createSafeStorage(() => localStorage)
-  private readonly prefix: string
-  private readonly ownPrefix: string
+  /** The start of the keys of this repository's log entries, from all tabs. */
+  private readonly logKeyPrefix: string
+  /** The start of the keys that this tab writes. The record's ID follows it. */
+  private readonly tabKeyPrefix: string
   /** The records deleted by `remove`, by ID, kept so that `restore` can bring them back. */
   private readonly removed = new Map<string, Removal<T>>()
 
   constructor(name: string, schema: Schema<T>) {
     this.database = new IndexedDbStore(name)
     this.schema = schema
-    this.prefix = `${name}.pending.`
-    this.ownPrefix = `${this.prefix}${createRandomId()}.`
+    this.logKeyPrefix = `${name}.pending.`
+    this.tabKeyPrefix = `${this.logKeyPrefix}${createRandomId()}.`
   }
 
   /** Whether this page has edits that the database has not committed. */
   get hasUnsaved(): boolean {
-    return this.log.keys().some((key) => key.startsWith(this.ownPrefix))
+    return this.log.keys().some((key) => key.startsWith(this.tabKeyPrefix))
   }
 
-  /** Whether a `storage` event means that another tab has committed a change. */
+  /** Whether a `storage` event means that another tab has committed a change and removed its log entry. */
   isCommitEvent({ key, newValue }: StorageEvent): boolean {
-    return key?.startsWith(this.prefix) === true && newValue === null
+    return key?.startsWith(this.logKeyPrefix) === true && newValue === null
   }
 
   /**
-   * Saves a record, however long that takes. If losing the update would be harmless, pass `hasEdits: false`
-   * to skip the write-ahead log.
+   * Saves a record, and resolves when the database has committed or rejected it. There is no timeout. If
+   * losing the update would be harmless, pass `hasEdits: false` to skip the write-ahead log.
    * @param copyId The ID under which to save a copy if another tab has made conflicting edits.
    */
   save(record: T, copyId: string, { hasEdits = true } = {}): Promise<DocumentSaveResult> {
-    const key = this.ownPrefix + record.id
-    if (hasEdits && this.log.set(key, JSON.stringify({ record, copyId }))) this.trimLog(record, key)
+    const key = this.tabKeyPrefix + record.id
+    if (hasEdits) {
+      const isLogged = this.log.set(key, JSON.stringify({ record, copyId }))
+      if (isLogged) this.trimLog(record, key)
+    }
     return this.commit(record, copyId)
   }
 
-  /** Lists all records. If the database is slow, resolves to a partial list and passes the full one to `onLate`. */
+  /**
+   * Lists all records. If the database is slow, resolves to a partial list and passes the full one to
+   * `onLate`.
+   */
   all(onLate?: (contents: StoredDocumentListing<T>) => void): Promise<StoredDocumentListing<T>> {
     this.replayLog()
     const complete = this.database
       .transact('readonly', (store) => store.getAll())
       .catch(() => [])
-      .then((found) => ({ ...this.withPending(found), isPartial: false }))
+      .then((stored) => ({ ...this.withPending(stored), isPartial: false }))
     return withTimeout(complete, STORAGE_TIMEOUT_MS, () => {
       void complete.then(onLate)
       return { ...this.withPending([]), isPartial: true }
@@ -137,11 +155,11 @@ export class DocumentRepository<T extends StoredRecord> {
   }
 
   /**
-   * Deletes a record. `restore` undoes this for as long as the page is open. Resolves to false, and keeps the record
-   * with its uncommitted edits, if the database rejects the deletion.
+   * Deletes a record. `restore` undoes this for as long as the page is open. Resolves to false, and keeps the
+   * record with its uncommitted edits, if the database rejects the deletion.
    */
   async remove(id: string): Promise<boolean> {
-    const pending = this.pending().filter(({ record }) => record.id === id)
+    const pending = this.readLog().filter(({ record }) => record.id === id)
     for (const { key } of pending) this.log.remove(key)
     const removal: Removal<T> = { pending, stored: undefined, isUndone: false }
     this.removed.set(id, removal)
@@ -155,16 +173,18 @@ export class DocumentRepository<T extends StoredRecord> {
       return true
     } catch {
       removal.stored = undefined
-      // Where the database is forbidden or full, the write-ahead log may have held the only copy.
+      // If the database is blocked or full, the write-ahead log may have held the only copy. The record is
+      // then gone, so the deletion has succeeded after all.
       if (pending.length > 0 && (await this.find(id)) === null) return true
+      // Put the log entries back, unless `restore` or a later `remove` has taken over in the meantime.
       if (this.removed.get(id) === removal) await this.restore(id)
       return false
     }
   }
 
   /**
-   * Undoes `remove`, restoring the record as it was when deleted, including other tabs' edits. It does not wait
-   * for the deletion, so a reload right after the call loses nothing.
+   * Undoes `remove`, restoring the record as it was when deleted, including other tabs' edits. It does not
+   * wait for the deletion, so a reload right after the call loses nothing.
    */
   async restore(id: string): Promise<DocumentSaveResult> {
     const removal = this.removed.get(id)
@@ -172,9 +192,13 @@ export class DocumentRepository<T extends StoredRecord> {
     this.removed.delete(id)
     removal.isUndone = true
     const saves = removal.pending.map(({ record, copyId }) => this.save(record, copyId))
-    if (this.schema.isValid(removal.stored))
-      saves.push(this.save(removal.stored, createRandomId(), { hasEdits: saves.length === 0 }))
-    return (await Promise.all(saves))[0] ?? { id, problem: null }
+    if (this.schema.isValid(removal.stored)) {
+      // The log has one key per tab and record, so logging this version would overwrite the pending edits.
+      const hasEdits = removal.pending.length === 0
+      saves.push(this.save(removal.stored, createRandomId(), { hasEdits }))
+    }
+    const [firstResult] = await Promise.all(saves)
+    return firstResult ?? { id, problem: null }
   }
 
   /**
@@ -185,11 +209,12 @@ export class DocumentRepository<T extends StoredRecord> {
     try {
       const id = await this.database.transact('readwrite', async (store) => {
         // Try the record's own ID, then that of its copy, and then random ones.
-        for (let id = record.id; ; id = id === record.id ? copyId : createRandomId()) {
-          const stored = this.classifyStored(await store.get(id), record)
-          if (stored === 'conflicting') continue
-          if (stored === 'replaceable') await store.put({ ...record, id })
-          return id
+        let candidateId = record.id
+        for (;;) {
+          const stored = this.classifyStored(await store.get(candidateId), record)
+          if (stored === 'replaceable') await store.put({ ...record, id: candidateId })
+          if (stored !== 'conflicting') return candidateId
+          candidateId = candidateId === record.id ? copyId : createRandomId()
         }
       })
       this.trimLog(record)
@@ -209,25 +234,31 @@ export class DocumentRepository<T extends StoredRecord> {
     return supersedes(stored, record) ? 'newer' : 'conflicting'
   }
 
-  private lookUp(read: () => Promise<unknown>, matches: (record: T) => boolean): Promise<T | null> {
+  /**
+   * Resolves to the newest record that `matches`, among the log's records and the one that `readDatabase`
+   * returns. If the log has a match, a slow database is not waited for.
+   */
+  private lookUp(readDatabase: () => Promise<unknown>, matches: (record: T) => boolean): Promise<T | null> {
     this.replayLog()
-    const pick = (found: unknown[]) => this.withPending(found).records.find(matches) ?? null
-    const result = read().then(
-      (found) => pick([found]),
-      () => pick([]),
+    const findMatch = (storedValues: unknown[]) =>
+      this.withPending(storedValues).records.find(matches) ?? null
+    const result = readDatabase().then(
+      (stored) => findMatch([stored]),
+      () => findMatch([]),
     )
-    const logged = pick([])
-    return logged === null ? result : withTimeout(result, LOOKUP_TIMEOUT_MS, () => logged)
+    const matchInLog = findMatch([])
+    return matchInLog === null ? result : withTimeout(result, LOOKUP_TIMEOUT_MS, () => matchInLog)
   }
 
-  private withPending(found: readonly unknown[]): Omit<StoredDocumentListing<T>, 'isPartial'> {
+  /** Validates values from the database, and overlays the log's records that they do not supersede. */
+  private withPending(storedValues: readonly unknown[]): Omit<StoredDocumentListing<T>, 'isPartial'> {
     const records = new Map<string, T>()
     const unreadable: UnreadableStoredRecord[] = []
-    for (const value of found) {
+    for (const value of storedValues) {
       if (this.schema.isValid(value)) records.set(value.id, value)
       else unreadable.push(value as UnreadableStoredRecord)
     }
-    for (const { record } of this.pending()) {
+    for (const { record } of this.readLog()) {
       const stored = records.get(record.id)
       if (stored === undefined || !this.schema.supersedes(stored, record)) records.set(record.id, record)
     }
@@ -236,19 +267,20 @@ export class DocumentRepository<T extends StoredRecord> {
 
   /** Starts committing the write-ahead log to IndexedDB. Any read started afterward sees those writes. */
   private replayLog(): void {
-    for (const { record, copyId } of this.pending()) void this.commit(record, copyId)
+    for (const { record, copyId } of this.readLog()) void this.commit(record, copyId)
   }
 
+  /** Removes the log entries that `saved` supersedes, except the one under `exceptKey`. */
   private trimLog(saved: T, exceptKey?: string): void {
-    for (const { key, record } of this.pending(exceptKey))
+    for (const { key, record } of this.readLog(exceptKey))
       if (record.id === saved.id && this.schema.supersedes(saved, record)) this.log.remove(key)
   }
 
-  /** The readable entries of the write-ahead log, from all tabs, oldest first. */
-  private pending(exceptKey?: string): PendingWrite<T>[] {
+  /** Lists the readable entries of the write-ahead log, from all tabs, oldest first. */
+  private readLog(exceptKey?: string): PendingWrite<T>[] {
     return this.log
       .keys()
-      .filter((key) => key.startsWith(this.prefix) && key !== exceptKey)
+      .filter((key) => key.startsWith(this.logKeyPrefix) && key !== exceptKey)
       .flatMap((key) => {
         try {
           const { record, copyId } = JSON.parse(this.log.get(key) ?? '')

@@ -1,9 +1,11 @@
+// Warns the user, with a toast, when the browser's storage fails to save or delete their work.
+
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
 import type { DocumentSaveResult } from './repository.ts'
 
-/** What to say when work cannot be saved, by the reason. */
+/** The warning to show when work cannot be saved, for each cause. */
 export const STORAGE_WARNINGS = {
   full: t(/* id: storageFull */ 'This browser’s storage is full. Save your work to a file before you leave.'),
   forbidden: t(
@@ -15,29 +17,33 @@ export const STORAGE_WARNINGS = {
 }
 
 /**
- * Returns a function that watches a save and warns the user if it fails or hangs. The warning offers to
- * download the document, and is not repeated until a save succeeds. Closing the page with unsaved work then
- * needs confirmation.
+ * Returns a function that takes a document's ID and a save in progress, passes the result on, and warns the
+ * user if the save fails or hangs. The warning is not repeated for that document until a save succeeds. After
+ * a warning, closing the page with unsaved work needs confirmation.
+ * @param saveToFile Downloads the document with the given ID. The warning has a button that calls it.
  */
 export function createSaveFailureNotifier(
   repository: { readonly hasUnsaved: boolean },
   saveToFile: (id: string) => void,
 ) {
-  const warned = new Set<string>()
+  const warnedIds = new Set<string>()
   const confirmLeaving = (event: Event) => {
     if (repository.hasUnsaved) event.preventDefault()
   }
   return async (id: string, saving: Promise<DocumentSaveResult>): Promise<DocumentSaveResult> => {
     const warn = (problem: keyof typeof STORAGE_WARNINGS) => {
-      if (warned.has(id) || !repository.hasUnsaved) return
-      warned.add(id)
+      if (warnedIds.has(id) || !repository.hasUnsaved) return
+      warnedIds.add(id)
       addEventListener('beforeunload', confirmLeaving)
       showToast(STORAGE_WARNINGS[problem], 'bad', { label: t('Save to file'), run: () => saveToFile(id) })
     }
     await withTimeout(saving, STORAGE_TIMEOUT_MS, () => warn('slow'))
     const saved = await saving
     if (saved.problem !== null) warn(saved.problem)
-    else if (warned.delete(id)) showToast(t('Storage is working again, and your work has been saved.'))
+    else if (warnedIds.has(id)) {
+      warnedIds.delete(id)
+      showToast(t('Storage is working again, and your work has been saved.'))
+    }
     return saved
   }
 }

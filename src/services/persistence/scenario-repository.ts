@@ -1,3 +1,7 @@
+// The format and the store of the scenarios that the user has edited in this browser. Each is saved as a
+// journal: the scenario as it was opened, followed by its edits. That preserves the undo history, and shows
+// whether the versions of two tabs conflict.
+
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
@@ -10,7 +14,7 @@ export interface SavedScenario {
   readonly id: string
   readonly name: string
   readonly servers: number
-  /** The number of interventions in the scenario's script. */
+  /** The number of interventions (crashes, client commands and so on) in the scenario's script. */
   readonly acts: number
   /** When the scenario was last saved, in ms since the Unix epoch. */
   readonly savedAt: number
@@ -22,7 +26,10 @@ export interface SavedScenario {
   readonly view: ScenarioViewState
   /** The original scenario and its edit history, as JSON lines (see `serializeEditJournal`). */
   readonly journal: string
-  /** The engine version with which the user last worked on it. If missing, that of the journal's scenario. */
+  /**
+   * The version of the simulation engine with which the user last worked on the scenario. If it is missing,
+   * the version in the journal applies.
+   */
   readonly engine?: number
 }
 
@@ -30,10 +37,10 @@ export interface SavedScenario {
  * Serializes an edit history as JSON lines: first the original scenario, then one line per edit. Lines are
  * only ever appended, so two journals conflict unless one starts with the other.
  */
-export const serializeEditJournal = (opened: string, operations: readonly EditOperation[]): string =>
-  [opened, ...operations.map((step) => JSON.stringify(step))].join('\n')
+export const serializeEditJournal = (originalJson: string, operations: readonly EditOperation[]): string =>
+  [originalJson, ...operations.map((operation) => JSON.stringify(operation))].join('\n')
 
-/** Serializes a scenario in the file format, on a single line. */
+/** Serializes a scenario in the file format, on a single line. `whitewater` is the format's version. */
 export const serializeScenarioCompact = (scenario: Scenario): string =>
   JSON.stringify({ whitewater: 1, ...scenario })
 
@@ -43,27 +50,32 @@ export class ScenarioRepository extends DocumentRepository<SavedScenario> {
     super('whitewater', { isValid: isSavedScenario, supersedes })
   }
 
-  /** Returns the most recently saved scenario, or `null` if there is none or the user switched away from it. */
+  /**
+   * Returns the most recently saved scenario, or `null` if there is none or the user switched away from it.
+   */
   async inProgress(): Promise<SavedScenario | null> {
     const saved = await this.latest()
     return saved?.left === false ? saved : null
   }
 }
 
+/** Whether `saved` has every edit of `other`. If they have the same edits, the later save wins. */
 function supersedes(saved: SavedScenario, other: SavedScenario): boolean {
-  const [journal, otherJournal] = [upgradeJournal(saved.journal), upgradeJournal(other.journal)]
+  const journal = upgradeJournal(saved.journal)
+  const otherJournal = upgradeJournal(other.journal)
   return journal === otherJournal ? saved.savedAt >= other.savedAt : journal.startsWith(otherJournal)
 }
 
 /**
- * Whether a scenario that is about to be saved is older than the stored copy, which has all of its edits and
- * more.
+ * Whether `saved`, such as a tab's own copy of a scenario, is behind the record `stored` in the repository,
+ * which has all of its edits and more. False if `stored` is not a valid record.
  */
 export const isSavedScenarioOutdated = (saved: SavedScenario, stored: unknown): boolean =>
   isSavedScenario(stored) &&
   stored.journal.length > saved.journal.length &&
   upgradeJournal(stored.journal).startsWith(upgradeJournal(saved.journal))
 
+/** The latest time that a JavaScript `Date` can hold. */
 const MAX_DATE_MS = 8.64e15
 
 /** Checks the shape of a stored scenario record, without parsing its journal. */

@@ -9,11 +9,13 @@ export const LAST_SCENARIO_STORAGE_KEY = 'whitewater.open'
  */
 export function shouldOpenDefaultScenario(): boolean {
   const route = currentRoute()
-  if (getHistoryEntryScenarioId() !== null || route.kind !== 'cluster' || route.link !== null) return false
+  const isHomePage = route.kind === 'cluster' && route.link === null
+  // After a reload or Back, the history entry names the scenario that was open in this tab.
+  if (getHistoryEntryScenarioId() !== null || !isHomePage) return false
   try {
     return localStorage.getItem(LAST_SCENARIO_STORAGE_KEY) === null
   } catch {
-    // Storage is blocked.
+    // Storage is blocked, so there is nothing to resume.
     return true
   }
 }

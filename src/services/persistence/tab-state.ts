@@ -1,3 +1,7 @@
+// What one browser tab remembers across Back, Forward and a reload: its scenarios, whether it was presenting,
+// and its playback speed. A browser history entry holds only the ID of a scenario, and sessionStorage holds
+// the scenario itself under that ID.
+
 import type { Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import {
@@ -15,15 +19,19 @@ import { isSavedScenario, type SavedScenario } from './scenario-repository.ts'
 export interface SessionStorageScenario extends SavedScenario {
   readonly edited: boolean
   readonly playing: boolean
+  /**
+   * The warning, if one was showing, that the run may differ from what its author saw. Existing tabs store it
+   * under this name.
+   */
   readonly strayed: string | null
 }
 
 /** A sessionStorage wrapper that never throws, and falls back to memory if storage is blocked or full. */
 export const safeSessionStorage = createSafeStorage(() => sessionStorage)
-const PREFIX = 'whitewater.'
-const PRESENTING_KEY = `${PREFIX}presenting`
-/** The sessionStorage key for the second run of a what-if comparison. */
-export const COMPARISON_STORAGE_KEY = `${PREFIX}beside`
+const KEY_PREFIX = 'whitewater.'
+const PRESENTING_KEY = `${KEY_PREFIX}presenting`
+/** The sessionStorage key for the second run of a side-by-side (What if) comparison. */
+export const COMPARISON_STORAGE_KEY = `${KEY_PREFIX}beside`
 
 /** The IDs of the scenarios that have had a browser history entry since the page loaded. */
 const idsInHistory = new Set<string>()
@@ -46,8 +54,8 @@ export function pushScenarioHistoryEntry(id: string, fragment: string | null): v
   const currentId = getHistoryEntryScenarioId()
   if (currentId === id) return
   cancelNavigation()
-  // The current entry has nothing for Back to restore, so reuse it.
-  if (currentId === null || safeSessionStorage.get(PREFIX + currentId) === null)
+  // If the current entry has no scenario for Back to restore, reuse it instead of adding one.
+  if (currentId === null || safeSessionStorage.get(KEY_PREFIX + currentId) === null)
     replaceScenarioHistoryEntry(id, fragment)
   else writeBrowserHistoryEntry('push', id, fragment ?? currentNonScenarioUrlFragment())
 }
@@ -58,21 +66,23 @@ export const currentNonScenarioUrlFragment = (): string =>
 
 /** Saves a scenario to sessionStorage for Back and reload, unless it has no browser history entry. */
 export function saveScenarioToSessionStorage(scenario: SessionStorageScenario): void {
-  if (idsInHistory.has(scenario.id)) safeSessionStorage.set(PREFIX + scenario.id, JSON.stringify(scenario))
+  if (idsInHistory.has(scenario.id))
+    safeSessionStorage.set(KEY_PREFIX + scenario.id, JSON.stringify(scenario))
 }
 
 /** Reads a scenario from sessionStorage. Returns `null` if it is missing or invalid. */
 export function loadScenarioFromSessionStorage(id: string): SessionStorageScenario | null {
   try {
-    const found: unknown = JSON.parse(safeSessionStorage.get(PREFIX + id) ?? 'null')
-    return isSavedScenario(found) ? (found as SessionStorageScenario) : null
+    const stored: unknown = JSON.parse(safeSessionStorage.get(KEY_PREFIX + id) ?? 'null')
+    return isSavedScenario(stored) ? (stored as SessionStorageScenario) : null
   } catch {
     return null
   }
 }
 
 /** Removes a scenario from sessionStorage, so that Back cannot restore it. */
-export const removeScenarioFromSessionStorage = (id: string): void => safeSessionStorage.remove(PREFIX + id)
+export const removeScenarioFromSessionStorage = (id: string): void =>
+  safeSessionStorage.remove(KEY_PREFIX + id)
 
 /** Records in sessionStorage whether presentation mode is on, so that the mode survives a reload. */
 export function savePresentingFlag(presenting: boolean): void {
@@ -80,12 +90,15 @@ export function savePresentingFlag(presenting: boolean): void {
   else safeSessionStorage.remove(PRESENTING_KEY)
 }
 
-/** Whether this tab was in present mode before it was reloaded. */
+/** Whether this tab was in presentation mode before it was reloaded. */
 export const wasPresentingBeforeReload = (): boolean =>
   getHistoryEntryScenarioId() !== null && safeSessionStorage.get(PRESENTING_KEY) !== null
 
-/** The sessionStorage key of this tab's playback speed, as a multiple of Auto. */
-const AUTO_RATE_KEY = `${PREFIX}autoRate`
+/**
+ * The sessionStorage key of this tab's playback speed. That is a multiple of Auto speed, the pace that adapts
+ * to what is happening in the run.
+ */
+const AUTO_RATE_KEY = `${KEY_PREFIX}autoRate`
 
 /** Restores the multiple of Auto speed that was last chosen in this tab, and remembers later choices. */
 export function keepAutoRateInTab({ state }: Run): void {

@@ -1,3 +1,6 @@
+// Access to localStorage and sessionStorage that cannot throw. Browsers throw when storage is full or
+// blocked, as in a sandboxed frame, and the app has to keep working there.
+
 /** A string key-value store over Web Storage whose methods never throw. */
 export interface SafeStorage {
   get(key: string): string | null
@@ -12,38 +15,39 @@ export interface SafeStorage {
 /**
  * Wraps localStorage or sessionStorage. If it is full or blocked, written values stay readable in memory
  * until the page is closed.
+ * @param storage Returns the storage. It is a function because merely reading `localStorage` can throw.
  */
 export function createSafeStorage(
   storage: () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>,
 ): SafeStorage {
   const unsaved = new Map<string, string>()
-  const get = (key: string) => unsaved.get(key) ?? attempt(() => storage().getItem(key), null)
+  const get = (key: string) => unsaved.get(key) ?? tryOrDefault(() => storage().getItem(key), null)
   return {
     get,
-    getJson: (key) => attempt(() => JSON.parse(get(key) ?? 'null'), null),
-    keys: () => [...new Set([...unsaved.keys(), ...attempt(() => Object.keys(storage()), [])])],
+    getJson: (key) => tryOrDefault(() => JSON.parse(get(key) ?? 'null'), null),
+    keys: () => [...new Set([...unsaved.keys(), ...tryOrDefault(() => Object.keys(storage()), [])])],
     set(key, value) {
-      const saved = attempt(() => {
+      const isSaved = tryOrDefault(() => {
         storage().setItem(key, value)
         return true
       }, false)
-      if (saved) unsaved.delete(key)
+      if (isSaved) unsaved.delete(key)
       else unsaved.set(key, value)
-      return saved
+      return isSaved
     },
     remove(key) {
       unsaved.delete(key)
-      attempt(() => storage().removeItem(key), undefined)
+      tryOrDefault(() => storage().removeItem(key), undefined)
     },
   }
 }
 
-/** Returns `use()`, or `otherwise` if it throws, as any access to blocked storage does. */
-function attempt<T>(use: () => T, otherwise: T): T {
+/** Returns `action()`, or `fallback` if it throws, as any access to blocked storage does. */
+function tryOrDefault<T>(action: () => T, fallback: T): T {
   try {
-    return use()
+    return action()
   } catch {
-    return otherwise
+    return fallback
   }
 }
 
