@@ -1,4 +1,10 @@
-// The only module that reads or writes the URL fragment and the session history.
+// The only module that reads or writes the URL fragment and the browser's history. The fragment selects the
+// page. A history entry's state can also hold the ID of the open scenario, under the key `whitewater`, so
+// that Back can return to a scenario that has no URL of its own.
+//
+// A document that was saved as a standalone web page shows the short fragment `#/page` in place of its own
+// long one. This module converts between the two, so the rest of the app sees only the long one.
+
 import { unwrapJoinLink } from '../compatibility/addresses.ts'
 import { expandPageFragment, shortenPageFragment } from './page-document.ts'
 import { parseRoute, type Route } from './routes.ts'
@@ -15,12 +21,19 @@ export interface BrowserNavigation {
 type NavigationListener = (navigation: BrowserNavigation, hasFragmentChanged: boolean) => void
 
 const listeners = new Set<NavigationListener>()
-let controller = new AbortController()
+let navigationAbortController = new AbortController()
+/**
+ * The fragment after the latest navigation or update, for detecting whether the next navigation changes it.
+ */
 let lastFragment = ''
 
-/** Returns the URL fragment with its `#`, and with `#/page` written out. Empty if there is none, or outside a browser. */
+/**
+ * Returns the URL fragment, including its `#`, in its long form. It is empty if there is none, or outside a
+ * browser.
+ */
 export const currentUrlFragment = (): string => expandPageFragment(readAddressBar())
 
+/** Returns the fragment in the address bar, without the `/join` prefix that older QR codes have. */
 const readAddressBar = (): string => unwrapJoinLink(globalThis.location?.hash ?? '')
 
 /** Returns the route of the current URL, including changes made by `replaceUrlFragment`. */
@@ -32,13 +45,16 @@ export function getHistoryEntryScenarioId(): string | null {
   return typeof id === 'string' ? id : null
 }
 
-/** Removes the scenario from the current history entry, so that the next one to be opened reuses the entry. */
+/** Removes the scenario's ID from the current history entry, so that the next scenario reuses the entry. */
 export const clearHistoryEntryScenarioId = (): void => history.replaceState(null, '')
 
-/** Returns the search that was recorded in the current history entry, or an empty string. */
+/** Returns the text of the course search recorded in the current history entry, or an empty string. */
 export const getHistoryEntryQuery = (): string => String(history.state?.query ?? '')
 
-/** Records a search, so that Back returns to its results. Safari limits how often an entry may change. */
+/**
+ * Records the text of a course search, so that Back returns to its results. An unchanged text is not written
+ * again, because Safari limits how often a history entry may change.
+ */
 export function setHistoryEntryQuery(query: string): void {
   if (query !== getHistoryEntryQuery()) history.replaceState({ ...history.state, query }, '')
 }
@@ -47,7 +63,7 @@ export function setHistoryEntryQuery(query: string): void {
 export const currentBrowserNavigation = (): BrowserNavigation => ({
   route: currentRoute(),
   scenarioId: getHistoryEntryScenarioId(),
-  signal: controller.signal,
+  signal: navigationAbortController.signal,
 })
 
 /**
@@ -74,11 +90,14 @@ function handlePopState(): void {
 
 /** Aborts whatever the latest navigation is still loading. */
 export function cancelNavigation(): void {
-  controller.abort()
-  controller = new AbortController()
+  navigationAbortController.abort()
+  navigationAbortController = new AbortController()
 }
 
-/** A relative URL would not do in a page that a mail client or course site opens as `blob:` or `about:srcdoc`. */
+/**
+ * Returns the absolute URL of this page with another fragment. A relative URL would not work in a page that a
+ * mail client or course site opens as `blob:` or `about:srcdoc`.
+ */
 const withFragment = (fragment: string): string =>
   location.href.replace(/#.*/s, '') + shortenPageFragment(fragment)
 
@@ -107,10 +126,14 @@ export function writeBrowserHistoryEntry(
   scenarioId: string,
   fragment: string,
 ): void {
-  history[`${mode}State`]({ whitewater: scenarioId }, '', withFragment(fragment))
+  const method = mode === 'push' ? 'pushState' : 'replaceState'
+  history[method]({ whitewater: scenarioId }, '', withFragment(fragment))
   lastFragment = currentUrlFragment()
 }
 
-/** Whether the page is the simulator itself. A lesson, lecture or embed plays scenarios that must not be replaced. */
+/**
+ * Whether the page is the simulator itself, where the user may open another scenario. A lesson, a lecture or
+ * an embed in another site plays scenarios that must not be replaced.
+ */
 export const isStandaloneSimulator = (): boolean =>
   currentRoute().kind === 'cluster' && !('embedded' in document.documentElement.dataset)

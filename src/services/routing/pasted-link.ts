@@ -1,3 +1,7 @@
+// Finds a link to the app in text that the user has pasted, and repairs what mail and chat programs do to
+// links. Everything in a link is in its URL fragment, which is a path such as `#/learn/two-leaders` or an
+// encoded scenario such as `#w1.…`.
+
 import { t } from '#core/i18n/translate.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { getEncodedDataLength } from '#core/scenario/encoding/url-fragment.ts'
@@ -8,21 +12,29 @@ import { getScenarioLink, parseRoute } from './routes.ts'
 export type PastedLink =
   { readonly ok: true; readonly fragment: string } | { readonly ok: false; readonly sentence: string }
 
-/** The start of one of the app's fragments, up to the next space. A mail filter may have escaped it into its own link. */
+/**
+ * Matches one of the app's fragments (`#/…` or `#w1.…`), and captures what follows the `#`, up to the next
+ * space. A mail filter that wraps the link in its own may have escaped `#` as `%23` and `/` as `%2F`, and the
+ * dot may have a backslash before it.
+ */
 const APP_FRAGMENT = /(?:#|%23)((?:\/|%2F|w\d+\\?\.)\S*)/i
-/** Encoded data, and whatever follows it that could be more of it on further lines, which a reply quotes with `>`. */
+/**
+ * Matches the encoded data after a version prefix such as `w1.`, and any words after it, which may be more of
+ * the data on further lines. A quoted reply starts those lines with `>`.
+ */
 const WRAPPED_DATA = /(?<=[#/~][a-z]\d\.)[\w\s>-]+/g
+/** Matches text that looks like a link of any kind. */
 const OTHER_LINK = /\w:\/\/|^\W*(?:www\.|(?:javascript|data|blob):\S)/i
 
-/** Says that text is not a link to anything in the app. */
+/** The error message for text that is not a link to anything in the app. */
 export const NOT_A_LINK_MESSAGE = t(
   /* id: notAppLink */ 'This is not a link to a scenario, lesson or other page of Whitewater. Copy the whole link, including the part after “#”.',
 )
 
 /**
- * Finds a link to any copy of the app in text, which may have words and punctuation around it. Only the fragment is
- * read, so the link's host is never contacted or remembered. Returns `null` if the text does not look like a link.
- * A damaged scenario or lesson is only rejected when it is opened.
+ * Finds a link to any copy of the app in text, which may have words and punctuation around it. Only the
+ * fragment is read, so the link's host is never contacted or remembered. Returns `null` if the text does not
+ * look like a link. A damaged scenario or lesson is only rejected when it is opened.
  */
 export function parsePastedLink(text: string): PastedLink | null {
   const path = APP_FRAGMENT.exec(text.replace(WRAPPED_DATA, joinLines))?.[1]
@@ -38,19 +50,24 @@ export function parsePastedLink(text: string): PastedLink | null {
   return opensSomething(fragment) ? { ok: true, fragment } : { ok: false, sentence: NOT_A_LINK_MESSAGE }
 }
 
-/** Undoes a mail client's line wrapping, as far as the length that the data states. A field turns line breaks into spaces. */
+/**
+ * Undoes a mail client's line wrapping in a match of `WRAPPED_DATA`. The data states its own length, so lines
+ * are joined until that length is reached. Any whitespace counts as a line break, because a text field turns
+ * pasted line breaks into spaces.
+ */
 function joinLines(text: string): string {
   const lines = text.split(/[\s>]+/)
-  const length = getEncodedDataLength(lines.join(''))
+  const statedLength = getEncodedDataLength(lines.join(''))
   let data = ''
-  while (data.length < length && lines.length > 0) data += lines.shift()
-  // Otherwise the link was cut short, and these are the words after it.
-  return data.length === length ? [data, ...lines].join(' ') : text
+  while (data.length < statedLength && lines.length > 0) data += lines.shift()
+  // If the lengths differ, the link was cut short and ordinary words were joined to it. Keep the text as is.
+  return data.length === statedLength ? [data, ...lines].join(' ') : text
 }
 
+/** Whether a fragment names a page or a scenario that the recipient can open. */
 function opensSomething(fragment: string): boolean {
   const route = parseRoute(fragment)
   if (route.kind === 'cluster') return getScenarioLink(route) !== null
-  // A speaker window belongs to a presentation in the sender's browser.
+  // The window with a presenter's notes works only beside its presentation, in the sender's browser.
   return route.kind !== 'unknown' && route.kind !== 'speaker'
 }

@@ -1,3 +1,8 @@
+// The app's addresses. The URL fragment selects the page: `parseRoute` turns a fragment into a `Route`, and
+// the functions named `…UrlFragment` build fragments. Nothing is stored on a server, so a link to a user's
+// own content contains that content, "encoded" behind a prefix such as `w1.` (a scenario) or `m1.` (a
+// lesson). A "step" is one page of a lesson or scenario.
+
 import { t } from '#core/i18n/translate.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { upgradeAddress } from '../compatibility/addresses.ts'
@@ -10,7 +15,7 @@ export type LinkedScenarioSource =
 
 /** A URL fragment that names a scenario, and optionally a second one to compare it with. */
 export interface ScenarioLink {
-  /** The cleaned URL hash, which is saved with a scenario to identify the link it came from. */
+  /** The whole URL fragment, which is saved with a scenario to identify the link it came from. */
   readonly fragment: string
   readonly source: LinkedScenarioSource
   readonly comparison: LinkedScenarioSource | null
@@ -23,26 +28,40 @@ export type Route =
   | { readonly kind: 'course'; readonly part: 'lessons' | 'outages' | 'exercises' }
   /** A generated practice question. Parts that the URL leaves out are null. */
   | { readonly kind: 'practice'; readonly topic: string | null; readonly seed: number | null }
-  /** `id` may be that of a saved lesson, or a whole encoded one (`m1.…`). A link can give `stepId` instead of a number, so that it survives edits to the lesson. */
+  /**
+   * A lesson. `id` is the ID of a built-in or saved lesson, or a whole encoded one (`m1.…`). A link can give
+   * `stepId` instead of a number, so that it survives edits to the lesson.
+   */
   | {
       readonly kind: 'lesson'
       readonly id: string
       readonly stepNumber: number
       readonly stepId?: string
-      /** Set if the link names step 1, whereas the lesson's plain address opens its title slide. */
+      /** Set if the link ends in `/1`, which opens step 1. Without a number, it opens the title slide. */
       readonly namesFirstStep?: true
     }
-  /** The editor of a saved lesson or of a copy of another, or of a new lesson if `source` is null. Step 0 is the title slide. */
+  /**
+   * The lesson editor. `source` is a saved lesson to edit, any other lesson to copy, or null for a new one.
+   * Step 0 is the title slide.
+   */
   | { readonly kind: 'lessonEditor'; readonly source: string | null; readonly stepNumber?: number }
-  /** The page with the ready lectures, and the user's lessons and assignments. */
+  /** The page with the ready-made lectures, and the user's lessons and assignments. */
   | { readonly kind: 'teach' }
+  /** The presenter's second window, with the speaker notes. */
   | { readonly kind: 'speaker'; readonly presentationId: string }
   /** The page for editing Raft logs. `logs` holds the encoded logs; null opens the default example. */
   | { readonly kind: 'board'; readonly logs: string | null }
+  /** The page that checks a trace recorded from the user's own Raft implementation. */
   | { readonly kind: 'trace' }
-  /** Build Raft. `source` is a stage's number, `solution`, `bug-N` or an encoded link; null resumes the user's work. */
+  /**
+   * Build Raft, where the user programs Raft in stages. `source` is a stage's number, `solution`, `bug-N` or
+   * an encoded link; null resumes the user's work.
+   */
   | { readonly kind: 'build'; readonly source: string | null }
-  /** The editor in which a teacher creates an assignment. `lesson` is the ID of a saved lesson to start it with. */
+  /**
+   * The editor in which a teacher creates an assignment. `lesson` is the ID of a saved lesson to start it
+   * with.
+   */
   | { readonly kind: 'homework'; readonly lesson: string | null }
   /** A student's view of the encoded assignment `source`. `item` is a lesson's ID or a kind of practice. */
   | {
@@ -63,13 +82,17 @@ export type Route =
 /** Narrows the `Route` union to the given kinds. */
 export type RouteOfKind<Kind extends Route['kind']> = Extract<Route, { kind: Kind }>
 
-/** URL fragment patterns, each with a function from its capture groups to a route. The first match wins. */
-const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) => Route])[] = [
+/** A pattern of URL fragments, and the function that makes a route from its capture groups. */
+type RouteRule = readonly [pattern: RegExp, toRoute: (...groups: (string | undefined)[]) => Route]
+
+/** The first rule that matches wins. In the comments, brackets mark the optional parts of a fragment. */
+const ROUTES: readonly RouteRule[] = [
   [/^#?$/, () => ({ kind: 'cluster', link: null })],
   [/^#\/learn$/, () => ({ kind: 'course', part: 'lessons' })],
   [/^#\/learn\/outages$/, () => ({ kind: 'course', part: 'outages' })],
   [/^#\/learn\/exercises$/, () => ({ kind: 'course', part: 'exercises' })],
   [
+    // #/learn/practice[/TOPIC[/SEED]]
     /^#\/learn\/practice(?:\/([\w-]+)(?:\/(\d+))?)?$/,
     (topic, seed) => ({
       kind: 'practice',
@@ -78,6 +101,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
     }),
   ],
   [
+    // #/learn/LESSON[/STEP_NUMBER]
     /^#\/learn\/([\w.-]+)(?:\/(\d{1,9}))?$/,
     (id = '', stepNumber) => ({
       kind: 'lesson',
@@ -87,10 +111,12 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
     }),
   ],
   [
+    // #/learn/LESSON/STEP_ID
     /^#\/learn\/([\w.-]+)\/([A-Za-z][\w-]*)$/,
     (id = '', stepId = '') => ({ kind: 'lesson', id, stepNumber: 1, stepId }),
   ],
   [
+    // #/write[/LESSON[/STEP_NUMBER]]
     /^#\/write(?:\/([\w.-]+)(?:\/(\d{1,3}))?)?$/,
     (source, step) => ({
       kind: 'lessonEditor',
@@ -104,6 +130,7 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/experiments(?:\/(.*))?$/s, (source) => ({ kind: 'experiments', source: source || null })],
   [/^#\/homework(?:\/([\w-]+))?$/, (lesson) => ({ kind: 'homework', lesson: lesson ?? null })],
   [
+    // #/assignment/ENCODED[/ITEM[/STEP_NUMBER]]
     /^#\/assignment\/([^/]*)(?:\/([\w-]+)(?:\/(\d{1,9}))?)?$/,
     (source = '', item, stepNumber) => ({
       kind: 'assignment',
@@ -115,21 +142,24 @@ const ROUTES: readonly (readonly [RegExp, (...groups: (string | undefined)[]) =>
   [/^#\/grade(?:\/(.*))?$/s, (source) => ({ kind: 'grading', source: source || null })],
   [/^#\/build(?:\/(.*))?$/s, (source) => ({ kind: 'build', source: source || null })],
   [/^#\/trace$/, () => ({ kind: 'trace' })],
-
-  [/^#\/print(?:\/(.*))?$/s, (path) => ({ kind: 'print', source: nestedFragment(path) })],
+  [/^#\/print(?:\/(.*))?$/s, (path) => ({ kind: 'print', source: fromNestedPath(path) })],
   [
+    // #/scenario/…, or any fragment without a leading slash, such as #w1.…
     /^(#(?:\/scenario\/|[^/]).*)$/s,
     (fragment = '') => ({ kind: 'cluster', link: parseScenarioLink(fragment) }),
   ],
 ]
 
-/** Parses a URL fragment, including its `#`. Ignores what chat apps append to a link (see `cleanUrlFragment`). */
+/**
+ * Parses a URL fragment, including its `#`. Ignores what chat apps append to a link (see `cleanUrlFragment`).
+ */
 export function parseRoute(fragment: string): Route {
   const cleaned = upgradeAddress(cleanUrlFragment(fragment))
   for (const [pattern, toRoute] of ROUTES) {
     const match = pattern.exec(cleaned)
     if (match === null) continue
     const route = toRoute(...match.slice(1))
+    // A link to a challenge that has been removed opens the lesson step that replaces it.
     return route.kind === 'lesson' ? { ...route, ...CHALLENGE_REPLACEMENTS.get(route.id) } : route
   }
   return { kind: 'unknown' }
@@ -143,7 +173,9 @@ export const getScenarioLink = (route: Route): ScenarioLink | null =>
 export const COMPARISON_LINK_SEPARATOR = '~'
 const LIBRARY_PREFIX = '#/scenario/'
 
-/** Parses a fragment that is known to be a scenario link. A malformed one is only rejected when it is loaded. */
+/**
+ * Parses a fragment that is known to be a scenario link. A malformed one is only rejected when it is loaded.
+ */
 export function parseScenarioLink(fragment: string): ScenarioLink {
   const [first = '', second] = fragment.split(COMPARISON_LINK_SEPARATOR)
   return {
@@ -153,10 +185,12 @@ export function parseScenarioLink(fragment: string): ScenarioLink {
   }
 }
 
+/** Parses `#/scenario/ID[/STEP_NUMBER]`. Any other fragment is taken to be an encoded scenario. */
 function parseSource(fragment: string): LinkedScenarioSource {
   if (!fragment.startsWith(LIBRARY_PREFIX)) return { kind: 'encoded', fragment }
-  const [, id = '', stepNumber] =
-    /^([\w-]+)(?:\/(\d{1,9}))?$/.exec(fragment.slice(LIBRARY_PREFIX.length)) ?? []
+  const path = fragment.slice(LIBRARY_PREFIX.length)
+  // A malformed path gives an empty ID, which no scenario in the library has.
+  const [, id = '', stepNumber] = /^([\w-]+)(?:\/(\d{1,9}))?$/.exec(path) ?? []
   return { kind: 'library', id, stepNumber: parseStepNumber(stepNumber) }
 }
 
@@ -165,14 +199,15 @@ const withStepNumber = (fragment: string, stepNumber: number): string =>
   stepNumber === 1 ? fragment : `${fragment}/${stepNumber}`
 
 /** Restores a URL fragment that was nested in another: `learn/x` → `#/learn/x`, and `w1.…` → `#w1.…`. */
-const nestedFragment = (path = ''): string => (/^w\d/.test(path) ? `#${path}` : `#/${path}`)
-const nestedPath = (fragment: string): string => fragment.replace(/^#\/?/, '')
+const fromNestedPath = (path = ''): string => (/^w\d/.test(path) ? `#${path}` : `#/${path}`)
+/** The inverse of `fromNestedPath`. */
+const toNestedPath = (fragment: string): string => fragment.replace(/^#\/?/, '')
 
 /** The URL fragment of the simulator, with the scenario that is already open. */
 export const SIMULATOR_URL_FRAGMENT = '#/'
 /** The URL fragment of the list of lessons. */
 export const COURSE_URL_FRAGMENT = '#/learn'
-/** The URL fragment of the list of outages. */
+/** The URL fragment of the list of lessons about real outages. */
 export const OUTAGES_URL_FRAGMENT = '#/learn/outages'
 /** The URL fragment of the page that lists practice questions, puzzles and challenges. */
 export const EXERCISES_URL_FRAGMENT = '#/learn/exercises'
@@ -180,7 +215,10 @@ export const EXERCISES_URL_FRAGMENT = '#/learn/exercises'
 export const PRACTICE_URL_FRAGMENT = '#/learn/practice'
 /** The URL fragment of Build Raft, with the user's own program. */
 export const BUILD_URL_FRAGMENT = '#/build'
-/** The URL fragment of Build Raft, with a copy of the working solution that is saved apart from the user's program. */
+/**
+ * The URL fragment of Build Raft, with a copy of the working solution that is saved apart from the user's
+ * program.
+ */
 export const BUILD_SOLUTION_URL_FRAGMENT = '#/build/solution'
 /** The URL fragment of the page for teachers. */
 export const TEACH_URL_FRAGMENT = '#/teach'
@@ -252,8 +290,10 @@ export const SITE_SECTIONS: readonly SiteSection[] = [
 
 /** Returns the section that a route belongs to, if any. */
 export function getSiteSection(route: Route): SiteSection | undefined {
+  // A puzzle is shown on the log board, but is an exercise of the course.
   const isExercise = route.kind === 'board' && route.logs?.startsWith(PUZZLE_ROUTE_PREFIX)
-  return SITE_SECTIONS.find(({ routes }) => routes.includes(isExercise ? 'course' : route.kind))
+  const kind = isExercise ? 'course' : route.kind
+  return SITE_SECTIONS.find(({ routes }) => routes.includes(kind))
 }
 
 /** Returns the URL fragment of a library scenario at a step (1-based). */
@@ -262,14 +302,18 @@ export const scenarioUrlFragment = (id: string, stepNumber = 1): string =>
 
 /**
  * Returns the URL fragment of a lesson, or of one of its steps.
- * @param step The step's ID, which stays right when other steps are added or removed, or else its 1-based number.
+ * @param step The step's ID, which stays right when other steps are added or removed, or else its 1-based
+ * number.
  */
 export function lessonUrlFragment(id: string, step: string | number = 1): string {
   const fragment = `${COURSE_URL_FRAGMENT}/${id}`
   return typeof step === 'string' ? `${fragment}/${step}` : withStepNumber(fragment, step)
 }
 
-/** Returns the URL fragment of the lesson editor with a saved lesson or a copy of another, or with a new lesson. */
+/**
+ * Returns the URL fragment of the lesson editor with a saved lesson or a copy of another, or with a new
+ * lesson.
+ */
 export const lessonEditorUrlFragment = (source?: string, stepNumber?: number): string =>
   ['#/write', source, stepNumber].filter((part) => part !== undefined).join('/')
 
@@ -301,4 +345,4 @@ export const gradingUrlFragment = (source: string): string => `${GRADING_URL_FRA
 export const speakerWindowUrlFragment = (presentationId: string): string => `#/speaker/${presentationId}`
 
 /** Returns the printable version of a fragment: `#/learn/two-leaders` → `#/print/learn/two-leaders`. */
-export const printUrlFragment = (fragment: string): string => `#/print/${nestedPath(fragment)}`
+export const printUrlFragment = (fragment: string): string => `#/print/${toNestedPath(fragment)}`
