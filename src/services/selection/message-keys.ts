@@ -1,4 +1,5 @@
-// Messages move, so they are not tab stops. These commands are the keyboard's way to them.
+// The keyboard commands that select and drop a message in flight. Messages move across the cluster diagram,
+// so they cannot be reached with the Tab key.
 
 import { t } from '#core/i18n/translate.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
@@ -8,10 +9,15 @@ import { pauseUntilNextEdit } from '../actions/playback.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { selectTarget, setSelection } from './selection.ts'
 
-/** Selects the message in flight after the selected one, or else the first. It waits, as it does after a click. */
+/**
+ * Selects the message in flight that follows the selected one, or else the first. As after a click on a
+ * message, playback pauses until the next edit, so that the user has time to act on it.
+ */
 export function selectNextMessage(run: Run): void {
-  const { flights, index } = findSelectedFlight(run)
-  const next = flights[index + 1] ?? flights[0]
+  const messages = listMessagesInFlight(run)
+  const selected = findSelectedMessage(run)
+  const nextIndex = selected === undefined ? 0 : messages.indexOf(selected) + 1
+  const next = messages[nextIndex] ?? messages[0]
   if (next === undefined) return showToast(t('No message is in flight right now.'))
   pauseUntilNextEdit(run)
   selectTarget(run, { kind: 'message', message: next.name })
@@ -19,24 +25,21 @@ export function selectNextMessage(run: Run): void {
 
 /** Whether the selection is a message that is still in flight, in a run that can be changed. */
 export const canDropSelectedMessage = (run: Run): boolean =>
-  canEditRun(run) && findSelectedFlight(run).index >= 0
+  canEditRun(run) && findSelectedMessage(run) !== undefined
 
 /** Drops the selected message as an undoable edit. Does nothing if it is not in flight. */
 export function dropSelectedMessage(run: Run): void {
-  const { flights, index } = findSelectedFlight(run)
-  const flight = flights[index]
-  if (flight === undefined) return
-  addIntervention(run, { kind: 'Drop', message: flight.name })
+  const selected = findSelectedMessage(run)
+  if (selected === undefined) return
+  addIntervention(run, { kind: 'Drop', message: selected.name })
   setSelection(run, null)
 }
 
-/** Returns the messages in flight, and the index of the selected one among them, or -1. */
-function findSelectedFlight(run: Run) {
-  const { frame, selection } = run.state.getState()
-  const flights = frame?.inFlightMessages ?? []
-  const selected = selection?.kind === 'message' ? selection.message : null
-  return {
-    flights,
-    index: flights.findIndex(({ name }) => selected !== null && isSameMessageId(name, selected)),
-  }
+const listMessagesInFlight = (run: Run) => run.state.getState().frame?.inFlightMessages ?? []
+
+/** Returns the selected message, or `undefined` if none is selected or it is not in flight. */
+function findSelectedMessage(run: Run) {
+  const { selection } = run.state.getState()
+  if (selection?.kind !== 'message') return undefined
+  return listMessagesInFlight(run).find(({ name }) => isSameMessageId(name, selection.message))
 }

@@ -1,3 +1,8 @@
+// What a click does in the cluster diagram (the "ring"). By default it selects a server, a message, a network
+// link or a site (a location with several servers). With a tool active, a click on a server instead crashes
+// it, makes it time out, or moves it to another side of a partition. While an author edits a step (a page of
+// a lesson or scenario), clicks can also pick what that step highlights.
+
 import { unreachable } from '#core/base/assert.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -10,6 +15,11 @@ import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster
 import { addIntervention } from '../actions/edit.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { leaveDetailsTab, selectSidePanelTab, showToast } from '../ui-state/ui-store.ts'
+
+/** The groups into which the partition tool can split the servers. */
+const PARTITION_GROUPS = [0, 1, 2]
+/** The group that a server is in until the user moves it. */
+const FIRST_GROUP = 0
 
 /** Returns the id of the selected server, or `null` if no server is selected. */
 export const getSelectedServerId = (run: Run): ServerId | null => findSelectedServer(run.state.getState())
@@ -43,7 +53,10 @@ export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMess
 /** A server, message or link in the picture. */
 export type PictureTarget = SelectedServerOrMessage | { readonly kind: 'link'; readonly link: ServerPair }
 
-/** Selects a server, message or link, and closes any tool, which would hide its actions. */
+/**
+ * Selects a server, message or link. Any active tool is closed, because it would hide the actions that are
+ * offered for the selection.
+ */
 export function selectTarget(run: Run, target: PictureTarget): void {
   resetRingTool(run)
   if (target.kind !== 'link') return selectAndOpenSidePanel(run, target)
@@ -65,7 +78,7 @@ export function toggleRingTool(run: Run, tool: ClusterDiagramTool): void {
   if (selected !== null && tool === 'crash') return crashOrRestartServer(run, selected)
   if (selected !== null && tool === 'timeout') return triggerElectionTimeout(run, selected)
   if (tool === current) return resetRingTool(run)
-  const draftPartition = tool === 'partition' && frame !== null ? frame.servers.map(() => 0) : []
+  const draftPartition = tool === 'partition' && frame !== null ? frame.servers.map(() => FIRST_GROUP) : []
   run.state.setState({ tool, draftPartition })
 }
 
@@ -104,25 +117,34 @@ export function applyRingToolToServer(run: Run, id: number): void {
   }
 }
 
-/** Handles a click on a site: the crash tool crashes or restarts it, and any other tool selects or deselects it. */
+/**
+ * Handles a click on a site: the crash tool crashes or restarts it, and any other tool selects or deselects
+ * it.
+ */
 export function applyRingToolToSite(run: Run, name: string): void {
   const { tool, frame, selection, selectedSite } = run.state.getState()
   const site = frame?.topology.sites.find((candidate) => candidate.name === name)
   if (frame === null || site === undefined) return
   if (tool === 'crash')
     return run.withSettledFrame(({ servers }) => {
-      const isUp = site.servers.some((id) => servers[id - 1]?.state !== 'down')
-      addIntervention(run, { kind: isUp ? 'CrashSite' : 'RestartSite', site: name })
+      const isAnyServerUp = site.servers.some((id) => servers[id - 1]?.state !== 'down')
+      addIntervention(run, { kind: isAnyServerUp ? 'CrashSite' : 'RestartSite', site: name })
     })
   resetRingTool(run)
   setSelection(run, null)
-  if (selection !== null || selectedSite !== name) run.state.setState({ selectedSite: name })
+  const wasSelected = selection === null && selectedSite === name
+  if (!wasSelected) run.state.setState({ selectedSite: name })
 }
 
-/** Moves a server to the next of three partition groups. Newly added servers start in the first. */
-function cycleGroup(groups: readonly number[], id: number, servers: number): number[] {
-  const all = Array.from({ length: servers }, (_, i) => groups[i] ?? 0)
-  return all.map((group, i) => (i === id - 1 ? (group + 1) % 3 : group))
+/**
+ * Returns the draft partition with server `id` moved to the next group, or from the last back to the first.
+ * @param groups Each server's group, starting with S1. It lacks the servers added since the draft was begun.
+ */
+function cycleGroup(groups: readonly number[], id: number, serverCount: number): number[] {
+  return Array.from({ length: serverCount }, (_, i) => {
+    const group = groups[i] ?? FIRST_GROUP
+    return i === id - 1 ? (group + 1) % PARTITION_GROUPS.length : group
+  })
 }
 
 /**
@@ -130,9 +152,10 @@ function cycleGroup(groups: readonly number[], id: number, servers: number): num
  * @param groups The side that each server is on, starting with S1.
  */
 export function toPartitionGroups(groups: readonly number[]): readonly (readonly ServerId[])[] | null {
-  const sides = [0, 1, 2].map((n) => groups.flatMap((group, i) => (group === n ? [serverId(i + 1)] : [])))
-  const filled = sides.filter((side) => side.length > 0)
-  return filled.length > 1 ? filled : null
+  const listServersOn = (side: number) =>
+    groups.flatMap((group, i) => (group === side ? [serverId(i + 1)] : []))
+  const sides = PARTITION_GROUPS.map(listServersOn).filter((servers) => servers.length > 0)
+  return sides.length > 1 ? sides : null
 }
 
 /** Partitions the network as drafted with the partition tool, or shows a hint if there is only one group. */
@@ -143,21 +166,30 @@ export function applyDraftPartition(run: Run): void {
   resetRingTool(run)
 }
 
+/**
+ * Returns a run's holder of the callback for picked highlights, which is `null` unless an author is picking.
+ */
 const getHighlightPicker = memoizePerRun((): { onPick: ((target: HighlightTarget) => void) | null } => ({
   onPick: null,
 }))
 
-/** Sends the clicks on a run's picture to `onPick`, unless a tool is active. Returns a function that ends this. */
+/**
+ * Sends the clicks on a run's diagram to `onPick` instead of selecting, unless a tool is active. Returns a
+ * function that restores normal clicks.
+ */
 export function startPickingHighlights(run: Run, onPick: (target: HighlightTarget) => void): () => void {
-  getHighlightPicker(run).onPick = onPick
-  return () => void Object.assign(getHighlightPicker(run), { onPick: null })
+  const picker = getHighlightPicker(run)
+  picker.onPick = onPick
+  return () => {
+    picker.onPick = null
+  }
 }
 
-/** Whether a click on the picture chooses a step's subject, rather than selecting something. */
+/** Whether a click on the diagram picks what a step highlights, rather than selecting something. */
 export const isPickingHighlights = (run: Run): boolean =>
   getHighlightPicker(run).onPick !== null && run.state.getState().tool === 'select'
 
-/** Reports a click on the picture if `isPickingHighlights`. Returns whether it did. */
+/** Passes a clicked target to the `onPick` callback if `isPickingHighlights`. Returns whether it did. */
 export function pickHighlight(run: Run, target: HighlightTarget): boolean {
   if (!isPickingHighlights(run)) return false
   getHighlightPicker(run).onPick?.(target)
