@@ -1,30 +1,32 @@
+// Short links to the scenarios of the built-in library. Such a link names a scenario by its ID, where any
+// other link has to contain the whole scenario.
+
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { scenarioUrlFragment } from '../routing/routes.ts'
 
 /**
- * Returns a short link (`#/scenario/…`) to the current step of a built-in scenario. Resolves to `null`
+ * Resolves to a short link (`#/scenario/…`) to the current step (page) of a built-in scenario, or to `null`
  * if the scenario is edited, has no steps or is not built in.
  */
 export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promise<string | null> {
   const { name, steps, view } = scenario
-  const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
-  if (found === undefined || steps.length === 0) return null
-  const links = [found.scenario, scenario].map((version) => encodeScenarioLink({ ...version, view }, null))
+  const builtIn = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
+  if (builtIn === undefined || steps.length === 0) return null
+  // Detect edits by comparing the encoded links. Both get the same view, so that the playback position and
+  // selection do not count as edits.
+  const links = [builtIn.scenario, scenario].map((version) => encodeScenarioLink({ ...version, view }, null))
   const [original, current] = await Promise.all(links)
   if (original !== current) return null
-  return scenarioUrlFragment(
-    found.id,
-    Math.max(
-      0,
-      steps.findLastIndex(({ at }) => at <= view.at),
-    ) + 1,
-  )
+  const stepIndex = steps.findLastIndex(({ at }) => at <= view.at)
+  // If playback has not reached any step yet, link to the first.
+  const stepNumber = Math.max(1, stepIndex + 1)
+  return scenarioUrlFragment(builtIn.id, stepNumber)
 }
 
 /** Returns the URL fragment of the built-in scenario with the same name, or `null` if there is none. */
 export function findUneditedScenarioUrlFragment({ name }: Scenario): string | null {
-  const found = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
-  return found === undefined ? null : scenarioUrlFragment(found.id)
+  const builtIn = SCENARIO_LIBRARY.find((entry) => entry.scenario.name === name)
+  return builtIn === undefined ? null : scenarioUrlFragment(builtIn.id)
 }

@@ -1,3 +1,6 @@
+// What the Copy link buttons do: copy a link and report the outcome. If the clipboard is blocked or the link
+// works only on this computer, the `copiedLink` dialog shows the link and how to get it to others.
+
 import { createStore } from 'zustand/vanilla'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -9,8 +12,8 @@ import { copyTextToClipboard } from './share.ts'
 export const copiedLinkStore = createStore<string>()(() => '')
 
 /**
- * Copies a link and confirms with a toast, which says so if the link works only on this computer. If the browser
- * refuses, shows the link for manual copying. Call it synchronously from a user gesture.
+ * Copies a link and confirms with a toast, which says so if the link works only on this computer. If the
+ * browser refuses, shows the link for manual copying. Call it synchronously from a user gesture.
  * @param url A result of `buildPublicUrl`. If it rejects, so does this function.
  * @param getNote Called once the link is copied. Returns a sentence to add to the toast, or an empty string.
  * @returns Whether the link was copied.
@@ -20,28 +23,30 @@ export async function copyLink(
   getNote: (url: string) => string | Promise<string> = () => '',
 ): Promise<boolean> {
   const isCopied = await copyTextToClipboard(Promise.resolve(url))
-  const copied = new URL(await url)
+  const link = new URL(await url)
   const { dialog } = uiStore.getState()
-  // A dialog that copies a link already shows it, with the ways to reach others.
-  const isShown = dialog !== null && !isSideDialog(dialog)
-  const show = () => {
-    copiedLinkStore.setState(copied.hash)
+  // If the link was copied from a modal dialog, that dialog already shows it and how to get it to others.
+  const isLinkOnScreen = dialog !== null && !isSideDialog(dialog)
+  const openLinkDialog = () => {
+    copiedLinkStore.setState(link.hash)
     openDialog('copiedLink')
   }
-  if (isCopied) confirmCopy(copied, await getNote(await url), isShown ? null : show)
-  else {
-    if (!isShown) show()
+  if (isCopied) {
+    const note = await getNote(await url)
+    confirmCopy(link, note, isLinkOnScreen ? null : openLinkDialog)
+  } else {
+    if (!isLinkOnScreen) openLinkDialog()
     showToast(t('The browser blocked access to the clipboard. Select the link and copy it manually.'), 'bad')
   }
   return isCopied
 }
 
-function confirmCopy(url: URL, note: string, show: (() => void) | null): void {
-  if (isLocalAddress(url))
-    showToast(
-      joinSentences(t('Link copied. It works only on this computer.'), note),
-      'plain',
-      show && { label: t('Reach others'), run: show },
-    )
-  else showToast(note === '' ? t('Link copied') : joinSentences(t('Link copied.'), note))
+/** Shows the toast for a copied link. That of a local link has a button for `openLinkDialog`, if given. */
+function confirmCopy(url: URL, note: string, openLinkDialog: (() => void) | null): void {
+  if (isLocalAddress(url)) {
+    const action = openLinkDialog === null ? null : { label: t('Reach others'), run: openLinkDialog }
+    showToast(joinSentences(t('Link copied. It works only on this computer.'), note), 'plain', action)
+  } else {
+    showToast(note === '' ? t('Link copied') : joinSentences(t('Link copied.'), note))
+  }
 }

@@ -1,25 +1,35 @@
+// Builds the iframe code with which a teacher embeds a scenario or lesson in another site. The iframe
+// normally loads `embed.html`, the "compact player": a reduced version of the app for small frames.
+
 import { buildPublicUrl, getLinkReach } from './public-address.ts'
 
-/** Fits the window of a laptop or a phone, and leaves room for the logs on both. */
+/**
+ * The iframe's height. It fits the window of a laptop or a phone, with space for the servers' logs on both.
+ */
 const EMBED_HEIGHT_PX = 600
 
 /**
- * Returns the absolute URL of the embed of the scenario or lesson at a URL fragment. A copy of the app that has no
- * compact player is embedded whole.
+ * Returns the absolute URL that embeds the scenario or lesson at a URL fragment. If there is no compact
+ * player, the URL is that of the full app.
  */
 export const buildEmbedUrl = (fragment: string): string =>
   hasCompactPlayer() ? new URL('embed.html', buildPublicUrl('')).href + fragment : buildPublicUrl(fragment)
 
-/** Whether links lead to a copy that has `embed.html`, which the single file and saved web pages lack. */
+/**
+ * Whether the copy of the app that shared links lead to has `embed.html`. A copy that is a single HTML file
+ * does not.
+ */
 export function hasCompactPlayer(): boolean {
   if (import.meta.env.MODE === 'single-file') return false
   const reach = getLinkReach()
-  return reach.kind !== 'hosted' || /\/(index\.html)?$/.test(reach.address)
+  if (reach.kind !== 'hosted') return true
+  // Links lead to an address that the user has entered. Only a folder or its index page is a full copy.
+  return /\/(index\.html)?$/.test(reach.address)
 }
 
 /**
- * Returns the HTML that embeds the page at `src`. Course sites remove scripts, and some remove styles, so it is a plain
- * iframe whose size is in its attributes.
+ * Returns the HTML that embeds the page at `src`. Course sites remove scripts, and some remove styles, so it
+ * is a plain iframe whose size is in its attributes.
  * @param title The name that screen readers announce, as plain text.
  */
 export function buildEmbedCode(src: string, title: string): string {

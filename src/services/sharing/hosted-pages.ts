@@ -1,5 +1,10 @@
-// Once the saved web page of a lesson is on the web, its address and a step's ID are the link to that step, images
-// included. The page knows its own address. For a lesson in its author's browser, the author enters it.
+// Short links to the steps (pages) of a lesson that its author has put on the web. The author saves the
+// lesson as a web page, one HTML file with the app and the lesson, and uploads it. `ADDRESS#/page/STEP` then
+// opens a step, images included.
+//
+// Such a "hosted page" knows its own address. In the author's browser, the author enters that address. The
+// app cannot fetch the uploaded file, so it records what each saved page contained, and warns if the lesson
+// has changed since. Throughout, `savedId` is the ID of a lesson that is saved in this browser.
 
 import { createStore } from 'zustand/vanilla'
 import { getStepAddress, type Lesson } from '#content/lessons/lesson.ts'
@@ -17,19 +22,23 @@ import { buildUrlAt, getLinkReach, type UrlOptions } from './public-address.ts'
 /** A saved web page of a lesson, at an address that others can reach. */
 export interface HostedPage {
   readonly address: string
-  /** Says that the page differs from the lesson, or may. It is empty if the page has the lesson as it is now. */
+  /** A warning that the page is or may be out of date. It is empty if the page has the current lesson. */
   readonly warning: string
-  /** The page's steps (see `getStepAddress`), or `null` if there is no list to check a step against. */
+  /**
+   * The names by which the page's addresses refer to its steps, usually their IDs (see `getStepAddress`). It
+   * is `null` if they were not recorded, or if the page is the one that is running.
+   */
   readonly stepKeys: readonly string[] | null
   /** Whether anyone who opens the page can read speaker notes. */
   readonly hasNotes: boolean
 }
 
-/** What a lesson was like when it was last saved as a web page. The app cannot fetch the hosted file to see. */
+/** What a lesson contained when it was last saved as a web page. */
 interface PageContents {
+  /** The result of `hashLessonText`. */
   readonly hash: number
   readonly stepKeys: readonly string[]
-  /** The steps that only earlier pages had. */
+  /** The keys of the steps that earlier pages of this lesson had, and the latest one lacks. */
   readonly formerStepKeys: readonly string[]
   readonly hasNotes: boolean
 }
@@ -37,12 +46,18 @@ interface PageContents {
 const addressKey = (savedId: string) => `whitewater.page-address.${savedId}`
 const contentsKey = (savedId: string) => `whitewater.page-contents.${savedId}`
 
-/** Counts the changes to what `findHostedPage` reads, in this tab and in others. */
+/**
+ * A counter to subscribe to. It increases whenever the result of `findHostedPage` may have changed, in this
+ * tab or in another.
+ */
 export const hostedPagesStore = createStore<number>()(() => 0)
 const notifyChange = () => hostedPagesStore.setState((count) => count + 1)
 globalThis.addEventListener?.('storage', notifyChange)
 
-/** Returns the web page that a lesson's links lead to: this page if it holds the lesson, or the one that its author has entered. */
+/**
+ * Returns the hosted page that a lesson's links should lead to: the one whose address the author has entered,
+ * or else the running page, if it holds the lesson and others can reach it. Otherwise `null`.
+ */
 export function findHostedPage({
   id,
   savedId,
@@ -50,8 +65,8 @@ export function findHostedPage({
   readonly id: string
   readonly savedId?: string | undefined
 }): HostedPage | null {
-  const entered = savedId === undefined ? null : findEnteredPage(savedId)
-  if (entered !== null) return entered
+  const enteredPage = savedId === undefined ? null : findEnteredPage(savedId)
+  if (enteredPage !== null) return enteredPage
   const isThisPage = shortenPageFragment(lessonUrlFragment(id)) === PAGE_URL_FRAGMENT
   if (!isThisPage || getLinkReach().kind !== 'public') return null
   return { address: location.href, warning: '', stepKeys: null, hasNotes: webPageHasNotes() }
@@ -70,36 +85,50 @@ function findEnteredPage(savedId: string): HostedPage | null {
 const CHANGED_PAGE_WARNING = t(
   /* id: hostedPageChanged */ 'This lesson has changed since its web page was saved. Save the page again and upload it.',
 )
-/** A page that version 1.1 saved does not even know the addresses of its steps. */
+/**
+ * The warning for a page whose contents were not recorded. Links to its steps may fail: a page that version
+ * 1.1 of the app saved does not understand them.
+ */
 const UNKNOWN_PAGE_WARNING = t(
   /* id: hostedPageUnknown */ 'This browser has no record of saving the web page, so these links may fail or open an older lesson. Save the page again and upload it.',
 )
 
-/** Returns what names the lesson's step at `index` in a page's addresses, or `null` if the page is known to lack it. */
+/**
+ * Returns the key by which the page's addresses refer to the lesson's step at `index` (0-based), or `null` if
+ * the page is known to lack that step.
+ */
 export function findPageStep({ stepKeys }: HostedPage, lesson: Lesson, index: number): string | null {
   const key = getStepKey(lesson, index)
   return stepKeys === null || stepKeys.includes(key) ? key : null
 }
 
 /**
- * Returns the number that a step has in a page, which is easier to type than its ID and may differ from its number in
- * the edited lesson. It is `null` if the page lacks the step, or nothing is known about the page.
+ * Returns the 1-based number that the lesson's step at `index` has in the page, which may differ from its
+ * number in the edited lesson. A number is easier to type than an ID. It is `null` if the page lacks the
+ * step, or if nothing is known about the page.
  */
 export function findPageStepNumber(page: HostedPage, lesson: Lesson, index: number): number | null {
-  if (page.stepKeys === null) return page.warning === '' ? index + 1 : null
+  const isPageCurrent = page.warning === ''
+  if (page.stepKeys === null) return isPageCurrent ? index + 1 : null
   const pageIndex = page.stepKeys.indexOf(getStepKey(lesson, index))
   return pageIndex === -1 ? null : pageIndex + 1
 }
 
 const getStepKey = (lesson: Pick<Lesson, 'steps'>, index: number) => String(getStepAddress(lesson, index))
 
-/** Lists the steps that any web page of a saved lesson has had. Codes that name them may have been handed out. */
+/**
+ * Lists the keys of the steps that any web page of a saved lesson has had. QR codes that link to those steps
+ * may have been handed out.
+ */
 export function listPublishedSteps(savedId: string): string[] {
   const { stepKeys = [], formerStepKeys = [] } = loadPageContents(savedId) ?? {}
   return [...stepKeys, ...formerStepKeys]
 }
 
-/** Returns the absolute URL of a step of a page, or with `null` of its start. `step` is a result of `findPageStep` or `findPageStepNumber`. */
+/**
+ * Returns the absolute URL of a step of a hosted page.
+ * @param step A result of `findPageStep` or `findPageStepNumber`, or `null` for the start of the lesson.
+ */
 export const buildPageUrl = (
   { address }: HostedPage,
   step: string | number | null,
@@ -113,7 +142,8 @@ export function loadPageAddress(savedId: string): string {
 }
 
 /**
- * Saves the address of a saved lesson's web page. As with `setHostedAddress`, only what the user has entered may be passed.
+ * Saves the address of a saved lesson's web page. Pass only what the user has entered: an address from a link
+ * or a file could redirect the links that the user shares.
  * @param address A result of `parsePageAddress`, or empty to remove it.
  */
 export function setPageAddress(savedId: string, address: string): void {
@@ -148,6 +178,9 @@ function loadPageContents(savedId: string): PageContents | null {
 const isStringList = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'string')
 
-/** Students do not see speaker notes or blank lines. The text names each image by a hash of its data. */
+/**
+ * Hashes a lesson's Markdown, to detect changes that students would see. Speaker notes and blank lines are
+ * therefore ignored. A changed image is detected, because the text names each image by a hash of its data.
+ */
 const hashLessonText = (text: string): number =>
   new Hasher().string(removeSpeakerNotes(text).replace(/\n+/g, '\n').trim()).value()

@@ -1,43 +1,66 @@
-// Chooses where a link starts if its sender wants it to play up to the shared moment.
+// Chooses a link's lead-in: the part of the run that plays for the recipient before it pauses at the shared
+// position. It covers the latest episode, which is a stretch with one theme, such as an election or a log
+// repair.
+//
+// Lengths are chosen in viewing time, the real milliseconds that playback takes. Playback changes speed and
+// pauses at important events, so viewing time is not proportional to simulated time.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { listEpisodes } from '../actions/replay.ts'
 
-/** A lead-in's least length, the most that it shows of an episode, and the time before that, in ms of viewing time. */
-const LEAD_IN_MS = { min: 4000, max: 20_000, margin: 500 } as const
+/** The shortest lead-in. */
+const MIN_LEAD_IN_MS = 4000
+/** The most that a lead-in shows of an episode. A longer episode loses its beginning. */
+const MAX_EPISODE_MS = 20_000
+/** How long before its episode a lead-in starts. */
+const MARGIN_MS = 500
+/** Episodes of one kind count as one if the gap between them is shorter than this. */
+const MERGE_GAP_MS = MIN_LEAD_IN_MS
 
 /** Returns the episode that a lead-in shows: the latest that has begun, or `undefined` if there is none. */
 export function findLeadInEpisode(run: Run): Episode | undefined {
   const eventCount = run.state.getState().frame?.eventCount ?? 0
-  const begun = listEpisodes(run).filter(({ start }) => start.event < eventCount)
+  const begunEpisodes = listEpisodes(run).filter(({ start }) => start.event < eventCount)
   const { schedule } = run.player
-  const latest = begun.at(-1)
+  const latest = begunEpisodes.at(-1)
   if (latest === undefined) return undefined
-  // The repairs of several followers, say, are separate episodes that belong together.
+  // Extend it back over closely preceding episodes of the same kind. The repairs of several followers, say,
+  // are separate episodes that belong together.
   let { start } = latest
-  for (const { kind, start: earlierStart, end } of begun.reverse()) {
-    const gapMs = schedule.viewingTimeOfEvent(start) - schedule.viewingTimeOfLastStage(end)
-    if (kind === latest.kind && gapMs < LEAD_IN_MS.min) start = earlierStart
+  for (const earlier of begunEpisodes.reverse()) {
+    const gapMs = schedule.viewingTimeOfEvent(start) - schedule.viewingTimeOfLastStage(earlier.end)
+    if (earlier.kind === latest.kind && gapMs < MERGE_GAP_MS) start = earlier.start
   }
   return { ...latest, start }
 }
 
 /**
- * Returns how much simulated time (µs) a recipient should watch before the displayed moment: from the start of the
- * latest episode, however long ago that ended, or else a few seconds of viewing time.
+ * Returns how much simulated time (µs) a recipient should watch before the displayed position. The lead-in
+ * starts with the latest episode, however long ago that ended, and lasts at least a few seconds if the run is
+ * that long.
  */
 export function chooseLeadIn(run: Run): Micros {
   const { player } = run
-  const nowMs = player.getViewingTime()
-  const episode = findLeadInEpisode(run)
-  const [fromMs = nowMs, toMs = nowMs] = episode
-    ? [episode.start, episode.end].map((boundary) => player.schedule.viewingTimeOfEvent(boundary))
-    : []
-  const earliestMs = Math.min(nowMs, toMs) - LEAD_IN_MS.max
-  const startMs = Math.min(nowMs - LEAD_IN_MS.min, Math.max(earliestMs, fromMs - LEAD_IN_MS.margin))
-  // One microsecond earlier, so that an event at which playback holds there is still to come.
-  const startAt = Math.max(0, Math.floor(player.schedule.positionAt(Math.max(0, startMs)).at) - 1)
+  const startMs = Math.max(0, chooseStartViewingTime(run))
+  const simulatedTime = Math.floor(player.schedule.positionAt(startMs).at)
+  // Start one microsecond earlier, so that an event at exactly that time is still to come and gets its pause.
+  const startAt = Math.max(0, simulatedTime - 1)
   return Math.max(0, Math.floor(player.now) - startAt) as Micros
+}
+
+/** Returns the viewing time (ms) at which the lead-in starts. It can be negative early in a run. */
+function chooseStartViewingTime(run: Run): number {
+  const { player } = run
+  const nowMs = player.getViewingTime()
+  const latestStartMs = nowMs - MIN_LEAD_IN_MS
+  const episode = findLeadInEpisode(run)
+  if (episode === undefined) return latestStartMs
+
+  const episodeStartMs = player.schedule.viewingTimeOfEvent(episode.start)
+  // An episode that is still in progress is shown only up to the displayed position.
+  const episodeEndMs = Math.min(nowMs, player.schedule.viewingTimeOfEvent(episode.end))
+  const startForEpisodeMs = Math.max(episodeStartMs - MARGIN_MS, episodeEndMs - MAX_EPISODE_MS)
+  return Math.min(latestStartMs, startForEpisodeMs)
 }

@@ -1,4 +1,8 @@
-// How a link introduces its moment: with a title and a note from its sender, and by playing up to that moment.
+// How a link to a position in a run introduces that position to its recipient. There are three ways:
+// - A title and a note from the sender.
+// - A lead-in, if the sender chose one: the link opens a little earlier and plays up to the shared position.
+// - A walkthrough: on request, the run plays from its start up to the shared position. It is offered only if
+//   a key event, one that is important enough to get a caption, comes before that position.
 
 import { createStore } from 'zustand/vanilla'
 import { type Micros, millis } from '#core/base/ids.ts'
@@ -9,25 +13,26 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { autoplay } from '../actions/playback.ts'
 
-/** What the link that opened a scenario has to say about it. */
+/** The title, note and lead-in of the link that opened a scenario. */
 export interface LinkIntroduction {
   readonly title: string
   readonly note: string
-  /** The stretch that leads up to the shared moment, or `null` if the link opens at that moment. */
+  /** Where the lead-in starts and ends, or `null` if the link opens directly at the shared position. */
   readonly leadIn: { readonly from: ScenarioViewState; readonly to: ScenarioViewState } | null
 }
 
 /** Returns the introduction of a decoded link. Its texts are empty if the link has none. */
 export function getLinkIntroduction(link: { readonly scenario: Scenario } & LinkOptions): LinkIntroduction {
-  const { scenario, title = '', note = '', leadIn = 0 } = link
+  const { scenario, title = '', note = '', leadIn: leadInMicros = 0 } = link
   const to = scenario.view
-  const at = Math.max(0, to.at - leadIn) as Micros
-  return { title, note, leadIn: at < to.at ? { from: { ...to, ...beforeEventsAt(at) }, to } : null }
+  const startAt = Math.max(0, to.at - leadInMicros) as Micros
+  const leadIn = startAt < to.at ? { from: { ...to, ...beforeEventsAt(startAt) }, to } : null
+  return { title, note, leadIn }
 }
 
 interface IntroductionState {
   readonly introduction: LinkIntroduction | null
-  /** The shared moment, if something happened before it. The link's walkthrough is the run from its start up to there. */
+  /** The shared position, or `null` if no walkthrough is offered. */
   readonly walkthroughEnd: ScenarioViewState | null
 }
 
@@ -47,45 +52,58 @@ export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | 
 }
 
 /**
- * How far `offerWalkthrough` simulates to find a first key event. The link's moment may be days away, and the recipient may
- * just have stopped the simulation from going there.
+ * How far `offerWalkthrough` simulates to find a first key event. The shared position may be days of
+ * simulated time away, and the recipient may just have canceled the seek to it.
  */
 const KEY_EVENT_SEARCH_LIMIT = millis(60_000)
 
-/** Offers the walkthrough up to a link's moment once the run is displayed, unless no key event comes before that moment. */
-export async function offerWalkthrough(run: Run, moment: ScenarioViewState): Promise<void> {
+/** Offers the walkthrough once the run is displayed, unless no key event comes before the shared position. */
+export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState): Promise<void> {
   const { player, records, state } = run
   const { view } = state.getState().scenario
-  const isReplaced = () => state.getState().scenario.view !== view
-  const hasKeyEvent = () => {
-    const firstAt = player.schedule.keyEventGroups[0]?.at ?? Infinity
-    return records.evicted.facts > 0 || firstAt < moment.at || (firstAt === moment.at && moment.skip !== 0)
+  const isScenarioReplaced = () => state.getState().scenario.view !== view
+  const hasEarlierKeyEvent = () => {
+    // A long run discards its oldest records. Assume that a key event was among them.
+    if (records.evicted.facts > 0) return true
+    const firstAt = player.schedule.keyEventGroups[0]?.at
+    if (firstAt === undefined) return false
+    const isBeforeEventsAtSameTime = sharedView.skip === 0
+    return isBeforeEventsAtSameTime ? firstAt < sharedView.at : firstAt <= sharedView.at
   }
-  if (moment.at === 0) return
+  if (sharedView.at === 0) return
   await player.settled()
-  // After a reload, or with a lead-in, the displayed position can lie before the first key event.
-  const searchEnd = Math.min(moment.at, KEY_EVENT_SEARCH_LIMIT) as Micros
-  if (!hasKeyEvent()) await run.simulateTo(searchEnd, () => isReplaced() || hasKeyEvent())
-  if (!isReplaced() && hasKeyEvent()) getLinkIntroductionStore(run).setState({ walkthroughEnd: moment })
+  // Simulate ahead if no key event is known yet. After a reload, or with a lead-in, the displayed position
+  // can lie before the first one.
+  const searchEnd = Math.min(sharedView.at, KEY_EVENT_SEARCH_LIMIT) as Micros
+  if (!hasEarlierKeyEvent())
+    await run.simulateTo(searchEnd, () => isScenarioReplaced() || hasEarlierKeyEvent())
+  if (!isScenarioReplaced() && hasEarlierKeyEvent())
+    getLinkIntroductionStore(run).setState({ walkthroughEnd: sharedView })
 }
 
-/** Returns the moment up to which the open link's walkthrough can be played, or `null`. An edit may have changed the walkthrough. */
+/**
+ * Returns the position at which the walkthrough ends, or `null` if none is offered. An edited run has none,
+ * because it may no longer lead to what the sender shared.
+ */
 export const findWalkthroughEnd = (run: Run): ScenarioViewState | null =>
   run.state.getState().undoable.length > 0 ? null : getLinkIntroductionStore(run).getState().walkthroughEnd
 
-/** Switches to the sender's multiple of Auto speed, if the link has one that the Speed menu offers. */
+/** Switches to the sender's playback speed, if the link has one that the Speed menu offers. */
 export function adoptLinkSpeed(run: Run, link: LinkOptions): void {
   const autoRate = AUTO_RATES.find((rate) => rate === link.autoRate)
   if (autoRate !== undefined) run.state.setState({ autoRate })
 }
 
-/** Plays up to a link's moment and pauses there. With reduced motion or `startsPaused`, it waits for Play. */
+/**
+ * Plays up to the shared position and pauses there. If the user prefers reduced motion, or with
+ * `startsPaused`, playback waits for the Play button.
+ */
 export function playUpToSharedMoment(
   run: Run,
-  moment: ScenarioViewState,
+  sharedView: ScenarioViewState,
   { startsPaused = false } = {},
 ): void {
-  void run.player.playTo(toRunPosition(moment), { hurriesWhenQuiet: true })
+  void run.player.playTo(toRunPosition(sharedView), { hurriesWhenQuiet: true })
   autoplay(run, !startsPaused)
 }
 

@@ -1,5 +1,7 @@
-// What to say when a link opens something other than what its author saw. Each function returns an empty string if
-// there is nothing to say, so that the results can be passed to `joinSentences`.
+// The notices for a link that opens something other than what its author saw, for example because the step
+// (page) that it names no longer exists. A notice is an empty string if there is nothing to report, so that
+// the results can be passed to `joinSentences`.
+
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -15,7 +17,10 @@ export const UNKNOWN_ADDRESS_MESSAGE = t(
 export const clampStepNumber = (stepNumber: number, stepCount: number): number =>
   Math.max(1, Math.min(stepNumber, stepCount))
 
-/** Says that a link's step (1-based) does not exist. Step 1 always does, because it is the default. */
+/**
+ * Returns the notice that a link's step (1-based) does not exist, if so. Step 1 never gets a notice, because
+ * it is the default for links that name no step.
+ */
 export function describeMissingStep(stepNumber: number, stepCount: number): string {
   const shown = clampStepNumber(stepNumber, stepCount)
   if (shown === stepNumber) return ''
@@ -28,7 +33,10 @@ export function describeMissingStep(stepNumber: number, stepCount: number): stri
       })
 }
 
-/** Returns the notice for a link to a scenario: its step does not exist, or its engine is older. */
+/**
+ * Returns the notice for a link to a scenario: a built-in one lacks the step, or an encoded one was made with
+ * an older version of the simulation engine.
+ */
 export const describeScenarioLinkChanges = (source: LinkedScenarioSource, scenario: Scenario): string =>
   source.kind === 'library'
     ? describeMissingStep(source.stepNumber, scenario.steps.length)

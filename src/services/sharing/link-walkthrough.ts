@@ -1,4 +1,5 @@
-// Plays or steps through a link's walkthrough: its run from the start up to the moment that was shared.
+// Plays or steps through a link's walkthrough: the run from its start up to the position that the sender
+// shared. The recipient uses the ordinary playback controls, and this file makes them stop at that position.
 
 import { createStore } from 'zustand/vanilla'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
@@ -15,33 +16,39 @@ import {
 import { activeComparison } from '../ui-state/ui-store.ts'
 import { findWalkthroughEnd } from './link-introduction.ts'
 
-/** Returns the store that says whether the recipient is on the way through the walkthrough, or has followed it to its end and is still there. */
+/**
+ * Returns the store with the recipient's progress. `isFollowing` is true while the walkthrough is in
+ * progress. `hasArrived` is true from its end until playback leaves the shared position.
+ */
 export const getWalkthroughStore = memoizePerRun(() =>
   createStore(() => ({ isFollowing: false, hasArrived: false })),
 )
 
-/** Plays the walkthrough from the start, and pauses at the shared moment. Does nothing if there is no walkthrough. */
+/** Plays the walkthrough from the start, and pauses at its end. Does nothing if there is no walkthrough. */
 export function playWalkthrough(run: Run): void {
   if (rewindWalkthrough(run)) setPlaying(run, true)
 }
 
-/** Plays the next step of the walkthrough, or its first if the recipient is not on the way through it. */
+/** Steps forward once, as the › button does. If the walkthrough is not in progress, it is started first. */
 export function advanceWalkthrough(run: Run): void {
-  if (getWalkthroughStore(run).getState().isFollowing || rewindWalkthrough(run)) void stepPlayback(run, 1)
+  const { isFollowing } = getWalkthroughStore(run).getState()
+  if (isFollowing || rewindWalkthrough(run)) void stepPlayback(run, 1)
 }
 
+/** Seeks to the start of the run and begins the walkthrough. Returns false if there is none. */
 function rewindWalkthrough(run: Run): boolean {
   if (findWalkthroughEnd(run) === null) return false
   seekToStart(run)
-  // A selected message has not been sent yet.
+  // Deselect a selected message, because at the start of the run it has not been sent yet.
   if (run.state.getState().selection?.kind === 'message') run.state.setState({ selection: null })
   followWalkthrough(run)
   return true
 }
 
 /**
- * Makes playing and stepping stop at the shared moment, however the recipient pauses, steps and seeks on the way. That
- * ends at the moment, after a seek beyond it, and with an edit or a comparison.
+ * Makes playing and stepping stop at the shared position, however the recipient pauses, steps and seeks
+ * before it. This lasts until playback gets there, or the recipient seeks beyond it, edits the run or opens a
+ * comparison.
  */
 export function followWalkthrough(run: Run): void {
   const store = getWalkthroughStore(run)
@@ -49,45 +56,68 @@ export function followWalkthrough(run: Run): void {
   if (end === null || store.getState().isFollowing) return
   store.setState({ isFollowing: true, hasArrived: false })
   run.player.onTick(() => {
-    const isOver =
-      findWalkthroughEnd(run) !== end || activeComparison() !== null || steerToEnd(run, end) === 'over'
-    if (!isOver) return
+    const isCanceled = findWalkthroughEnd(run) !== end || activeComparison() !== null
+    if (!isCanceled && steerToEnd(run, end) === 'underWay') return
     store.setState({ isFollowing: false })
     return 'done'
   })
 }
 
-/** Keeps playback headed for the end of the walkthrough. Call it in every animation frame until the walkthrough is over. */
+/**
+ * Keeps playback headed for the end of the walkthrough. Call it in every animation frame until the
+ * walkthrough is over.
+ */
 function steerToEnd(run: Run, end: ScenarioViewState): 'underWay' | 'over' {
   const { player, state } = run
   if (player.isSeeking() || player.hasDestination()) return 'underWay'
-  const { frame, playing, stepping } = state.getState()
-  if (player.now < end.at && frame?.end === null) {
+  const { frame, stepping } = state.getState()
+
+  const canRunContinue = frame?.end === null
+  if (player.now < end.at && canRunContinue) {
     if (isPlayingOn(run)) void player.playTo(toRunPosition(end), { hurriesWhenQuiet: true })
     return 'underWay'
   }
-  // Several steps can share the time of the shared moment.
-  const isBeforeLastEvent = frame?.at === end.at && frame.eventCountNow < (end.skip ?? 0)
-  const isUnfinished = playing || state.getState().stage !== undefined || isBeforeLastEvent
-  if (stepping !== null && player.now === end.at && isUnfinished) return 'underWay'
-  if (stepping === null && player.now > end.at) return 'over'
+
+  const isStepping = stepping !== null
+  if (isStepping && player.now === end.at && hasMoreToShowAtEnd(run, end)) return 'underWay'
+  // Stepping that overshoots the end is brought back to it. A recipient who seeks beyond it stays there.
+  if (!isStepping && player.now > end.at) return 'over'
+  stopAtEnd(run, end)
+  return 'over'
+}
+
+/**
+ * Whether stepping has reached the time of the shared position, but not yet shown all that precedes it.
+ * Several events can share that time, and one event can be shown in several stages.
+ */
+function hasMoreToShowAtEnd(run: Run, end: ScenarioViewState): boolean {
+  const { frame, playing, stage } = run.state.getState()
+  const isInsideEvent = stage !== undefined
+  // `skip` is how many of the events at exactly that time come before the shared position.
+  const hasEventsLeft = frame?.at === end.at && end.skip !== null && frame.eventCountNow < end.skip
+  return playing || isInsideEvent || hasEventsLeft
+}
+
+/** Pauses at exactly the shared position, with the sender's selection. */
+function stopAtEnd(run: Run, end: ScenarioViewState): void {
+  const { player, state } = run
   cancelQueuedMoves(run)
   pausePlayback(run)
   void player.seek(toRunPosition(end))
   state.setState({ selection: end.selection })
   markArrival(run, end)
-  return 'over'
 }
 
-/** Sets `hasArrived` until the playhead leaves the end of the walkthrough, which it is at or is seeking to. */
+/** Sets `hasArrived`, and clears it once playback leaves the end. The seek to the end may be unfinished. */
 function markArrival(run: Run, end: ScenarioViewState): void {
   const store = getWalkthroughStore(run)
   store.setState({ hasArrived: true })
-  let eventCount: number | undefined
+  let eventCountAtEnd: number | undefined
   run.player.onTick((now, frame) => {
     if (run.player.isSeeking()) return
-    eventCount ??= frame.eventCount
-    if (findWalkthroughEnd(run) === end && now === end.at && frame.eventCount === eventCount) return
+    eventCountAtEnd ??= frame.eventCount
+    const isAtEnd = now === end.at && frame.eventCount === eventCountAtEnd
+    if (isAtEnd && findWalkthroughEnd(run) === end) return
     store.setState({ hasArrived: false })
     return 'done'
   })

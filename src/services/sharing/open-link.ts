@@ -1,3 +1,9 @@
+// Opens a link to a scenario in the simulator. A link contains the scenario and a position in its run, which
+// the recipient's browser simulates again. A hash in the link reveals whether that gives the sender's state.
+//
+// A link can have a lead-in: it then opens a little earlier, and plays up to the shared position. The
+// recipient is also offered a walkthrough, which plays the run from its start up to that position.
+
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { describeSharedReplayMismatch } from '#core/scenario/link.ts'
@@ -36,21 +42,26 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
     showToast(decoded.sentence, 'bad', needsReload ? { label: t('Reload'), run: reloadPage } : null)
     return false
   }
+
   const { stateHash } = decoded
-  const moment = decoded.scenario.view
+  const sharedView = decoded.scenario.view
   const introduction = getLinkIntroduction(decoded)
   const { leadIn } = introduction
   const scenario = leadIn === null ? decoded.scenario : { ...decoded.scenario, view: leadIn.from }
   if (decoded.opensDebugger) setDebuggerOpen(run, true)
   adoptLinkSpeed(run, decoded)
-  // Stay at the shared position or step.
-  if (moment.at > 0 || scenario.steps.length > 0) pausePlayback(run)
-  const shown = openScenario(run, scenario, link.fragment)
+  // Pause, so that playback stays at the shared position or at a step (page) of the scenario.
+  if (sharedView.at > 0 || scenario.steps.length > 0) pausePlayback(run)
+  const displayed = openScenario(run, scenario, link.fragment)
+
   setReplayMismatchWarning(run, describeScenarioLinkChanges(link.source, scenario) || null)
   showLinkIntroduction(run, introduction)
-  if (link.source.kind === 'encoded' && link.comparison === null) void offerWalkthrough(run, moment)
-  if (leadIn !== null) void shown.then(() => isAtOpening(run, scenario) && playUpToSharedMoment(run, moment))
-  if (stateHash !== null) void shown.then(() => checkReplay(run, scenario, { moment, stateHash }))
+  if (link.source.kind === 'encoded' && link.comparison === null) void offerWalkthrough(run, sharedView)
+  if (leadIn !== null)
+    void displayed.then(() => {
+      if (hasReachedOpeningPosition(run, scenario)) playUpToSharedMoment(run, sharedView)
+    })
+  if (stateHash !== null) void displayed.then(() => checkReplay(run, scenario, { sharedView, stateHash }))
   await openLinkedComparison(link, currentBrowserNavigation().signal)
   return true
 }
@@ -68,10 +79,13 @@ export async function restoreLinkIntroduction(
   if (link.comparison === null) void restoreWalkthrough(run, decoded.scenario.view)
 }
 
-/** A recipient who reloads in the middle of the walkthrough still stops at its end. */
-async function restoreWalkthrough(run: Run, moment: ScenarioViewState): Promise<void> {
-  await offerWalkthrough(run, moment)
-  if (run.player.now < moment.at)
+/**
+ * Offers the walkthrough again after a reload. If playback is before the shared position, the walkthrough
+ * resumes, so that playback still stops there.
+ */
+async function restoreWalkthrough(run: Run, sharedView: ScenarioViewState): Promise<void> {
+  await offerWalkthrough(run, sharedView)
+  if (run.player.now < sharedView.at)
     await trackWork(import('./link-walkthrough.ts')).then(
       ({ followWalkthrough }) => followWalkthrough(run),
       notifyChunkLoadError,
@@ -86,29 +100,34 @@ export async function openLinkedComparison(link: ScenarioLink | null, signal: Ab
   if (signal.aborted) return
   if (!decoded.ok) return showToast(describeMissingComparison(decoded.sentence), 'bad')
   startComparison({ scenario: decoded.scenario })
-  // A comparison does not show the run's own warning.
+  // Use a toast, because the side-by-side view does not display a run's `replayMismatchWarning`.
   const notice = describeScenarioLinkChanges(source, decoded.scenario)
   if (notice !== '') showToast(notice)
 }
 
-/** Whether the run has reached the position at which `scenario` opens, and the user has not moved on. */
-function isAtOpening(run: Run, scenario: Scenario): boolean {
+/**
+ * Whether `scenario` is still open and unedited, and its run has reached the position at which it opens, or
+ * has ended before it.
+ */
+function hasReachedOpeningPosition(run: Run, scenario: Scenario): boolean {
   const { frame, scenario: current } = run.state.getState()
-  return current === scenario && frame !== null && (frame.end !== null || frame.time >= scenario.view.at)
+  if (current !== scenario || frame === null) return false
+  const hasRunEnded = frame.end !== null
+  return hasRunEnded || frame.time >= scenario.view.at
 }
 
 /** Shows a warning if the replayed state does not match the hash in the link. */
 async function checkReplay(
   run: Run,
   scenario: Scenario,
-  { moment, stateHash }: { moment: ScenarioViewState; stateHash: number },
+  { sharedView, stateHash }: { sharedView: ScenarioViewState; stateHash: number },
 ): Promise<void> {
-  if (!isAtOpening(run, scenario)) return
-  const hash = await fetchStateHash(run, moment)
+  if (!hasReachedOpeningPosition(run, scenario)) return
+  const hash = await fetchStateHash(run, sharedView)
   if (hash === null || hash === stateHash || run.state.getState().scenario !== scenario) return
   setReplayMismatchWarning(
     run,
-    joinSentences(describeSharedReplayMismatch(moment.at), describeOlderEngine(scenario)),
+    joinSentences(describeSharedReplayMismatch(sharedView.at), describeOlderEngine(scenario)),
   )
 }
 
@@ -123,6 +142,7 @@ export async function fetchStateHash(run: Run, view: ScenarioViewState): Promise
   const request = { kind: 'hash', position: toRunPosition(view) } as const
   for (;;) {
     const response = await run.request(request)
+    // The worker answers `later` if it ran out of time. Repeating the request continues its work.
     if (response?.hash !== 'later') return response?.hash ?? null
   }
 }

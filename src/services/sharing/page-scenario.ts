@@ -1,3 +1,6 @@
+// A scenario can be saved as a standalone web page and uploaded. While the app is running from such a page,
+// the page's own short address can replace a long link, as long as the scenario has not been edited.
+
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getPageDocument } from '../routing/page-document.ts'
@@ -5,22 +8,33 @@ import { getScenarioLink, parseRoute } from '../routing/routes.ts'
 import { loadLinkedScenario } from './library-links.ts'
 import { getLinkReach } from './public-address.ts'
 
+/** A link to the scenario that the running web page was saved with. */
+interface PageScenarioLink {
+  /** The URL fragment that `buildPublicUrl` turns into the page's address. */
+  readonly fragment: string
+  /** Whether the page opens at the same playback position as the scenario to share. */
+  readonly isSameMoment: boolean
+}
+
 /**
- * If this is a hosted saved web page and `scenario` is its document, unedited, resolves to the URL fragment that
- * `buildPublicUrl` turns into the page's address, and to whether that opens at the scenario's position. Otherwise to `null`.
+ * Resolves to the link to the running page, if others can reach the page and it was saved with `scenario`.
+ * Resolves to `null` otherwise, or if the scenario has been edited since.
  */
-export async function findPageScenario(
-  scenario: Scenario,
-): Promise<{ readonly fragment: string; readonly isSameMoment: boolean } | null> {
+export async function findPageScenario(scenario: Scenario): Promise<PageScenarioLink | null> {
   const link = getScenarioLink(parseRoute(getPageDocument()?.fragment ?? ''))
   if (link === null || getLinkReach().kind !== 'public') return null
   const saved = await loadLinkedScenario(link.source)
   if (!saved.ok) return null
   const { view } = scenario
+  // Detect edits by comparing the encoded links. Both get the same view, so that the playback position and
+  // selection do not count as edits.
   const [original, current] = await Promise.all(
     [saved.scenario, scenario].map((version) => encodeScenarioLink({ ...version, view }, null)),
   )
   if (original !== current) return null
-  const { at, skip } = saved.scenario.view
-  return { fragment: link.fragment, isSameMoment: at === view.at && (skip ?? view.skip) === view.skip }
+  const savedView = saved.scenario.view
+  // `skip` counts the events that have run at exactly that time. If the page gives no count, the time
+  // decides.
+  const isSameEventCount = savedView.skip === null || savedView.skip === view.skip
+  return { fragment: link.fragment, isSameMoment: savedView.at === view.at && isSameEventCount }
 }

@@ -1,4 +1,7 @@
-// Every address that leaves the app is built here: links, QR codes, embeds, assignments and exports.
+// Builds every address that leaves the app: links, QR codes, embeds, assignments and exports. They normally
+// lead to the running page. If that is on localhost or on disk, nobody else could open them, so they lead to
+// a "hosted copy" instead: the app at a public address that the user has entered or the build has set.
+
 import { createStore } from 'zustand/vanilla'
 import { PAGE_URL_FRAGMENT, shortenPageFragment } from '../routing/page-document.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
@@ -7,7 +10,7 @@ import { isLocalAddress } from './local-address.ts'
 
 declare global {
   interface ImportMetaEnv {
-    /** Set by `hostedAddressPlugin`. */
+    /** The default address of the hosted copy, which `hostedAddressPlugin` sets at build time. */
     readonly WHITEWATER_ADDRESS?: string
   }
 }
@@ -15,11 +18,9 @@ declare global {
 const HOSTED_ADDRESS_KEY = 'whitewater.hosted-address'
 
 /**
- * Returns the absolute URL of a fragment, for someone else to open. It is at this page's address, unless that is local
- * and a hosted copy is known. If `getLinkReach` is `local`, the result works only on this computer.
- * A hosted saved web page names its own document by its short address.
- * @param options.keepsLanguage Keeps this page's `?lang=`, so that an audience sees the same words as on the projector
- * or on paper. Otherwise the link opens in the recipient's language.
+ * Returns the absolute URL of a fragment, for someone else to open. `getLinkReach` says where it leads; if
+ * that is `local`, the result works only on this computer. If the running page is public and was saved with a
+ * document, such as a lesson, the document's long fragment is abbreviated as `#/page`.
  */
 export function buildPublicUrl(fragment: string, options: UrlOptions = {}): string {
   const reach = getLinkReach()
@@ -30,25 +31,34 @@ export function buildPublicUrl(fragment: string, options: UrlOptions = {}): stri
   )
 }
 
-/** See `buildPublicUrl`. */
+/** The options for building a URL to share. */
 export interface UrlOptions {
+  /**
+   * Keeps this page's `?lang=`, so that an audience sees the same words as on the projector or on paper.
+   * Otherwise the link opens in the recipient's language.
+   */
   readonly keepsLanguage?: boolean
 }
 
-/** Like `buildPublicUrl`, for a copy of the app or a saved web page whose absolute address is known. */
+/** Like `buildPublicUrl`, for the page at the absolute URL `address`. Any credentials in it are removed. */
 export function buildUrlAt(address: string, fragment: string, { keepsLanguage = false }: UrlOptions): string {
   const url = new URL(address)
   const language = new URL(location.href).searchParams.get(LANGUAGE_PARAMETER)
-  url.hash = url.username = url.password = ''
+  url.hash = ''
+  url.username = ''
+  url.password = ''
   if (keepsLanguage && language !== null) url.searchParams.set(LANGUAGE_PARAMETER, language)
   else if (url.searchParams.has(LANGUAGE_PARAMETER)) url.searchParams.delete(LANGUAGE_PARAMETER)
-  // A saved web page starts at its document anyway.
+  // Leave out a bare `#/page`, because a page that was saved with a document opens it by default.
   return url.href + (fragment === PAGE_URL_FRAGMENT ? '' : fragment)
 }
 
-/** Where shared links lead: to this page, which others can reach; to a hosted copy; or only to this computer. */
+/** Where shared links lead. */
 export type LinkReach =
-  { readonly kind: 'public' | 'local' } | { readonly kind: 'hosted'; readonly address: string }
+  /** To the running page, which others can reach (`public`) or only this computer can (`local`). */
+  | { readonly kind: 'public' | 'local' }
+  /** To the hosted copy, because the running page is local. */
+  | { readonly kind: 'hosted'; readonly address: string }
 
 /** Returns where shared links lead. A page that others can reach ignores the hosted copy. */
 export function getLinkReach(hostedAddress = hostedAddressStore.getState()): LinkReach {
@@ -61,15 +71,18 @@ export const hostedAddressStore = createStore<string>()(loadHostedAddress)
 
 globalThis.addEventListener?.('storage', () => hostedAddressStore.setState(loadHostedAddress()))
 
-/** What the user has saved, even if that is empty, comes before the address that the build was given. */
+/**
+ * Returns the address that the user has saved or, if they have saved none, the build's default. A saved empty
+ * string overrides the default too. Anything but an HTTP or HTTPS address gives an empty string.
+ */
 function loadHostedAddress(): string {
   const address = safeLocalStorage.get(HOSTED_ADDRESS_KEY) ?? import.meta.env.WHITEWATER_ADDRESS ?? ''
   return /^https?:\/\/[\w[]/.test(address) ? address : ''
 }
 
 /**
- * Saves the hosted copy's address. Only what the user has entered may be passed, never something from a link or a file,
- * which could then redirect everything that the user shares.
+ * Saves the hosted copy's address. Only what the user has entered may be passed, never something from a link
+ * or a file, which could then redirect everything that the user shares.
  * @param address A result of `parseHostedAddress`, or empty to remove it.
  */
 export function setHostedAddress(address: string): void {

@@ -1,3 +1,8 @@
+// Decides where the QR code leads that an audience scans to follow a presentation. A link normally contains
+// the whole scenario or lesson, which can make the code too dense to scan, so shorter links are preferred:
+// the ID of built-in content, or the address of a "hosted page", a standalone web page with the content that
+// its author has uploaded. A "step" is one page of a lesson, shown as a slide.
+
 import { getStepAddress, hasLink, type Lesson, type LessonStep, listImages } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
@@ -18,34 +23,46 @@ import { findPageScenario } from './page-scenario.ts'
 
 /** The destination of the QR code that an audience scans to follow along. */
 export interface QrCodeTarget {
-  /** The URL fragment of a lesson's step or of a scenario, or `null` for a lesson that is too long for a link. */
+  /**
+   * The URL fragment of a lesson's step or of a scenario, or `null` for a lesson that is too long for a link.
+   */
   readonly to: string | null
   /** What to offer if `to` makes a dense QR code, or `null` if there is nothing shorter. */
   readonly fallback: QrCodeFallback | null
   /** Whether the lesson has images, which would not fit in a QR code, so that `to` leaves them out. */
   readonly lacksImages?: boolean
-  /** Set if the lesson has a hosted web page. The code then holds `url`, and `to` only names the step in this browser. */
+  /**
+   * Set if the lesson has a hosted web page. The code then holds `url`, and `to` only names the step in this
+   * browser.
+   */
   readonly page?: QrCodePage
 }
 
-/** Where a QR code leads in a hosted web page. `warning` and `hasNotes` are for the presenter, not for the audience. */
+/** Where a QR code leads in a hosted page. `warning` and `hasNotes` are shown only to the presenter. */
 export interface QrCodePage extends Pick<HostedPage, 'warning' | 'hasNotes'> {
-  /** It names the step by its ID, so that a scanned code still opens it after the page is revised. */
+  /** The URL in the code. It names the step by its ID, so that it still works after the page is revised. */
   readonly url: string
   /** The address of the same step by its number, for typing. It equals `url` if that number is unknown. */
   readonly typedUrl: string
-  /** Tells the audience that the code opens something else than what is shown. It is empty otherwise. */
+  /** A notice for the audience if the code does not open the step on the screen. Otherwise empty. */
   readonly notice: string
 }
 
-/** A shorter URL fragment that opens something else than what is shown, which the audience must be told. */
+/** A shorter link that opens only something similar to what is on the screen. The audience needs a notice. */
 export interface QrCodeFallback {
   readonly to: string
-  /** The built-in scenario that the user has edited, the built-in step that a lesson includes, or a step's picture. */
+  /**
+   * What the link opens:
+   * - `original scenario`: The scenario as it is built in or hosted, without the user's edits and position.
+   * - `original step`: The built-in step that the lesson includes at this point.
+   * - `picture`: The simulation or experiment that the step shows, without the step's text.
+   */
   readonly kind: 'original scenario' | 'original step' | 'picture'
 }
 
-/** Returns the QR code destination for the current page. Prefers short fragments, which are easier to scan. */
+/**
+ * Returns the QR code destination for the current page. Prefers short fragments, which are easier to scan.
+ */
 export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
   const route = currentRoute()
   if (route.kind === 'lesson') return getQrCodeTargetForLesson(run)
@@ -59,11 +76,11 @@ export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
  */
 export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   const scenario = await waitForScenarioToExport(run)
-  const short = await findBuiltInScenarioUrlFragment(scenario)
-  if (short !== null) return { to: short, fallback: null }
-  const onPage = await findPageScenario(scenario)
-  if (onPage?.isSameMoment) return { to: onPage.fragment, fallback: null }
-  const original = onPage?.fragment ?? findUneditedScenarioUrlFragment(scenario)
+  const builtInFragment = await findBuiltInScenarioUrlFragment(scenario)
+  if (builtInFragment !== null) return { to: builtInFragment, fallback: null }
+  const pageLink = await findPageScenario(scenario)
+  if (pageLink?.isSameMoment) return { to: pageLink.fragment, fallback: null }
+  const original = pageLink?.fragment ?? findUneditedScenarioUrlFragment(scenario)
   return {
     to: await encodeScenarioLink(scenario, null),
     fallback: original === null ? null : { to: original, kind: 'original scenario' },
@@ -71,40 +88,44 @@ export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
 }
 
 /**
- * Returns where a QR code for the current step of a lesson leads. The code never holds the ID of a saved lesson, which
- * no other browser has.
+ * Returns where a QR code for the current step of a lesson leads. The code never holds the ID of a saved
+ * lesson, which no other browser has.
  */
 async function getQrCodeTargetForLesson(run: Run): Promise<QrCodeTarget> {
   const state = getLessonStore(run).getState()
+  // During a detour from the lesson, such as a search result, link to the step that the presenter left.
   const { lesson, index } = state.detourFrom ?? state
   const step = lesson.steps[index]
   const page = findHostedPage(lesson)
   if (page !== null) return getQrCodeTargetForPage(page, lesson, state.isAtTitle ? null : index)
+  const getCurrentStepAddress = () => (state.isAtTitle ? undefined : getStepAddress(lesson, index))
   return {
-    to: hasLink(lesson)
-      ? lessonUrlFragment(lesson.id, state.isAtTitle ? undefined : getStepAddress(lesson, index))
-      : null,
+    to: hasLink(lesson) ? lessonUrlFragment(lesson.id, getCurrentStepAddress()) : null,
     fallback: step === undefined ? null : await findStepFallback(step),
     lacksImages: listImages(lesson).length > 0,
   }
 }
 
-/** @param index That of the step, or `null` for the title slide. */
+/**
+ * Returns the QR code destination for a lesson that has a hosted page.
+ * @param index The step's 0-based index in the lesson, or `null` for the title slide.
+ */
 function getQrCodeTargetForPage(page: HostedPage, lesson: Lesson, index: number | null): QrCodeTarget {
-  const step = index === null ? null : findPageStep(page, lesson, index)
-  const lacksStep = index !== null && step === null
-  const number = index === null ? null : findPageStepNumber(page, lesson, index)
+  const stepKey = index === null ? null : findPageStep(page, lesson, index)
+  const lacksStep = index !== null && stepKey === null
+  const numberInPage = index === null ? null : findPageStepNumber(page, lesson, index)
   const notice = lacksStep
     ? t(
         /* id: hostedPageLacksStep */ 'The web page does not have this step, so the code opens the start of the lesson.',
       )
     : ''
+  const localStepNumber = index === null || lacksStep ? 1 : index + 1
   return {
-    to: lessonUrlFragment(lesson.savedId ?? lesson.id, index === null || lacksStep ? 1 : index + 1),
+    to: lessonUrlFragment(lesson.savedId ?? lesson.id, localStepNumber),
     fallback: null,
     page: {
-      url: buildPageUrl(page, step, { keepsLanguage: true }),
-      typedUrl: buildPageUrl(page, number ?? step, { keepsLanguage: true }),
+      url: buildPageUrl(page, stepKey, { keepsLanguage: true }),
+      typedUrl: buildPageUrl(page, numberInPage ?? stepKey, { keepsLanguage: true }),
       notice,
       warning: page.warning,
       hasNotes: page.hasNotes,
@@ -119,14 +140,20 @@ async function findStepFallback(step: LessonStep): Promise<QrCodeFallback | null
   return to === null ? null : { to, kind: 'picture' }
 }
 
-/** Returns the URL fragment of the built-in step that a step includes, or `null` if it is the lesson's own. */
+/**
+ * A lesson can include steps of built-in lessons and scenarios. Returns the URL fragment of such a step in
+ * its original place, or `null` if the step was written for this lesson.
+ */
 export function linkToOriginal({ origin }: LessonStep): string | null {
   if (origin === undefined) return null
   const { kind, id, step, stepNumber } = origin
   return kind === 'lesson' ? lessonUrlFragment(id, step.id) : scenarioUrlFragment(id, stepNumber)
 }
 
-/** Resolves to the URL fragment of the experiment or moment that a step shows, or to `null` for a text step. */
+/**
+ * Resolves to the URL fragment of what a step shows beside its text: an experiment, or a scenario (`scene`)
+ * at the step's position. Resolves to `null` for a step that has only text.
+ */
 export async function linkToPicture({ experiment, scene, at, skip }: LessonStep): Promise<string | null> {
   if (experiment !== undefined) return experimentUrlFragment(experiment)
   return scene && encodeScenarioLink({ ...scene, view: { ...scene.view, at, skip } }, null)

@@ -1,3 +1,5 @@
+// Draws text as a QR code, and rates whether an audience can scan that code from a projector.
+
 import { encode } from 'uqr'
 
 /** A QR code as SVG path data, in which each module (square) is one unit wide. */
@@ -7,6 +9,7 @@ export interface QrCode {
   readonly width: number
 }
 
+/** The blank border that the QR standard requires on each side, in modules. */
 const MARGIN = 4
 /** The capacity of the largest QR code, in ASCII characters. */
 const MAX_TEXT_LENGTH = 2953
@@ -15,7 +18,10 @@ const MAX_TEXT_LENGTH = 2953
  * distance the code covers about 300 camera pixels, and each module needs three.
  */
 const MAX_PROJECTED_WIDTH = 85 + 2 * MARGIN
-/** The same with the camera zoomed in twice. The limit is then a projector with 720 rows, at five for each module. */
+/**
+ * The width of the densest QR code that a phone can scan with its camera at 2× zoom. The limit is then a
+ * projector with 720 rows of pixels, where each module needs five.
+ */
 const MAX_ZOOMED_WIDTH = 137 + 2 * MARGIN
 
 /** Says whether a projected QR code scans from the back of a lecture room. */
@@ -30,21 +36,29 @@ export function rateProjectedCode({ width }: QrCode): 'scans' | 'needs zoom' | '
  */
 export function createQrCode(text: string): QrCode | null {
   if (text.length > MAX_TEXT_LENGTH) return null
+  // Choose the size at the lowest level of error correction, then raise the level as far as that size allows.
   const { data, size } = encode(text, { ecc: 'L', boostEcc: true, border: MARGIN })
-  const rows = data.map((row, y) =>
-    findDarkRuns(row).map(([x, length]) => `M${x} ${y}h${length}v1h-${length}z`),
-  )
-  return { path: rows.flat().join(''), width: size }
+  const rectangles = data.flatMap((row, y) => findDarkSpans(row).map((span) => drawSpan(span, y)))
+  return { path: rectangles.join(''), width: size }
 }
 
-/** Returns the spans of adjacent dark squares in a QR code row, so that each is drawn without seams. */
-function findDarkRuns(row: readonly boolean[]): [start: number, length: number][] {
-  const found: [number, number][] = []
+/** Adjacent dark modules in one row, starting at column `x`. */
+interface Span {
+  readonly x: number
+  length: number
+}
+
+/** Returns the spans of adjacent dark modules in a row, so that each is drawn as one shape, without seams. */
+function findDarkSpans(row: readonly boolean[]): Span[] {
+  const spans: Span[] = []
   row.forEach((isDark, x) => {
     if (!isDark) return
-    const last = found.at(-1)
-    if (last !== undefined && last[0] + last[1] === x) last[1]++
-    else found.push([x, 1])
+    const last = spans.at(-1)
+    if (last !== undefined && last.x + last.length === x) last.length++
+    else spans.push({ x, length: 1 })
   })
-  return found
+  return spans
 }
+
+/** Returns the SVG path of a span in row `y`: a rectangle that is one module high. */
+const drawSpan = ({ x, length }: Span, y: number): string => `M${x} ${y}h${length}v1h-${length}z`

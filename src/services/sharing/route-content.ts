@@ -1,3 +1,5 @@
+// Loads the lesson or scenario that a URL names, for a page that displays it outside the simulator.
+
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -11,18 +13,25 @@ import {
 } from './link-notices.ts'
 
 /** The lesson or scenario that a route names. */
-export type RouteContent = {
+export type RouteContent = (LinkedLesson | LinkedScenario) & {
   /** How the content may differ from what the link's author saw. Empty if nothing suggests that it does. */
   readonly notice: string
-} /** `stepNumber` is the one in the URL (1-based). There may be no such step. */ & (
-  | { readonly kind: 'lesson'; readonly lesson: Lesson; readonly stepNumber: number }
-  | {
-      readonly kind: 'scenario'
-      readonly scenario: Scenario
-      readonly link: ScenarioLink
-      readonly options: LinkOptions
-    }
-)
+}
+
+interface LinkedLesson {
+  readonly kind: 'lesson'
+  readonly lesson: Lesson
+  /** The 1-based step (page) that the URL names. The lesson may have no such step. */
+  readonly stepNumber: number
+}
+
+interface LinkedScenario {
+  readonly kind: 'scenario'
+  readonly scenario: Scenario
+  readonly link: ScenarioLink
+  /** What the sender added to the link, such as a title, a note and a playback speed. */
+  readonly options: LinkOptions
+}
 
 /**
  * Loads the lesson or scenario for a route, without opening it. Resolves to an error message for the
@@ -46,6 +55,7 @@ export async function loadRouteContent(route: Route): Promise<RouteContent | str
   if (link === null) return t('This address is incomplete.')
   const decoded = await loadLinkedScenario(link.source)
   if (!decoded.ok) return decoded.sentence
+  // `ok` and `stateHash` are named only to keep them out of `options`.
   const { ok, scenario, stateHash, ...options } = decoded
   return {
     kind: 'scenario',

@@ -1,3 +1,6 @@
+// The sender's side of sharing: encodes what the simulator is showing as a link, and copies text to the
+// clipboard.
+
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -10,16 +13,17 @@ import { fetchStateHash } from './open-link.ts'
 export interface LinkIntroductionDraft {
   readonly title: string
   readonly note: string
-  /** Whether the link starts just before its moment and plays up to it. */
+  /** Whether the link starts a little before the shared position and plays up to it. */
   readonly hasLeadIn: boolean
 }
 
-/** The draft of a link that just opens at its moment. */
+/** The draft of a plain link, which opens directly at the shared position, with no title or note. */
 export const NO_INTRODUCTION: LinkIntroductionDraft = { title: '', note: '', hasLeadIn: false }
 
 /**
- * Resolves to the URL fragment of the run's scenario, position, selection and speed, which opens the debugger if it is
- * open now. It includes a state hash to verify the replay.
+ * Resolves to a URL fragment that reproduces the run's scenario, position, selection and speed, and opens the
+ * debugger if it is open now. It includes a hash of the simulation's state, with which the recipient's
+ * browser checks that its replay matches.
  */
 export async function encodeRunLink(run: Run, { title, note, hasLeadIn } = NO_INTRODUCTION): Promise<string> {
   const scenario = await waitForScenarioToExport(run)
@@ -28,6 +32,7 @@ export async function encodeRunLink(run: Run, { title, note, hasLeadIn } = NO_IN
     opensDebugger: isDebuggerOpen(run),
     title: sanitizeDisplayName(title),
     note: sanitizeDisplayName(note),
+    // `autoRate` multiplies the playback speed. The default of 1 is left out of the link.
     ...(autoRate !== 1 && { autoRate }),
     ...(hasLeadIn && { leadIn: chooseLeadIn(run) }),
   }
@@ -50,18 +55,21 @@ export async function copyTextToClipboard(text: Promise<string>): Promise<boolea
   }
 }
 
-/** Copies `text` by selecting it, for when the Clipboard API fails or, over plain HTTP, is missing. Returns true on success. */
+/**
+ * Copies `text` by selecting it, for when the Clipboard API fails or, over plain HTTP, is missing. Returns
+ * true on success.
+ */
 function copyBySelection(text: string): boolean {
   const field = document.createElement('textarea')
   field.value = text
   field.className = 'visually-hidden'
   // An open dialog traps focus, so the field must be inside it.
   const container = document.querySelector('[role="dialog"]') ?? document.body
-  const focused = document.activeElement
+  const previouslyFocused = document.activeElement
   container.append(field)
   field.select()
-  const copied = document.execCommand('copy')
+  const isCopied = document.execCommand('copy')
   field.remove()
-  if (focused instanceof HTMLElement) focused.focus()
-  return copied
+  if (previouslyFocused instanceof HTMLElement) previouslyFocused.focus()
+  return isCopied
 }

@@ -1,52 +1,64 @@
-// The single-file build, as the app obtains it for a saved web page. See single-file.config.ts for how it is made.
+// Obtains the HTML of the single-file build, which is the whole app in one file. Saving a lesson or scenario
+// as a web page adds that document to this HTML. See single-file.config.ts for how the build is made.
 
 import { PLACEHOLDER_HTML } from '../ui-state/placeholder.ts'
 
 const SINGLE_FILE_URL = './whitewater.html'
 /** Marks the elements that the build wrote, as opposed to those that the app, a host or an extension adds. */
 const BUILT_ATTRIBUTE = 'data-single-file'
-/** Roughly the build's size. A response states only its compressed size, if any. */
+/**
+ * Roughly the build's size, for showing download progress. The response's headers cannot be used for that,
+ * because they give only the compressed size, if any.
+ */
 export const SINGLE_FILE_BYTES = 10_800_000
 
 /**
- * Resolves to the HTML of the single-file build, without a document. Rejects if it cannot be downloaded or is aborted.
+ * Resolves to the HTML of the single-file build, with no lesson or scenario added. Rejects if the download
+ * fails or is aborted.
  * @param onProgress Receives the fraction that has arrived, from 0 to 1.
  */
 export async function loadSingleFile(
   signal: AbortSignal,
-  onProgress: (done: number) => void,
+  onProgress: (fraction: number) => void,
 ): Promise<string> {
-  if (import.meta.env.MODE === 'single-file') return serializeOwnBuild()
+  if (import.meta.env.MODE === 'single-file') return serializeRunningBuild()
   const { ok, body } = await fetch(SINGLE_FILE_URL, { signal, cache: 'no-cache' })
   if (!ok || body === null) throw new Error('the single-file build is not on the server')
-  let received = 0
-  const counter = new TransformStream<Uint8Array, Uint8Array>({
+  let receivedBytes = 0
+  const progressCounter = new TransformStream<Uint8Array, Uint8Array>({
     transform(chunk, controller) {
-      received += chunk.length
-      onProgress(Math.min(received / SINGLE_FILE_BYTES, 1))
+      receivedBytes += chunk.length
+      onProgress(Math.min(receivedBytes / SINGLE_FILE_BYTES, 1))
       controller.enqueue(chunk)
     },
   })
-  const html = await new Response(body.pipeThrough(counter)).text()
-  // Some servers answer every request with index.html.
-  const isWhole =
-    html.includes(`<title ${BUILT_ATTRIBUTE}`) && html.includes('</html>', html.lastIndexOf('</script>'))
-  if (!isWhole) throw new Error('the server did not send the single-file build')
+  const html = await new Response(body.pipeThrough(progressCounter)).text()
+  if (!isCompleteBuild(html)) throw new Error('the server did not send the single-file build')
   return html
 }
 
+/** Detects a response that was cut short, or the index.html with which some servers answer every request. */
+function isCompleteBuild(html: string): boolean {
+  const hasBuildTitle = html.includes(`<title ${BUILT_ATTRIBUTE}`)
+  const hasEndTagAfterScripts = html.includes('</html>', html.lastIndexOf('</script>'))
+  return hasBuildTitle && hasEndTagAfterScripts
+}
+
 /**
- * Puts the running page's HTML together from its elements, because a page on disk may not read its own file.
- * Waits until all of them have arrived, and rejects if the file was cut short.
+ * Rebuilds the HTML from the running page's elements, for when the app is itself the single-file build. A
+ * page on disk is not allowed to fetch its own file. Waits until the whole file has been parsed, and rejects
+ * if it was cut short.
  */
-async function serializeOwnBuild(): Promise<string> {
+async function serializeRunningBuild(): Promise<string> {
   if (document.readyState === 'loading')
     await new Promise((resolve) => document.addEventListener('readystatechange', resolve, { once: true }))
   if (document.getElementById('end-of-build') === null) throw new Error('the page is incomplete')
-  const serialize = (parent: Element) =>
-    Array.from(parent.querySelectorAll(`:scope > [${BUILT_ATTRIBUTE}]`), ({ outerHTML }) => outerHTML).join(
-      '\n',
-    )
-  const [head, body] = [serialize(document.head), serialize(document.body)]
+  const head = serializeBuiltChildren(document.head)
+  const body = serializeBuiltChildren(document.body)
   return `<!doctype html>\n<html lang="en"><head>${head}</head><body><div id="root"></div>${PLACEHOLDER_HTML}${body}</body></html>\n`
+}
+
+function serializeBuiltChildren(parent: Element): string {
+  const children = parent.querySelectorAll(`:scope > [${BUILT_ATTRIBUTE}]`)
+  return Array.from(children, ({ outerHTML }) => outerHTML).join('\n')
 }

@@ -1,5 +1,6 @@
-// A saved web page is the single-file build plus one document. The document is a JSON data block, which a browser never
-// runs (HTML §4.12.1), so the build's Content Security Policy stays as it is.
+// Writes and reads saved web pages. A saved web page is the single-file build (the whole app in one HTML
+// file) plus one document: a scenario, lesson or assignment. The document is a JSON data block, which a
+// browser never runs (HTML §4.12.1), so the build's Content Security Policy stays as it is.
 
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
@@ -8,9 +9,12 @@ import { parseRoute, type Route } from '../routing/routes.ts'
 /** What a saved web page opens. */
 export interface WebPageDocument {
   readonly title: string
-  /** The URL fragment of the scenario, lesson or assignment. It may be longer than a link that is sent. */
+  /** The URL fragment that encodes or names the document. It may exceed the length limit of a shared link. */
   readonly fragment: string
-  /** The files of the user's lessons in it, which have what a fragment lacks: images, and speaker notes if requested. */
+  /**
+   * The files of the user's own lessons in the document. They have what a fragment lacks: images and, if
+   * requested, speaker notes.
+   */
   readonly lessons: readonly string[]
 }
 
@@ -18,37 +22,51 @@ export interface WebPageDocument {
 export const DOCUMENT_ELEMENT_ID = 'whitewater-document'
 
 const FORMAT_VERSION = 1
+/** The pages that a document may open. `cluster` is the simulator, which shows a scenario. */
 const ROUTE_KINDS: readonly Route['kind'][] = ['cluster', 'lesson', 'assignment']
-/** The app's own code cannot match, because its end tags are escaped. */
+/**
+ * Matches the document's element, and captures its JSON. The copy of this pattern in the app's own code,
+ * which is in the same file, cannot match, because the build escapes the end tags inside scripts.
+ */
 const DOCUMENT_ELEMENT = new RegExp(`id="${DOCUMENT_ELEMENT_ID}">([^<]*)</script>`)
-/** Each of these matches a text of the single-file build that a saved page replaces, and captures the tags before it. */
+/**
+ * Each of these matches a text of the single-file build that a saved page replaces, and captures the tags
+ * before it.
+ */
 const WINDOW_TITLE = /(<title[^>]*>)[^<]*/
 const PLACEHOLDER_TITLE = /(<p class="placeholder-title">)[^<]*/
 const NO_SCRIPT_NOTICE = /(<noscript data-single-file[^>]*><p[^>]*>).*?(?=<\/p>)/
 
-/** Returns the HTML of a saved web page. `singleFile` is that of the single-file build, without a document. */
+/**
+ * Returns the HTML of a saved web page. `singleFile` is that of the single-file build, without a document.
+ */
 export function buildWebPage(singleFile: string, saved: WebPageDocument): string {
   // Without `<`, no text can end the element or start a comment in it.
   const json = JSON.stringify({ whitewaterPage: FORMAT_VERSION, ...saved }).replaceAll('<', '\\u003c')
-  // A phone's preview of an attachment runs no scripts.
+  // This notice appears where scripts do not run, as in a phone's preview of an attachment.
   const needsScripts = t(
     /* id: webPageNeedsScripts */ 'This page runs in a web browser, with JavaScript turned on. On a phone, it may open only from a website.',
   )
   const documentElement = `<script type="application/json" id="${DOCUMENT_ELEMENT_ID}">${json}</script>`
+  // Returns a callback for `replace` that keeps the captured start tags and puts `text` after them.
   const withText = (text: string) => (_: string, startTags: string) => startTags + escapeText(text)
   return (
     singleFile
       .replace(WINDOW_TITLE, withText(saved.title))
       .replace(PLACEHOLDER_TITLE, withText(saved.title))
       .replace(NO_SCRIPT_NOTICE, withText(needsScripts))
-      // The document may have large images, so it follows the placeholder. It precedes the app, which reads it at startup.
+      // Insert the document after the loading placeholder, which large images would otherwise delay, and
+      // before the app's scripts, which read the document at startup.
       .replace('</noscript>', (endTag) => endTag + documentElement)
   )
 }
 
 const escapeText = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
 
-/** Resolves to the document in a saved web page, or to an error message. The HTML is not parsed, let alone run. */
+/**
+ * Resolves to the document in a saved web page, or to an error message. The HTML is not parsed, let alone
+ * run.
+ */
 export async function readWebPageFile(file: Blob): Promise<WebPageDocument | string> {
   const html = await file.text().catch(() => null)
   if (html === null) return t('This file could not be read.')
