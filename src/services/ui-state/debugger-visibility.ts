@@ -1,3 +1,6 @@
+// Whether the debugger is open: the side panel and the servers' variables, shown beside the cluster diagram.
+// The simulator and the viewer for recorded traces each have their own setting.
+
 import { createStore } from 'zustand/vanilla'
 import type { Run } from '#engine/client/run/run.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
@@ -5,19 +8,19 @@ import { safeLocalStorage } from '../storage/safe-storage.ts'
 const STORAGE_KEY = 'whitewater.debugger'
 
 /**
- * Whether the workbench shows the debugger: the side panel and the variables. The simulator remembers the
- * choice in localStorage. The trace viewer always starts with it open, because its findings are there.
+ * Whether the debugger is open on each of the two pages. The simulator remembers the choice in localStorage.
+ * The trace viewer always starts with it open, because it lists the problems of a trace there.
  */
 export const debuggerVisibilityStore = createStore(() => ({
   simulation: safeLocalStorage.get(STORAGE_KEY) === 'open',
   trace: true,
 }))
 
-/** Whether the workbench that shows `run` has its debugger open. */
+/** Whether the page that shows `run` has its debugger open. */
 export const isDebuggerOpen = (run: Run, visibility = debuggerVisibilityStore.getState()): boolean =>
   run.isRecorded ? visibility.trace : visibility.simulation
 
-/** Opens or closes the debugger of the workbench that shows `run`. */
+/** Opens or closes the debugger of the page that shows `run`. */
 export function setDebuggerOpen(run: Run, isOpen: boolean): void {
   if (run.isRecorded) return debuggerVisibilityStore.setState({ trace: isOpen })
   safeLocalStorage.set(STORAGE_KEY, isOpen ? 'open' : 'closed')

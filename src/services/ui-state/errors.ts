@@ -1,3 +1,6 @@
+// Reports unexpected errors to the user in a toast. A "chunk" is a file of the app's code that is downloaded
+// on demand, which can fail when the user is offline or a new version has been deployed.
+
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { notifyChunkLoadError, showToast } from './ui-store.ts'
@@ -6,7 +9,9 @@ import { notifyChunkLoadError, showToast } from './ui-store.ts'
 export const getErrorMessage = (error: unknown): string =>
   error instanceof Error ? error.message : String(error)
 
-/** Recognizes a failed `import()` by its message in Chromium, Firefox, Safari, or Vite's style sheet loader. */
+/**
+ * Recognizes a failed `import()` by its message in Chromium, Firefox, Safari, or Vite's style sheet loader.
+ */
 export const isChunkLoadError = (error: unknown): boolean =>
   /dynamically imported module|importing a module script|valid JavaScript MIME type|unable to preload css/i.test(
     String(error),
@@ -30,7 +35,9 @@ export function notifyUnexpectedError(run: Run, error: unknown): void {
   )
 }
 
-/** Shows a toast for uncaught exceptions and unhandled rejections, which React error boundaries do not see. */
+/**
+ * Shows a toast for uncaught exceptions and unhandled rejections, which React error boundaries do not see.
+ */
 export function installGlobalErrorHandlers(run: Run): void {
   addEventListener('error', ({ error }) => notifyIfOwnError(run, error))
   addEventListener('unhandledrejection', ({ reason }) => notifyIfOwnError(run, reason))

@@ -1,12 +1,20 @@
+// Switching languages reloads the page. This file tracks "volatile work", which exists only in memory and
+// would be lost in a reload, and asks the user before a switch would discard any.
+
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { switchLanguage } from './language.ts'
 import { showToast } from './ui-store.ts'
 
-/** Work that can exist only in memory, so that a reload discards it. */
+/**
+ * The kinds of volatile work: a learner's Raft program or homework answers that the browser could not store,
+ * the result files that a teacher is grading, and an open trace file.
+ */
 type VolatileWork = 'program' | 'answers' | 'grades' | 'trace'
 
-/** The most serious loss comes first. */
-const WARNINGS: readonly (readonly [VolatileWork, string])[] = [
+/**
+ * The warning for each kind of work. Only the first that applies is shown, so the most serious comes first.
+ */
+const WARNINGS: readonly (readonly [kind: VolatileWork, warning: string])[] = [
   ['program', t('Switching languages reloads the page and discards your code. Save it to a file first.')],
   [
     'answers',

@@ -1,3 +1,7 @@
+// Chooses the user's language and downloads its catalog of translations. The build splits the app's code into
+// chunks that load on demand, and splits each catalog to match. So only the main catalog file is loaded at
+// startup, and the translations for a chunk are loaded just before the chunk.
+
 import { type CatalogFile, type Language, matchLanguage } from '#content/locales/languages.ts'
 import { activateCatalog, activeCatalog, type Catalog } from '#core/i18n/translate.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
@@ -8,37 +12,43 @@ export const LANGUAGE_PARAMETER = 'lang'
 
 /** Returns the user's language: the one in the URL, else the saved one, else the browser's. */
 export function getPreferredLanguage(): Language {
-  const chosen = [
+  const chosenTags = [
     new URLSearchParams(location.search).get(LANGUAGE_PARAMETER),
     safeLocalStorage.get(LANGUAGE_KEY),
   ]
-  return matchLanguage([...chosen.filter((tag) => tag !== null), ...navigator.languages])
+  return matchLanguage([...chosenTags.filter((tag) => tag !== null), ...navigator.languages])
 }
 
+/**
+ * The further catalog files that each chunk needs in the active language. Unset if the catalog is not split.
+ */
 let filesByChunk: CatalogFile['filesByChunk']
 
 /**
- * Loads and activates the user's language. Call it before importing any module with text. If the catalog cannot
- * be downloaded, the page stays in English.
+ * Loads and activates the user's language. Call it before importing any module with text. If the catalog
+ * cannot be downloaded, the page stays in English.
  */
 export async function loadLanguage(): Promise<void> {
+  // The calls that the build inserts before each `import()` find this function as a global.
   Object.assign(globalThis, { loadChunkMessages })
   const { locale, load } = getPreferredLanguage()
   const catalog = await load().catch(() => null)
   if (catalog !== null) activateCatalog({ locale, messages: catalog.messages })
   filesByChunk = catalog?.filesByChunk
   document.documentElement.lang = activeCatalog().locale
-  // The page is already downloading the chunks of its route. A failure is reported when they are imported.
+  // Start loading the translations of the chunks that the page is already preloading. A failure is ignored
+  // here, because it is reported when the chunk is imported.
   for (const { href } of document.querySelectorAll<HTMLLinkElement>('link[rel=modulepreload]'))
     loadChunkMessages(toChunkKey(href)).catch(() => undefined)
 }
 
 /**
- * Adds the translations that a chunk and its imports need. `splitCatalogPlugin` puts a call before every `import()`,
- * which therefore fails if they cannot be downloaded.
+ * Adds the translations that a chunk and its imports need to the active catalog. At build time,
+ * `splitCatalogPlugin` puts a call to this before every `import()`, which therefore fails if they cannot be
+ * downloaded.
  */
-async function loadChunkMessages(chunkUrl: string): Promise<void> {
-  const urls = filesByChunk?.[chunkUrl] ?? []
+async function loadChunkMessages(chunkKey: string): Promise<void> {
+  const urls = filesByChunk?.[chunkKey] ?? []
   const files = await importCatalogFiles(urls)
   for (const { messages } of files) Object.assign(activeCatalog().messages, messages)
 }
@@ -51,7 +61,8 @@ async function loadChunkMessages(chunkUrl: string): Promise<void> {
 export async function loadCatalogForChunk({ locale, load }: Language, chunkUrl: string): Promise<Catalog> {
   const main = await load()
   // An unsplit catalog has no `filesByChunk`, and is complete.
-  const urls = ('filesByChunk' in main && main.filesByChunk?.[toChunkKey(chunkUrl)]) || []
+  const urlsByChunk = 'filesByChunk' in main ? main.filesByChunk : undefined
+  const urls = urlsByChunk?.[toChunkKey(chunkUrl)] ?? []
   const files = [main, ...(await importCatalogFiles(urls))]
   return { locale, messages: Object.assign({}, ...files.map(({ messages }) => messages)) }
 }
@@ -59,14 +70,15 @@ export async function loadCatalogForChunk({ locale, load }: Language, chunkUrl: 
 const importCatalogFiles = (urls: readonly string[]): Promise<CatalogFile[]> =>
   Promise.all(urls.map((url) => import(/* @vite-ignore */ url)))
 
-/** Turns a chunk's absolute URL into its key in `filesByChunk`. */
+/** Turns a chunk's absolute URL into its key in `filesByChunk`: `https://…/assets/a.js` becomes `./a.js`. */
 const toChunkKey = (url: string): string => `.${url.slice(url.lastIndexOf('/'))}`
 
 /** Saves the user's choice of language, and reloads the page in it. */
 export function switchLanguage(locale: string): void {
   const url = new URL(location.href)
-  // Where storage is blocked, only the URL survives the reload.
-  if (safeLocalStorage.set(LANGUAGE_KEY, locale)) url.searchParams.delete(LANGUAGE_PARAMETER)
+  // If storage is blocked, put the choice in the URL, which is all that survives the reload.
+  const isSaved = safeLocalStorage.set(LANGUAGE_KEY, locale)
+  if (isSaved) url.searchParams.delete(LANGUAGE_PARAMETER)
   else url.searchParams.set(LANGUAGE_PARAMETER, locale)
   history.replaceState(history.state, '', url)
   if (locale !== activeCatalog().locale) location.reload()

@@ -1,7 +1,9 @@
+// Remembers how the user has resized or collapsed the panes around the simulator's cluster diagram.
+
 import { createStore } from 'zustand/vanilla'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
-/** The panes of the workbench that can be resized and collapsed. The ring takes the remaining space. */
+/** The panes that can be resized and collapsed. The cluster diagram takes the remaining space. */
 const PANE_IDS = ['state', 'side', 'timeline'] as const
 /** Identifies a pane: the logs and variables (`state`), the tabbed side panel, or the timeline. */
 export type PaneId = (typeof PANE_IDS)[number]
@@ -21,7 +23,8 @@ const STORAGE_KEY = 'whitewater.panes'
 /** Parses saved pane preferences. Ignores anything that is missing, damaged or out of range. */
 export function parsePanePreferences(text: string | null): PanePreferences {
   const parse = (id: PaneId): PanePreference => {
-    // An exception while the main script is being evaluated would make Chromium parse all of it again.
+    // Do not leave the case of a first visit to the `catch` below. This runs while the main script is being
+    // evaluated, and an exception at that point would make Chromium parse the whole script again.
     if (text === null) return {}
     try {
       const { isOpen, percent } = JSON.parse(text)[id]

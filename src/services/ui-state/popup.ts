@@ -1,3 +1,6 @@
+// Opens pop-up windows, such as the presenter's notes, and remembers that one has opened. Browsers leave full
+// screen when a pop-up opens, which must not be mistaken for the user pressing Escape.
+
 let hasOpenedPopup = false
 
 /** Opens a URL in the pop-up window with this name. Returns false if the browser blocks it. */
@@ -6,7 +9,7 @@ export function openPopup(url: string, name: string): boolean {
   return hasOpenedPopup
 }
 
-/** Returns whether a pop-up has opened since the previous call. Browsers leave full screen when one does. */
+/** Returns whether a pop-up has opened since the previous call, and resets that record. */
 export function takePopupOpened(): boolean {
   const hasOpened = hasOpenedPopup
   hasOpenedPopup = false

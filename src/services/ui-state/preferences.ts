@@ -1,3 +1,6 @@
+// The user's color theme, and whether single-key shortcuts are on. Both are saved in localStorage and shared
+// by all tabs.
+
 import { createStore } from 'zustand/vanilla'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
@@ -21,14 +24,14 @@ export const preferencesStore = createStore<Preferences>()(() => ({
   singleKeys: true,
 }))
 
-const systemIsDark = () => matchMedia('(prefers-color-scheme: dark)')
-const hasContrastTheme = () => matchMedia('(forced-colors: active)')
+const darkSchemeQuery = () => matchMedia('(prefers-color-scheme: dark)')
+const forcedColorsQuery = () => matchMedia('(forced-colors: active)')
 
 /** Applies a theme to the document, by default the saved one. Returns whether the result is dark. */
 export function applyTheme(theme = loadPreferences().theme): boolean {
-  // In forced-colors mode, the system decides the background.
-  const followsSystem = theme === 'system' || hasContrastTheme().matches
-  const dark = followsSystem ? systemIsDark().matches : theme === 'dark'
+  // In forced-colors (high contrast) mode, the system sets the background, so the theme has to match it.
+  const followsSystem = theme === 'system' || forcedColorsQuery().matches
+  const dark = followsSystem ? darkSchemeQuery().matches : theme === 'dark'
   document.documentElement.dataset['theme'] = dark ? 'dark' : 'light'
   return dark
 }
@@ -38,13 +41,14 @@ export function applyTheme(theme = loadPreferences().theme): boolean {
  * startup.
  */
 export function initPreferences(): void {
-  const update = () => {
+  const syncTheme = () => {
     const dark = applyTheme(preferencesStore.getState().theme)
     if (dark !== preferencesStore.getState().dark) preferencesStore.setState({ dark })
   }
-  for (const query of [systemIsDark(), hasContrastTheme()]) query.addEventListener('change', update)
-  preferencesStore.subscribe(update)
+  for (const query of [darkSchemeQuery(), forcedColorsQuery()]) query.addEventListener('change', syncTheme)
+  preferencesStore.subscribe(syncTheme)
   addEventListener('storage', ({ key }) => {
+    // Another tab has changed a preference or, if the key is `null`, has cleared the storage.
     if (key === THEME_KEY || key === SINGLE_KEYS_KEY || key === null)
       preferencesStore.setState(loadPreferences())
   })
@@ -72,9 +76,9 @@ function setTheme(theme: Theme): void {
  * Switches between light and dark. If the result matches the system theme, the app follows the system again.
  */
 export function toggleTheme(): void {
-  const wanted = preferencesStore.getState().dark ? 'light' : 'dark'
-  const systemTheme = systemIsDark().matches ? 'dark' : 'light'
-  setTheme(wanted === systemTheme ? 'system' : wanted)
+  const nextTheme = preferencesStore.getState().dark ? 'light' : 'dark'
+  const systemTheme = darkSchemeQuery().matches ? 'dark' : 'light'
+  setTheme(nextTheme === systemTheme ? 'system' : nextTheme)
 }
 
 /** Enables or disables single-character shortcuts (WCAG 2.1.4), and saves the choice. */

@@ -1,16 +1,23 @@
+// Reloads the page so that it runs the newest version of the app. A plain reload is not enough: a downloaded
+// update of the service worker waits, and the old version keeps being served, until the update is activated.
+
 /** How long to wait for an updated service worker to activate before reloading anyway. */
 const ACTIVATION_TIMEOUT_MS = 10_000
 
 /** Activates any waiting service worker update, then reloads this tab to run the newest app version. */
 export function reloadPage(): void {
   const reload = () => location.reload()
-  // It rejects where service workers are unavailable, as in a sandboxed frame or a file on disk.
+  // Reload even if `activateUpdate` rejects, as it does where service workers are unavailable: in a sandboxed
+  // frame or a file on disk.
   activateUpdate().then(reload, reload)
 }
 
-/** Like `reloadPage`, but only if the host answers. Otherwise the browser's error page might replace a working tab. */
+/**
+ * Like `reloadPage`, but only if the host answers. Otherwise the browser's error page might replace a working
+ * tab.
+ */
 export function reloadPageIfOnline(): void {
-  // The service worker answers only GET requests.
+  // A HEAD request really reaches the host, because the service worker answers only GET requests.
   fetch(location.href, { method: 'HEAD', cache: 'no-store' }).then(reloadPage, () => undefined)
 }
 

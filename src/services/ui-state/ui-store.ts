@@ -1,3 +1,7 @@
+// The UI state that belongs to the whole page and not to one simulation run: presentation mode, the
+// side-by-side comparison of two runs, the selected tabs, the open dialog and the toast. Components read it
+// with `useUiState`, and change it through the functions here.
+
 import { useStore } from 'zustand'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -15,26 +19,38 @@ export interface ToastMessage {
   readonly action: { readonly label: string; readonly run: () => void } | null
 }
 
-/** Identifies a tab of the side panel, or a part of one: Inspect has `messages`, `ask` and `safety`. */
+/**
+ * Identifies a tab of the side panel, or a section of one. `details` is the tab labeled Inspect, and
+ * `messages`, `ask` and `safety` are its sections.
+ */
 export type SidePanelId = 'algorithm' | 'trace' | 'events' | 'details' | 'messages' | 'ask' | 'safety'
-/** Identifies a tab below the logs. */
+/** Identifies a tab below the servers' logs. */
 export type StateTabId = 'variables' | 'roles' | 'clients'
 /** Identifies a dialog; `null` means that none is open. */
 export type DialogId =
+  /** Questions about the current state, such as who can win an election. */
   | 'ask'
+  /** The command palette. */
   | 'palette'
   | 'scenarios'
   | 'settings'
+  /** The settings for the locations of servers and clients. */
   | 'sites'
+  /** The settings for the latencies of network links. */
   | 'links'
+  /** The selected server or message, where there is no side panel to show it. */
   | 'inspect'
+  /** Breaking a rule of Raft on purpose. */
   | 'rules'
   | 'share'
   | 'export'
   | 'qrCode'
   | 'copiedLink'
+  /** The list of a presentation's slides. */
   | 'outline'
+  /** Adding pages from the course to the user's own lesson. */
   | 'includeSteps'
+  /** Adding the current run to a lesson. */
   | 'addRun'
   | 'shareLesson'
   | 'shareAssignment'
@@ -46,7 +62,7 @@ export type DialogId =
 
 /** The options for a comparison, in which a second simulation plays in sync beside the main one. */
 export interface ComparisonOptions {
-  /** An intervention to apply only to the comparison's second run, at the current playback time. */
+  /** An action, such as a crash, to apply only to the second run, at the current playback time. */
   readonly intervention?: Intervention
   /** The scenario of the comparison's second run. Defaults to the main run's scenario. */
   readonly scenario?: Scenario
@@ -77,7 +93,7 @@ interface UiMode {
 export interface UiState {
   readonly mode: UiMode
   readonly panel: SidePanelId
-  /** The tab that was open before Details, which returns when the selection is cleared. */
+  /** The tab that was open before `details`, which returns when the selection is cleared. */
   readonly panelBeforeDetails: SidePanelId
   readonly stateTab: StateTabId
   readonly dialog: DialogId
@@ -96,10 +112,7 @@ const store = createErrorIsolatingStore<UiState>({
   toast: null,
 })
 
-/**
- * The global UI state: display mode, side panel, dialog and toast. Only the actions in this module can change
- * it.
- */
+/** The global UI state, read-only. Only the functions in this module can change it. */
 export const uiStore: Omit<typeof store, 'setState'> = store
 
 /** Whether a presentation is in progress. Also works as a selector for `useUiState`. */
@@ -132,22 +145,23 @@ const COMPARISON_DIALOGS: readonly DialogId[] = [
 const allowsDialog = ({ comparison }: UiMode, dialog: DialogId): boolean =>
   comparison === null || COMPARISON_DIALOGS.includes(dialog)
 
+/** Changes the mode, and closes the open dialog if the new mode does not allow it. */
 function changeMode(change: Partial<UiMode>): void {
   const { mode: previous, dialog } = store.getState()
   const mode = { ...previous, ...change }
   store.setState({ mode, dialog: allowsDialog(mode, dialog) ? dialog : null })
 }
 
-/** Enters present mode. An active comparison continues. */
+/** Enters presentation mode. An active comparison continues. */
 export const startPresenting = (): void => changeMode({ display: 'presenting' })
 
-/** Leaves present mode, including its blank screen. */
+/** Leaves presentation mode, including its blank screen. */
 export const stopPresenting = (): void => changeMode({ display: 'normal' })
 
-/** Enters or leaves present mode. */
+/** Enters or leaves presentation mode. */
 export const togglePresenting = (): void => (isPresenting() ? stopPresenting() : startPresenting())
 
-/** Turns the screen black, or restores it. Does nothing outside present mode. */
+/** Turns the screen black, or restores it. Does nothing outside presentation mode. */
 export function toggleBlankScreen(): void {
   if (isPresenting()) changeMode({ display: isScreenBlank() ? 'presenting' : 'blank' })
 }
@@ -185,7 +199,7 @@ export function selectSidePanelTab(panel: SidePanelId): void {
   store.setState(panel === 'details' ? { panel } : { panel, panelBeforeDetails: panel })
 }
 
-/** If the Details tab is open, returns to the tab that it replaced. */
+/** If the `details` tab is open, returns to the tab that it replaced. */
 export const leaveDetailsTab = (): void => selectSidePanelTab(store.getState().panelBeforeDetails)
 
 /** Selects one of the tabs below the logs. */
@@ -208,7 +222,7 @@ export function showToast(
   setToast({ text, tone, action })
 }
 
-/** Says that lazily loaded code failed to download. */
+/** The error message for lazily loaded code (a chunk) that failed to download. */
 export const CHUNK_LOAD_ERROR_MESSAGE = t(
   /* id: partNotLoaded */ 'Part of this page could not be loaded. Check your connection, then reload the page.',
 )
