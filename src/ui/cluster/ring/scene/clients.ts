@@ -1,3 +1,7 @@
+// The clients on the ring (the diagram of the cluster). Each is a box with its name and the status of its
+// latest command, such as "waits for x←1" or "x←1: done". The status is worded in several forms, and the
+// longest one that fits in the box is used.
+
 import { greatest } from 'd3-array'
 import { isWriteStranded } from '#analysis/queries/clients.ts'
 import { describeClientPlace } from '#content/narration/sites.ts'
@@ -17,19 +21,22 @@ import type { RingLayout } from '../layout/ring-layout.ts'
 import { type Label, type LabelPart, layOutLabel, pill, words } from './label.ts'
 import { formatCommand, formatResult, isSuccess, shorten } from './message-labels.ts'
 
-/** A client that has a place or has sent a command. */
+/**
+ * A client on the ring. It is drawn if it has sent a command or has a *place*, a set location in the network.
+ */
 export interface SceneClient {
   readonly id: ClientId
   readonly box: Box
   readonly accessibleName: string
   /** What is written in the box. */
   readonly label: Label
-  /** Its status from the longest form to the shortest, if that does not fit in the box. */
+  /** The status to draw beside the box, longest form first. Empty if the status fits in the box. */
   readonly overflow: readonly Label[]
+  /** Whether its last finished command was a read that returned an outdated value. */
   readonly isStale: boolean
   /** Below 1 while it appears. See `getClientOpacity`. */
   readonly opacity?: number
-  /** The line to the server that has its latest command while it waits, or else to the one that it is next to, or the only one. */
+  /** The line from the client to a server, or `null` if there is none. See `findTetheredServer`. */
   readonly tether: MessagePath | null
 }
 
@@ -67,7 +74,7 @@ interface ClientActivity {
   readonly pending: readonly ClientOperation[]
   /** The command to spell out, unless it has sent none. */
   readonly shown: ClientOperation | undefined
-  /** The earlier commands that have had no reply, such as a write to a minority. */
+  /** The pending commands other than `shown`, such as a write that went to the minority of a partition. */
   readonly others: readonly ClientOperation[]
   /** Its last finished command, if that was a stale read. */
   readonly staleRead: ClientOperation | null
@@ -81,14 +88,19 @@ function chooseActivity({ id, open, done }: ClientViewModel, facts: readonly Fac
   return { id, pending, staleRead, ...pickShownOperation(pending, finished) }
 }
 
-/** A client opens a session only on behalf of another command, which is the one to show. */
+/** Whether an operation is a command in its own right. An OpenSession only prepares for another command. */
 export const isOwnCommand = ({ command }: ClientOperation): boolean => command.kind !== 'OpenSession'
 
-/** Gives an operation the reply that made its client give up, which the client does not keep. */
+/**
+ * If a client gave up because its session had expired, restores that result, which the client does not keep.
+ */
 const markIfExpired = (operation: ClientOperation, facts: readonly FactRecord[]): ClientOperation =>
   wasSessionExpired(facts, operation) ? { ...operation, result: { kind: 'SessionExpired' } } : operation
 
-/** Picks the command to show, normally the latest, and lists the others that have had no reply. */
+/**
+ * Picks the command to spell out, which is the latest of the `open` (pending) and `done` ones, and lists the
+ * other open ones. If too many are open to list, picks the last open one and lists no others.
+ */
 export function pickShownOperation(open: ClientViewModel['open'], done: ClientViewModel['done']) {
   if (open.length > MAX_LISTED_COMMANDS) return { shown: open.at(-1), others: [] }
   const shown = greatest([...open, ...done], ({ serial }) => serial)
@@ -98,6 +110,7 @@ export function pickShownOperation(open: ClientViewModel['open'], done: ClientVi
 /** With more commands pending than this, a client only counts them. */
 const MAX_LISTED_COMMANDS = 3
 
+/** One status in several wordings, from the longest to the shortest. */
 interface StatusLine {
   readonly texts: readonly string[]
   readonly color?: Label['color']
@@ -107,7 +120,7 @@ interface StatusLine {
 interface ClientWording {
   readonly name: string
   readonly inside: readonly Label[]
-  /** For a box that has room for only the name. */
+  /** The labels to draw beside the box, if it has space for only the name. */
   readonly beside: readonly Label[]
 }
 
@@ -116,42 +129,50 @@ function describeActivity(activity: ClientActivity, frame: Frame): ClientWording
   const name = formatNodeName(id)
   if (shown === undefined) return { name, inside: [{ rows: [[words(formatTitle(name))]] }], beside: [] }
   const status = describeOperation(markIfStranded(shown, frame), pending.length, shown === staleRead)
-  // A status beside the box would be in the way of the client's messages, which say the same.
-  const isTalking = frame.inFlightMessages.some(({ message }) => message.from === id || message.to === id)
+  // While the client has messages in flight, it gets no status beside its box. That status would block the
+  // messages' path, and they say the same thing.
+  const hasMessagesInFlight = frame.inFlightMessages.some(
+    ({ message }) => message.from === id || message.to === id,
+  )
   return {
     name,
     inside: [
       ...listBoxLabels(name, status, others, frame),
       ...listOneLineLabels(name, status, others, frame),
     ],
-    beside: isTalking ? [] : listOverflowLabels(status, others, frame),
+    beside: hasMessagesInFlight ? [] : listOverflowLabels(status, others, frame),
   }
 }
 
 const formatTitle = (client: string): string => t('Client {client}', { client })
 
-/** Returns what a client's box could say, from the longest form to the shortest. Each form accounts for `others`. */
+/**
+ * Returns the two-line labels for a client's box, longest first. Each also mentions `others`, if there are
+ * any.
+ */
 function listBoxLabels(
   name: string,
   status: StatusLine,
   others: readonly ClientOperation[],
   frame: Frame,
 ): Label[] {
-  const latest = toParts(status)
-  const [other] = others
-  if (other === undefined) return latest.map((part) => ({ rows: [[words(formatTitle(name))], [part]] }))
+  const latestForms = toParts(status)
+  const [earlier] = others
+  if (earlier === undefined)
+    return latestForms.map((part) => ({ rows: [[words(formatTitle(name))], [part]] }))
   const gap = words('')
-  const pair = (firsts: readonly LabelPart[], seconds: readonly LabelPart[]) =>
-    firsts.flatMap((first) =>
-      seconds.map((second): Label => ({ rows: [[words(name), gap, first], [second]] })),
+  const combine = (topForms: readonly LabelPart[], bottomForms: readonly LabelPart[]) =>
+    topForms.flatMap((top) =>
+      bottomForms.map((bottom): Label => ({ rows: [[words(name), gap, top], [bottom]] })),
     )
-  const line = describeOperation(markIfStranded(other, frame), 1, false)
-  // Of two commands, each needs its long form, or a bare outcome would be read as the other's.
-  const earlier = others.length === 1 ? toParts(line).slice(0, 1) : []
-  return [
-    ...pair(earlier, latest.slice(0, 1)),
-    ...pair(latest.slice(0, 2), toParts(countOthers(others, frame))),
-  ]
+  // A single earlier command is spelled out above the latest. Both need their longest forms, which name the
+  // command, or else one command's outcome could be read as the other's.
+  const earlierStatus = describeOperation(markIfStranded(earlier, frame), 1, false)
+  const spelledOut =
+    others.length === 1 ? combine(toParts(earlierStatus).slice(0, 1), latestForms.slice(0, 1)) : []
+  // The shorter labels only count the earlier commands, below one of the two longest forms of the latest.
+  const counted = combine(latestForms.slice(0, 2), toParts(countOthers(others, frame)))
+  return [...spelledOut, ...counted]
 }
 
 /** Returns what a box that is only one line high could say, from the longest form to the shortest. */
@@ -162,27 +183,30 @@ function listOneLineLabels(
   frame: Frame,
 ): Label[] {
   const gap = words(' ')
-  const more = others.length === 0 ? [] : [gap, ...toParts(countOthers(others, frame)).slice(-1)]
-  return toParts(status).map((part) => ({ rows: [[words(name), gap, part, ...more]] }))
+  const othersCount = others.length === 0 ? [] : [gap, ...toParts(countOthers(others, frame)).slice(-1)]
+  return toParts(status).map((part) => ({ rows: [[words(name), gap, part, ...othersCount]] }))
 }
 
-/** Returns the status as a pill, above the shortest count of `others` or, for a low pane, beside it. */
+/**
+ * Returns the labels that can go beside the box: the status in a pill, with the shortest count of `others`
+ * below it. The last forms put both on one line, for a ring with little height.
+ */
 function listOverflowLabels(
   { texts, color }: StatusLine,
   others: readonly ClientOperation[],
   frame: Frame,
 ): Label[] {
-  const more = others.length === 0 ? [] : [toParts(countOthers(others, frame)).slice(-1)]
+  const othersCount = others.length === 0 ? [] : [toParts(countOthers(others, frame)).slice(-1)]
   const style = color === undefined ? {} : { color }
-  const stacked = texts.map((text) => [[pill(text)], ...more])
-  const inOneLine = more.length === 0 ? [] : stacked.map((rows) => [rows.flat()])
+  const stacked = texts.map((text) => [[pill(text)], ...othersCount])
+  const inOneLine = othersCount.length === 0 ? [] : stacked.map((rows) => [rows.flat()])
   return [...stacked, ...inOneLine].map((rows) => ({ ...style, rows }))
 }
 
 const toParts = ({ texts, color }: StatusLine): LabelPart[] =>
   texts.map((text) => ({ kind: 'text', text, isStrong: true, color }))
 
-/** Sums up the earlier commands. Even the shortest form must not let them pass for answered. */
+/** Counts the earlier commands. Even the shortest form says that they have not been answered. */
 function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLine {
   const count = others.length
   if (others.every(isLost))
@@ -195,14 +219,27 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
   return { texts: [t('{count} more waiting', { count }), t('+{count} waiting', { count })], color: 'warning' }
 }
 
-/** A stranded write is described like one that its client has given up on, since no reply is coming. */
+/**
+ * Marks a *stranded* write as given up, so that it is described as having no reply. A write is stranded if
+ * its client is still waiting but no reply is coming, for example because its server no longer leads.
+ */
 export const markIfStranded = (operation: ClientOperation, frame: Frame): ClientOperation =>
   isWriteStranded(operation, frame) ? { ...operation, state: 'given up' } : operation
 
+/** Whether the simulator knows that a command can no longer be committed. */
 const isLost = ({ lostIn }: ClientOperation): boolean => lostIn !== undefined
 
-/** Says what became of a command, in a long form and a short one. */
-export function describeOperation(operation: ClientOperation, pending: number, isStale: boolean): StatusLine {
+/**
+ * Describes a command's outcome, or says that the client is waiting for it, from the longest form to the
+ * shortest.
+ * @param pendingCount How many commands the client has pending in all.
+ * @param isStale Whether the command is a read that returned an outdated value.
+ */
+export function describeOperation(
+  operation: ClientOperation,
+  pendingCount: number,
+  isStale: boolean,
+): StatusLine {
   const { result, state } = operation
   const command = formatCommand(operation.command)
   const key = operation.command.kind === 'Get' ? shorten(operation.command.key) : null
@@ -224,11 +261,9 @@ export function describeOperation(operation: ClientOperation, pending: number, i
   if (isLost(operation)) return ended(t('lost'), 'refused')
   // Not red, because the command may still be committed.
   if (state === 'given up') return ended(t('no reply'), 'warning')
-  const several = t('{count} pending', { count: pending })
+  const countText = t('{count} pending', { count: pendingCount })
   const waiting = key === null ? t('waits for {command}', { command }) : t('waits to read {key}', { key })
-  return {
-    texts: pending > MAX_LISTED_COMMANDS ? [several] : [waiting, command, several],
-  }
+  return { texts: pendingCount > MAX_LISTED_COMMANDS ? [countText] : [waiting, command, countText] }
 }
 
 function describeForScreenReader(
@@ -260,6 +295,10 @@ function fitWording(
     : { label, overflow: [] }
 }
 
+/**
+ * Returns the server to draw a client's line to: the one whose reply it expects, or else the one that it is
+ * placed next to, or else the cluster's only server. Returns `null` if none of these applies.
+ */
 function findTetheredServer(
   { shown, pending }: ClientActivity,
   place: ClientPlace | null,
@@ -269,23 +308,32 @@ function findTetheredServer(
     shown !== undefined && pending.includes(shown) && !isLost(shown) && !isWriteStranded(shown, frame)
   if (expectsReply) return shown.server
   if (place?.kind === 'server') return place.server
-  return frame.servers.length === 1 ? 1 : null
+  const [firstServer] = frame.servers
+  return firstServer !== undefined && frame.servers.length === 1 ? firstServer.id : null
 }
 
-/** A tether runs where a message of no size would. */
+/**
+ * Returns the line from a client's edge to a server's edge. It follows the path of the messages between them.
+ */
 function placeTether(client: ClientId, server: number | null, layout: RingLayout): MessagePath | null {
   if (server === null) return null
   const track = getTrack(layout, { from: client, to: server, crowned: [] }, { width: 0, height: 0 })
   return slicePath(track.path, track.first, track.last)
 }
 
-/** Fades a client in during the event that gives it its first command. A client with a place is always there. */
+/** A new client is opaque after two thirds of its event's animation. */
+const FADE_IN_SPEED = 1.5
+
+/**
+ * Fades a client in during the event that gives it its first command. A client with a place is always there.
+ */
 export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMoment): number {
   if (transition === 1 || frame.topology.clients[id] !== undefined) return 1
   const { open = [], done = [] } = frame.clients.find((client) => client.id === id) ?? {}
-  const startsNow = (fact: Fact) =>
+  const startsCommand = (fact: Fact) =>
     (fact.kind === 'ClientNeedsSession' || (fact.kind === 'ClientSent' && fact.attempt === 1)) &&
     fact.client === id
-  const started = frame.lastEvent?.facts.filter(startsNow).length ?? 0
-  return done.length === 0 && started >= open.length ? smoothstep(1.5 * transition) : 1
+  const justStartedCount = frame.lastEvent?.facts.filter(startsCommand).length ?? 0
+  const isNew = done.length === 0 && justStartedCount >= open.length
+  return isNew ? smoothstep(FADE_IN_SPEED * transition) : 1
 }

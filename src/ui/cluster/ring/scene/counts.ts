@@ -1,13 +1,14 @@
-// What a server is counting toward a majority, and how one count gives way to the next.
+// Counts the answers that a server has collected toward a majority: votes in an election (§5.2), or replies
+// that confirm its leadership before a read (§8). Each count is drawn as a tally, a row of dots beside the
+// server. `shown-count.ts` decides which count is on screen, and fades it in and out.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { quorumSize } from '#core/bugs/bugs.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { smoothstep } from '../../scene/geometry.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
-import { MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
+import type { RecentFact } from './recent-facts.ts'
 
 /** A count toward a majority, as a server knows it. A joint configuration has two tallies (§6). */
 export interface ServerCount {
@@ -15,119 +16,79 @@ export interface ServerCount {
   readonly tallies: readonly Tally[]
 }
 
-/** The count in a server's status, or `null` if there is nothing to count or a trace does not show it. */
-export interface ShownCount {
-  readonly count: ServerCount | null
-  /** The opacity of the whole status. It is below 1 while a count comes or goes. */
-  readonly opacity: number
-}
-
 /** Who agrees and who refuses in a count. */
-interface Answers {
+export interface Answers {
   readonly of: ServerCount['of']
   readonly granted: readonly ServerId[]
   readonly refused?: readonly ServerId[]
 }
 
-/** How long a finished count takes to fade out, and the status after it to fade in, in ms of viewing time. */
-const FADE_MS = 200
-
-/**
- * Counts a candidate's votes, the votes of a newly elected leader, or the replies that confirm a leader's
- * read. A count fades out before the next one fades in, so that two are never seen at once.
- */
-export function countTowardMajority(
-  server: ServerViewModel,
-  settings: Settings,
-  recent: readonly RecentFact[],
-): ShownCount {
-  if (server.state === 'down' || server.role === 'follower') return { count: null, opacity: 1 }
-  const own = recent.filter(
-    ({ fact }) => fact.kind === 'Partitioned' || ('rule' in fact && fact.server === server.id),
-  )
-  const { answers, opacity } =
-    server.role === 'leader' ? followLeader(server, own) : followCandidate(server, own)
-  if (answers === null) return { count: null, opacity }
+/** Counts the answers in each set of voters of the server's configuration. Non-voters do not count. */
+export function countAnswers(answers: Answers, server: ServerViewModel, settings: Settings): ServerCount {
   const { of, granted, refused = [] } = answers
   const { voters, next } = server.members
-  const tallies = (next === null ? [voters] : [voters, next]).map((set) => ({
+  const voterSets = next === null ? [voters] : [voters, next]
+  const tallies = voterSets.map((set) => ({
     voters: set.length,
     granted: set.filter((voter) => granted.includes(voter)).length,
     refused: set.filter((voter) => refused.includes(voter)).length,
     needed: quorumSize(set, settings),
     term: server.currentTerm,
   }))
-  return { count: { of, tallies }, opacity }
+  return { of, tallies }
 }
 
-interface ShownAnswers {
-  readonly answers: Answers | null
-  readonly opacity: number
-}
-
-/** @param own The server's recent facts and any recent partitions, newest first. */
-function followCandidate(server: ServerViewModel, own: readonly RecentFact[]): ShownAnswers {
-  const { id, role, peers, currentTerm, writing, unknown } = server
-  if (unknown !== undefined) return { answers: null, opacity: 1 }
-  const voted = (vote: string) => peers.filter((peer) => peer.vote === vote).map((peer) => peer.id)
-  // A candidate's own vote counts only once it is on disk.
-  const isOwnPending = role === 'candidate' && writing !== null && writing.durableTerm < currentTerm
-  const granted = isOwnPending || server.lacksOwnVote ? voted('granted') : [id, ...voted('granted')]
-  const start = own.find(({ fact }) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
+/** Returns the votes and refusals that a candidate or pre-candidate has so far. */
+export function collectVotes(server: ServerViewModel): Answers {
+  const { id, role, peers, currentTerm, writing } = server
+  const listPeersWith = (vote: 'granted' | 'refused') =>
+    peers.filter((peer) => peer.vote === vote).map((peer) => peer.id)
+  // A candidate's own vote counts only once it is on disk. A deliberate bug can also keep it from voting.
+  const isWritingOwnVote = role === 'candidate' && writing !== null && writing.durableTerm < currentTerm
+  const ownVote = isWritingOwnVote || server.lacksOwnVote ? [] : [id]
   return {
-    answers: { of: 'votes', granted, refused: voted('refused') },
-    opacity: smoothstep(2 * (start?.transition ?? 1)),
+    of: 'votes',
+    granted: [...ownVote, ...listPeersWith('granted')],
+    refused: listPeersWith('refused'),
   }
 }
 
-/** @param own The server's recent facts and any recent partitions, newest first. */
-function followLeader({ id, leaderState }: ServerViewModel, own: readonly RecentFact[]): ShownAnswers {
-  const reads = leaderState?.reads.filter(({ index }) => index !== null) ?? []
-  const [read] = reads
-  const current: ShownAnswers =
-    read === undefined
-      ? findFinishedCount(own)
-      : { answers: { of: 'confirmations', granted: [id, ...read.confirmedBy] }, opacity: 1 }
-  const change = own.find(
-    ({ fact, transition }) =>
-      transition < 1 &&
-      (read === undefined ? endsCount(fact) : fact.kind === 'ReadStarted' && reads.length === 1),
-  )
-  if (change === undefined) return current
-  const previous = findFinishedCount(own.filter(({ transition }) => transition === 1))
-  if (previous.answers === null && current.answers === null) return current
-  // The old answers would be counted against the new voters.
-  const fadesOut = previous.answers !== null && change.fact.kind !== 'ConfigurationAppended'
-  const progress = fadesOut ? 2 * change.transition - 1 : change.transition
-  return progress < 0
-    ? { ...previous, opacity: previous.opacity * smoothstep(-progress) }
-    : { ...current, opacity: smoothstep(progress) }
+/** A count in which a leader reached its majority. */
+interface WonCount {
+  readonly answers: Answers
+  /** How long ago playback showed the win, in milliseconds. */
+  readonly ageMs: number
 }
 
 /**
- * Whether a fact takes a leader's finished count off the picture. After a new entry, the logs count copies, and two
- * tallies at once would be confusing. After a partition, the old votes would seem to come from the leader's own side.
+ * Finds a leader's latest won election or confirmed read. An election includes the votes that arrived after
+ * the victory. Returns `null` if there is none, or if a later fact has hidden it (see `hidesWonCount`).
+ * @param facts What has recently happened at the leader, and any recent partitions, newest first.
  */
-const endsCount = ({ kind }: Fact): boolean =>
-  kind === 'CommandAppended' || kind === 'ConfigurationAppended' || kind === 'Partitioned'
-
-/** Finds the count that a leader has last won. It stays for a while, and later votes join it beyond the majority line. */
-function findFinishedCount(own: readonly RecentFact[]): ShownAnswers {
-  const laterVoters: ServerId[] = []
-  for (const { fact, ageMs } of own) {
-    if (fact.kind === 'VoteReplyIgnored' && fact.isSurplus) laterVoters.push(fact.voter)
-    // A trace may not show who voted.
-    if (endsCount(fact) || (fact.kind === 'BecameLeader' && fact.voters.length === 0)) break
-    const answers = getWinningAnswers(fact, laterVoters)
-    if (answers === null) continue
-    const leftMs = MARK_DURATION_MS.tally - ageMs
-    return { answers: leftMs > 0 ? answers : null, opacity: smoothstep(Math.abs(leftMs) / FADE_MS) }
+export function findWonCount(facts: readonly RecentFact[]): WonCount | null {
+  const lateVoters: ServerId[] = []
+  for (const { fact, ageMs } of facts) {
+    if (hidesWonCount(fact)) return null
+    // A trace, which is a run recorded from another Raft implementation, may not show who voted.
+    if (fact.kind === 'BecameLeader' && fact.voters.length === 0) return null
+    if (fact.kind === 'VoteReplyIgnored' && fact.isSurplus) lateVoters.push(fact.voter)
+    const answers = getWinningAnswers(fact, lateVoters)
+    if (answers !== null) return { answers, ageMs }
   }
-  return { answers: null, opacity: 1 }
+  return null
 }
 
-function getWinningAnswers(fact: Fact, laterVoters: readonly ServerId[]): Answers | null {
-  if (fact.kind === 'BecameLeader') return { of: 'votes', granted: [...fact.voters, ...laterVoters] }
+/**
+ * Whether a fact removes the count that a leader has won from the ring. After a new entry, the picture of the
+ * logs shows a tally of its copies, and two tallies at once would be confusing. After a partition, the old
+ * votes would seem to come from the leader's own side.
+ */
+export const hidesWonCount = ({ kind }: Fact): boolean =>
+  kind === 'CommandAppended' || kind === 'ConfigurationAppended' || kind === 'Partitioned'
+
+/** Returns who made up the majority that a fact reports, or `null` if it reports none. */
+function getWinningAnswers(fact: Fact, lateVoters: readonly ServerId[]): Answers | null {
+  if (fact.kind === 'BecameLeader') return { of: 'votes', granted: [...fact.voters, ...lateVoters] }
   if (fact.kind === 'ReadAnswered' && fact.way.kind === 'readIndex')
     return { of: 'confirmations', granted: [fact.server, ...fact.way.heard] }
   if (fact.kind === 'ReadIndexGranted' && fact.heard !== undefined)

@@ -1,3 +1,7 @@
+// Words the cards that appear beside a server to explain a decision, such as granting a vote or stepping
+// down. A card shows what the server compared and the result, for example "last term 2 < 3" above "S1’s log
+// is behind". Its source is a *fact*, the simulator's record of what happened and why.
+
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -8,22 +12,32 @@ import { memoizeByObject } from '../../scene/memoize.ts'
 import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
 import type { VoteRefusal } from './recent-facts.ts'
 
-/** Returns the card for a fact, from its longest form to its shortest. Returns none if the fact is no decision. */
+/**
+ * Returns the card for a fact, from its longest form to its shortest. Returns none if the fact is no
+ * decision.
+ */
 export const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
   const decision = describeDecision(fact)
   return decision === null ? [] : listVariants(decision)
 })
 
 interface Decision {
-  /** The other server's value on the left, and the deciding server's on the right. */
+  /**
+   * The row that gives the reason. It is either a few words, or two values with the other server's on the
+   * left and the deciding server's on the right.
+   */
   readonly comparison: readonly LabelPart[]
-  /** For two logs: the rows that lead up to the comparison if there is room, the longest form first. */
-  readonly preambles?: readonly (readonly (readonly LabelPart[])[])[]
+  /** The rows above a comparison of two logs, if there is space for them. The longest form comes first. */
+  readonly preambles?: readonly Label['rows'][]
   /** The outcome in words, the longest form first. */
   readonly results: readonly string[]
   readonly tone: 'granted' | 'refused' | 'warning'
+  /** Whether the decision belongs to a PreVote, which changes nothing (Thesis §9.6). */
   readonly isHypothetical?: boolean
 }
+
+/** A reason in words has at most this many parts: a crown and a text. A comparison of values has more. */
+const MAX_PARTS_OF_WORDED_REASON = 2
 
 function listVariants({
   comparison,
@@ -34,12 +48,14 @@ function listVariants({
 }: Decision): Label[] {
   const card = (...rows: (readonly LabelPart[])[]) => ({ rows, isFramed: true, color: tone, isHypothetical })
   const verdicts = results.map((result) => [strong(result)])
-  // Words alone explain nothing without the outcome, whereas a comparison of values does.
-  const essence = comparison.length > 2 ? comparison : (verdicts.at(-1) ?? comparison)
+  // The shortest card has one row. A comparison of values is clear on its own, but a reason in words is not,
+  // so the outcome is shown instead.
+  const comparesValues = comparison.length > MAX_PARTS_OF_WORDED_REASON
+  const onlyRow = comparesValues ? comparison : (verdicts.at(-1) ?? comparison)
   return [
     ...preambles.map((rows) => card(...rows, comparison, ...verdicts.slice(0, 1))),
     ...verdicts.map((verdict) => card(comparison, verdict)),
-    card(essence),
+    card(onlyRow),
   ]
 }
 
@@ -88,6 +104,7 @@ function describeGrant(grant: Extract<Fact, { kind: 'VoteGranted' | 'PreVoteGran
   const compared = areEmpty ? describeFreeVote(grant.term, candidate) : compareLogs(logs, candidate)
   const isHypothetical = grant.kind === 'PreVoteGranted'
   if (grant.broke === undefined) return { ...compared, tone: 'granted', isHypothetical }
+  // A deliberate bug granted the vote, either to a log that is behind or in breach of another rule.
   const reason = isBehind(logs)
     ? { ...compared, results: [t('votes anyway')] }
     : { comparison: [words(t('voted for {candidate}', { candidate }))], results: [t('breaks a rule')] }
@@ -149,7 +166,7 @@ const describeStaleTerm = (sender: ServerId, theirs: number, mine: number): Reas
 
 /** Whether the candidate's log is less up-to-date than the voter's (§5.4.1). */
 export const isBehind = ({ theirs, mine }: ComparedLogs): boolean =>
-  (theirs.term - mine.term || theirs.index - mine.index) < 0
+  theirs.term === mine.term ? theirs.index < mine.index : theirs.term < mine.term
 
 /** Compares two logs by their last terms and, only if those are equal, by their lengths (§5.4.1). */
 function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason {
@@ -181,6 +198,7 @@ const compareLengths = ({ theirs, mine }: ComparedLogs): LabelPart[] =>
     strong(String(mine.index)),
   )
 
+/** Builds a row such as "length 2 < 3". `difference` is the left value minus the right one. */
 const comparisonRow = (name: string, left: LabelPart, difference: number, right: LabelPart): LabelPart[] => [
   words(name),
   { kind: 'stretch' },
@@ -196,7 +214,10 @@ const compareTerms = (left: number, right: number): LabelPart[] => [
   termChip(right),
 ]
 
-const formatOrder = (difference: number): string => (difference === 0 ? '=' : difference < 0 ? '<' : '>')
+function formatOrder(difference: number): string {
+  if (difference === 0) return '='
+  return difference < 0 ? '<' : '>'
+}
 
 /** Says in a few words why a vote was refused, such as "already voted". */
 export function formatRefusalReason({ why, candidate }: VoteRefusal): string {

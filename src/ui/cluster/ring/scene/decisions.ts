@@ -1,4 +1,10 @@
-// Chooses which decisions are drawn beside the servers that made them, and where.
+// Chooses which decisions, such as a granted vote or a leader stepping down, get a card beside the server
+// that made them, and places those cards. Only a few fit, so decisions that have to do with the *subject*
+// come first. The subject is what a lesson or the current caption wants the user to look at. An *exclusive*
+// subject also hides the cards that have nothing to do with it.
+//
+// Decisions are read from *facts*, the simulator's records of what happened. Ages are in milliseconds of
+// playback at Auto speed.
 
 import { dequal } from 'dequal'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
@@ -22,17 +28,25 @@ export interface SceneDecision extends PlacedLabel {
   readonly opacity: number
 }
 
-/** How long the cards of an election outlast the arrival of the crown, in milliseconds of viewing time. */
+/** How long the cards of an election stay after a server has won it. */
 const AFTER_VICTORY_MS = 1500
-/** A card fades in from this opacity and out to it. A fainter one would be a smudge if playback paused on it. */
+/**
+ * A card fades in from this opacity and out to it. A fainter one would be a smudge if playback paused on it.
+ */
 const MIN_OPACITY = 0.3
-/** How much opacity a new card would gain in a whole transition. */
+/** How fast a new card fades in, as opacity gained per whole animation of its event. */
 const FADE_IN_SPEED = 2
+/** The most cards at once, on a large ring and on a small one. */
+const MAX_CARDS = { roomy: 3, cramped: 2 } as const
 
 interface Focus {
   readonly subject: PictureSubject
+  /** Whether playback has stopped at a lesson's step, or after the user pressed ‹ or ›. */
   readonly isAtRest: boolean
-  /** The room that there would be without the statuses. The subject's first card takes it if it fits nowhere else. */
+  /**
+   * The space that would be free without the servers' status labels. If the subject's first card fits nowhere
+   * else, it goes there and replaces a status.
+   */
   readonly spaceOverStatuses: LabelSpace
 }
 
@@ -42,30 +56,36 @@ interface ShownDecision {
   readonly opacity: number
 }
 
-/** Places the cards of the decisions that matter most. A card never moves aside for another: it shrinks or goes. */
+/**
+ * Places the cards of the decisions that matter most, and takes their boxes in `space`. Each form of a card
+ * gets its spot as if there were no other cards, so that a card never moves aside for another. If that spot
+ * is taken, the card uses another form or is left out.
+ */
 export function placeDecisions(
   moment: PlaybackMoment,
   recent: readonly RecentFact[],
   space: LabelSpace,
   focus: Focus,
 ): SceneDecision[] {
+  const { subject, spaceOverStatuses } = focus
+  const maxCards = isRoomy(space.layout) ? MAX_CARDS.roomy : MAX_CARDS.cramped
   const withoutCards = space.copy()
   const placed: SceneDecision[] = []
   let hasGrant = false
   for (const { fact, opacity } of chooseDecisions(moment, recent, focus)) {
     const { server } = fact
-    if (placed.length === (isRoomy(space.layout) ? 3 : 2)) break
-    // One grant stands for all.
-    if (placed.some((other) => other.server === server) || (hasGrant && isGrant(fact))) continue
+    if (placed.length === maxCards) break
+    if (placed.some((other) => other.server === server)) continue
+    // Granted votes look alike, so one card is enough for all of them.
+    if (hasGrant && isGrant(fact)) continue
     const variants = listCards(fact)
     const offers = keepReplyClear(withoutCards, fact).find([server], variants, 'note')
-    // The subject gets its longest form, even if that lies across links.
-    if (focus.subject.isExclusive)
-      offers.sort((a, b) => variants.indexOf(a.label) - variants.indexOf(b.label))
-    const isNeeded = placed.length === 0 && (focus.subject.isExclusive || focus.subject.caption !== null)
+    // For an exclusive subject, prefer the longest form even if its spot is worse, such as across links.
+    if (subject.isExclusive) offers.sort((a, b) => variants.indexOf(a.label) - variants.indexOf(b.label))
+    const mayCoverStatus = placed.length === 0 && (subject.isExclusive || subject.caption !== null)
     const card =
       offers.find(({ box }) => space.isFree(box)) ??
-      (isNeeded ? focus.spaceOverStatuses.find([server], variants, 'note')[0] : undefined)
+      (mayCoverStatus ? spaceOverStatuses.find([server], variants, 'note')[0] : undefined)
     if (card === undefined) continue
     space.take(card.box)
     hasGrant ||= isGrant(fact)
@@ -74,10 +94,7 @@ export function placeDecisions(
   return placed
 }
 
-/**
- * Lists the decisions to draw, some more than once: at rest a vote that broke a rule, the subject's, and then the newest.
- * While the user is stepping, there are only the selected server's and the caption's.
- */
+/** Lists the decisions to draw, the most important first. A decision may be listed more than once. */
 function chooseDecisions(
   moment: PlaybackMoment,
   recent: readonly RecentFact[],
@@ -85,31 +102,45 @@ function chooseDecisions(
 ): ShownDecision[] {
   const { frame } = moment
   const { servers, exchange, isExclusive } = subject
+
+  // A lesson has asked what a server does with a message. Show only that server's answer.
   if (exchange !== null) {
     const answer = recent.find(({ fact, event }) => event === frame.eventCount - 1 && hasCard(fact))?.fact
-    const isAsked = answer !== undefined && hasCard(answer) && answer.server === exchange.server
-    return isAsked ? [{ fact: answer, opacity: 1 }] : []
+    const isFromAskedServer = answer !== undefined && hasCard(answer) && answer.server === exchange.server
+    return isFromAskedServer ? [{ fact: answer, opacity: 1 }] : []
   }
+
+  // A lesson says that certain decisions have happened. Show only decisions of those kinds.
   const latest = listLatestDecisions(frame, recent, subject)
   const evidence = findEvidence(moment, subject).map((fact) => ({ fact, opacity: 1 }))
   if (evidence.length > 0) {
-    const alike = latest.filter(({ fact }) => subject.evidence.some((claim) => isOccurrence(fact, claim)))
-    return [...evidence, ...alike]
+    const ofSameKinds = latest.filter(({ fact }) =>
+      subject.evidence.some((occurrence) => isOccurrence(fact, occurrence)),
+    )
+    return [...evidence, ...ofSameKinds]
   }
-  const own = latest.filter(({ fact }) => servers.includes(fact.server))
-  if (subject.caption !== null) return [...own, ...listToldDecisions(recent, subject.caption)]
-  const wrong =
-    isAtRest && subject.messages.length === 0 ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
-  return [...wrong, ...own, ...(isExclusive ? [] : latest)]
+
+  // The user is stepping with ‹ and ›. Show only the decisions of the subject's servers and of the caption.
+  const bySubjectServers = latest.filter(({ fact }) => servers.includes(fact.server))
+  if (subject.caption !== null) return [...bySubjectServers, ...listCaptionDecisions(recent, subject.caption)]
+
+  const showsWrongGrantsFirst = isAtRest && subject.messages.length === 0
+  const wrongGrants = showsWrongGrantsFirst ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
+  return [...wrongGrants, ...bySubjectServers, ...(isExclusive ? [] : latest)]
 }
 
-/** Lists the decisions that a caption tells: a vote that broke a rule, and then the oldest, so that no card moves. */
-function listToldDecisions(recent: readonly RecentFact[], { told }: RestCaption): ShownDecision[] {
-  // The caption of a wrong vote may tell the bug instead.
-  const isTold = ({ event, fact }: RecentFact) =>
-    told.some((other) => other.event === event && (other.fact.kind === fact.kind || isWrongGrant(fact)))
+/**
+ * Lists the decisions that a caption describes. A vote that broke a rule comes first. The others go from
+ * oldest to newest, so that a new card does not displace one that is already shown.
+ */
+function listCaptionDecisions(recent: readonly RecentFact[], caption: RestCaption): ShownDecision[] {
+  // The caption of a wrong vote may describe the bug instead of the vote, so any fact of that event matches.
+  const isDescribed = ({ event, fact }: RecentFact) =>
+    caption.told.some(
+      (record) => record.event === event && (record.fact.kind === fact.kind || isWrongGrant(fact)),
+    )
   return recent
-    .filter(isTold)
+    .filter(isDescribed)
     .toReversed()
     .flatMap(({ fact, transition }) => (hasCard(fact) ? { fact, opacity: fadeIn(transition) } : []))
     .sort((a, b) => Number(isWrongGrant(b.fact)) - Number(isWrongGrant(a.fact)))
@@ -117,19 +148,21 @@ function listToldDecisions(recent: readonly RecentFact[], { told }: RestCaption)
 
 const fadeIn = (transition: number): number => Math.min(1, MIN_OPACITY + FADE_IN_SPEED * transition)
 
-/** Finds the latest decision of each kind that the subject has as evidence. */
+/**
+ * For each kind of decision that a lesson says has happened (its `evidence`), finds the latest one so far.
+ */
 export const findEvidence = (
   { facts, factCount }: PlaybackMoment,
   { evidence }: PictureSubject,
 ): ServerFact[] =>
-  evidence.flatMap((claim) => {
-    const { fact } = facts.findLast(({ fact }, i) => i < factCount && isOccurrence(fact, claim)) ?? {}
+  evidence.flatMap((occurrence) => {
+    const { fact } = facts.findLast(({ fact }, i) => i < factCount && isOccurrence(fact, occurrence)) ?? {}
     return fact !== undefined && hasCard(fact) ? [fact] : []
   })
 
 /**
- * Lists each server's latest decision, the newest first, back to the last fault, command or election. One that another
- * server has just made is not repeated, unless it is the subject's or remarkable.
+ * Lists each server's latest decision, newest first. A card that another server has just shown is not
+ * repeated, unless this server is part of the subject or the decision is abnormal.
  */
 function listLatestDecisions(
   frame: Frame,
@@ -144,15 +177,21 @@ function listLatestDecisions(
     if (isAnsweredTimeout(fact, decisions) || isLeftOut(item, recent, frame)) continue
     // Even if it gets no card, this decision hides the server's earlier ones.
     decided.add(fact.server)
-    const mayRepeat = subject.servers.includes(fact.server) || isRemarkable(fact)
-    if (!isOver(fact, frame) && (mayRepeat || !isRepeat(item, recent))) decisions.push({ fact, opacity })
+    const mayRepeat = subject.servers.includes(fact.server) || isAbnormal(fact)
+    if (!isRefusalOutdated(fact, frame) && (mayRepeat || !isRepeat(item, recent)))
+      decisions.push({ fact, opacity })
   }
   return decisions
 }
 
-/** Lists the newest facts with the opacity of their cards, back to one that has faded or starts a new story. */
+/**
+ * Lists facts with the opacity of their cards, newest first, up to one that has faded or clears earlier
+ * cards.
+ */
 function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: PictureSubject) {
   const current: { item: RecentFact; opacity: number }[] = []
+  // Facts from before an election victory fade with the age of that victory. The age stays 0, which fades
+  // nothing, until the loop comes to a victory.
   let sinceVictoryMs = 0
   for (const item of recent) {
     const { fact, ageMs, transition } = item
@@ -161,14 +200,16 @@ function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: Pictur
       isExclusive ? 1 : fadeOut(ageMs, MARK_DURATION_MS.decision),
       fadeOut(sinceVictoryMs, AFTER_VICTORY_MS),
     )
-    if (opacity < MIN_OPACITY || startsNewStory(fact)) break
+    if (opacity < MIN_OPACITY || clearsEarlierCards(fact)) break
     if (fact.kind === 'BecameLeader') sinceVictoryMs = ageMs
     current.push({ item, opacity })
   }
   return current
 }
 
-/** Once the votes come in, it no longer matters that a forced timeout began the election. */
+/**
+ * Whether a fact is a forced timeout whose election has had answers since. The timeout then needs no card.
+ */
 const isAnsweredTimeout = (fact: Fact & ServerFact, later: readonly ShownDecision[]): boolean =>
   isForcedTimeout(fact) && later.some((decision) => getRequester(decision.fact) === fact.server)
 
@@ -178,7 +219,8 @@ const hasCard = (fact: Fact): fact is Fact & ServerFact => 'rule' in fact && lis
 const getRequester = (fact: ServerFact): ServerId | null =>
   'candidate' in fact ? fact.candidate : fact.kind === 'AppendRefused' ? fact.leader : null
 
-const startsNewStory = (fact: Fact): boolean =>
+/** Whether a fact starts something new, after which the cards of earlier decisions are no longer shown. */
+const clearsEarlierCards = (fact: Fact): boolean =>
   (fact.kind === 'BecameCandidate' && fact.why === 'TimedOut') ||
   fact.kind === 'CommandAppended' ||
   fact.kind === 'ServerCrashed' ||
@@ -188,8 +230,9 @@ const startsNewStory = (fact: Fact): boolean =>
 const isGrant = ({ kind }: Fact): boolean => kind === 'VoteGranted' || kind === 'PreVoteGranted'
 
 /**
- * Whether a decision is not worth a card: a correct vote, if the voter steps down at the same moment, and a read under a
- * workload, where such cards would flicker.
+ * Whether a decision is not worth a card. That is so for a correct vote by a leader that steps down at the
+ * same moment, since stepping down gets the card. It is also so for a read under background load, where such
+ * cards would flicker.
  */
 function isLeftOut(
   { fact, event, ageMs }: RecentFact,
@@ -208,24 +251,31 @@ function isLeftOut(
   )
 }
 
-/** Whether a vote broke a rule. A trace shows that only by the logs. */
+/**
+ * Whether a granted vote broke a rule. In a run recorded from another Raft implementation, only the compared
+ * logs can show that.
+ */
 const isWrongGrant = (fact: Fact): boolean =>
   fact.kind === 'VoteGranted' &&
   (fact.broke !== undefined || (fact.logs !== undefined && isBehind(fact.logs)))
 
 /** Whether Raft would not have done this by itself, so that every instance deserves a card. */
-const isRemarkable = (fact: Fact): boolean => isWrongGrant(fact) || isForcedTimeout(fact)
+const isAbnormal = (fact: Fact): boolean => isWrongGrant(fact) || isForcedTimeout(fact)
 
-/** Whether the stale leader that a server refused has stepped down since. */
-const isOver = (fact: Fact, { servers }: Frame): boolean =>
+/** Whether a fact is the refusal of a stale leader that has stepped down since. */
+const isRefusalOutdated = (fact: Fact, { servers }: Frame): boolean =>
   fact.kind === 'AppendRefused' && servers[fact.leader - 1]?.role !== 'leader'
 
-/** Whether another server showed the same card shortly before. The answer holds for as long as the card would last. */
+/** Whether the latest earlier card with the same contents was shown shortly before, by another server. */
 function isRepeat(item: RecentFact, recent: readonly RecentFact[]): boolean {
+  if (item.fact.kind === 'TermAdopted') return false
   const [card] = listCards(item.fact)
+  // `recent` keeps a fact for as long as a crown is shown. Look back only at facts that will stay in it for
+  // the whole life of this card, so that the answer does not change meanwhile.
   const maxAgeMs = item.ageMs + MARK_DURATION_MS.crown - MARK_DURATION_MS.decision
-  for (const { fact, ageMs } of recent.slice(recent.indexOf(item) + 1)) {
-    if (ageMs > maxAgeMs || startsNewStory(fact) || item.fact.kind === 'TermAdopted') return false
+  const earlierFacts = recent.slice(recent.indexOf(item) + 1)
+  for (const { fact, ageMs } of earlierFacts) {
+    if (ageMs > maxAgeMs || clearsEarlierCards(fact)) return false
     if (dequal(listCards(fact)[0], card)) return getServer(fact) !== getServer(item.fact)
   }
   return false
@@ -233,11 +283,14 @@ function isRepeat(item: RecentFact, recent: readonly RecentFact[]): boolean {
 
 const getServer = (fact: Fact) => ('rule' in fact ? fact.server : null)
 
-/** Returns a copy of the space in which the start of the way of a decision's reply is taken. */
+/**
+ * Returns the space with one more box taken, where the decision's reply sets out, so that the card does not
+ * cover the reply. `space` itself is not changed.
+ */
 function keepReplyClear(space: LabelSpace, fact: ServerFact): LabelSpace {
   const to = getRequester(fact)
   if (to === null) return space
-  // The shortest form of a reply is its mark alone.
+  // Reserve the size of the smallest reply, a check mark or cross without words.
   const size = measureLabel({ text: '', tone: 'granted', fontSize: space.layout.fontSize })
   const track = getTrack(space.layout, { from: fact.server, to, crowned: [] }, size)
   const copy = space.copy()

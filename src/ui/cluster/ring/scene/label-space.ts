@@ -1,3 +1,7 @@
+// Keeps the labels on the ring (the diagram of the cluster) from overlapping. A label is offered in several
+// *variants*, from the longest to the shortest. Each spot beside a server or client has a cost, shortening
+// the label adds to that cost, and the cheapest free placement wins.
+
 import { type Box, boxesOverlap, inflate } from '../../scene/geometry.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import { isClearOfLayout, listSpots, type SpotPurpose } from '../layout/spots.ts'
@@ -12,12 +16,12 @@ export interface PlacedLabel {
 /** The least space between two labels, in CSS pixels. */
 export const LABEL_GAP_PX = 2
 
-/** Hands out the room on the ring for one scene. Whatever asks first has priority. */
+/** Tracks which boxes on the ring are taken while one picture is built. Whatever asks first has priority. */
 export class LabelSpace {
   readonly layout: RingLayout
   private readonly taken: Box[]
 
-  /** @param taken The boxes of the crowns, clients and chips that are drawn. */
+  /** @param taken The boxes that are occupied from the start, such as those of crowns and clients. */
   constructor(layout: RingLayout, taken: readonly Box[]) {
     this.layout = layout
     this.taken = [...taken]
@@ -28,6 +32,7 @@ export class LabelSpace {
     return !this.taken.some((other) => boxesOverlap(box, other)) && isClearOfLayout(this.layout, box)
   }
 
+  /** Marks a box as taken, with a margin around it. */
   take(box: Box): void {
     this.taken.push(inflate(box, LABEL_GAP_PX))
   }
@@ -43,24 +48,24 @@ export class LabelSpace {
   }
 
   /**
-   * Finds room beside one of `nodes`, without taking it.
-   * @param variants The label from its longest form to its shortest. A shorter one is used if it gets a much better spot.
-   * @returns One placement for each variant that fits, best first.
+   * Finds space beside one of `nodes` (server or client IDs), without taking it.
+   * @param variants The label from its longest form to its shortest.
+   * @returns The best placement of each variant beside each node where it fits, the cheapest first.
    */
   find(nodes: readonly number[], variants: readonly Label[], purpose: SpotPurpose): PlacedLabel[] {
     return variants
-      .flatMap((label, rank) => this.listOffers(nodes, label, rank, purpose))
+      .flatMap((label, variantIndex) => this.listOffers(nodes, label, variantIndex, purpose))
       .sort((a, b) => a.cost - b.cost)
       .map(({ label, box }) => ({ label, box }))
   }
 
-  /** Takes the best room that `find` would offer. Returns `null` if there is none. */
+  /** Takes the best placement that `find` would offer. Returns `null` if there is none. */
   place(nodes: readonly number[], variants: readonly Label[], purpose: SpotPurpose): PlacedLabel | null {
     let best: Offer | undefined
-    for (const [rank, label] of variants.entries()) {
-      // No spot is cheap enough to make up for this much shortening.
-      if (best !== undefined && best.cost <= SHORTENING_COST * rank) break
-      for (const offer of this.listOffers(nodes, label, rank, purpose))
+    for (const [variantIndex, label] of variants.entries()) {
+      // Stop once the cost of shortening alone is as high as that of the best offer so far.
+      if (best !== undefined && best.cost <= SHORTENING_COST * variantIndex) break
+      for (const offer of this.listOffers(nodes, label, variantIndex, purpose))
         if (best === undefined || offer.cost < best.cost) best = offer
     }
     if (best === undefined) return null
@@ -68,14 +73,21 @@ export class LabelSpace {
     return { label: best.label, box: best.box }
   }
 
-  /** Lists the best free spot beside each node for the variant at index `rank`. */
-  private listOffers(nodes: readonly number[], label: Label, rank: number, purpose: SpotPurpose): Offer[] {
+  /** Lists the best free spot beside each node for the variant at index `variantIndex`. */
+  private listOffers(
+    nodes: readonly number[],
+    label: Label,
+    variantIndex: number,
+    purpose: SpotPurpose,
+  ): Offer[] {
     const { width, height } = layOutLabel(label, this.layout.fontSize)
     return nodes.flatMap((node) => {
       const spots = listSpots(this.layout, node, { width, height }, purpose)
-      // A plain word such as "Follower" matters too little to move around.
+      // A plain word such as "Follower" gets the best spot or none. It matters too little to move around.
       const spot = (isPlainWord(label) ? spots.slice(0, 1) : spots).find(({ box }) => this.isFree(box))
-      return spot === undefined ? [] : { label, box: spot.box, cost: spot.cost + SHORTENING_COST * rank }
+      return spot === undefined
+        ? []
+        : { label, box: spot.box, cost: spot.cost + SHORTENING_COST * variantIndex }
     })
   }
 }
@@ -87,7 +99,9 @@ interface Offer extends PlacedLabel {
 /** What dropping to the next shorter variant costs, on the scale of `Spot.cost`. */
 const SHORTENING_COST = 4
 
+/** Whether a label is a single text that is not bold. */
 function isPlainWord({ rows }: Label): boolean {
-  const [part, other] = rows.flat()
-  return other === undefined && part?.kind === 'text' && !part.isStrong
+  const parts = rows.flat()
+  const [part] = parts
+  return parts.length === 1 && part?.kind === 'text' && !part.isStrong
 }

@@ -1,4 +1,5 @@
-// The contents of a label on the ring: rows of words and glyphs, with an optional frame around them.
+// The contents of a label on the ring (the diagram of the cluster), and how it is measured and laid out. A
+// label is rows of words and small pictures, with an optional frame around them.
 
 import { displayTerm } from '#core/base/numbering.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
@@ -20,9 +21,12 @@ export type LabelPart =
   | { readonly kind: 'pill'; readonly text: string; readonly tone: LabelTone }
   /** A log entry. Without a label, it is a small chip that shows only the term. */
   | { readonly kind: 'entry'; readonly term: number; readonly label: string; readonly look: EntryLook }
-  /** An entry with no room for its command. A number alone could be read as its index, so it has only its term's color. */
+  /**
+   * A log entry too small for its command. It shows only its term's color, since a number alone could be read
+   * as its index.
+   */
   | { readonly kind: 'tile'; readonly term: number }
-  /** An upright tally fills from the bottom. */
+  /** A row of dots, `pitchEm` apart, that counts toward a majority. An upright one fills from the bottom. */
   | { readonly kind: 'tally'; readonly tally: Tally; readonly pitchEm: number; readonly isUpright?: true }
   /** The last entries of a log, as small cells. The first `committed` of them are solid. */
   | { readonly kind: 'log'; readonly terms: readonly number[]; readonly committed: number }
@@ -80,14 +84,16 @@ function measurePart(part: LabelPart, em: number): Size {
       return { width: 0, height: 0 }
     case 'dot':
       return { width: DOT_SIZE_EM * em, height: DOT_SIZE_EM * em }
-    default:
+    case 'tile':
+    case 'crown':
+    case 'snapshot':
       return { width: ICON_SIZE_EM * em, height: ICON_SIZE_EM * em }
   }
 }
 
 const ENTRY_EM = { minWidth: 3.4, height: 2.2, padding: 0.5 } as const
 const TERM_CHIP_EM = { minWidth: 1.6, height: 1.55 } as const
-/** Room for the margins of `EntryGlyph`, which do not grow with the font. */
+/** Space for the margins of `EntryGlyph`, which do not grow with the font. */
 const ENTRY_MARGINS_PX = 6
 
 function measureEntry({ term, label, look }: Extract<LabelPart, { kind: 'entry' }>, em: number): Size {
@@ -109,24 +115,25 @@ export interface MeasuredLabel extends Size {
 const GAP_EM = { parts: 0.3, rows: 0.1 } as const
 const FRAME_PADDING_EM = { x: 0.45, y: 0.3 } as const
 
-/** Lays out a label at a font size of `em` CSS pixels, with every row centered. */
+/** Lays out a label at a font size of `em` CSS pixels. A row is centered, unless it has a `stretch` part. */
 export const layOutLabel = memoizeByObject(({ rows, isFramed }: Label, em: number): MeasuredLabel => {
   const gap = GAP_EM.parts * em
   const [padX, padY] = isFramed ? [FRAME_PADDING_EM.x * em, FRAME_PADDING_EM.y * em] : [0, 0]
-  const sizes = rows.map((row) => row.map((part) => ({ part, ...measurePart(part, em) })))
-  const widths = sizes.map((row) => row.reduce((sum, { width }) => sum + width + gap, -gap))
-  const width = Math.ceil(Math.max(...widths) + 2 * padX)
+  const measuredRows = rows.map((row) => row.map((part) => ({ part, ...measurePart(part, em) })))
+  // Each sum starts at `-gap` because a row has one gap fewer than it has parts.
+  const rowWidths = measuredRows.map((row) => row.reduce((sum, { width }) => sum + width + gap, -gap))
+  const width = Math.ceil(Math.max(...rowWidths) + 2 * padX)
   let y = padY
-  const parts = sizes.flatMap((row, i) => {
+  const parts = measuredRows.flatMap((row, i) => {
     const rowHeight = Math.max(...row.map(({ height }) => height))
     const middle = y + rowHeight / 2
-    const slack = width - 2 * padX - (widths[i] ?? 0)
-    const stretches = row.some(({ part }) => part.kind === 'stretch')
-    let x = padX + (stretches ? 0 : slack / 2)
+    const spareWidth = width - 2 * padX - (rowWidths[i] ?? 0)
+    const hasStretch = row.some(({ part }) => part.kind === 'stretch')
+    let x = padX + (hasStretch ? 0 : spareWidth / 2)
     y += rowHeight + GAP_EM.rows * em
     return row.map(({ part, width, height }) => {
       const placed = { part, width, height, x, y: middle - height / 2 }
-      x += (part.kind === 'stretch' ? slack : width) + gap
+      x += (part.kind === 'stretch' ? spareWidth : width) + gap
       return placed
     })
   })

@@ -1,7 +1,16 @@
-// Labels for the links that have a latency of their own. They take no room from other labels, but fade as one nears.
+// Writes the latency, such as "10–20 ms", on each link between two servers that has been given a latency of
+// its own. These labels take no space from other labels. Instead, they fade as another label comes near.
 
 import { formatNodeName, type ServerId, serverId } from '#core/base/ids.ts'
-import { type Box, boxAround, boxesOverlap, inflate, lerpPoint, smoothstep } from '../../scene/geometry.ts'
+import {
+  type Box,
+  boxAround,
+  boxesOverlap,
+  inflate,
+  lerpPoint,
+  type Point,
+  smoothstep,
+} from '../../scene/geometry.ts'
 import { findOwnLatency, formatLatencyRange, type LinkSource } from '../../selectors/link-latencies.ts'
 import { findBarFraction } from '../layout/message-paths.ts'
 import { areSeparated, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
@@ -17,40 +26,30 @@ export interface SceneLinkLabel extends PlacedLabel {
 }
 
 interface LinkLabelSource extends LinkSource {
-  readonly cuts: readonly (readonly [number, number])[]
+  /** The directions of links that are cut, as the IDs of the sender and the receiver. */
+  readonly cuts: readonly (readonly [from: number, to: number])[]
 }
 
-/** Where a label may stand, as fractions of its link, best first. */
+/** Where a label may be centered, as fractions of the length of its link, best first. */
 const FRACTIONS = [0.5, 0.42, 0.58, 0.35, 0.65, 0.28, 0.72, 0.22, 0.78]
-/** Half the size of the mark on a cut link, in CSS pixels. */
-const CUT_MARK_REACH_PX = 24
+/** Half the size of the box that is kept clear around the mark on a cut link, in CSS pixels. */
+const CUT_MARK_REACH_PX = { oneWay: 24, bothWays: 12 } as const
 
 /**
- * Labels each link that has its own latency: once if both directions agree, and otherwise with a row for each. A label
- * avoids other links where it can, and is left out if it has no room or its link is cut both ways.
+ * Labels each link that has its own latency: once if both directions agree, and otherwise with a row for
+ * each. A label avoids other links where it can, and is left out if it has no space or its link is cut both
+ * ways.
  */
 export function placeLinkLabels(source: LinkLabelSource, layout: RingLayout): SceneLinkLabel[] {
   if (source.links.length === 0) return []
-  const ids = layout.servers.map((_, i) => serverId(i + 1))
-  const links = ids.flatMap((from) =>
-    ids.slice(from).map((to) => ({
-      ends: [from, to] as const,
-      a: getNodePosition(layout, from),
-      b: getNodePosition(layout, to),
-      cutCount: source.cuts.filter((cut) => cut.includes(from) && cut.includes(to)).length,
-    })),
-  )
+  const links = listLinks(source, layout)
+  // A link between two sides of a partition has no mark, since a wall is drawn instead.
   const cutMarks = links
-    .filter(({ cutCount, ends }) => cutCount > 0 && !areSeparated(layout, ...ends))
-    .map(({ a, b, ends, cutCount }) =>
-      inflate(
-        { ...lerpPoint(a, b, findBarFraction(layout, ...ends)), width: 0, height: 0 },
-        CUT_MARK_REACH_PX / cutCount,
-      ),
-    )
+    .filter(({ cutDirections, ends }) => cutDirections > 0 && !areSeparated(layout, ...ends))
+    .map((link) => getCutMarkBox(link, layout))
   const space = new LabelSpace(layout, cutMarks)
-  return links.flatMap(({ ends, a, b, cutCount }) => {
-    const label = cutCount === 2 ? null : describeLatency(source, ...ends)
+  return links.flatMap(({ ends, a, b, cutDirections }) => {
+    const label = cutDirections === 2 ? null : describeLatency(source, ...ends)
     if (label === null) return []
     const { width, height } = layOutLabel(label, layout.fontSize)
     const [best] = FRACTIONS.map((fraction) => boxAround(lerpPoint(a, b, fraction), { width, height }))
@@ -63,6 +62,37 @@ export function placeLinkLabels(source: LinkLabelSource, layout: RingLayout): Sc
   })
 }
 
+/** The line from `a` to `b` between two servers. */
+interface Link {
+  readonly ends: SceneLinkLabel['ends']
+  readonly a: Point
+  readonly b: Point
+  /** How many of its two directions are cut. */
+  readonly cutDirections: number
+}
+
+/** Lists the link of each pair of servers once. */
+function listLinks({ cuts }: LinkLabelSource, layout: RingLayout): Link[] {
+  const ids = layout.servers.map((_, i) => serverId(i + 1))
+  return ids.flatMap((from) =>
+    ids
+      .filter((to) => to > from)
+      .map((to) => ({
+        ends: [from, to] as const,
+        a: getNodePosition(layout, from),
+        b: getNodePosition(layout, to),
+        cutDirections: cuts.filter((cut) => cut.includes(from) && cut.includes(to)).length,
+      })),
+  )
+}
+
+function getCutMarkBox({ a, b, ends, cutDirections }: Link, layout: RingLayout): Box {
+  const center = lerpPoint(a, b, findBarFraction(layout, ...ends))
+  const reach = cutDirections === 1 ? CUT_MARK_REACH_PX.oneWay : CUT_MARK_REACH_PX.bothWays
+  return inflate({ ...center, width: 0, height: 0 }, reach)
+}
+
+/** Returns `null` if neither direction of the link has a latency of its own. */
 function describeLatency(source: LinkSource, a: ServerId, b: ServerId): Label | null {
   const directions = [[a, b] as const, [b, a] as const].flatMap(([from, to]) => {
     const latency = findOwnLatency(source, from, to)
@@ -94,5 +124,6 @@ export function fadeCoveredLinkLabels(
     })
 }
 
+/** Returns the horizontal or vertical distance between two boxes, whichever is larger. */
 const measureGap = (a: Box, b: Box): number =>
   Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height)

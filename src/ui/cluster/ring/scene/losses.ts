@@ -1,3 +1,6 @@
+// Marks where a message was lost on the ring (the diagram of the cluster): a cross at that point, and a trail
+// from the sender. A mark fades after a few seconds of playback.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
@@ -19,7 +22,7 @@ import { fadeOut, MARK_DURATION_MS } from './recent-facts.ts'
 export interface SceneLoss {
   readonly record: MessageRecord
   readonly at: Point
-  /** The way that the message had come. */
+  /** The path that the message had traveled. */
   readonly trail: MessagePath
   readonly opacity: number
 }
@@ -38,23 +41,28 @@ export function listLosses(moment: PlaybackMoment, layout: RingLayout): SceneLos
 
 /** Lists the recent messages that have been lost by now, the last one sent first. */
 function listLostMessages({ frame, messages, now }: PlaybackMoment): MessageRecord[] {
-  const end = countLeadingMatches(messages, ({ event }) => event < frame.eventCount)
+  const sentCount = countLeadingMatches(messages, ({ event }) => event < frame.eventCount)
   // Several events can share a time, so a loss that is due may not have happened yet.
   const isStillInFlight = ({ endsAt, serial }: MessageRecord) =>
     endsAt >= frame.at && frame.inFlightMessages.some((flight) => flight.serial === serial)
   return messages
-    .slice(Math.max(0, end - MAX_SEARCHED_MESSAGES), end)
+    .slice(Math.max(0, sentCount - MAX_SEARCHED_MESSAGES), sentCount)
     .filter((record) => record.lost !== null && record.endsAt <= now && !isStillInFlight(record))
     .reverse()
 }
 
-/** Whether playback shows a message as not sent: its event is not over, or its leader crashed just as it appended the entries. */
+/**
+ * Whether a lost message should look as if it had never been sent, and so gets no mark. This applies only to
+ * a message that was lost at the instant of its sending, in two cases: playback has stopped partway through
+ * the event that sends it, or it carries entries and its sender crashed at that same instant.
+ */
 function isUnsent(
   { event, from, sentAt, endsAt, entries }: MessageRecord,
   { position, statusChanges }: PlaybackMoment,
 ): boolean {
   if (endsAt > sentAt) return false
-  if (position.stage !== undefined && event + 1 === position.eventCount) return true
+  const isInsideSendingEvent = position.stage !== undefined && event + 1 === position.eventCount
+  if (isInsideSendingEvent) return true
   return (
     entries !== undefined &&
     statusChanges.some(({ server, state, at }) => server === from && state === 'down' && at === sentAt)
@@ -62,13 +70,14 @@ function isUnsent(
 }
 
 /**
- * A routine heartbeat leaves no mark at a cut link or a crashed server, where all of them end. The marks at a cut go
- * when it is healed, and those at a server when it restarts, or they would still seem to lose messages.
+ * Whether a loss is marked. A routine heartbeat leaves no mark at a cut link or a crashed server, because
+ * every heartbeat is lost there. Other marks there are removed when the link heals or the server restarts, or
+ * it would still seem to lose messages.
  */
 function deservesMark({ lost, routine, from, to }: MessageRecord, { cuts, servers }: Frame): boolean {
   switch (lost) {
     case 'Cut':
-      return !routine && cuts.some(([a, b]) => a === from && b === to)
+      return !routine && cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
     case 'ServerDown':
     case 'ServerCrashed':
       return !routine && servers[to - 1]?.state !== 'up'
@@ -82,13 +91,14 @@ type ShownLoss = Pick<SceneLoss, 'record' | 'opacity'>
 /** Keeps the first of each link's losses whose mark has not faded. */
 function chooseLatestPerLink(lost: readonly MessageRecord[], moment: PlaybackMoment): ShownLoss[] {
   const shown: ShownLoss[] = []
-  // A loss before one that has faded need not be dated.
-  let fadedUpTo = -1
+  // Once one mark has faded, so have those of all earlier losses, whose ages then need not be computed.
+  let latestFadedAt: number | null = null
   for (const record of lost) {
-    if (record.endsAt < fadedUpTo || shown.some((loss) => isSameLink(loss.record, record))) continue
+    if (latestFadedAt !== null && record.endsAt < latestFadedAt) continue
+    if (shown.some((loss) => isSameLink(loss.record, record))) continue
     const opacity = fadeOut(getLossAgeMs(record, moment), MARK_DURATION_MS.loss)
     if (opacity > 0) shown.push({ record, opacity })
-    else fadedUpTo = record.endsAt
+    else latestFadedAt = record.endsAt
     if (shown.length === MAX_LOSSES) break
   }
   return shown
@@ -96,12 +106,17 @@ function chooseLatestPerLink(lost: readonly MessageRecord[], moment: PlaybackMom
 
 const isSameLink = (a: MessageRecord, b: MessageRecord): boolean => a.from === b.from && a.to === b.to
 
-/** Returns the viewing time since a loss. It may have no fact of its own, so it is dated by the last fact up to its time. */
+/**
+ * Returns how long ago playback reached a loss. An age is looked up by event, and the record does not say in
+ * which event the message was lost. That event is estimated from the last *fact* (the simulator's record of
+ * something that happened) up to the time of the loss.
+ */
 function getLossAgeMs({ event: sentIn, endsAt }: MessageRecord, moment: PlaybackMoment): number {
-  const count = countLeadingMatches(moment.facts, ({ at }) => at <= endsAt)
-  const before = moment.facts[Math.min(moment.factCount, count) - 1]
-  const event = before?.at === endsAt ? before.event : Math.max(sentIn, before?.event ?? 0) + 1
-  return moment.ageOf({ event, at: endsAt })
+  const factsUpToLoss = countLeadingMatches(moment.facts, ({ at }) => at <= endsAt)
+  const lastFact = moment.facts[Math.min(moment.factCount, factsUpToLoss) - 1]
+  if (lastFact?.at === endsAt) return moment.ageOf({ event: lastFact.event, at: endsAt })
+  const lastEventBeforeLoss = Math.max(sentIn, lastFact?.event ?? 0)
+  return moment.ageOf({ event: lastEventBeforeLoss + 1, at: endsAt })
 }
 
 function placeLoss({ record, opacity }: ShownLoss, layout: RingLayout): SceneLoss {

@@ -1,4 +1,6 @@
-// What each message says on its way across the ring.
+// What each message says as it crosses the ring (the diagram of the cluster), such as "Vote for S1?" or "has
+// #4". A message gets several labels, from the longest to the shortest, and the caller draws the longest one
+// that fits. A *routine* message, a heartbeat or reply that changes nothing, gets none.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -28,15 +30,15 @@ import { formatRefusalReason, formatStaleTerm } from './decision-cards.ts'
 import { type Label, type LabelPart, pill, strong, termChip, words } from './label.ts'
 import { findVoteRefusal, type VoteRefusal } from './recent-facts.ts'
 
-/** The state against which a message is news or routine. */
+/** The state of the cluster and the records of what has happened, which decide what a message means now. */
 export interface MessageContext {
   readonly servers: Frame['servers']
   readonly facts: readonly FactRecord[]
 }
 
 /**
- * Returns a message's labels from the longest to the shortest, which is a plain shape. Returns none for a routine
- * heartbeat or its reply.
+ * Returns a message's labels from the longest to the shortest, which is a shape without words. Returns none
+ * for a routine heartbeat or its reply.
  */
 export function listMessageLabels(flight: InFlightMessage, context: MessageContext): Label[] {
   const { message } = flight
@@ -49,9 +51,8 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
       return describeVoteReply(message, findVoteRefusal(context.facts, flight))
     case 'AppendEntries':
       if (message.entries.length > 0) return describeEntries(message.entries)
-      return flight.lost === 'Cut' && !opensReadRound(message, context)
-        ? []
-        : describeHeartbeat(message, context)
+      if (flight.lost === 'Cut' && !opensReadRound(message, context)) return []
+      return describeHeartbeat(message, context)
     case 'AppendEntriesReply':
       return describeAppendReply(message, context)
     case 'InstallSnapshot':
@@ -71,7 +72,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
         : reply('granted', `readIndex ${displayIndex(message.readIndex)}`)
     case 'ClientRequest':
       return [
-        row({ kind: 'entry', term: 0, label: formatCommand(message.command), look: 'command' }),
+        row({ kind: 'entry', term: NO_TERM, label: formatCommand(message.command), look: 'command' }),
         row(DOT),
       ]
     case 'ClientReply': {
@@ -83,25 +84,32 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
   }
 }
 
-/** Returns the labels of a message for which `listMessageLabels` has none, for when it is the subject. */
+/** Returns labels for a routine message, which needs words only when a lesson or caption points it out. */
 export function listRoutineLabels({ message }: InFlightMessage): Label[] {
-  const term = 'term' in message ? message.term : 0
+  const term = 'term' in message ? message.term : NO_TERM
   return notice(message.kind === 'AppendEntries' ? t('heartbeat') : t('reply'), term)
 }
 
 type Outcome = 'granted' | 'refused'
 
+/** The term of something that has none, such as a client's command. */
+const NO_TERM = 0
+
 const DOT: LabelPart = { kind: 'dot' }
 const row = (...parts: LabelPart[]): Label => ({ rows: [parts] })
+/** A pill with a check mark or a cross, and then the mark alone. */
 const reply = (tone: Outcome, text: string): Label[] => [row(pill(text, tone)), row(pill('', tone))]
-const dot = (color: number): Label => ({ ...row(DOT), color })
-
+/** A dot in a term's color. */
+const dot = (term: number): Label => ({ ...row(DOT), color: term })
 /** Rows on a card in a term's color. */
-const card = (color: number, ...rows: LabelPart[][]): Label => ({ rows, isFramed: true, color })
+const card = (term: number, ...rows: LabelPart[][]): Label => ({ rows, isFramed: true, color: term })
+/** A pill in a term's color, and then a dot. */
+const notice = (text: string, term: number): Label[] => [{ ...row(pill(text)), color: term }, dot(term)]
 
-const notice = (text: string, color: number): Label[] => [{ ...row(pill(text)), color }, dot(color)]
-
-/** A request shows the last term in its candidate's log, unless the log is empty or rivals would fill the ring with cards. */
+/**
+ * The longest form of a vote request shows the last term in the candidate's log. It is left out if that log
+ * is empty, or if there is a rival candidate, since the cards of both would fill the ring.
+ */
 function describeVoteRequest(request: RequestVote | PreVote, { servers }: MessageContext): Label[] {
   const hasRival = servers.some(
     ({ id, role, currentTerm }) =>
@@ -160,6 +168,14 @@ export function formatCommand(command: ClientCommand): string {
   }
 }
 
+/** The most entries that are drawn with their commands. */
+const MAX_LABELED_ENTRIES = 2
+/** The most entries that are drawn as tiles. With more entries, the last tile's place goes to a count. */
+const MAX_TILES = 4
+
+/**
+ * Shows entries with their commands or, in the shorter forms, as tiles that have only their terms' colors.
+ */
 function describeEntries(entries: readonly LogEntry[]): Label[] {
   const labeled = ({ term, command }: LogEntry): LabelPart => ({
     kind: 'entry',
@@ -172,11 +188,12 @@ function describeEntries(entries: readonly LogEntry[]): Label[] {
       ...entries.slice(0, count).map(({ term }): LabelPart => ({ kind: 'tile', term })),
       ...(entries.length > count ? [pill(`+${entries.length - count}`)] : []),
     )
+  const tileCount = entries.length <= MAX_TILES ? MAX_TILES : MAX_TILES - 1
   return [
-    ...(entries.length <= 2 ? [row(...entries.map(labeled))] : []),
-    ...(entries.length > 1 ? [tiles(entries.length <= 4 ? 4 : 3)] : []),
+    ...(entries.length <= MAX_LABELED_ENTRIES ? [row(...entries.map(labeled))] : []),
+    ...(entries.length > 1 ? [tiles(tileCount)] : []),
     ...(entries.length > 2 ? [tiles(1)] : []),
-    row({ kind: 'tile', term: entries[0]?.term ?? 0 }),
+    row({ kind: 'tile', term: entries[0]?.term ?? NO_TERM }),
   ]
 }
 
@@ -184,22 +201,40 @@ function describeEntries(entries: readonly LogEntry[]): Label[] {
 function describeHeartbeat(message: AppendEntries, { servers }: MessageContext): Label[] {
   const { term, prevLogIndex, leaderCommit } = message
   const receiver = servers[message.to - 1]
-  if (receiver === undefined || receiver.state === 'down' || (receiver.unknown?.length ?? 0) > 0) return []
+  if (receiver === undefined || receiver.state === 'down') return []
+  // A run recorded from another Raft implementation may not show enough of the receiver's state to judge.
+  if (receiver.unknown !== undefined && receiver.unknown.length > 0) return []
   if (isConfirmingRead(servers[message.from - 1], message.to, message.rpcId))
     return notice(t('Still leader?'), term)
   if (term !== receiver.currentTerm || receiver.role !== 'follower')
     return [card(term, [{ kind: 'crown' }, strong(t('term {term}', { term: displayTerm(term) }))]), dot(term)]
-  const termThere = receiver.tail.at(prevLogIndex - receiver.lastIndex - 1)
-  if (prevLogIndex > receiver.lastIndex || (termThere ?? message.prevLogTerm) !== message.prevLogTerm) {
+  if (failsConsistencyCheck(message, receiver)) {
     const question = [strong(t('Have entry {index}?', { index: displayIndex(prevLogIndex) }))]
     const expected = [words(t('from term')), termChip(message.prevLogTerm)]
     return [card(term, question, expected), card(term, question), dot(term)]
   }
-  const isNew = Math.min(leaderCommit, prevLogIndex) > receiver.commitIndex
-  return isNew ? notice(t('commit #{index}', { index: displayIndex(leaderCommit) }), term) : []
+  const advancesCommitIndex = Math.min(leaderCommit, prevLogIndex) > receiver.commitIndex
+  return advancesCommitIndex ? notice(t('commit #{index}', { index: displayIndex(leaderCommit) }), term) : []
 }
 
-/** Whether a read at the leader still lacks a peer's confirmation, and the reply to this RPC would give it. */
+/**
+ * Whether the receiver lacks the entry at prevLogIndex, or has one from another term (§5.3). Only the terms
+ * of its last few entries are known here, in `tail`. An entry before those is assumed to match.
+ */
+function failsConsistencyCheck(
+  { prevLogIndex, prevLogTerm }: AppendEntries,
+  receiver: ServerViewModel,
+): boolean {
+  if (prevLogIndex > receiver.lastIndex) return true
+  const entriesAfter = receiver.lastIndex - prevLogIndex
+  const receiverTerm = receiver.tail.at(-1 - entriesAfter)
+  return receiverTerm !== undefined && receiverTerm !== prevLogTerm
+}
+
+/**
+ * Whether a read at the leader still lacks a peer's confirmation, and the reply to this RPC would give it
+ * (§8). A read can be confirmed once it has a readIndex (`index`), and only by RPCs sent `after` it started.
+ */
 const isConfirmingRead = (leader: ServerViewModel | undefined, peer: ServerId, rpcId: number): boolean =>
   (leader?.leaderState?.reads ?? []).some(
     ({ index, after, confirmedBy }) => index !== null && rpcId > after && !confirmedBy.includes(peer),
@@ -225,8 +260,10 @@ function describeAppendReply(message: AppendEntriesReply, { servers }: MessageCo
   }
   const leader = servers[message.to - 1]
   const peer = leader?.role === 'leader' ? leader.peers.find(({ id }) => id === message.from) : undefined
-  // A check mark on one copy would be read as a commit.
-  if (lastNewEntryIndex > Math.min(index, peer?.matchIndex ?? index))
+  const acknowledgesEntries = lastNewEntryIndex > index
+  const raisesMatchIndex = peer !== undefined && lastNewEntryIndex > peer.matchIndex
+  // This reply gets no check mark, which would suggest that one copy commits the entry.
+  if (acknowledgesEntries || raisesMatchIndex)
     return notice(t('has #{index}', { index: displayIndex(lastNewEntryIndex) }), message.term)
   return isConfirmingRead(leader, message.from, message.rpcId) ? reply('granted', t('still leader')) : []
 }

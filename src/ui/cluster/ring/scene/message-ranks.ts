@@ -1,4 +1,8 @@
-// Chooses which messages on the ring may have a label, and which of them get room first.
+// Chooses which messages on the ring (the diagram of the cluster) may have a label, and which of them get
+// space first. Two things matter besides a message's kind:
+// - the *subject*, which is what a lesson or the current caption wants the user to look at
+// - the *stage*, which is the part of a command or log repair that the caption is describing, such as the
+//   commit
 
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
@@ -8,7 +12,7 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import type { PictureSubject } from '../../scene/subject.ts'
 import { listUndelivered } from '../../selectors/messages.ts'
 
-/** The order in which messages get room for their labels, the lowest first. */
+/** The order in which messages get space for their labels, the lowest first. */
 export const MESSAGE_RANK = {
   subject: 0,
   voteOrTransfer: 1,
@@ -20,7 +24,7 @@ export const MESSAGE_RANK = {
   routine: 7,
 } as const
 
-/** A message with its claim to a label. */
+/** A message with its priority for a label. */
 export interface RankedMessage {
   readonly flight: InFlightMessage
   /** A value of `MESSAGE_RANK`. */
@@ -33,16 +37,17 @@ export interface RankedMessage {
 const HEAVY_LOAD_MESSAGES = 32
 
 /**
- * Lists the messages in flight and those queued at paused servers, by rank and then in sending order. While the user is
- * stepping, the news that the caption's events have sent comes right after the subject.
+ * Lists the messages in flight and those queued at paused servers, by rank and then in sending order. While
+ * the user steps through the run with ‹ and ›, the messages sent by the events that the caption describes
+ * come right after the subject's, unless they are routine or undeliverable.
  */
 export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): RankedMessage[] {
   const { frame } = moment
   const flights = listUndelivered(frame)
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
-  const toldEvents = new Set(subject.caption?.told.map(({ event }) => event))
+  const captionEvents = new Set(subject.caption?.told.map(({ event }) => event))
   const comesFirst = ({ flight, rank }: RankedMessage) =>
-    rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && toldEvents.has(flight.cause))
+    rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.cause))
   return flights
     .map((flight) => {
       if (isNamedBy(subject, flight, frame)) return { flight, rank: MESSAGE_RANK.subject, mayHaveLabel: true }
@@ -58,31 +63,42 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
     )
 }
 
-/** Whether a message's label would draw the eye away from the step or the stage that the caption tells. */
+/** Whether a message's label would draw the eye away from what the caption describes. */
 function distractsFromCaption(
   { message, cause, sentAt }: InFlightMessage,
   moment: PlaybackMoment,
   { caption }: PictureSubject,
 ): boolean {
   const stage = moment.stages.find(isStageCurrent)
-  // The reply to the client has a caption of its own, after that of the commit.
+  // During a commit, hide the label of the reply that it has just sent to the client. That reply gets the
+  // next caption.
   if (stage?.kind === 'commit' && message.kind === 'ClientReply') return sentAt === moment.now
+  // While playback has stopped partway through an event to show a change of role, only vote requests keep
+  // their labels.
   if (moment.position.stage === 'roleChange') return message.kind !== 'RequestVote'
-  const told = stage?.facts ?? caption?.told
-  if (told === undefined || told.some(({ event }) => event === cause)) return false
-  if (stage === undefined || !isRepairStage(stage.kind))
-    return message.kind === 'AppendEntriesReply' && !message.success
+
+  const captionFacts = stage?.facts ?? caption?.told
+  if (captionFacts === undefined) return false
+  const wasSentByCaptionEvent = captionFacts.some(({ event }) => event === cause)
+  if (wasSentByCaptionEvent) return false
+
+  // Of the other messages, only a refused AppendEntries distracts, unless the caption is about a repair.
+  const isAboutRepair = stage !== undefined && isRepairStage(stage.kind)
+  if (!isAboutRepair) return message.kind === 'AppendEntriesReply' && !message.success
+  // In a repair, everything distracts but the next AppendEntries to the server that the caption describes.
   const isNextBatch =
     message.kind === 'AppendEntries' &&
-    told.some(({ fact }) => 'server' in fact && fact.server === message.to)
+    captionFacts.some(({ fact }) => 'server' in fact && fact.server === message.to)
   return !isNextBatch
 }
 
-/** Whether the frame's last event sent a message. */
+/** Whether a message was sent by the latest event, the one that led to the state in `frame`. */
 export const wasJustSent = ({ cause }: InFlightMessage, frame: Frame): boolean =>
   cause === frame.eventCount - 1
 
-/** Whether the subject is this very message, or the exchange in which it has just been sent as the reply. */
+/**
+ * Whether the subject names this message, or is a server's decision to which this message is the new reply.
+ */
 function isNamedBy({ messages, exchange }: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
   const { name } = flight
   const isReply = name.from === exchange?.server && name.to === exchange.sender && wasJustSent(flight, frame)
@@ -93,12 +109,17 @@ function isNamedBy({ messages, exchange }: PictureSubject, flight: InFlightMessa
 const isReplyToFormerLeader = ({ message }: InFlightMessage, { servers }: Frame): boolean =>
   message.kind === 'AppendEntriesReply' && servers[message.to - 1]?.role !== 'leader'
 
-/** Whether a message comes too late to be part of a goal's outcome, or has nothing to do with an exclusive subject. */
-const distractsFrom = (subject: PictureSubject, flight: InFlightMessage, frame: Frame): boolean =>
-  (subject.isOutcome && (wasJustSent(flight, frame) || isReplyToFormerLeader(flight, frame))) ||
-  (subject.isExclusive && !isPartOf(subject, flight))
+/** Whether a message should be drawn as routine, so that it does not compete with a lesson's subject. */
+function distractsFrom(subject: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
+  // When the subject is the outcome of a lesson's goal, these messages come too late to be part of it.
+  if (subject.isOutcome && (wasJustSent(flight, frame) || isReplyToFormerLeader(flight, frame))) return true
+  return subject.isExclusive && !isPartOf(subject, flight)
+}
 
-/** Whether a message has to do with a subject that does not name it. If that names others, it does not. */
+/**
+ * Whether a message has to do with the subject's servers, links or entries. Always false if the subject is
+ * particular messages or one decision, since only what `isNamedBy` accepts belongs to such a subject.
+ */
 function isPartOf(subject: PictureSubject, flight: InFlightMessage): boolean {
   const { servers, entries, links, messages, exchange } = subject
   if (messages.length > 0 || exchange !== null) return false
@@ -129,10 +150,10 @@ function rankMessage({ message, lost }: InFlightMessage, { servers }: Frame): nu
     case 'ClientRequest':
     case 'ClientReply':
       return MESSAGE_RANK.client
-    case 'AppendEntriesReply':
-      return message.success && message.lastNewEntryIndex === message.prevLogIndex
-        ? MESSAGE_RANK.routine
-        : MESSAGE_RANK.appendReply
+    case 'AppendEntriesReply': {
+      const acceptsHeartbeat = message.success && message.lastNewEntryIndex === message.prevLogIndex
+      return acceptsHeartbeat ? MESSAGE_RANK.routine : MESSAGE_RANK.appendReply
+    }
     default:
       return MESSAGE_RANK.ordinary
   }

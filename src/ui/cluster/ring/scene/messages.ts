@@ -1,4 +1,11 @@
-// Where the messages in flight are drawn, and how much of its label each has room for.
+// Places the messages in flight on the ring (the diagram of the cluster). Taken in order of importance, each
+// message gets the first of these that applies:
+// - the longest of its labels that covers nothing placed before it
+// - its *plain shape*, the label without words, which may pass under other things and fades there
+// - a dot, if it has no labels
+//
+// The *subject* is what a lesson or the current caption wants the user to look at. The ring is *at rest* when
+// playback has stopped at a lesson's step or after ‹ or ›.
 
 import { least } from 'd3-array'
 import { isServer } from '#core/base/ids.ts'
@@ -52,9 +59,13 @@ export interface SceneMessage {
   readonly isRoutine: boolean
   /** Below 1 while it emerges from the event that sent it. */
   readonly opacity: number
-  /** Below 1 while its plain shape passes under a label or another shape. Its trail does not fade with it. */
+  /**
+   * The opacity of its plain shape alone, without its trail. Below 1 while it passes under something else.
+   */
   readonly prominence: number
-  /** The parts of its path that lie behind and ahead of it, up to a cut that will stop it. `null` for a dot. */
+  /**
+   * The parts of its path that lie behind and ahead of it, up to a cut that will stop it. `null` for a dot.
+   */
   readonly trail: { readonly behind: MessagePath; readonly ahead: MessagePath } | null
 }
 
@@ -69,26 +80,35 @@ interface Options {
   readonly reducedMotion: boolean
 }
 
-/** Where a message stands on its arrow with reduced motion. The two directions of a link then do not collide. */
+/**
+ * With reduced motion, a message stays at this fraction of its path. It is off center, so that messages in
+ * opposite directions do not collide.
+ */
 const STILL_PROGRESS = 0.35
 /**
- * Requests that leave a server together start this far along their way, where they have fanned out enough for their
- * labels. The lead is gone by the middle, where a cut stops them.
+ * Requests that leave a server together are drawn starting at this fraction of their paths, where they have
+ * fanned out enough for their labels. See `addHeadStart`.
  */
 const HEAD_START = 0.22
 const BROADCAST_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVote', 'PreVote', 'AppendEntries'])
 const VOTE_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVoteReply', 'PreVoteReply'])
-/** How far short of the wall or bar the way ahead ends on a cut link, as a fraction of the link. */
+/**
+ * On a cut link, the trail ahead ends this fraction of the link before the wall or bar that marks the cut.
+ */
 const CUT_SETBACK = 0.02
-/** A label must fit for a whole stretch of its way, so that it changes size only a few times. */
+/**
+ * A flight is divided into this many stretches. A label must fit along its whole current stretch, so that it
+ * changes size only a few times.
+ */
 const STRETCHES = 5
-/** How far the subject may be drawn from where it is at rest, as fractions of its way, the nearest first. */
+/** At rest, the subject's message may be moved by these fractions of its path to fit, the smallest first. */
 const SHIFTS = [0, -0.15, 0.15, -0.3, 0.3, -0.5, 0.5]
 const MIN_PROMINENCE = 0.15
 /** A plain shape is faintest once it is this deep under something else, as a share of its height. */
 const FULL_FADE_DEPTH = 0.4
-/** The opacity at which a new message starts, and how much it would gain in a whole transition. */
+/** The opacity at which a new message starts, and how much it gains per whole animation of its event. */
 const FADE_IN = { from: 0.2, speed: 1.5 } as const
+/** The most messages with labels at once, on a large ring and on a small one. */
 const MAX_LABELS = { roomy: 6, cramped: 4 } as const
 const DOT_SIZE_EM = 0.6
 
@@ -115,26 +135,34 @@ function labelMessages(
   const context = { eventCount: frame.eventCount, factCount, servers: frame.servers, facts }
   return messages.map(({ flight, rank, mayHaveLabel }) => {
     if (!mayHaveLabel) return { flight, rank, labels: [], isRoutine: rank === MESSAGE_RANK.routine }
-    const news = getLabels(flight, context)
-    const labels = news.length === 0 && rank === MESSAGE_RANK.subject ? listRoutineLabels(flight) : news
+    const usualLabels = getLabels(flight, context)
+    const isRoutineSubject = usualLabels.length === 0 && rank === MESSAGE_RANK.subject
+    const labels = isRoutineSubject ? listRoutineLabels(flight) : usualLabels
     return { flight, rank, labels, isRoutine: labels.length === 0 }
   })
 }
 
+/**
+ * Caches `listMessageLabels` per message. `eventCount` and `factCount` are passed only so that the labels are
+ * computed again when playback moves on.
+ */
 const getLabels = memoizeByObject<
   InFlightMessage,
   Label[],
   MessageContext & { eventCount: number; factCount: number }
 >(listMessageLabels)
 
-/** While the logs follow one repair, shrinks the leader's exchanges with the other followers to plain shapes. */
+/**
+ * While the picture of the logs shows the repair of one follower's log, shrinks the replication messages of
+ * the other followers to plain shapes.
+ */
 function focusOnRepair(
   messages: readonly LabeledMessage[],
   moment: PlaybackMoment,
   { reducedMotion, selected, subject: { caption } }: Options,
 ): readonly LabeledMessage[] {
   const canShrink = ({ rank, labels }: LabeledMessage) => rank > MESSAGE_RANK.client && labels.length > 1
-  // This spares most frames the search for repairs.
+  // Searching for repairs is skipped if nothing could shrink, as in most animation frames.
   if (!messages.some(canShrink)) return messages
   const timing = new SceneTiming(moment, { reducedMotion, subject: { ...NO_SUBJECT, caption } })
   const [repair] = listRepairs(moment.frame, timing, selected)
@@ -146,7 +174,7 @@ function focusOnRepair(
   })
 }
 
-/** Places each message in the room that the earlier ones have left. */
+/** Places each message in the space that the earlier ones have left. */
 function placeInOrder(
   messages: readonly LabeledMessage[],
   moment: PlaybackMoment,
@@ -164,12 +192,18 @@ function placeInOrder(
   })
 }
 
-/** A plain shape gives way to the labels that it does not pass over, and to the more important shapes. */
+/**
+ * Fades each plain shape that lies under something else: a label that stands still, the shape of a more
+ * important message or, unless the shape is raised, another message's label.
+ */
 function fadeCoveredShapes(messages: readonly SceneMessage[], space: LabelSpace): SceneMessage[] {
   return messages.map((message, index) => {
     if (!message.isShape || message.label === null) return message
     const covering = messages
-      .filter(({ label, isShape }, i) => label !== null && (isShape ? i < index : !message.isRaised))
+      .filter((other, otherIndex) => {
+        if (other.label === null) return false
+        return other.isShape ? otherIndex < index : !message.isRaised
+      })
       .map(({ box }) => box)
       .concat(space.listTaken())
     return { ...message, prominence: getProminence(message.box, covering) }
@@ -180,9 +214,9 @@ function fadeCoveredShapes(messages: readonly SceneMessage[], space: LabelSpace)
 function getProminence(box: Box, covering: readonly Box[]): number {
   let depth = 0
   for (const other of covering) {
-    const across = Math.min(box.x + box.width - other.x, other.x + other.width - box.x)
-    const down = Math.min(box.y + box.height - other.y, other.y + other.height - box.y)
-    depth = Math.max(depth, Math.min(across, down))
+    const overlapX = Math.min(box.x + box.width - other.x, other.x + other.width - box.x)
+    const overlapY = Math.min(box.y + box.height - other.y, other.y + other.height - box.y)
+    depth = Math.max(depth, Math.min(overlapX, overlapY))
   }
   return lerp(1, MIN_PROMINENCE, smoothstep((depth - LABEL_GAP_PX) / (FULL_FADE_DEPTH * box.height)))
 }
@@ -195,7 +229,7 @@ interface Mover {
   readonly label: Label | null
   readonly size: Size
   readonly track: Track
-  /** How far it is drawn ahead of where it is, as a fraction of its way. */
+  /** How far it is drawn ahead of its true position, as a fraction of its path. */
   readonly shift: number
 }
 
@@ -210,10 +244,15 @@ class Traffic {
     this.options = options
   }
 
-  /** @param labels From the longest to the plain shape, which may pass under anything rather than come and go. */
+  /**
+   * Adds a message to a moving picture. If no label with words fits, the message gets its plain shape even
+   * where that is covered, so that it does not vanish and reappear.
+   * @param labels From the longest to the plain shape.
+   */
   add(flight: InFlightMessage, labels: readonly Label[]): Placement {
     const { now } = this.moment
-    for (const label of this.isFull() ? [] : labels.slice(0, -1)) {
+    const labelsWithWords = this.isFull() ? [] : labels.slice(0, -1)
+    for (const label of labelsWithWords) {
       const mover = this.createMover(flight, label)
       const times = [now, ...listStretchTimes(flight, now)]
       if (times.every((time) => this.fits(mover, time))) return this.placeLabel(mover)
@@ -223,11 +262,12 @@ class Traffic {
 
   /**
    * Adds a message to a picture that will not change, in which nothing may lie under anything else.
-   * @param mayShift Whether it may stand at another point of its way to get a longer label.
+   * @param mayShift Whether it may be moved along its path to get a longer label.
    */
   addAtRest(flight: InFlightMessage, labels: readonly Label[], mayShift: boolean): Placement {
     const shifts = mayShift ? SHIFTS : [0]
-    for (const label of this.isFull() ? labels.slice(-1) : labels)
+    const allowedLabels = this.isFull() ? labels.slice(-1) : labels
+    for (const label of allowedLabels)
       for (const shift of shifts) {
         const mover = { ...this.createMover(flight, label), shift }
         if (this.fits(mover, this.moment.now)) return this.placeLabel(mover)
@@ -249,13 +289,16 @@ class Traffic {
     return { box: this.boxAt(mover, this.moment.now), label: mover.label, isShape, trail }
   }
 
+  /** Whether a message's label covers nothing at a simulated time, in µs. */
   private fits(mover: Mover, time: number): boolean {
-    if (mover.track.first > mover.track.last) return false
+    const isTooLargeForLink = mover.track.first > mover.track.last
+    if (isTooLargeForLink) return false
     const box = this.boxAt(mover, time)
     const padded = inflate(box, LABEL_GAP_PX)
-    const isInTheWay = (other: Mover) =>
-      (time === this.moment.now || (other.flight.sentAt <= time && time <= other.flight.at)) &&
-      boxesOverlap(padded, this.boxAt(other, time))
+    const isInTheWay = (other: Mover) => {
+      const isOnRing = time === this.moment.now || (other.flight.sentAt <= time && time <= other.flight.at)
+      return isOnRing && boxesOverlap(padded, this.boxAt(other, time))
+    }
     const { space } = this.options
     const coversWall = this.isOnCutLink(mover.flight) && countCrossings(space.layout.walls, box) > 0
     return space.isFree(box) && !coversWall && !this.labeled.some(isInTheWay)
@@ -273,28 +316,30 @@ class Traffic {
     return { flight, label, size, shift: 0, track: getTrack(space.layout, { from, to, crowned }, size) }
   }
 
-  private fractionAt({ flight, label, size, track, shift }: Mover, time: number): number {
+  /** Returns the fraction of its path, from 0 to 1, at which a message is drawn at a simulated time. */
+  private fractionAt(mover: Mover, time: number): number {
+    const { flight, label, track, shift } = mover
     const isQueued = this.moment.frame.servers[flight.name.to - 1]?.waiting.includes(flight) === true
     if (isQueued) return fractionOnTrack(track, 1)
-    const progress = clamp(messageProgressFraction(flight, time) + shift, 0, 1)
+    const trueProgress = messageProgressFraction(flight, time)
     const headStart = label !== null && BROADCAST_KINDS.has(flight.message.kind) ? HEAD_START : 0
-    const shown = this.options.reducedMotion
+    const drawnProgress = this.options.reducedMotion
       ? STILL_PROGRESS
-      : progress + headStart * (1 - progress) * (1 - 2 * progress)
-    if (!this.isOnCutLink(flight)) return fractionOnTrack(track, shown)
-    // A cut stops a message halfway in time. One that was past halfway when its link was cut still arrives, so it is
-    // drawn beyond the cut. Neither may cover the wall or the bar, or it would seem to get through.
-    const { path, first, last, crossings, cutAt } = track
-    const reach = Math.hypot(size.width, size.height) / 2 / distanceBetween(path.start, path.end)
-    if (flight.lost === 'Cut' || messageProgressFraction(flight, time) < 0.5)
-      return lerp(first, Math.max(first, cutAt - reach), Math.min(1, 2 * shown))
-    return lerp(Math.min(last, (crossings.at(-1) ?? cutAt) + reach), last, Math.max(0, 2 * shown - 1))
+      : addHeadStart(clamp(trueProgress + shift, 0, 1), headStart)
+    if (!this.isOnCutLink(flight)) return fractionOnTrack(track, drawnProgress)
+    // A cut stops a message halfway through its flight. One that was past halfway when its link was cut still
+    // arrives, so it is drawn beyond the cut.
+    const isBeforeCut = flight.lost === 'Cut' || trueProgress < 0.5
+    return isBeforeCut ? fractionBeforeCut(mover, drawnProgress) : fractionBeyondCut(mover, drawnProgress)
   }
 
-  /** The frame lists only the cut links between servers, so a client's link counts as cut if the message will be lost at a cut. */
+  /**
+   * The frame lists only the cut links between servers, so a client's link counts as cut if the message will
+   * be lost at a cut.
+   */
   private isOnCutLink({ message: { from, to }, lost }: InFlightMessage): boolean {
     if (!isServer(from) || !isServer(to)) return lost === 'Cut'
-    return this.moment.frame.cuts.some(([a, b]) => a === from && b === to)
+    return this.moment.frame.cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
   }
 
   private boxAt(mover: Mover, time: number): Box {
@@ -305,13 +350,47 @@ class Traffic {
     const { path, first, last, crossings, cutAt } = this.createMover(mover.flight, null).track
     const fraction = this.fractionAt(mover, this.moment.now)
     const end = mover.flight.lost === 'Cut' ? Math.max(fraction, cutAt - CUT_SETBACK) : last
-    // A trail through a wall would make it look open.
+    // The trail behind starts at the last wall that the message has passed. A trail through the wall would
+    // make the link look open.
     const passedWall = this.isOnCutLink(mover.flight) ? crossings.findLast((at) => at < fraction) : undefined
     return { behind: slicePath(path, passedWall ?? first, fraction), ahead: slicePath(path, fraction, end) }
   }
 }
 
-/** Returns the start, middle and end of the stretch of its way that a message is on, in µs. */
+/**
+ * Moves a message ahead by `headStart` at the start of its flight. The lead shrinks to nothing by the middle,
+ * where a cut stops messages. The message then lags slightly, and arrives on time.
+ */
+const addHeadStart = (progress: number, headStart: number): number =>
+  progress + headStart * (1 - progress) * (1 - 2 * progress)
+
+/** Maps the first half of a flight onto the path from the sender to just before the cut. */
+function fractionBeforeCut(mover: Mover, progress: number): number {
+  const { first, cutAt } = mover.track
+  const stop = Math.max(first, cutAt - getCutClearance(mover))
+  return lerp(first, stop, Math.min(1, 2 * progress))
+}
+
+/** Maps the second half of a flight onto the path from just beyond the cut to the receiver. */
+function fractionBeyondCut(mover: Mover, progress: number): number {
+  const { last, crossings, cutAt } = mover.track
+  const cutEndsAt = crossings.at(-1) ?? cutAt
+  const start = Math.min(last, cutEndsAt + getCutClearance(mover))
+  return lerp(start, last, Math.max(0, 2 * progress - 1))
+}
+
+/**
+ * Returns how far a message's center stays from a cut, as a fraction of its path: half its diagonal. If it
+ * covered the wall or bar that marks the cut, it would seem to get through.
+ */
+const getCutClearance = ({ size, track: { path } }: Mover): number =>
+  Math.hypot(size.width, size.height) / 2 / distanceBetween(path.start, path.end)
+
+/**
+ * Returns the times, in µs, of the start, middle and end of the stretch that a message is on. The stretches
+ * divide the time from `legAt`, when the message took on its current speed, to `at`, when it arrives or is
+ * lost. Once that time is over, returns only the start of the last stretch.
+ */
 function listStretchTimes({ legAt, at }: InFlightMessage, now: number): number[] {
   if (now >= at) return [lerp(legAt, at, 1 - 1 / STRETCHES)]
   const stretch = Math.floor((STRETCHES * Math.max(0, now - legAt)) / (at - legAt))

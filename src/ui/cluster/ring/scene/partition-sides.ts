@@ -1,3 +1,7 @@
+// Labels each side of a network partition with its *share* of the voters, such as "Majority: 3 of 5". A side
+// whose share is `disputed` (not clear, or deliberately hidden) is labeled only with its size, such as "2
+// servers".
+
 import { listPartitionSides, type PartitionSide } from '#analysis/queries/partition.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -18,8 +22,16 @@ export interface SceneSide {
 }
 
 const SHARE_LABELS = { majority: t('Majority'), minority: t('Minority'), neither: t('No majority') } as const
+const SHARE_STYLES: Record<PartitionSide['share'], Pick<Label, 'color'>> = {
+  majority: { color: 'granted' },
+  minority: { color: 'warning' },
+  neither: { color: 'warning' },
+  disputed: {},
+}
 
-/** Labels the sides of a partition, in the order of `RingLayout.sides`, and takes the room for those labels. */
+/**
+ * Labels the sides of a partition, in the order of `RingLayout.sides`, and takes the space for those labels.
+ */
 export function placePartitionSides(frame: Frame, space: LabelSpace, hidesMajority: boolean): SceneSide[] {
   return space.layout.sides.map((region) => {
     const { variants, ...side } = labelSide(frame, region.servers, hidesMajority)
@@ -27,23 +39,28 @@ export function placePartitionSides(frame: Frame, space: LabelSpace, hidesMajori
   })
 }
 
-/** Returns the labels that one side can have, the longest first. With `hidesMajority`, they only give its size. */
+/**
+ * Returns one side's share, its text for screen readers, and its possible labels, the longest first.
+ * @param hidesMajority Gives only the side's size, so as not to reveal the answer to a lesson's question.
+ */
 export function labelSide(frame: Frame, servers: readonly ServerId[], hidesMajority: boolean) {
-  const counted = hidesMajority ? [] : listPartitionSides(frame)
-  // A side with cuts inside it is not counted, since it may have no quorum whatever its size.
-  const side: PartitionSide = counted.find((other) => other.servers[0] === servers[0]) ?? {
+  const countedSides = hidesMajority ? [] : listPartitionSides(frame)
+  // A side with cuts inside it is not among the counted ones, since it may have no quorum whatever its size.
+  // Sides do not overlap, so the first server identifies a side.
+  const side: PartitionSide = countedSides.find((counted) => counted.servers[0] === servers[0]) ?? {
     servers,
     share: 'disputed',
     voters: null,
   }
   const { accessibleName, texts } = describeSide(side, frame)
-  const style =
-    side.share === 'disputed' ? {} : ({ color: side.share === 'majority' ? 'granted' : 'warning' } as const)
-  const variants = texts.map((text): Label => ({ ...style, rows: [[pill(text)]] }))
+  const variants = texts.map((text): Label => ({ ...SHARE_STYLES[side.share], rows: [[pill(text)]] }))
   return { share: side.share, accessibleName, variants }
 }
 
-/** Returns what a screen reader says about a side, and the text of its label from the longest form to the shortest. */
+/**
+ * Returns what a screen reader says about a side, and the text of its label from the longest form to the
+ * shortest.
+ */
 function describeSide({ servers, share, voters }: PartitionSide, frame: Frame) {
   const names = servers.map(formatServerName).join(', ')
   if (share === 'disputed')
@@ -55,7 +72,8 @@ function describeSide({ servers, share, voters }: PartitionSide, frame: Frame) {
   const counted = voters === null ? name : t('{share}: {running} of {total}', { share: name, ...voters })
   const accessibleName = t('{servers}. {share}', { servers: names, share: counted })
   const areAllRunning = servers.every((id) => frame.servers[id - 1]?.state === 'up')
-  // Without the count, "Minority" would seem wrong for a large side whose servers have crashed.
+  // The short form says "No majority" for a side with crashed or paused servers. Without the count,
+  // "Minority" would seem wrong if that side is large.
   const short = areAllRunning || share === 'majority' ? name : SHARE_LABELS.neither
   if (voters === null || voters.running === 0) return { accessibleName, texts: [short] }
   const long = areAllRunning
@@ -64,13 +82,17 @@ function describeSide({ servers, share, voters }: PartitionSide, frame: Frame) {
   return { accessibleName, texts: [long, short] }
 }
 
-/** Centers the longest variant that is no wider than the side on its lower edge. The shortest may reach up to a wall. */
+/**
+ * Centers the longest variant that fits on the lower edge of a side's shaded `box`. The shortest variant may
+ * be wider than that box, up to the side's `bounds` at the walls. Returns `null` if none fits.
+ */
 function placeSideLabel(side: SideRegion, variants: readonly Label[], space: LabelSpace): PlacedLabel | null {
   for (const label of variants) {
     const size = layOutLabel(label, space.layout.fontSize)
-    const room = label === variants.at(-1) ? side.bounds : side.box
+    const isShortest = label === variants.at(-1)
+    const maxWidth = isShortest ? side.bounds.width : side.box.width
     const box = moveInto(side.bounds, boxAround(getSideLabelCenter(side), size))
-    if (size.width > room.width || !space.isFree(box)) continue
+    if (size.width > maxWidth || !space.isFree(box)) continue
     space.take(box)
     return { label, box }
   }

@@ -1,3 +1,8 @@
+// Some events leave a *mark* on the ring (the diagram of the cluster) for a few seconds: a card that explains
+// a decision, a tally of votes, a fallen crown. The marks are drawn from *facts*, the simulator's records of
+// what happened. This file lists the recent facts with their ages. Ages are in *viewing time*, the time that
+// playback takes at Auto speed, so the same position always gives the same picture.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -7,6 +12,7 @@ import { smoothstep } from '../../scene/geometry.ts'
 
 /** How long the marks of an event stay on the ring, in milliseconds of viewing time. */
 export const MARK_DURATION_MS = { decision: 3200, tally: 5000, crown: 6000, loss: 2500 } as const
+const LONGEST_MARK_MS = MARK_DURATION_MS.crown
 const FADE_MS = 400
 
 /** Returns a mark's opacity: 1 until shortly before the end of its duration, and 0 after it. */
@@ -24,6 +30,7 @@ export interface RecentFact {
   readonly transition: number
 }
 
+/** The kinds of fact that add a mark, change one or remove one. */
 const MARKED_KINDS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteGranted',
   'VoteRefused',
@@ -49,15 +56,15 @@ const MARKED_KINDS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 
 /**
  * Lists the facts that may still have a mark, newest first.
- * @param isScriptedTimeout Picks the forced timeouts to list as ordinary ones.
- * @param since A fact from which on to list them, however old it is.
+ * @param isScriptedTimeout Picks the timeouts that a lesson has forced, but which should look ordinary.
+ * @param since Extends the list back to this fact, however old it is.
  */
 export const listMarkedFacts = (
   moment: PlaybackMoment,
   isScriptedTimeout?: (record: FactRecord) => boolean,
   since?: FactRecord,
 ): RecentFact[] =>
-  listRecentFacts(moment, Math.max(MARK_DURATION_MS.crown, since ? moment.ageOf(since) : 0))
+  listRecentFacts(moment, Math.max(LONGEST_MARK_MS, since ? moment.ageOf(since) : 0))
     .filter(({ fact }) => MARKED_KINDS.has(fact.kind))
     .map((record) => ({
       fact: isScriptedTimeout?.(record) ? toOrdinaryTimeout(record.fact) : record.fact,
@@ -78,7 +85,10 @@ export type VoteRefusal = Extract<Fact, { kind: 'VoteRefused' | 'PreVoteRefused'
 /** How many facts may lie between a refusal and its reply, which can wait for a disk write. */
 const MAX_FACTS_BEFORE_REPLY = 200
 
-/** Finds the refusal that a reply carries. Returns `null` for any other message, and if a trace does not show it. */
+/**
+ * Finds the fact that says why a vote reply is a refusal. Returns `null` for any other message, and if there
+ * is no such fact, as can happen in a run recorded from another Raft implementation.
+ */
 export function findVoteRefusal(
   facts: readonly FactRecord[],
   { message, cause }: InFlightMessage,
@@ -86,8 +96,9 @@ export function findVoteRefusal(
   if ((message.kind !== 'RequestVoteReply' && message.kind !== 'PreVoteReply') || message.voteGranted)
     return null
   const kind = message.kind === 'PreVoteReply' ? 'PreVoteRefused' : 'VoteRefused'
-  const end = countLeadingMatches(facts, ({ event }) => event <= cause)
-  for (let i = end - 1; i >= Math.max(0, end - MAX_FACTS_BEFORE_REPLY); i--) {
+  const countUpToReply = countLeadingMatches(facts, ({ event }) => event <= cause)
+  const oldestSearched = Math.max(0, countUpToReply - MAX_FACTS_BEFORE_REPLY)
+  for (let i = countUpToReply - 1; i >= oldestSearched; i--) {
     const { fact } = facts[i] as FactRecord
     if (fact.kind !== kind || fact.server !== message.from || fact.candidate !== message.to) continue
     if (fact.term === message.requestTerm) return fact

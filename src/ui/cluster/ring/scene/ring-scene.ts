@@ -1,4 +1,7 @@
-// The ring as data: a pure function from a moment of playback to shapes and labels. `RingDrawing` draws the result.
+// Builds the *scene* of the ring: all the shapes and labels of the diagram of the cluster, as plain data that
+// `RingDrawing` draws. It is a pure function of a *moment*, which is the cluster's state (its `frame`), the
+// records of what has happened (its `facts`), and how far the latest event has been animated (its
+// `transition`, from 0 to 1).
 
 import { dequal } from 'dequal'
 import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
@@ -20,7 +23,7 @@ import {
 } from '../layout/ring-layout.ts'
 import { layOutRing, type RingContents } from '../layout/topology-layout.ts'
 import { getClientOpacity, listClients } from './clients.ts'
-import { countTowardMajority, type ServerCount } from './counts.ts'
+import type { ServerCount } from './counts.ts'
 import { findEvidence, placeDecisions } from './decisions.ts'
 import { interpolateRingScenes } from './interpolate-scenes.ts'
 import { LabelSpace, type PlacedLabel } from './label-space.ts'
@@ -28,9 +31,10 @@ import { fadeCoveredLinkLabels, placeLinkLabels } from './link-labels.ts'
 import { listLosses } from './losses.ts'
 import { placeMessages } from './messages.ts'
 import { placePartitionSides } from './partition-sides.ts'
-import { listMarkedFacts } from './recent-facts.ts'
+import { listMarkedFacts, type RecentFact } from './recent-facts.ts'
 import { describeDisc, findCrown, listServerStandings, listTimers } from './servers.ts'
 import type { RingScene } from './shapes.ts'
+import { getShownCount } from './shown-count.ts'
 import { findOpenVote, listStatusLabels } from './statuses.ts'
 
 /** What a ring depends on besides the moment. Sizes are in CSS pixels. */
@@ -41,9 +45,9 @@ export interface RingOptions extends Size {
   readonly reducedMotion?: boolean
   /** Draws the end of each server's log beside it, for views that do not show the logs. */
   readonly showsLogs?: boolean
-  /** What the picture is about. */
+  /** The servers, entries and messages to emphasize, as chosen by a lesson or the current caption. */
   readonly subject?: PictureSubject
-  /** Whether playback has come to rest at a step. Each mark is then drawn whole or not at all. */
+  /** Whether playback has stopped at a lesson's step, or after ‹ or ›. Nothing is then drawn half faded. */
   readonly isAtRest?: boolean
   /** Picks the forced timeouts to draw as ordinary ones, because a lesson has scripted them. */
   readonly isScriptedTimeout?: (record: FactRecord) => boolean
@@ -51,9 +55,12 @@ export interface RingOptions extends Size {
   readonly showsClient?: boolean
   /** Labels the sides of a partition only with their sizes, so as not to answer an open question. */
   readonly hidesMajority?: boolean
-  /** The selected server. If its log is being repaired, that exchange is followed. */
+  /** The selected server. If its log is being repaired, that repair's messages keep their labels. */
   readonly selected?: number | null
-  /** The size of the status chips, which lie over the top right corner. Servers and labels keep out from under them. */
+  /**
+   * The size of the status chips, which lie over the top right corner. Servers and labels keep out from under
+   * them.
+   */
   readonly chips?: Size | null
 }
 
@@ -63,16 +70,23 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   const pane = { width, height, minFontSize, chips }
   const moment = options.reducedMotion || options.isAtRest ? { ...playing, transition: 1 } : playing
   const { frame, transition } = moment
+  // Usually, the latest event has not changed the layout.
   const contents = getContents(frame)
   const layout = getLayout(contents, pane)
   const earlier = transition < 1 ? getContentsBefore(moment) : contents
   if (dequal(earlier, contents)) return buildInLayout(moment, layout, options)
 
+  // If it added servers, the others first move apart to make space.
   const earlierLayout = getLayout(earlier, pane)
   if (earlier.servers < contents.servers) {
-    const makingRoom = interpolateRingLayout(earlierLayout, layout, smoothstep(transition / MAKE_ROOM_SHARE))
-    return buildInLayout(moment, transition < MAKE_ROOM_SHARE ? makingRoom : layout, options)
+    const movingApart = interpolateRingLayout(
+      earlierLayout,
+      layout,
+      smoothstep(transition / MOVE_APART_SHARE),
+    )
+    return buildInLayout(moment, transition < MOVE_APART_SHARE ? movingApart : layout, options)
   }
+  // Otherwise, it changed a partition, and the servers glide from the old sides to the new ones.
   const earlierFrame = { ...frame, cuts: listCutsBetween(earlier.sides) }
   return interpolateRingScenes(
     buildInLayout({ ...moment, frame: earlierFrame }, earlierLayout, options),
@@ -81,22 +95,30 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   )
 }
 
-/** Fills a layout. Labels get room in this order: sides, tallies, statuses, decisions, messages. */
+/**
+ * Builds the scene in a given layout. Labels get space in this order: the sides of a partition, tallies of
+ * votes, the other statuses of servers, the cards of decisions, and messages.
+ */
 function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: RingOptions): RingScene {
-  const { subject: given = NO_SUBJECT, isAtRest = false, selected = null, reducedMotion = false } = options
+  const {
+    subject: requestedSubject = NO_SUBJECT,
+    isAtRest = false,
+    selected = null,
+    reducedMotion = false,
+  } = options
   const { showsLogs = false, showsClient = false, hidesMajority = false, chips = null } = options
-  const hasEvidence = findEvidence(moment, given).length > 0
-  const subject = hasEvidence ? { ...given, isExclusive: true } : given
-  const isAboutMessage = given.isExclusive && given.messages.length > 0
+  // If a lesson points to a decision that has happened, everything unrelated is left out.
+  const hasEvidence = findEvidence(moment, requestedSubject).length > 0
+  const subject = hasEvidence ? { ...requestedSubject, isExclusive: true } : requestedSubject
+
   const { frame, now } = moment
-  const recent = listMarkedFacts(moment, options.isScriptedTimeout, given.caption?.start)
+  const recent = listMarkedFacts(moment, options.isScriptedTimeout, requestedSubject.caption?.start)
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
   const crowned = frame.servers.filter((_, i) => crowns[i] !== null).map(({ id }) => id)
-  // A count that was won earlier would be taken for the one that the message or the caption is about.
-  const firstCounted = isAboutMessage ? frame.eventCount - 1 : (given.caption?.start.event ?? 0)
-  const counted = recent.filter(({ event }) => event >= firstCounted)
-  const counts = frame.servers.map((server) => countTowardMajority(server, frame.settings, counted))
+  const countedFacts = listFactsToCount(recent, requestedSubject, frame)
+  const counts = frame.servers.map((server) => getShownCount(server, frame.settings, countedFacts))
+
   const still = placeStillParts(frame, {
     layout,
     chips,
@@ -125,12 +147,13 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     selected,
     reducedMotion,
   })
-  const losses = hasEvidence || isAboutMessage ? [] : listLosses(moment, layout)
-  const labeled = [...decisions, ...messages.filter(({ isShape }) => !isShape)].map(({ box }) => box)
+  const losses = hasEvidence || isOnlyAboutMessages(requestedSubject) ? [] : listLosses(moment, layout)
+
+  const labelBoxes = [...decisions, ...messages.filter(({ isShape }) => !isShape)].map(({ box }) => box)
   const scene: RingScene = {
     layout,
     cuts: frame.cuts,
-    linkLabels: fadeCoveredLinkLabels(still.linkLabels, labeled),
+    linkLabels: fadeCoveredLinkLabels(still.linkLabels, labelBoxes),
     servers: still.servers.map(({ disc, status }, i) => ({
       disc,
       status: unlessCovered(status),
@@ -153,7 +176,23 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
   return isAtRest ? removeFades(scene) : scene
 }
 
-/** Draws every mark that is fading at full strength. */
+const isOnlyAboutMessages = ({ isExclusive, messages }: PictureSubject): boolean =>
+  isExclusive && messages.length > 0
+
+/**
+ * Returns the facts that the tallies are drawn from. When the picture is about a message or a caption, older
+ * facts are dropped: an election or read that was won earlier would be mistaken for the one under discussion.
+ */
+function listFactsToCount(
+  recent: readonly RecentFact[],
+  subject: PictureSubject,
+  frame: Frame,
+): readonly RecentFact[] {
+  const firstEvent = isOnlyAboutMessages(subject) ? frame.eventCount - 1 : subject.caption?.start.event
+  return firstEvent === undefined ? recent : recent.filter(({ event }) => event >= firstEvent)
+}
+
+/** Makes everything that is fading in or out opaque. A crown that has faded out completely is removed. */
 function removeFades(scene: RingScene): RingScene {
   const opaque = <Mark>(mark: Mark): Mark => ({ ...mark, opacity: 1 })
   return {
@@ -181,7 +220,14 @@ interface StillInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
   readonly leases: readonly boolean[]
 }
 
-/** Places what neither moves nor fades, and returns it with the space that is left. */
+/** A ring with more servers than this does not label its ordinary followers. */
+const MAX_UNCROWDED_SERVERS = 5
+
+/**
+ * Places the parts that stay in place between events: clients, sides, servers and link labels. Also returns
+ * the `space` that is left, and `spaceOverStatuses`, in which the servers' statuses count as free unless they
+ * hold a tally.
+ */
 const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
   const { layout, chips, crowned, counts, leases } = inputs
   const clients = listClients(frame, inputs.facts, layout, inputs.showsClient)
@@ -192,15 +238,16 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
   ])
   const sides = placePartitionSides(frame, space, inputs.hidesMajority)
   const spaceOverStatuses = space.copy()
-  const shared = { showsLog: inputs.showsLogs, isCrowded: frame.servers.length > 5 }
+  const shared = { showsLog: inputs.showsLogs, isCrowded: frame.servers.length > MAX_UNCROWDED_SERVERS }
   const servers = listServerStandings(frame)
-    .map((standing, i) => ({
-      ...standing,
+    .map((source, i) => ({
+      ...source,
       ...shared,
-      openVote: findOpenVote(standing, frame),
+      openVote: findOpenVote(source, frame),
       count: counts[i] ?? null,
       hasLease: leases[i] === true,
     }))
+    // Servers with a tally choose their spots first.
     .sort((a, b) => Number(a.count === null) - Number(b.count === null))
     .map((source) => ({
       disc: describeDisc(source, frame, layout),
@@ -216,20 +263,25 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
     status: space.place([client.id], client.overflow, 'note'),
   }))
 
-  for (const { status } of [...placedClients, ...servers.filter((_, i) => counts[i])])
+  const serversWithTallies = servers.filter((_, i) => counts[i] !== null)
+  for (const { status } of [...placedClients, ...serversWithTallies])
     if (status) spaceOverStatuses.take(status.box)
   const linkLabels = placeLinkLabels(frame, layout).filter(({ box }) => space.isFree(box))
   return { servers, clients: placedClients, sides, linkLabels, space, spaceOverStatuses }
 })
 
-/** The part of a transition in which the servers move. New ones appear in the rest. */
-const MAKE_ROOM_SHARE = 0.65
+/**
+ * When servers are added, the others move apart in this first part of the transition. Then the new ones fade
+ * in.
+ */
+const MOVE_APART_SHARE = 0.65
 
 function getServerOpacity(id: number, { frame, transition }: PlaybackMoment): number {
   const isNew = frame.lastEvent?.facts.some((fact) => fact.kind === 'ServerAdded' && fact.server === id)
-  return isNew ? smoothstep((transition - MAKE_ROOM_SHARE) / (1 - MAKE_ROOM_SHARE)) : 1
+  return isNew ? smoothstep((transition - MOVE_APART_SHARE) / (1 - MOVE_APART_SHARE)) : 1
 }
 
+/** Returns the parts of the cluster's state that decide the layout. */
 const getContents = memoizeByObject(
   ({ servers, topology, cuts }: Frame): Required<RingContents> => ({
     servers: servers.length,
@@ -238,23 +290,26 @@ const getContents = memoizeByObject(
   }),
 )
 
-/** Returns what the ring held before the last event, if that added a server or changed a partition. Sites do not make room gradually. */
+/**
+ * Returns the contents before the latest event, which differ if that event added a server or changed a
+ * partition. Adding a server to a cluster with sites is not animated, so that returns the current contents.
+ */
 function getContentsBefore({ frame, facts, factCount }: PlaybackMoment): Required<RingContents> {
   const contents = getContents(frame)
   const records = facts.slice(
     countLeadingMatches(facts, ({ event }) => event < frame.eventCount - 1),
     factCount,
   )
-  const added = records.filter(({ fact }) => fact.kind === 'ServerAdded').length
-  if (added > 0 && frame.topology.sites.length > 0) return contents
+  const addedCount = records.filter(({ fact }) => fact.kind === 'ServerAdded').length
+  if (addedCount > 0 && frame.topology.sites.length > 0) return contents
   const sides = records.find(({ sidesBefore }) => sidesBefore)?.sidesBefore ?? contents.sides
-  return { ...contents, servers: contents.servers - added, sides }
+  return { ...contents, servers: contents.servers - addedCount, sides }
 }
 
 const MAX_CACHED_LAYOUTS = 8
 const layouts: { readonly inputs: unknown; readonly layout: RingLayout }[] = []
 
-/** Memoizes `layOutRing`, which is too slow for every frame. */
+/** Memoizes `layOutRing`, which is too slow to run in every animation frame. */
 function getLayout(contents: RingContents, pane: PaneSize): RingLayout {
   const inputs = [contents, pane]
   const cached = layouts.find((entry) => dequal(entry.inputs, inputs))

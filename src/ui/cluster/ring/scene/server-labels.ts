@@ -1,4 +1,6 @@
-// The text below a server on the ring, and the server's accessible name.
+// Puts a server's state into words, for the label beside it on the ring (the diagram of the cluster) and for
+// screen readers. A server's `unknown` lists the state that a run recorded from another Raft implementation
+// does not show.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
@@ -9,7 +11,7 @@ import { formatServerName } from '../../../components/format.ts'
 import { describeMembershipSource, type MembershipStatus } from '../../selectors/members.ts'
 import { ROLE_NAMES, ROLE_TITLES } from '../../selectors/roles.ts'
 
-/** A server and its standing in the cluster. */
+/** A server, with what its labels need to know from the rest of the cluster. */
 export interface ServerLabelSource {
   readonly server: ServerViewModel
   readonly membership: MembershipStatus
@@ -23,7 +25,7 @@ export interface ServerLabelSource {
 
 /** Lists a running server's role and special conditions, most important first. */
 export function listServerStatusLabels(source: ServerLabelSource): string[] {
-  const { title, notes } = describeStanding(source)
+  const { title, notes } = describeRole(source)
   return [title, ...notes]
 }
 
@@ -31,7 +33,7 @@ export function listServerStatusLabels(source: ServerLabelSource): string[] {
 export function describeServerForScreenReader(source: ServerLabelSource): string {
   const { server, membership, vote } = source
   const { id, currentTerm, state, unknown = [] } = server
-  const { phrase, notes } = describeStanding(source)
+  const { phrase, notes } = describeRole(source)
   return joinPhrases(
     formatServerName(id),
     ...(state === 'down' ? [t('crashed'), membership === 'learner' && t('learner')] : [phrase, ...notes]),
@@ -59,23 +61,27 @@ function describeLog({ lastIndex, commitIndex, unknown = [] }: ServerViewModel):
       })
 }
 
-/** What a running server is. `title` starts a label, and `phrase` says the same after other text. */
-interface Standing {
+/** A running server's role or membership, and its special conditions. */
+interface RoleDescription {
+  /** The form that starts a label, such as "Learner". */
   readonly title: string
+  /** The same words for use after other text, such as "learner". */
   readonly phrase: string
+  /** Special conditions, such as "paused", most important first. */
   readonly notes: readonly string[]
 }
 
-function describeStanding({ server, membership, countedBy, round }: ServerLabelSource): Standing {
+function describeRole({ server, membership, countedBy, round }: ServerLabelSource): RoleDescription {
   const { id, role, state, unknown } = server
   const notes = [...(state === 'paused' ? [t('paused')] : []), ...listServerBacklogLabels(server)]
-  const byRole = (...more: string[]): Standing => ({
+  const byRole = (...extraNotes: string[]): RoleDescription => ({
     ...(unknown?.includes('role')
       ? { title: t('Role unknown'), phrase: t('role unknown') }
       : { title: ROLE_TITLES[role], phrase: ROLE_NAMES[role] }),
-    notes: [...more, ...notes],
+    notes: [...extraNotes, ...notes],
   })
-  const byMembership = (title: string, phrase: string): Standing =>
+  // Membership replaces the role of a follower. Any other role matters more, so membership becomes a note.
+  const byMembership = (title: string, phrase: string): RoleDescription =>
     role === 'follower' ? { title, phrase, notes } : byRole(phrase)
   if (membership === 'learner') return byMembership(t('Learner'), t('learner'))
   if (membership === 'outside') return byMembership(t('Not a member'), t('not a member'))
@@ -86,6 +92,7 @@ function describeStanding({ server, membership, countedBy, round }: ServerLabelS
       notes,
     }
   if (countedBy.length === 0) return byRole()
+  // The servers disagree on whether this one is a member, so say according to whom it is.
   const source = describeMembershipSource(id, countedBy)
   return role === 'follower'
     ? byMembership(t('Member per {source}', { source }), t('member per {source}', { source }))
@@ -111,7 +118,8 @@ export function listServerBacklogLabels({
     const { transfer, reads, batchDue, batchFrom } = leaderState
     if (transfer !== null) pending.push(t('commands held'))
     if (reads.length > 0) pending.push(formatWaitingReads(reads.length))
-    if (batchDue < Infinity) pending.push(t('batch of {count}', { count: lastIndex - batchFrom + 1 }))
+    const isCollectingBatch = batchDue < Infinity
+    if (isCollectingBatch) pending.push(t('batch of {count}', { count: lastIndex - batchFrom + 1 }))
   } else if (followerReads.length > 0) pending.push(formatWaitingReads(followerReads.length))
   if (writing !== null && writing.held > 0) {
     if (stalledUntil === null) pending.push(t('writing to disk'))

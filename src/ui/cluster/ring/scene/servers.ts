@@ -1,3 +1,6 @@
+// What is drawn for each server on the ring (the diagram of the cluster): a disc with its name and term, its
+// running timers, and a crown if it leads, has just stopped leading or is about to take over.
+
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
 import type { ServerId, Term } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
@@ -20,14 +23,16 @@ export interface ServerDisc {
   readonly role: ServerViewModel['role']
   readonly term: number
   readonly membership: MembershipStatus
-  /** Whether it takes part in the violation that the last event revealed. */
+  /** Whether it takes part in the safety violation that the last event revealed. */
   readonly isViolating: boolean
   readonly accessibleName: string
-  /** The name and, if there is room, the term. `y` is a baseline relative to the disc's center. */
+  /** The name and, if there is space, the term. `y` is a baseline relative to the disc's center. */
   readonly lines: readonly { readonly text: string; readonly y: number; readonly fontSize: number }[]
 }
 
-/** Returns each server with its standing in the cluster. */
+/**
+ * Returns each server with what its labels need from the rest of the cluster, such as whether it is a member.
+ */
 export const listServerStandings = ({ servers }: Frame): ServerLabelSource[] =>
   servers.map((server) => ({
     server,
@@ -37,8 +42,9 @@ export const listServerStandings = ({ servers }: Frame): ServerLabelSource[] =>
   }))
 
 /**
- * Returns the other server that a follower voted for, while that one is still campaigning or the term has no winner.
- * The vote binds the follower for its whole term, even if the candidate crashes or moves on to the next (§5.2).
+ * Returns the candidate that a follower voted for, while that candidate is still campaigning or the term has
+ * no winner. Returns `null` otherwise. The vote binds the follower for its whole term, even if the candidate
+ * crashes or moves on to the next term (§5.2).
  */
 function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['servers']): ServerId | null {
   const { id, role, state, votedFor, currentTerm } = voter
@@ -46,7 +52,8 @@ function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['ser
   const candidate = servers[votedFor - 1]
   const isCampaigning =
     candidate?.role === 'candidate' && candidate.state !== 'down' && candidate.currentTerm === currentTerm
-  // A trace does not show who knows of a leader, so a term whose leader is gone would seem undecided.
+  // Skip this test for a run recorded from another Raft implementation, where `unknown` is set. Such a run
+  // does not show who knows of a leader, so a term whose leader is gone would seem undecided.
   const isUndecided =
     voter.unknown === undefined && !servers.some((server) => knowsOfLeader(server, currentTerm))
   return isCampaigning || isUndecided ? votedFor : null
@@ -63,7 +70,8 @@ export function describeDisc(source: ServerLabelSource, { violation }: Frame, la
   const { id, state, role, currentTerm: term, unknown } = source.server
   const name = formatServerName(id)
   const termText = unknown?.includes('term') ? '?' : String(displayTerm(term))
-  // A number alone could be read as an index.
+  // The second line, in a long and a short form. Even the short one has a "T", since a number alone could be
+  // read as a log index.
   const texts =
     state === 'down' ? [t('crashed'), '✕'] : [t('term {term}', { term: termText }), `T${termText}`]
   const lines = layOutDiscText(name, texts, layout)
@@ -72,9 +80,9 @@ export function describeDisc(source: ServerLabelSource, { violation }: Frame, la
   return { id, state, role, term, membership: source.membership, isViolating, accessibleName, lines }
 }
 
-/** The font sizes in a disc and the limits of its text, in radii. */
+/** The font sizes in a disc and the limits of its text, as multiples of the disc's radius. */
 const DISC_TEXT = { nameSize: 0.56, detailSize: 0.29, maxNameWidth: 1.5, maxHeight: 1.4 } as const
-/** The height of a line, the gap above the second one, and how far that is raised from the bottom. */
+/** In ems: the height of a line, the gap above the second line, and how far that line is raised. */
 const DISC_LINE_EM = { height: 0.75, gap: 0.3, raise: 0.05 } as const
 
 /** Centers a name in a disc, above the first of `details` that fits, if any does. */
@@ -104,26 +112,39 @@ export interface SceneTimer {
   readonly remaining: number
 }
 
-/** Lists a server's running timers at a simulated time in µs: election timeout, lease, CheckQuorum and disk write. */
+const MICROS_PER_MS = 1000
+
+/**
+ * Lists a server's running timers at a simulated time in µs: election timeout, lease, CheckQuorum and disk
+ * write.
+ */
 export function listTimers(server: ServerViewModel, settings: Settings, now: number): SceneTimer[] {
   const { electionSetAt, electionDue, clockRate, leaderState, writing } = server
   if (server.state === 'down') return []
-  const timeout = (settings.electionTimeoutMin * 1000) / clockRate
-  const timer = (kind: SceneTimer['kind'], due: number | null | undefined, duration: number): SceneTimer[] =>
-    due == null || due === Infinity || due <= now || duration <= 0
-      ? []
-      : [{ kind, remaining: Math.min(1, (due - now) / duration) }]
+  const minElectionTimeout = (settings.electionTimeoutMin * MICROS_PER_MS) / clockRate
+  const timer = (
+    kind: SceneTimer['kind'],
+    due: number | null | undefined,
+    duration: number,
+  ): SceneTimer[] => {
+    const isRunning = due != null && due !== Infinity && due > now
+    if (!isRunning || duration <= 0) return []
+    return [{ kind, remaining: Math.min(1, (due - now) / duration) }]
+  }
   return [
     ...timer('election', electionDue, electionDue - electionSetAt),
-    ...timer('lease', leaderState?.leaseUntil, timeout),
-    ...timer('quorum', leaderState?.quorumDue, timeout),
+    ...timer('lease', leaderState?.leaseUntil, minElectionTimeout),
+    ...timer('quorum', leaderState?.quorumDue, minElectionTimeout),
     ...timer('write', writing?.until, server.diskLatency ?? settings.diskLatency),
   ]
 }
 
 /** The crown above a server. */
 export interface SceneCrown {
-  /** A leader's is `worn`, a former leader's has `fallen`, and a transfer's target is `offered` one (Thesis §3.10). */
+  /**
+   * A leader's crown is `worn`, and a former leader's has `fallen`. The target of a leadership transfer is
+   * `offered` one (Thesis §3.10).
+   */
   readonly kind: 'worn' | 'fallen' | 'offered'
   readonly term: number
   /** How far it has arrived or fallen, from 0 to 1. */
@@ -140,7 +161,7 @@ export function findCrown(
   return findWornCrown(server, recent) ?? findOfferedCrown(server, frame) ?? findFallenCrown(server, recent)
 }
 
-/** The opacity at which a new crown starts, and how much it would gain on its whole way. */
+/** The opacity at which a new crown starts, and how much it gains per unit of its `progress`. */
 const CROWN_FADE_IN = { from: 0.2, speed: 2 } as const
 
 function findWornCrown(server: ServerViewModel, recent: readonly RecentFact[]): SceneCrown | null {
@@ -156,6 +177,9 @@ function findOfferedCrown({ id }: ServerViewModel, { servers }: Frame): SceneCro
   return giver === undefined ? null : { kind: 'offered', term: giver.currentTerm, progress: 1, opacity: 1 }
 }
 
+/** Term 0 is drawn in gray, like a crashed server. */
+const GRAY_TERM = 0
+
 function findFallenCrown({ id }: ServerViewModel, recent: readonly RecentFact[]): SceneCrown | null {
   for (const { fact, ageMs, transition } of recent) {
     const term = 'server' in fact && fact.server === id ? getFallenCrownTerm(fact) : null
@@ -166,7 +190,9 @@ function findFallenCrown({ id }: ServerViewModel, recent: readonly RecentFact[])
   return null
 }
 
-/** Returns the term whose color the crown keeps if a fact ends a leadership, or else `null`. */
+/**
+ * If a fact ends a server's leadership, returns the term whose color the fallen crown has. Otherwise, `null`.
+ */
 function getFallenCrownTerm(fact: Fact): number | null {
   switch (fact.kind) {
     case 'TermAdopted':
@@ -176,8 +202,7 @@ function getFallenCrownTerm(fact: Fact): number | null {
     case 'VariableEdited':
       return fact.wasLeader ? fact.before : null
     case 'ServerCrashed':
-      // Term 0 is gray, like the crashed server.
-      return fact.wasLeader ? 0 : null
+      return fact.wasLeader ? GRAY_TERM : null
     default:
       return null
   }

@@ -1,4 +1,5 @@
-// What `buildRingScene` returns and `RingDrawing` draws.
+// The *scene* of the ring: all the shapes and labels of the diagram of the cluster at one instant of
+// playback. `buildRingScene` builds it, and `RingDrawing` draws it.
 
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
@@ -16,29 +17,42 @@ export interface SceneServer {
   readonly disc: ServerDisc
   readonly timers: readonly SceneTimer[]
   readonly crown: SceneCrown | null
-  /** Its role, vote or tally. `null` if there is no room. */
+  /**
+   * The label beside it, with its role, its vote or its tally of votes. `null` if there is none or it does
+   * not fit.
+   */
   readonly status: PlacedLabel | null
   readonly statusOpacity: number
   /** Below 1 while it is being added. */
   readonly opacity: number
 }
 
-/** Everything on the ring at one moment. Unless a partition is moving the servers, no label overlaps anything or is cut off. */
+/**
+ * Everything on the ring at one moment. Unless a partition is moving the servers, no label overlaps anything
+ * or is cut off.
+ */
 export interface RingScene {
   readonly layout: RingLayout
+  /** The directions of links that are cut. */
   readonly cuts: Frame['cuts']
   readonly linkLabels: readonly SceneLinkLabel[]
+  /** The labels of the sides of a partition. Empty without one. */
   readonly sides: readonly SceneSide[]
-  /** The opacity of the sides, walls and sites. They fade out and in while a partition moves the servers. */
+  /**
+   * The opacity of the shaded sides of a partition, the walls between them, and the sites (data centers).
+   * They fade out and in while a partition moves the servers.
+   */
   readonly regionOpacity: number
   readonly servers: readonly SceneServer[]
   /** `status` is drawn beside a client whose box is too small for it. */
   readonly clients: readonly (SceneClient & { readonly status: PlacedLabel | null })[]
+  /** The cards that explain what servers have just decided, such as a vote. */
   readonly decisions: readonly SceneDecision[]
   /** The most important first. */
   readonly messages: readonly SceneMessage[]
+  /** The crosses where messages were lost. */
   readonly losses: readonly SceneLoss[]
-  /** Whether messages are drawn as arrows, because they stand still. */
+  /** Whether messages are drawn as still arrows, as they are with reduced motion. */
   readonly hasArrows: boolean
 }
 

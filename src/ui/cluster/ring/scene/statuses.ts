@@ -1,4 +1,7 @@
-// The label beside a server: its role, its tally of votes or confirmations, and what it is waiting for.
+// A server's *status* is the label beside it on the ring (the diagram of the cluster): its role, what it is
+// waiting for, and its *tally*, a row of dots that counts votes or read confirmations toward a majority.
+//
+// A server's `unknown` field is set in a *trace*, a run recorded from another Raft implementation.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
@@ -13,7 +16,7 @@ import { listServerStatusLabels, type ServerLabelSource } from './server-labels.
 interface StatusSource extends ServerLabelSource {
   readonly count: ServerCount | null
   readonly hasLease: boolean
-  /** The server that it voted for, while that election is open or it has yet to hear from the winner. */
+  /** The candidate that it voted for, while that election is open or it has yet to hear from the winner. */
   readonly openVote: ServerId | null
   /** Whether to show the end of the log, because no other view does. */
   readonly showsLog: boolean
@@ -21,13 +24,20 @@ interface StatusSource extends ServerLabelSource {
   readonly isCrowded: boolean
 }
 
-/** Returns the `openVote` of a server's status. A trace does not show when a voter hears from the winner. */
+/**
+ * Returns the vote to show in a server's status, or `null`. A vote is shown while its election is undecided
+ * (that is `vote`), and then until the voter hears from the winner. A trace does not show when that happens.
+ */
 export function findOpenVote({ server, vote }: ServerLabelSource, { servers }: Frame): ServerId | null {
   const { role, votedFor, leaderId, currentTerm, unknown } = server
-  if (role !== 'follower' || votedFor === null || leaderId !== null || unknown !== undefined) return vote
+  const hasYetToHearFromLeader = role === 'follower' && leaderId === null && unknown === undefined
+  if (!hasYetToHearFromLeader || votedFor === null) return vote
   const candidate = servers[votedFor - 1]
-  return candidate?.role === 'leader' && candidate.currentTerm === currentTerm ? votedFor : vote
+  const hasCandidateWon = candidate?.role === 'leader' && candidate.currentTerm === currentTerm
+  return hasCandidateWon ? votedFor : vote
 }
+
+const MAX_NOTES = 2
 
 /** Returns a server's status from its longest form to its shortest. */
 export function listStatusLabels(source: StatusSource): Label[] {
@@ -36,50 +46,70 @@ export function listStatusLabels(source: StatusSource): Label[] {
   const log = source.showsLog ? describeLogTail(server) : []
   const [title, ...notes] = server.state === 'down' ? describeCrashed(server) : describeRunning(source)
   const heading = title === undefined ? [] : [[title]]
-  const lines = notes.slice(0, 2).map((note) => [note])
+  const noteRows = notes.slice(0, MAX_NOTES).map((note) => [note])
+  const firstNote = noteRows.slice(0, 1)
   const variants =
     count === null
-      ? [[...log, ...heading, ...lines], [...heading, ...lines.slice(0, 1)], heading]
+      ? [[...log, ...heading, ...noteRows], [...heading, ...firstNote], heading]
       : listCountVariants(server, count, {
           heading,
-          details: [...(count.of === 'votes' ? lines.slice(0, 1) : []), ...log],
+          details: [...(count.of === 'votes' ? firstNote : []), ...log],
         })
   return variants.filter((rows) => rows.length > 0).map((rows) => ({ ...style, rows }))
 }
 
 type Rows = LabelPart[][]
 
+/** The distance between the dots of a tally, for each of its forms, in ems. */
+const PITCH_EM = { large: 1.45, small: 1.05, upright: 0.8, tiny: 0.75 } as const
+/** A tally with more voters than this is long. Its dots are closer together, and it may stand upright. */
+const MAX_SHORT_TALLY_VOTERS = 5
+const LONG_TALLY_SCALE = 0.75
+
+/** Returns the forms of a status that has a tally, from the largest to the smallest. */
 function listCountVariants(
   server: ServerViewModel,
   count: ServerCount,
   { heading, details }: { heading: Rows; details: Rows },
 ): Rows[] {
-  const [large, small] = [listTallyRows(count, 1.45), listTallyRows(count, 1.05)]
+  const large = listTallyRows(count, PITCH_EM.large)
+  const small = listTallyRows(count, PITCH_EM.small)
   const caption = describeCount(server, count) ?? heading
   return [
     [...large, ...caption, ...details],
     [...small, ...caption],
     small,
     ...listUprightTally(count),
-    listTallyRows(count, 0.75),
+    listTallyRows(count, PITCH_EM.tiny),
   ]
 }
 
+/** Returns a row for each tally. In joint consensus there are two, for the old and the new voters (§6). */
 function listTallyRows({ tallies }: ServerCount, pitchEm: number): Rows {
   const names = [tInContext('voter set', 'old'), tInContext('voter set', 'new')]
   return tallies.map((tally, i) => [
     ...(tallies.length > 1 ? [words(names[i] ?? '')] : []),
-    { kind: 'tally', tally, pitchEm: tally.voters > 5 ? 0.75 * pitchEm : pitchEm },
+    {
+      kind: 'tally',
+      tally,
+      pitchEm: tally.voters > MAX_SHORT_TALLY_VOTERS ? LONG_TALLY_SCALE * pitchEm : pitchEm,
+    },
   ])
 }
 
-/** A long tally may stand upright, to fit between its server and the edge of the ring's pane instead of across links. */
-function listUprightTally({ tallies: [tally, other] }: ServerCount): Rows[] {
-  if (tally === undefined || tally.voters <= 5 || other !== undefined) return []
-  return [[[{ kind: 'tally', tally, pitchEm: 0.8, isUpright: true }]]]
+/**
+ * A long tally may stand upright, to fit between its server and the edge of the ring's pane instead of across
+ * links.
+ */
+function listUprightTally({ tallies: [tally, secondTally] }: ServerCount): Rows[] {
+  if (tally === undefined || tally.voters <= MAX_SHORT_TALLY_VOTERS || secondTally !== undefined) return []
+  return [[[{ kind: 'tally', tally, pitchEm: PITCH_EM.upright, isUpright: true }]]]
 }
 
-/** Says what a leader's tally counts. A candidate's is explained by its role. */
+/**
+ * Says what a leader's tally counts. Returns `null` to show the role instead, which explains a candidate's
+ * tally.
+ */
 function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount): Rows | null {
   const [tally] = tallies
   if (of === 'confirmations') {
@@ -87,23 +117,22 @@ function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount):
     return [[strong(isConfirmed ? t('read confirmed') : t('confirming a read'))]]
   }
   if (role !== 'leader' || tally === undefined || tallies.length > 1) return null
-  // A faulty program can take the lead without a majority.
+  // A faulty Raft implementation can become leader without a majority. Do not call that a win.
   if (tally.granted < tally.needed) return null
-  // The words explain the majority line, so they do not change as later votes arrive.
-  // They are no wider than a tally of five, which therefore stays in place as it crosses its line.
+  // The words give the number of votes needed, so they do not change as later votes arrive. They are no wider
+  // than a tally of five, so the label does not grow and move when the candidate wins.
   return [[strong(t('{count, plural, one {# vote wins} other {# votes win}}', { count: tally.needed }))]]
 }
 
+/**
+ * Returns the heading of a running server's status, unless it is an obvious "Follower", and then its notes.
+ */
 function describeRunning(source: StatusSource): LabelPart[] {
   const { server, membership, hasLease } = source
   const { role, writing } = server
   const [title = '', ...notes] = listServerStatusLabels(source)
-  const heading =
-    source.openVote !== null
-      ? pill(formatVote(source.openVote))
-      : role === 'follower'
-        ? words(title)
-        : strong(title)
+  const roleHeading = role === 'follower' ? words(title) : strong(title)
+  const heading = source.openVote === null ? roleHeading : pill(formatVote(source.openVote))
   const isObvious = source.isCrowded && source.openVote === null && title === ROLE_TITLES.follower
   return [
     ...(isObvious ? [] : [heading]),
@@ -119,7 +148,10 @@ function describeRunning(source: StatusSource): LabelPart[] {
   ]
 }
 
-/** Shows what a crashed server will restart with (Figure 2, "Persistent state"). A trace does not show its disk. */
+/**
+ * Shows what a crashed server will restart with (Figure 2, "Persistent state"). A trace does not show its
+ * disk.
+ */
 function describeCrashed({ currentTerm: term, votedFor, unknown }: ServerViewModel): LabelPart[] {
   if (unknown !== undefined) return []
   return [
@@ -133,9 +165,12 @@ const formatVote = (candidate: ServerId): string =>
 
 const MAX_TAIL_ENTRIES = 6
 
+/** Returns a row with the last entries of a server's log, after an ellipsis if there are earlier ones. */
 function describeLogTail({ tail, lastIndex, commitIndex, unknown }: ServerViewModel): Rows {
   if (tail.length === 0 || unknown?.includes('log')) return []
   const terms = tail.slice(-MAX_TAIL_ENTRIES)
-  const hidden = lastIndex - terms.length
-  return [[...(hidden > 0 ? [words('…')] : []), { kind: 'log', terms, committed: commitIndex - hidden }]]
+  const hiddenCount = lastIndex - terms.length
+  return [
+    [...(hiddenCount > 0 ? [words('…')] : []), { kind: 'log', terms, committed: commitIndex - hiddenCount }],
+  ]
 }
