@@ -1,3 +1,7 @@
+// Draws one log entry in SVG: a rounded rectangle in its term's color, with its term and its command. The
+// text adapts to the size. The command goes below the term or, in a low entry, beside it. If there is no
+// space for the command, only the term is shown.
+
 import { memo } from 'react'
 import { formatEntryTerm, termColor } from '../../components/format.ts'
 import type { Size } from './geometry.ts'
@@ -13,7 +17,8 @@ import './scene.css'
  * - `unknown`: its commit status could not be worked out (hollow, with a solid outline)
  * - `possible`: committed in some of the runs that lead to these logs (tinted, with a solid corner)
  * - `unwritten`: only in memory, waiting for the disk (hollow)
- * - `probe`: the prevLogTerm that an AppendEntries asks about (dashed, with a question mark, or its label if that fits)
+ * - `probe`: the prevLogTerm that an AppendEntries asks about (dashed, with a question mark, or its label if
+ *   that fits)
  * - `expected`: the empty place that an entry is heading for (dotted, with no term)
  * - `erased`: removed from a log (struck through)
  */
@@ -32,7 +37,10 @@ export type EntryLook =
 interface Props extends Size {
   readonly look: EntryLook
   readonly term: number
-  /** The command, such as `x←3`. It is wrapped or shortened to fit. If it is empty or there is no room, only the term is shown. */
+  /**
+   * The command, such as `x←3`. It is wrapped or shortened to fit. If it is empty or there is no space, only
+   * the term is shown.
+   */
   readonly label: string
   /** False leaves out the term, if there is a command to show instead. */
   readonly hasTerm?: boolean
@@ -46,7 +54,10 @@ const SOLID_CORNER_SHARE = 0.45
 /** The strike through a low entry is thin, so that the text under it can be read. */
 const STRIKE = { insetPx: 3, maxWidthPx: 2, widthOfHeight: 0.07 } as const
 
-/** Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an export. */
+/**
+ * Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an
+ * export.
+ */
 export const EntryGlyph = memo(function EntryGlyph(props: Props) {
   const { look, term, width, height } = props
   if (width < 0 || height < 0) return null
@@ -129,62 +140,99 @@ function drawProbe(props: Props) {
   return <CenteredText {...props} text={term > 0 ? `${formatEntryTerm(term)}?` : formatEntryTerm(term)} />
 }
 
+/** Draws the term in the middle. In a narrow entry, its size follows the width instead of the height. */
 function drawTermAlone(props: Props) {
   const { term, width, height } = props
   const share = FONT_SHARE.termAlone * Math.min(1, (MAX_TERM_ASPECT * width) / height)
   return <CenteredText {...props} text={formatEntryTerm(term)} share={share} />
 }
 
-/** Draws the command below the term or, in a low entry, beside it. Returns `null` without a command or room for it. */
-function drawTermAndLabel({ term, label, width, height, minFontSize }: Props) {
+/**
+ * Draws the command below the term or, in a low entry, beside it. Returns `null` without a command or space
+ * for it.
+ */
+function drawTermAndLabel(props: Props) {
+  const { term, label, width, height, minFontSize } = props
   if (label === '' || height < minFontSize + VERTICAL_PADDING_PX.oneLine) return null
-  const termText = formatEntryTerm(term)
-  // The text of a narrow entry is no larger than that of a square one.
-  const side = Math.min(width, height)
-  const termSize = Math.max(minFontSize, FONT_SHARE.term * side)
-  const { indentShare, leftPx, rightPx, topPx } = TERM_SPACING
-  const termWidth = estimateLabelWidth(termText, termSize) + indentShare * height + (leftPx + rightPx)
+  // Fonts follow the shorter side, so that the text of a narrow entry is no larger than that of a square one.
+  const termSize = Math.max(minFontSize, FONT_SHARE.term * Math.min(width, height))
+  const area = findLabelArea(props, termSize)
+  const neededWidthEm = Math.min(estimateLabelWidth(label, 1), area.minWidthEm)
+  if (area.width < neededWidthEm * minFontSize) return null
 
-  const heightBelow = height - termSize - VERTICAL_PADDING_PX.twoLines
-  const isStacked = heightBelow >= minFontSize
-  const { left, minWidthEm, maxSize } = isStacked
-    ? {
-        left: MARGIN_PX.label,
-        minWidthEm: MIN_LABEL_WIDTH_EM.below,
-        maxSize: Math.min(FONT_SHARE.labelBelow * side, heightBelow),
-      }
-    : { left: termWidth, minWidthEm: MIN_LABEL_WIDTH_EM.beside, maxSize: FONT_SHARE.labelBeside * height }
-  const room = width - left - MARGIN_PX.label
-  if (room < Math.min(estimateLabelWidth(label, 1), minWidthEm) * minFontSize) return null
-
-  const maxWrappedSize = (LOWER_BASELINE_SHARE * height - termSize - topPx) / (2 * LINE_HEIGHT_EM)
-  const lines = maxWrappedSize >= minFontSize ? wrapLabel(label, minFontSize, room) : [label]
-  const [first = '', second] = lines.map((line) => truncateLabel(line, minFontSize, room))
-  const widthEm = Math.max(estimateLabelWidth(first, 1), estimateLabelWidth(second ?? '', 1))
-  const size = clamp(
-    (MAX_LABEL_FILL * room) / widthEm,
-    minFontSize,
-    second ? Math.min(maxSize, maxWrappedSize) : maxSize,
-  )
-  const termY = isStacked ? termSize + topPx : centeredBaseline(height / 2, termSize)
-  const labelY = isStacked ? LOWER_BASELINE_SHARE * height : centeredBaseline(height / 2, size)
+  const { firstLine, secondLine, fontSize } = fitLabel(props, area, termSize)
+  const { indentShare, leftPx, topPx } = TERM_SPACING
+  const termY = area.isBelowTerm ? termSize + topPx : centeredBaseline(height / 2, termSize)
+  const lastLineY = area.isBelowTerm ? LOWER_BASELINE_SHARE * height : centeredBaseline(height / 2, fontSize)
   const drawLine = (text: string, y: number) => (
-    <text className="entry-label" x={left + room / 2} y={y} fontSize={size}>
+    <text className="entry-label" x={area.left + area.width / 2} y={y} fontSize={fontSize}>
       {text}
     </text>
   )
   return (
     <>
       <text className="entry-term" x={indentShare * height + leftPx} y={termY} fontSize={termSize}>
-        {termText}
+        {formatEntryTerm(term)}
       </text>
-      {second && drawLine(first, labelY - LINE_HEIGHT_EM * size)}
-      {drawLine(second ?? first, labelY)}
+      {secondLine && drawLine(firstLine, lastLineY - LINE_HEIGHT_EM * fontSize)}
+      {drawLine(secondLine ?? firstLine, lastLineY)}
     </>
   )
 }
 
-/** Breaks a write that is wider than `maxWidth` pixels at its arrow, which stays with the value if it fits there. */
+/**
+ * The part of an entry that its term leaves for the command. Lengths are in CSS pixels unless they say
+ * otherwise.
+ */
+interface LabelArea {
+  readonly isBelowTerm: boolean
+  readonly left: number
+  readonly width: number
+  readonly minWidthEm: number
+  readonly maxFontSize: number
+}
+
+function findLabelArea({ term, width, height, minFontSize }: Props, termSize: number): LabelArea {
+  const heightBelow = height - termSize - VERTICAL_PADDING_PX.twoLines
+  if (heightBelow >= minFontSize)
+    return {
+      isBelowTerm: true,
+      left: MARGIN_PX.label,
+      width: width - MARGIN_PX.label - MARGIN_PX.label,
+      minWidthEm: MIN_LABEL_WIDTH_EM.below,
+      maxFontSize: Math.min(FONT_SHARE.labelBelow * Math.min(width, height), heightBelow),
+    }
+  const { indentShare, leftPx, rightPx } = TERM_SPACING
+  const termWidth =
+    estimateLabelWidth(formatEntryTerm(term), termSize) + indentShare * height + (leftPx + rightPx)
+  return {
+    isBelowTerm: false,
+    left: termWidth,
+    width: width - termWidth - MARGIN_PX.label,
+    minWidthEm: MIN_LABEL_WIDTH_EM.beside,
+    maxFontSize: FONT_SHARE.labelBeside * height,
+  }
+}
+
+/**
+ * Wraps and shortens the command until it fits at the smallest font size, and then enlarges it to fill its
+ * area.
+ */
+function fitLabel({ label, height, minFontSize }: Props, area: LabelArea, termSize: number) {
+  const maxTwoLineSize =
+    (LOWER_BASELINE_SHARE * height - termSize - TERM_SPACING.topPx) / (2 * LINE_HEIGHT_EM)
+  const lines = maxTwoLineSize >= minFontSize ? wrapLabel(label, minFontSize, area.width) : [label]
+  const [firstLine = '', secondLine] = lines.map((line) => truncateLabel(line, minFontSize, area.width))
+  const widthEm = Math.max(estimateLabelWidth(firstLine, 1), estimateLabelWidth(secondLine ?? '', 1))
+  const maxFontSize = secondLine ? Math.min(area.maxFontSize, maxTwoLineSize) : area.maxFontSize
+  const fontSize = clamp((MAX_LABEL_FILL * area.width) / widthEm, minFontSize, maxFontSize)
+  return { firstLine, secondLine, fontSize }
+}
+
+/**
+ * Breaks a write that is wider than `maxWidth` pixels at its arrow, which stays with the value if it fits
+ * there.
+ */
 function wrapLabel(label: string, fontSize: number, maxWidth: number): string[] {
   const fits = (text: string) => estimateLabelWidth(text, fontSize) <= maxWidth
   const [, key, value] = /^(.+?)←(.+)$/.exec(label) ?? []
@@ -193,7 +241,10 @@ function wrapLabel(label: string, fontSize: number, maxWidth: number): string[] 
   return [`${truncateLabel(key, fontSize, maxWidth - estimateLabelWidth('←', fontSize))}←`, value]
 }
 
-/** Draws one line of text in the middle of an entry, or an ellipsis if it is too wide to be read. `share` is its share of the height. */
+/**
+ * Draws one line of text in the middle of an entry, or an ellipsis if the text would be too small to read.
+ * `margin` is the space on either side in CSS pixels, and `share` is the font size as a share of the height.
+ */
 function CenteredText(
   props: Props & { readonly text: string; readonly margin?: number; readonly share?: number },
 ) {

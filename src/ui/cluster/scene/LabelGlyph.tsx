@@ -17,6 +17,19 @@ interface Props {
 const HEIGHT_EM = 1.7
 /** The width of a label besides its words, including the tone's mark. */
 const PADDING_EM = { plain: 1.1, granted: 2.6, refused: 2.6 } as const
+/** How far the words' baseline lies below the middle of the pill. */
+const BASELINE_OFFSET_EM = 0.35
+/** The words are centered in what the mark leaves of the pill. It takes this share of the pill's height. */
+const MARK_INDENT_SHARE = 0.8
+/** The corner radius of a refusal, as a share of its height. Other pills have round ends. */
+const REFUSED_CORNER_SHARE = 0.25
+
+/** The marks are drawn in a square of this size, which is then scaled to the pill's height. */
+const MARK_SIZE = 20
+const MARKS = {
+  granted: { path: 'M5.5 10.5l3 3 6-6.5', cornerRadius: 10 },
+  refused: { path: 'M6.5 6.5l7 7m0-7-7 7', cornerRadius: 5 },
+} as const
 
 /** Returns the size of a label in CSS pixels. */
 export function measureLabel({ text, tone, fontSize }: Props) {
@@ -29,21 +42,22 @@ export function measureLabel({ text, tone, fontSize }: Props) {
 export const LabelGlyph = memo(function LabelGlyph(props: Props) {
   const { text, tone, fontSize, color } = props
   const { width, height } = measureLabel(props)
-  const center = tone === 'plain' ? width / 2 : (width + 0.8 * height) / 2
+  const textX = tone === 'plain' ? width / 2 : (width + MARK_INDENT_SHARE * height) / 2
+  const cornerRadius = tone === 'refused' ? REFUSED_CORNER_SHARE * height : height / 2
   return (
     <g className={`scene-label ${tone}`} style={color === undefined ? undefined : { color }}>
       {text !== '' && (
         <>
-          <rect width={width} height={height} rx={tone === 'refused' ? 0.25 * height : height / 2} />
-          <text x={center} y={height / 2 + 0.35 * fontSize} fontSize={fontSize}>
+          <rect width={width} height={height} rx={cornerRadius} />
+          <text x={textX} y={height / 2 + BASELINE_OFFSET_EM * fontSize} fontSize={fontSize}>
             {text}
           </text>
         </>
       )}
       {tone !== 'plain' && (
-        <g className="scene-mark" transform={`scale(${height / 20})`}>
-          <rect width={20} height={20} rx={tone === 'granted' ? 10 : 5} />
-          <path d={tone === 'granted' ? 'M5.5 10.5l3 3 6-6.5' : 'M6.5 6.5l7 7m0-7-7 7'} />
+        <g className="scene-mark" transform={`scale(${height / MARK_SIZE})`}>
+          <rect width={MARK_SIZE} height={MARK_SIZE} rx={MARKS[tone].cornerRadius} />
+          <path d={MARKS[tone].path} />
         </g>
       )}
     </g>

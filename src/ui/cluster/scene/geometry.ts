@@ -1,3 +1,7 @@
+// Points, boxes, interpolation and text measurement for the SVG pictures of the cluster and its logs. Lengths
+// are in CSS pixels, and y grows downward. Text widths are estimated, so that a picture can be laid out
+// without a DOM.
+
 import { estimateTextWidthEm } from '../../components/text-width.ts'
 
 /** A point in CSS pixels. */
@@ -86,7 +90,7 @@ export function distanceToBox({ x, y }: Point, box: Box): number {
 /** Returns the distance between two points. */
 export const distanceBetween = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y)
 
-/** Returns the unit vector from one point to another. */
+/** Returns the unit vector from one point to another, or the zero vector if they are the same. */
 export function directionTo(from: Point, to: Point): Point {
   const length = distanceBetween(from, to) || 1
   return { x: (to.x - from.x) / length, y: (to.y - from.y) / length }
@@ -117,24 +121,32 @@ const BASELINE_OFFSET_EM = 0.36
 /** Returns the baseline that centers a line of text on `y`. */
 export const centeredBaseline = (y: number, fontSize: number): number => y + BASELINE_OFFSET_EM * fontSize
 
-/** How much the width of some letters differs from the average, in ems. */
+const AVERAGE_LETTER_WIDTH_EM = 0.6
+/**
+ * How much the width of some letters differs from the average, in ems. Each key lists letters of one width.
+ */
+const CORRECTIONS_BY_GROUP_EM = { ' ijl.,:’': -0.28, 'frt-': -0.16, mwMW: 0.28 }
 const LETTER_CORRECTIONS_EM = new Map(
-  Object.entries({ ' ijl.,:’': -0.28, 'frt-': -0.16, mwMW: 0.28 }).flatMap(([letters, correction]) =>
+  Object.entries(CORRECTIONS_BY_GROUP_EM).flatMap(([letters, correction]) =>
     [...letters].map((letter) => [letter, correction] as const),
   ),
 )
 
-/** Estimates the width of a scene label in CSS pixels, erring on the wide side. */
+/** Estimates the width of a label in CSS pixels, erring on the wide side. */
 export function estimateLabelWidth(text: string, fontSize: number): number {
-  let width = estimateTextWidthEm(text, 0.6)
+  let width = estimateTextWidthEm(text, AVERAGE_LETTER_WIDTH_EM)
   for (const letter of text) width += LETTER_CORRECTIONS_EM.get(letter) ?? 0
   return width * fontSize
 }
 
+/** Keeps a rounding error from shortening a text that fits exactly. */
+const FIT_TOLERANCE_PX = 0.01
+
 /** Shortens a label with an ellipsis until it fits into `maxWidth` CSS pixels. */
 export function truncateLabel(text: string, fontSize: number, maxWidth: number): string {
-  const fits = (candidate: string) => estimateLabelWidth(candidate, fontSize) <= maxWidth + 0.01
-  // The text can come from a trace or a program, so only as much of it is measured as there is room for.
+  const fits = (candidate: string) => estimateLabelWidth(candidate, fontSize) <= maxWidth + FIT_TOLERANCE_PX
+  // The text can come from an imported file or a user's program, and so be of any length. Grow a prefix
+  // letter by letter, so that no more of the text is measured than fits.
   let prefix = ''
   let shortened = '…'
   for (const letter of text) {

@@ -1,8 +1,10 @@
 import { dequal } from 'dequal'
 
 /**
- * Caches a pure function's latest result for each immutable object, such as a frame. The function runs again if the
- * other argument differs by value. A scene is built many times between two events, from mostly the same inputs.
+ * Wraps `compute` so that it remembers its latest result for each `key`, an immutable object that is compared
+ * by identity. `compute` runs again if `inputs` differs by deep equality. A result is freed with its key.
+ *
+ * The pictures use this because they are rebuilt in every animation frame, from mostly the same inputs.
  */
 export function memoizeByObject<Key extends object, Result, Inputs = void>(
   compute: (key: Key, inputs: Inputs) => Result,

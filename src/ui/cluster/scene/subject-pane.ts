@@ -1,4 +1,6 @@
-// A small screen cannot show both the ring and the logs at full size. This file decides which of them gets the room.
+// A small screen cannot show both the ring (the diagram of the cluster) and the logs at full size. This file
+// decides which of the two panes gets the space, from what the latest captions were about. Each caption
+// describes one *group of key events*, which are similar events that are important enough to be described.
 
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
@@ -14,7 +16,7 @@ import { isRepairStage } from '#engine/client/schedule/stages.ts'
 /** One of the two pictures of a cluster. */
 export type PicturePane = 'ring' | 'logs'
 
-/** How many routine captions in a row must be about a pane before it gets the room. */
+/** How many routine captions in a row must be about a pane before it gets the space. */
 const ROUTINE_STREAK = 3
 
 const REPAIR_TOPICS: readonly KeyEventTopic[] = ['appendRefused', 'catchUp', 'snapshotInstalled']
@@ -31,9 +33,9 @@ const NETWORK_CHANGES: readonly FactKind[] = [
 ]
 
 /**
- * Returns the pane that a run is about at a position: the logs from a command or a repair on, and the ring from
- * an election or a change of the network on. Background load and repeated elections can alternate with anything, so they
- * count only once they have had several captions in a row.
+ * Returns the pane that best shows the run at a position: the logs after a command or a log repair, and the
+ * ring after an election or a change of the network. Background load and repeated elections are *routine*.
+ * They can alternate with anything, so they switch the pane only after several captions in a row.
  * @param since Ignores what happened before this simulated time, in µs.
  * @returns `null` if nothing has called for either pane yet.
  */
@@ -44,6 +46,7 @@ export function findSubjectPane(
 ): PicturePane | null {
   let streakPane: PicturePane | null = null
   let streak = 0
+  // Go back through the groups, starting with the latest one up to the position.
   for (let i = schedule.countGroupsUpTo(position) - 1; i >= 0; i--) {
     const group = schedule.keyEventGroups[i] as KeyEventGroup
     if (group.at < since) break
@@ -56,18 +59,20 @@ export function findSubjectPane(
   return null
 }
 
-/** Returns the pane that shows a group of key events, or `null` if either will do, as for a client's reply. */
+/**
+ * Returns the pane that shows a group of key events, or `null` if either will do, as for a client's reply.
+ */
 function findNeededPane(group: KeyEventGroup): { pane: PicturePane; isRoutine?: boolean } | null {
   const { topic, kind, stage } = group
   // Only the group's first event counts, because the others depend on how far the run has been simulated.
-  const startsWith = (matches: (fact: Fact) => boolean) =>
+  const firstEventHas = (matches: (fact: Fact) => boolean) =>
     group.facts.some(({ event, fact }) => event === group.event && matches(fact))
-  if (NETWORK_CHANGES.includes(kind) || startsWith(changesLeadership)) return { pane: 'ring' }
+  if (NETWORK_CHANGES.includes(kind) || firstEventHas(changesLeadership)) return { pane: 'ring' }
   if (ELECTION_TOPICS.includes(topic)) return { pane: 'ring', isRoutine: true }
   const isRepair = REPAIR_TOPICS.includes(topic) || (stage !== undefined && isRepairStage(stage))
-  if (isRepair || startsWith((fact) => LOG_CHANGES.includes(fact.kind))) return { pane: 'logs' }
+  if (isRepair || firstEventHas((fact) => LOG_CHANGES.includes(fact.kind))) return { pane: 'logs' }
   if (stage !== undefined || COMMAND_TOPICS.includes(topic))
-    return { pane: 'logs', isRoutine: !startsWith(isUserCommandMilestone) }
+    return { pane: 'logs', isRoutine: !firstEventHas(isUserCommandMilestone) }
   return null
 }
 

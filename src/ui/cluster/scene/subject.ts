@@ -1,4 +1,6 @@
-// What a picture is about. The ring and the logs give it the labels and the room, and let the rest recede.
+// A picture's *subject* is what the user should look at: the servers, log entries and messages that a
+// lesson's step or the current caption is about. The pictures of the cluster and of the logs give the subject
+// labels and space first, and play down everything else.
 
 import { type LogIndex, type ServerId, serverId } from '#core/base/ids.ts'
 import type { RunOccurrence } from '#core/scenario/conditions.ts'
@@ -16,36 +18,54 @@ export interface PictureSubject {
   readonly links: readonly { readonly from: ServerId; readonly to: ServerId }[]
   /** What `server` has just decided about a message from `sender`, and its reply. */
   readonly exchange: Pick<DecisionQuestion, 'server' | 'sender'> | null
-  /** What a step says has happened. The latest decision of each of these kinds is shown, however long ago it was made. */
+  /**
+   * The kinds of occurrence that a lesson's step says have happened, such as a refused vote. The latest
+   * decision of each kind is shown, however long ago it was made.
+   */
   readonly evidence: readonly RunOccurrence[]
-  /** Set while the user is stepping. Cards, tallies and repairs then follow the caption. */
+  /**
+   * Set while the user steps through the run with ‹ and ›. The pictures then show the decisions, tallies and
+   * repairs that this caption describes.
+   */
   readonly caption: RestCaption | null
   /**
-   * Whether an author chose it for a step. Marks about anything else are then left out, and its own marks stay for as
-   * long as they hold. A subject that follows the caption or the selection only comes first.
+   * Whether a lesson's author chose the subject. Labels about anything else are then left out, and the
+   * subject's own labels do not fade with age. Any other subject only gets priority.
    */
   readonly isExclusive: boolean
-  /** Whether it is the outcome of a goal. What only begins as the goal is reached is then no part of it. */
+  /**
+   * Whether the subject is the outcome of a goal that a lesson set. Messages that are only sent as the goal
+   * is reached are then not part of it.
+   */
   readonly isOutcome?: true
 }
 
-/** What the caption of a step button's step is about. */
+/**
+ * What the caption describes at a *rest*, a position at which ‹ and › stop. A rest shows one group of similar
+ * events. A *fact* is the simulator's record of something that happened in an event.
+ */
 export interface RestCaption {
-  /** The facts that it tells, in order. */
+  /** The facts that the caption describes, in order. */
   readonly told: readonly FactRecord[]
-  /** The first fact of its step. The marks of earlier events give way from then on. */
+  /** The fact with which the group begins. From there on, the marks that earlier events left are hidden. */
   readonly start: FactRecord
-  /** The facts of the step before. */
+  /** The facts of the previous group. Empty if there is none. */
   readonly before: readonly FactRecord[]
 }
 
-/** Places the facts that a caption tells among the steps of their run. Returns `null` if there are none. */
-export function toRestCaption(told: readonly FactRecord[], schedule: PlaybackSchedule): RestCaption | null {
-  const [first] = told
+/**
+ * Finds the group that a caption's facts belong to, and the group before it. Returns `null` without any
+ * facts.
+ */
+export function toRestCaption(facts: readonly FactRecord[], schedule: PlaybackSchedule): RestCaption | null {
+  const [first] = facts
   if (first === undefined) return null
-  const start = schedule.findKeyEventGroup({ at: first.at, eventCount: first.event + 1 })?.facts[0] ?? first
-  const before = schedule.findKeyEventGroup({ at: start.at, eventCount: start.event })
-  return { told, start: start.event === first.event ? first : start, before: before?.facts ?? [] }
+  const group = schedule.findKeyEventGroup({ at: first.at, eventCount: first.event + 1 })
+  const groupStart = group?.facts[0] ?? first
+  const previousGroup = schedule.findKeyEventGroup({ at: groupStart.at, eventCount: groupStart.event })
+  // If the caption begins in the group's first event, it starts at its own first fact of that event.
+  const start = groupStart.event === first.event ? first : groupStart
+  return { told: facts, start, before: previousGroup?.facts ?? [] }
 }
 
 /** Returns the subject that consists of some highlighted things. */
@@ -64,29 +84,32 @@ export const toSubject = (targets: readonly HighlightTarget[]): PictureSubject =
 export const NO_SUBJECT = toSubject([])
 
 /**
- * Returns what a step is about: whatever it highlights, or the message that its question asks the user to handle.
- * @param evidence What its lesson claims to have happened by then.
+ * Returns the subject of a lesson's step before its question is answered: whatever the step highlights.
+ * @param evidence What the lesson asserts to have happened by that step.
  */
 export function getStepSubject(
   { targets, question }: Pick<ScenarioStep, 'targets' | 'question'>,
   evidence: readonly RunOccurrence[] = [],
 ): PictureSubject {
   const subject = toSubject(targets)
-  // The server's earlier decisions would suggest an answer.
+  // When the user must predict a server's decision, leave out the servers and the evidence. The cards of
+  // their earlier decisions would suggest an answer.
   return makeExclusive(question?.kind === 'decide' ? { ...subject, servers: [] } : { ...subject, evidence })
 }
 
-/** An impossible goal is shown to fail by the refusal that stops it. */
-const OBSTACLES: readonly RunOccurrence[] = [
+/** The evidence for a goal that cannot be reached: the kinds of refusal that can block it. */
+const BLOCKING_REFUSALS: readonly RunOccurrence[] = [
   { kind: 'vote-refused-for-log', server: null },
   { kind: 'pre-vote-refused', server: null },
   { kind: 'stale-term-refused', server: null },
 ]
 
 /**
- * Returns what a step is about once its answer has played: the decision that was asked for, or the outcome of its
- * goal. That is the servers that the reply names and the entries that the step highlights.
- * Returns `null` for any other step, whose answer does not change the picture.
+ * Returns the subject of a lesson's step once the answer to its question has played.
+ * - If the user had to predict a server's decision, it is that decision.
+ * - If the user had to reach a goal, it is the servers that the author's explanation (`reply`) names, and the
+ *   entries that the step highlights.
+ * - For any other step it is `null`, since the answer does not change the picture.
  */
 export function getOutcomeSubject({
   targets,
@@ -104,10 +127,11 @@ export function getOutcomeSubject({
     servers: Array.from(question.reply.matchAll(/\bS(\d)\b/g), ([, id]) => serverId(Number(id))),
     entries: subject.entries,
     isOutcome: true,
-    evidence: question.isImpossible ? OBSTACLES : (question.goal.happened ?? []),
+    evidence: question.isImpossible ? BLOCKING_REFUSALS : (question.goal.happened ?? []),
   })
 }
 
+/** Makes a subject exclusive, unless it names no server, entry, message or link. */
 function makeExclusive(subject: PictureSubject): PictureSubject {
   const { servers, entries, messages, links } = subject
   return { ...subject, isExclusive: [servers, entries, messages, links].some(({ length }) => length > 0) }

@@ -5,8 +5,9 @@ import { memoizePerRun } from '#engine/client/run/run.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 /**
- * Returns the current run's displayed moment, or `null` before its first frame. The calling component renders in
- * every animation frame, so keep it small, subscribe to stores in its parent, and memoize its children.
+ * Returns the *moment* that playback is showing: the cluster's state and the progress of its animation.
+ * Returns `null` until the first state has arrived. The calling component renders in every animation frame,
+ * so keep it small, subscribe to stores in its parent, and memoize its children.
  */
 export function usePlaybackMoment(): PlaybackMoment | null {
   const run = useRun()
@@ -20,7 +21,10 @@ export function usePlaybackMoment(): PlaybackMoment | null {
   return moment
 }
 
-/** Returns the state setters that get a run's moment. Their views render together, within the animation frame. */
+/**
+ * Returns the state setters of all the components that follow a run's playback. One listener calls them
+ * inside one `flushSync`, so that those components render together, within the current animation frame.
+ */
 const getMomentSetters = memoizePerRun(({ player }) => {
   const setters = new Set<(moment: PlaybackMoment | null) => void>()
   player.onTick(() => {

@@ -1,3 +1,8 @@
+// Hooks that find the current *subject*: the servers, log entries and messages that the pictures emphasize.
+//
+// A *step* is a page of a lesson. *Stepping* is moving through a run with the ‹ and › buttons, and a *rest*
+// is a position at which that stops. A *fact* is the simulator's record of something that happened.
+
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
@@ -25,71 +30,85 @@ import {
 /** Holds the server whose name the user is pointing at in a step's text. */
 export const pointedServerStore = createStore<{ readonly server: ServerId | null }>(() => ({ server: null }))
 
-/** Returns that server as a subject, or `null`. Only the ring follows it, since the rows of the logs would move. */
+/**
+ * Returns the server that the user is pointing at as a subject, or `null`. Only the diagram of the cluster
+ * uses it, since a new subject would move the rows of the logs.
+ */
 export function usePointedSubject(): PictureSubject | null {
   const { server } = useStore(pointedServerStore)
   return useMemo(() => (server === null ? null : toSubject(highlightServers(server))), [server])
 }
 
 /**
- * Returns what the picture of the current run is about: the subject of a lesson's step, what the caption of a step
- * button's step tells, or else the event at which playback is paused, with the entries that its deciding rule compares.
+ * Returns the subject of the current run's pictures. At a lesson's step, it is the step's subject. While the
+ * user is stepping, it is what the caption describes. Otherwise, it is the event at which playback is paused.
+ * Outside a step, it also has the log entries compared by the rule of Raft that decided the last event.
  */
 export function useSubject(): PictureSubject {
   const run = useRun()
   const step = useCurrentStep()
   const evidence = useLessonState((state) => getCurrentStep(state)?.claims.happened)
-  const stage = useLessonState(({ attempt, isAnswerRevealed }) => {
+  const questionPhase = useLessonState(({ attempt, isAnswerRevealed }) => {
     if (attempt?.phase === 'trying' || attempt?.phase === 'showing') return 'attempt'
     return isAnswerRevealed ? 'outcome' : 'question'
   })
   const isAtStep = useIsAtStep()
-  // A stage has marks of its own, and those of its whole event would show too much.
+  // A *stage* is one part of a command or log repair, such as the deletion, and one event can have several.
+  // When paused at a stage, do not highlight the whole event, which would show more than that part.
   const isAtStage = useRunState(
     ({ playing, stage }) =>
       !playing && (stage !== undefined || run.player.getMoment()?.stages.some(isStageCurrent) === true),
   )
-  const record = useRunState(({ frame, playing, stepping }) => {
+  const pausedAtFact = useRunState(({ frame, playing, stepping }) => {
     if (playing || stepping !== null || frame === null || isAtStep || isAtStage) return null
-    const found = findCaptionFact(run.records.facts, run.records.factsUpTo(frame.eventCount))
-    return found?.event === frame.eventCount - 1 ? found : null
+    const captionFact = findCaptionFact(run.records.facts, run.records.factsUpTo(frame.eventCount))
+    return captionFact?.event === frame.eventCount - 1 ? captionFact : null
   })
   const caption = useRestCaption()
   const rule = useDecidingRule()
-  // The rule is that of the last event, so its entries would mislead if the caption told any other.
-  const isRuleTold = useRunState(
+  // The rule belongs to the last event, so its entries would mislead if the caption described any other
+  // event.
+  const isCaptionAboutLastEvent = useRunState(
     ({ frame }) => caption?.told.every(({ event }) => event + 1 === frame?.eventCount) ?? true,
   )
-  const deciding = isRuleTold && !isAtStage ? rule : null
+  const shownRule = isCaptionAboutLastEvent && !isAtStage ? rule : null
   return useMemo(() => {
     if (isAtStep && step !== undefined) {
-      if (stage === 'attempt') return NO_SUBJECT
-      return (stage === 'outcome' && getOutcomeSubject(step)) || getStepSubject(step, evidence)
+      if (questionPhase === 'attempt') return NO_SUBJECT
+      const outcome = questionPhase === 'outcome' ? getOutcomeSubject(step) : null
+      return outcome ?? getStepSubject(step, evidence)
     }
     const targets = [
-      ...(record === null ? [] : findHighlightTargetsForFact(record.fact)),
-      ...(deciding === null ? [] : listRuleEntries(deciding)),
+      ...(pausedAtFact === null ? [] : findHighlightTargetsForFact(pausedAtFact.fact)),
+      ...(shownRule === null ? [] : listRuleEntries(shownRule)),
     ]
     return { ...toSubject(targets), caption }
-  }, [isAtStep, step, evidence, stage, record, deciding, caption])
+  }, [isAtStep, step, evidence, questionPhase, pausedAtFact, shownRule, caption])
 }
 
-/** Returns what the caption tells while the user is stepping, also on the way, so that a rest keeps the picture that played. */
+/**
+ * Returns what the caption describes while the user is stepping, or else `null`. It is already set while
+ * playback moves toward the rest, so that the picture does not change on arrival.
+ */
 function useRestCaption(): RestCaption | null {
   const { player } = useRun()
-  const told = useRunState(
+  const describedFacts = useRunState(
     useShallow(({ playing, stepping }) => {
-      const moment = stepping !== null && stepping !== 'heartbeats' ? player.getMoment() : null
-      const subject =
-        moment &&
-        findCaptionSubject(moment, { schedule: player.currentSchedule, isPaused: !playing, stepping })
+      if (stepping === null || stepping === 'heartbeats') return []
+      const moment = player.getMoment()
+      if (moment === null) return []
+      const subject = findCaptionSubject(moment, {
+        schedule: player.currentSchedule,
+        isPaused: !playing,
+        stepping,
+      })
       return subject === null ? [] : listDescribedFacts(subject)
     }),
   )
-  return useMemo(() => toRestCaption(told, player.currentSchedule), [told, player])
+  return useMemo(() => toRestCaption(describedFacts, player.currentSchedule), [describedFacts, player])
 }
 
-/** Whether playback has come to rest after a step button's step, at a lesson's step, or in an attempt at its goal. */
+/** Whether playback is paused after stepping, at a lesson's step, or in an attempt at that step's goal. */
 export function useIsAtRest(): boolean {
   const isPaused = useRunState(({ playing }) => !playing)
   const isStepping = useRunState(({ stepping }) => stepping !== null)
