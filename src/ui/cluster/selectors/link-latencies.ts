@@ -1,4 +1,6 @@
-// The latencies that single links have been given, as the ring and the settings show them.
+// Looks up the network settings of one link between two servers, for the diagram of the cluster and the
+// settings panel. Each direction of a link either has settings of its own (an override), or inherits the
+// cluster's.
 
 import type { ServerId } from '#core/base/ids.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
@@ -15,7 +17,10 @@ export type LinkSource = Pick<Frame, 'links' | 'settings' | 'topology'>
 export const findLinkOverride = ({ links }: LinkSource, from: ServerId, to: ServerId) =>
   links.find((link) => link.from === from && link.to === to)?.settings ?? null
 
-/** Returns what applies to a link without settings of its own: the cluster's, with the latency between its sites. */
+/**
+ * Returns what applies to a link without settings of its own: the cluster's, with the latency between its
+ * servers' sites.
+ */
 export function getInheritedLinkSettings(
   source: LinkSource,
   from: ServerId,
@@ -30,14 +35,18 @@ export function getInheritedLinkSettings(
 export const haveSameFaultRates = (a: NetworkLinkSettings, b: NetworkLinkSettings): boolean =>
   a.loss === b.loss && a.duplicate === b.duplicate && a.reorder === b.reorder
 
-/** Returns the latency of one direction of a link, or `null` if it is inherited or only its fault rates were changed. */
+/**
+ * Returns the latency that one direction of a link was given. Returns `null` if it has no override, or if its
+ * override changes only the fault rates and repeats the inherited latency.
+ */
 export function findOwnLatency(source: LinkSource, from: ServerId, to: ServerId): LatencyRange | null {
-  const own = findLinkOverride(source, from, to)
-  if (own === null) return null
+  const override = findLinkOverride(source, from, to)
+  if (override === null) return null
   const inherited = getInheritedLinkSettings(source, from, to)
-  const { latencyMin, latencyMax } = own
-  const isSame = latencyMin === inherited.latencyMin && latencyMax === inherited.latencyMax
-  return isSame && !haveSameFaultRates(own, inherited) ? null : { latencyMin, latencyMax }
+  const { latencyMin, latencyMax } = override
+  const hasInheritedLatency = latencyMin === inherited.latencyMin && latencyMax === inherited.latencyMax
+  const changesOnlyFaultRates = hasInheritedLatency && !haveSameFaultRates(override, inherited)
+  return changesOnlyFaultRates ? null : { latencyMin, latencyMax }
 }
 
 /** Formats a latency exactly, in milliseconds and without a unit: `25` or `10–20`. */

@@ -1,3 +1,7 @@
+// Works out which servers are members of the cluster, and formats configurations for display. Each server
+// uses the latest configuration in its own log (§6), so during a membership change the servers can disagree.
+// The views then mainly use the configuration of the leader, or else of the most up-to-date server.
+
 import {
   clusterConfiguration,
   findServerWithCurrentMembership,
@@ -31,7 +35,8 @@ function statusSeenBy({ members, leaderState }: ServerView, id: ServerId): Membe
   const isNew = next?.includes(id) === true
   if (isOld && next === null) return 'voter'
   if (isOld && isNew) return 'both'
-  if (isOld || isNew) return isOld ? 'old' : 'new'
+  if (isOld) return 'old'
+  if (isNew) return 'new'
   if (isLearner(members, id)) return 'learner'
   return leaderState?.change?.learners.includes(id) === true ? 'joining' : 'outside'
 }
@@ -47,16 +52,18 @@ export function getMembershipStatus(
   const leaders = listLeaders(servers)
   const source = findServerWithCurrentMembership(servers)
   if (source === null) return { membership: 'voter', countedBy: [] }
+  // First ask the server with the current membership, and any rival leaders.
   const observers = [source, ...leaders.filter((leader) => leader !== source)]
-  const including = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
-  const [first] = including
+  const countingObservers = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
+  const [first] = countingObservers
   if (first !== undefined) {
-    const isDisputed = including.length < observers.length
+    const isDisputed = countingObservers.length < observers.length
     return {
       membership: statusSeenBy(first, server.id),
-      countedBy: isDisputed ? including.map(({ id }) => id) : [],
+      countedBy: isDisputed ? countingObservers.map(({ id }) => id) : [],
     }
   }
+  // None of them counts the server. Its own log may, unless a later configuration has been committed.
   const { index } = server.members
   const isRemoved = observers.some(({ members }) => members.committed && members.index > index)
   const membership = isRemoved ? 'outside' : statusSeenBy(server, server.id)
@@ -74,12 +81,12 @@ export const describeMembershipSource = (server: ServerId, countedBy: readonly S
 export function describeRequiredMajority(servers: readonly ServerView[]): string {
   const source = findServerWithCurrentMembership(servers)
   if (source === null) return ''
-  const others = listLeaders(servers).filter(
+  const rivals = listLeaders(servers).filter(
     (leader) => leader !== source && formatQuorum(leader.members) !== formatQuorum(source.members),
   )
-  if (others.length > 0)
+  if (rivals.length > 0)
     return joinPhrases(
-      ...[source, ...others].map(({ id, members }) =>
+      ...[source, ...rivals].map(({ id, members }) =>
         t(/* id: quorumOfLeader */ '{leader}: {quorum}', {
           leader: formatServerName(id),
           quorum: formatQuorum(members),
@@ -104,7 +111,9 @@ const formatMajority = (set: readonly ServerId[]): string =>
 export const formatServerIdRanges = (set: readonly number[]): string =>
   collapseRanges(set, formatServerName).join(', ')
 
-/** Formats a configuration briefly: `S1–5`, or `1–5+3–7` in joint consensus. Learners follow in parentheses. */
+/**
+ * Formats a configuration briefly: `S1–5`, or `1–5+3–7` in joint consensus. Learners follow in parentheses.
+ */
 export function formatCompactConfiguration({ voters, next, learners }: Configuration): string {
   if (voters.length === 0) return t('none')
   const short = (set: readonly number[]) => collapseRanges(set, String).join()
@@ -112,7 +121,10 @@ export function formatCompactConfiguration({ voters, next, learners }: Configura
   return learners === undefined ? voting : `${voting}(${short(learners)})`
 }
 
-/** Returns the text in a configuration entry's cell. Two sets of members would look like a sum, so they are left out. */
+/**
+ * Returns the text in a configuration entry's cell. Two sets of members would look like a sum, so they are
+ * left out.
+ */
 export const formatConfigurationLabel = (configuration: Configuration): string =>
   configuration.next === null ? formatCompactConfiguration(configuration) : t('old+new')
 
@@ -122,17 +134,20 @@ export const formatEntryInFull = (payload: EntryPayload): string =>
     ? formatCompactConfiguration(payload.configuration)
     : formatEntryPayload(payload)
 
-/** Collapses three or more consecutive IDs into a range. */
-function collapseRanges(set: readonly number[], name: (id: number) => string): string[] {
-  const parts: string[] = []
-  for (let i = 0; i < set.length; ) {
-    let end = i
-    while (set[end + 1] === (set[end] ?? 0) + 1) end++
-    const run = set.slice(i, end + 1).map(name)
-    parts.push(...(run.length > 2 ? [`${run[0]}–${run.at(-1)}`] : run))
-    i = end + 1
+/**
+ * Formats sorted IDs, with three or more consecutive ones as a range: 1, 2, 3, 5, 6 gives `1–3`, `5`, `6`.
+ */
+function collapseRanges(ids: readonly number[], format: (id: number) => string): string[] {
+  const runs: number[][] = []
+  for (const id of ids) {
+    const lastRun = runs.at(-1)
+    if (lastRun?.at(-1) === id - 1) lastRun.push(id)
+    else runs.push([id])
   }
-  return parts
+  return runs.flatMap((run) => {
+    const names = run.map(format)
+    return names.length > 2 ? [`${names[0]}–${names.at(-1)}`] : names
+  })
 }
 
 /**

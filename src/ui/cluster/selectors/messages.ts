@@ -1,7 +1,11 @@
+// Questions that the views ask about messages and about the replies to clients. A `Frame` is the cluster's
+// state at one point of a run, and a *fact* is the simulator's record of something that happened in an event.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ClientId } from '#core/base/ids.ts'
 import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
@@ -22,7 +26,9 @@ export const isStaleRead = (
     (fact) => fact.kind === 'ClientAnswered' && fact.client === client && fact.stale,
   )
 
-/** Whether a client gave up an operation because a server replied that its session had expired (Thesis §6.3). */
+/**
+ * Whether a client gave up an operation because a server replied that its session had expired (Thesis §6.3).
+ */
 export const wasSessionExpired = (facts: readonly FactRecord[], operation: ClientOperation): boolean =>
   operation.state === 'given up' &&
   listCauseFacts(facts, operation).some(({ kind }) => kind === 'ClientLostSession')
@@ -33,11 +39,16 @@ function listCauseFacts(facts: readonly FactRecord[], { cause }: ClientOperation
   return facts.slice(countBefore(cause), countBefore(cause + 1)).map(({ fact }) => fact)
 }
 
-/** Returns how far a message has traveled, from 0 to 1, at simulated time `now` (µs). */
+/**
+ * Returns how far a message has traveled, from 0 to 1, at simulated time `now` (µs). A message can change
+ * speed in flight. Its current *leg*, at constant speed, began at time `legAt` and at progress `legFrom`.
+ */
 export function messageProgressFraction({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number {
   if (arrivesAt <= legAt) return 1
-  const ofLeg = (now - legAt) / (arrivesAt - legAt)
-  return Math.max(0, Math.min(1, legFrom / 1e6 + (1 - legFrom / 1e6) * ofLeg))
+  const legStart = legFrom / MESSAGE_PROGRESS_AT_ARRIVAL
+  const shareOfLeg = (now - legAt) / (arrivesAt - legAt)
+  const fraction = legStart + (1 - legStart) * shareOfLeg
+  return Math.max(0, Math.min(1, fraction))
 }
 
 /** Lists the messages that are in flight or queued at a paused server. */

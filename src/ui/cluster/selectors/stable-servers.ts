@@ -3,8 +3,8 @@ import type { RunState } from '#engine/client/run/state.ts'
 import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /**
- * Returns a selector for the frame's servers that keeps its previous result if only timers changed. Views
- * that show no timers use it to avoid re-rendering on every heartbeat.
+ * Returns a store selector for the displayed servers. It keeps returning the same array as long as only their
+ * timers change. Views that show no timers use it to avoid re-rendering on every heartbeat.
  */
 export function useServersSelectorIgnoringTimers(): (state: RunState) => readonly ServerViewModel[] {
   const previous = useRef<readonly ServerViewModel[]>([])
@@ -25,7 +25,10 @@ const TIMER_FIELDS: ReadonlySet<Key> = new Set([
   'retryDue',
 ])
 
-/** Shallowly compares servers or peers, ignoring timer fields. Relies on frames reusing unchanged objects. */
+/**
+ * Compares two lists of servers, or of a server's peers, ignoring timer fields. Other fields are compared by
+ * identity, which works because each new state of the cluster reuses the objects that did not change.
+ */
 export const areServersEqualIgnoringTimers = (
   a: readonly (ServerViewModel | PeerViewModel)[],
   b: typeof a,
@@ -35,6 +38,10 @@ export const areServersEqualIgnoringTimers = (
 
 function isEqualIgnoringTimers(a: Partial<ServerViewModel & PeerViewModel>, b: typeof a): boolean {
   let key: Key
-  for (key in a) if (a[key] !== b[key] && key !== 'peers' && !TIMER_FIELDS.has(key)) return false
+  for (key in a) {
+    if (a[key] === b[key]) continue
+    // Peers have timers of their own, so they are compared separately below.
+    if (key !== 'peers' && !TIMER_FIELDS.has(key)) return false
+  }
   return areServersEqualIgnoringTimers(a.peers ?? [], b.peers ?? [])
 }

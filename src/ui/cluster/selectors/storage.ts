@@ -1,7 +1,14 @@
+// Helpers for the views that show what a server stores: its log on disk, its snapshot and its key-value
+// store.
+
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 
-/** Returns the index of a server's last entry that is on its disk, and so would survive a crash. */
+/**
+ * Returns the index of a server's last entry that is on its disk, and so would survive a crash. Later entries
+ * may still be in the page cache (`cache`) or in a write in progress (`writing`). With neither, the whole log
+ * is on disk.
+ */
 export const getLastIndexOnDisk = ({
   cache,
   writing,
@@ -9,7 +16,7 @@ export const getLastIndexOnDisk = ({
 }: Pick<ServerViewModel, 'cache' | 'writing' | 'lastIndex'>): number =>
   cache?.syncedIndex ?? writing?.durableIndex ?? lastIndex
 
-/** Whether a server's snapshot covers the entry at `index`. If the entry is in the log, it is being retained. */
+/** Whether a server's snapshot covers the entry at `index` (§7). The log may still keep a covered entry. */
 export const isCoveredBySnapshot = (
   { snapshot }: Pick<ServerViewModel, 'snapshot'>,
   index: number,

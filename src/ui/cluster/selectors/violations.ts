@@ -1,3 +1,6 @@
+// When a run violates a safety property, such as Log Matching (Figure 3), the pictures mark the servers and
+// log entries at fault. This file says which ones those are.
+
 import { unreachable } from '#core/base/assert.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 
@@ -31,18 +34,21 @@ export function logIndexesInViolation(violation: SafetyViolation): readonly numb
 }
 
 /**
- * Returns the IDs of the servers to mark for a violation: the offender, and any that is in conflict with it. A server
- * that only shows what should have been, such as the one that committed an entry which a leader lacks, is left out.
+ * Returns the IDs of the servers to mark for a violation: the offender, and any that is in conflict with it.
+ * A server that only shows what should have been, such as the one that committed an entry which a leader
+ * lacks, is left out.
  */
 export function serversInViolation(violation: SafetyViolation): readonly number[] {
+  // The offender is listed first. In these two cases, the others are only witnesses: the server that
+  // committed the entry, or one that used to have a conflicting entry (`isPast`).
   const hasWitness =
     violation.kind === 'LeaderCompleteness' || (violation.kind === 'LogMatching' && violation.isPast)
   return hasWitness ? violation.servers.slice(0, 1) : [...new Set(violation.servers)]
 }
 
 /**
- * Returns the indexes to mark in one server's log, which may be too short to have them. If a committed entry is not
- * on a majority, its place is also marked in each voter that lacks it.
+ * Returns the indexes to mark in one server's log, which may be too short to have them. If a committed entry
+ * is not on a majority, its place is also marked in each voter that lacks it.
  */
 export function logIndexesToMark(violation: SafetyViolation | null, server: number): readonly number[] {
   if (violation === null) return []
