@@ -1,4 +1,5 @@
-// Which one-click buttons the action bar shows, and what each of them does. The view adds their labels.
+// The action bar offers one-click buttons such as Send, Crash the leader and Split. This file decides which
+// of them fit the cluster's current state (its `Frame`), and what each one does. The view adds their labels.
 
 import type { ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
@@ -17,7 +18,7 @@ export type BarButton =
   | { readonly kind: 'sendTo'; readonly server: ServerId }
   /** Sends a new command to the leader of the larger side of a partition, once it has one. */
   | { readonly kind: 'sendToMajority' }
-  /** Always in the More menu. It also has a button once there is room for one; see `findInterruptedCommand`. */
+  /** Sends an unanswered command again. The view decides whether this is a button or only a menu item. */
   | { readonly kind: 'retry'; readonly command: KeyValueCommand }
   | { readonly kind: 'crashLeader' }
   | { readonly kind: 'restart'; readonly server: ServerId }
@@ -25,27 +26,31 @@ export type BarButton =
   | { readonly kind: 'heal' }
 
 /**
- * Lists the buttons that fit a moment, from left to right. A button with nothing to act on is listed too, and does
- * nothing. The bar keeps those of the latest intervention.
+ * Lists the buttons for a state of the cluster, from left to right. A button with nothing to act on is listed
+ * too, and does nothing. The bar calls this once per intervention, so that its buttons do not move while the
+ * run plays.
  */
 export function listBarButtons(frame: Frame, scenario: Scenario): BarButton[] {
-  const down = findServerToRestart(frame, scenario)
+  const crashedServer = findServerToRestart(frame, scenario)
   return [
     ...listSendButtons(frame),
-    ...(down === null ? [] : [{ kind: 'restart', server: down } as const]),
+    ...(crashedServer === null ? [] : [{ kind: 'restart', server: crashedServer } as const]),
     { kind: 'crashLeader' },
     { kind: frame.cuts.length > 0 ? 'heal' : 'split' },
   ]
 }
 
 function listSendButtons(frame: Frame): BarButton[] {
-  const cutOff = findCutOffLeader(frame)
-  if (cutOff !== null) return [{ kind: 'sendTo', server: cutOff }, { kind: 'sendToMajority' }]
+  const cutOffLeader = findCutOffLeader(frame)
+  if (cutOffLeader !== null) return [{ kind: 'sendTo', server: cutOffLeader }, { kind: 'sendToMajority' }]
   const command = findOfferedRetry(frame)
   return command === null ? [{ kind: 'send' }] : [{ kind: 'send' }, { kind: 'retry', command }]
 }
 
-/** Does what a button says, as one undoable edit. It may first have to wait; see `requestQuickAction`. */
+/**
+ * Performs a button's action, as one undoable edit. The action may first wait, for example for a leader to be
+ * elected.
+ */
 export function pressBarButton(run: Run, button: BarButton): void {
   if (button.kind === 'sendTo') sendCommand(run, button.server)
   else if (button.kind === 'restart') addIntervention(run, { kind: 'Restart', server: button.server })

@@ -1,3 +1,5 @@
+// The Algorithm panel lists Raft's rules, and the user can set a breakpoint on any of them, as in a debugger.
+
 import { getRuleSectionTitle } from '#content/algorithm/rule-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -16,7 +18,10 @@ export function toggleBreakpoint(run: Run, rule: RuleId): void {
   })
 }
 
-/** Shows a toast while playback rests at a breakpoint, because the Algorithm panel may not be on screen. */
+/**
+ * Starts showing a toast whenever playback is stopped at a breakpoint, because the Algorithm panel may not be
+ * on screen. The toast is removed when playback moves on. Only the first call for a run subscribes.
+ */
 const announceBreakpointHits = memoizePerRun((run) => {
   let toast: ToastMessage | null = null
   run.state.subscribe(({ ruleStop }, before) => {
@@ -29,6 +34,8 @@ const announceBreakpointHits = memoizePerRun((run) => {
         action,
       }
       setToast(toast)
-    } else if (uiStore.getState().toast === toast) setToast(null)
+    } else if (uiStore.getState().toast === toast) {
+      setToast(null)
+    }
   })
 })

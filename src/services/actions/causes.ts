@@ -1,13 +1,19 @@
+// Opens and closes the list behind the "Why?" button, which shows the earlier events that caused an event.
+
 import { createStore } from 'zustand/vanilla'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { CauseTopic } from '#engine/protocol/protocol.ts'
 import { pausePlayback } from './playback.ts'
 
-/** The open list of causes behind "Why?". */
+/** What an open list of causes explains. */
 export interface OpenCauseList {
-  /** The index of the event to explain, or `null` until the view has chosen the one in its caption. */
+  /**
+   * The index of the event to explain, or `null` until the view has filled in the event that the caption
+   * describes.
+   */
   readonly event: number | null
+  /** Whether to explain the event itself, a safety violation in it, or why a quorum is missing. */
   readonly topic: CauseTopic
   /** Where the playhead was when the list opened. */
   readonly position: StoredPosition
@@ -17,8 +23,9 @@ export interface OpenCauseList {
 export const getCauseListStore = memoizePerRun((run) => {
   const store = createStore<{ readonly list: OpenCauseList | null }>(() => ({ list: null }))
   run.state.subscribe(({ playing, frame }, before) => {
-    if (store.getState().list !== null && (playing || frame?.epoch !== before.frame?.epoch))
-      store.setState({ list: null })
+    // A frame's epoch is the revision number of the scenario that it was simulated from.
+    const wasEdited = frame?.epoch !== before.frame?.epoch
+    if (store.getState().list !== null && (playing || wasEdited)) store.setState({ list: null })
   })
   return store
 })
@@ -32,7 +39,7 @@ export function toggleCauseList(run: Run, event: number | null = null, topic?: C
 
 /**
  * Pauses and opens the list of causes.
- * @param event The index of the event to explain. Defaults to the one in the caption after pausing.
+ * @param event The index of the event to explain. `null` means the event that the caption describes.
  */
 export function openCauseList(run: Run, event: number | null, topic: CauseTopic = 'event'): void {
   pausePlayback(run)

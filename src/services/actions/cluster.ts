@@ -1,3 +1,10 @@
+// What the user can do to the simulated cluster: crash and restart servers, force a timeout, cut links and
+// change the membership. Each action adds interventions (timed outside actions) to the scenario's script at
+// the displayed position. The `whyCannot…` functions explain to the user why an action is unavailable.
+//
+// Actions read the cluster's state, its `Frame`, through `run.withSettledFrame`, which waits for any seek to
+// finish. Server IDs start at 1, so server `id` is `servers[id - 1]`.
+
 import { greatest } from 'd3-array'
 import { isWriteStranded } from '#analysis/queries/clients.ts'
 import { currentLeader } from '#analysis/queries/cluster.ts'
@@ -27,16 +34,15 @@ export function crashOrRestartServer(run: Run, id: number): void {
 }
 
 /**
- * Crashes servers, as one undoable edit. If playback shows that one of them has appended a command and not yet sent it,
- * the crash comes before those messages leave, so they are dropped. A message that is drawn in flight still arrives.
+ * Crashes servers, as one undoable edit. If playback shows that one of them has appended a command and not
+ * yet sent it, the crash comes before those messages leave, so they are dropped. A message that is drawn in
+ * flight still arrives.
  */
 export function crashServers(run: Run, ids: readonly ServerId[]): void {
-  run.withSettledFrame(({ inFlightMessages, eventCount }) => {
-    // A goal that allows a crash need not allow dropping messages.
-    const isBeforeSending =
-      run.player.getMoment()?.position.stage === 'append' && getPlaybackStatus(run) !== 'pausedByGoal'
-    const leaving = isBeforeSending ? inFlightMessages.filter(({ cause }) => cause === eventCount - 1) : []
-    const unsent = leaving.filter(({ message }) => ids.some((id) => id === message.from))
+  run.withSettledFrame((frame) => {
+    const unsent = listUnsentMessages(run, frame).filter(({ message }) =>
+      ids.some((id) => id === message.from),
+    )
     addInterventions(run, [
       ...unsent.map(({ name }) => ({ kind: 'Drop', message: name }) as const),
       ...ids.map((server) => ({ kind: 'Crash', server }) as const),
@@ -45,8 +51,20 @@ export function crashServers(run: Run, ids: readonly ServerId[]): void {
 }
 
 /**
- * Drops the messages in flight that a server has sent, as if they had never left it, and crashes it unless it is
- * already down. This is one undoable edit.
+ * Lists the messages that the simulation has sent but that playback has not shown leaving yet. A leader
+ * appends a command and sends it in one event, which playback shows in stages, starting with `append`.
+ */
+function listUnsentMessages(run: Run, { inFlightMessages, eventCount }: Frame): Frame['inFlightMessages'] {
+  const isBeforeSending = run.player.getMoment()?.position.stage === 'append'
+  // A lesson's goal may allow crashes but forbid dropping messages, so during a goal a crash drops none.
+  if (!isBeforeSending || getPlaybackStatus(run) === 'pausedByGoal') return []
+  const lastEventIndex = eventCount - 1
+  return inFlightMessages.filter(({ cause }) => cause === lastEventIndex)
+}
+
+/**
+ * Drops the messages in flight that a server has sent, as if they had never left it, and crashes it unless it
+ * is already down. This is one undoable edit.
  */
 export function crashServerAndDropMessages(run: Run, id: ServerId | 'leader'): void {
   run.withSettledFrame(({ servers, inFlightMessages }) => {
@@ -55,7 +73,7 @@ export function crashServerAndDropMessages(run: Run, id: ServerId | 'leader'): v
     const interventions: Intervention[] = inFlightMessages
       .filter(({ message }) => message.from === server.id)
       .map(({ name }) => ({ kind: 'Drop', message: name }))
-    // The crash comes last, so that the caption is about it.
+    // The crash comes last, so that the caption describes the crash rather than a dropped message.
     if (server.state !== 'down') interventions.push({ kind: 'Crash', server: server.id })
     if (interventions.length > 0) addInterventions(run, interventions)
   })
@@ -64,13 +82,9 @@ export function crashServerAndDropMessages(run: Run, id: ServerId | 'leader'): v
 /** Crashes every server that is up or paused at the same instant, as one undoable edit. */
 export function crashAllServers(run: Run): void {
   run.withSettledFrame(({ servers }) => {
-    const running = servers.filter(({ state }) => state !== 'down')
-    if (running.length === 0) showToast(t('Every server is already down.'))
-    else
-      crashServers(
-        run,
-        running.map(({ id }) => id),
-      )
+    const runningIds = servers.filter(({ state }) => state !== 'down').map(({ id }) => id)
+    if (runningIds.length === 0) showToast(t('Every server is already down.'))
+    else crashServers(run, runningIds)
   })
 }
 
@@ -114,8 +128,10 @@ export function triggerElectionTimeout(run: Run, id: number): void {
 
 /** Whether all links to and from server `id` are cut. */
 export function isServerIsolated(frame: Frame, id: number): boolean {
-  const others = frame.servers.length - 1
-  return others > 0 && frame.cuts.filter(([from, to]) => from === id || to === id).length === 2 * others
+  const peerCount = frame.servers.length - 1
+  // A cut has a direction, so it takes two to separate the server from one peer.
+  const cutCount = frame.cuts.filter(([from, to]) => from === id || to === id).length
+  return peerCount > 0 && cutCount === 2 * peerCount
 }
 
 /** Cuts all links of server `id`. If it is already isolated, heals the whole network instead. */
@@ -140,17 +156,16 @@ export function getLinkCut(cuts: Frame['cuts'], [a, b]: ServerPair): LinkCut {
 export function setLinkCut(run: Run, link: ServerPair, wanted: LinkCut): void {
   run.withSettledFrame((frame) => {
     const current = getLinkCut(frame.cuts, link)
-    const [a, b] = link
-    const changes = (
-      [
-        ['forward', a, b],
-        ['backward', b, a],
-      ] as const
-    ).flatMap(([direction, from, to]) => {
-      const covers = (cut: LinkCut) => cut === 'both' || cut === direction
-      return covers(wanted) === covers(current)
-        ? []
-        : [{ kind: covers(wanted) ? 'Cut' : 'Mend', from, to } as const]
+    const [first, second] = link
+    const directions = [
+      { direction: 'forward', from: first, to: second },
+      { direction: 'backward', from: second, to: first },
+    ] as const
+    const changes = directions.flatMap(({ direction, from, to }): Intervention[] => {
+      const isCut = current === 'both' || current === direction
+      const shouldBeCut = wanted === 'both' || wanted === direction
+      if (isCut === shouldBeCut) return []
+      return [{ kind: shouldBeCut ? 'Cut' : 'Mend', from, to }]
     })
     if (changes.length > 0) addInterventions(run, changes)
   })
@@ -257,14 +272,15 @@ export type MembershipRequest = Extract<
 >
 
 /**
- * Makes the client send a membership request. A leader holds it until it has committed an entry from its own term
- * (the 2015 erratum). If no such entry is coming, this sends a command first, and says why.
- * A server that the request creates during a partition joins one side of it.
+ * Makes the client send a membership request. A leader delays such a request until it has committed an entry
+ * from its own term (the 2015 erratum to the thesis). If no such entry is coming, this sends a command first,
+ * and explains why in a toast. A server that the request creates during a partition joins one side of the
+ * partition.
  */
 export function addMembershipRequest(run: Run, request: MembershipRequest): void {
   run.withSettledFrame((frame) => {
     const interventions = [request, ...extendPartition(frame, listServersAddedBy(request))]
-    if (!wouldHoldMembershipChanges(frame)) return addInterventions(run, interventions)
+    if (!wouldDelayMembershipChanges(frame)) return addInterventions(run, interventions)
     const command = suggestCommand(run.state.getState().scenario)
     showToast(
       t('A new leader must commit an entry before it changes the members, so {command} is sent first.', {
@@ -277,18 +293,19 @@ export function addMembershipRequest(run: Run, request: MembershipRequest): void
 }
 
 /**
- * Returns the interventions that put the new servers among `added` on the side of the partition with the most running
- * servers. A server starts with all its links working, so it would otherwise connect the sides.
+ * Returns the interventions that put the new servers among `added` on the side of the partition with the most
+ * running servers. A server starts with all its links working, so it would otherwise connect the sides.
  */
 function extendPartition(frame: Frame, added: readonly ServerId[]): Intervention[] {
   const { servers, cuts, topology } = frame
   const created = added.filter((id) => id > servers.length)
   const sides = getSides(frame)
-  const joined = greatest(sides, (side) => side.filter((id) => servers[id - 1]?.state === 'up').length)
-  // While a site is disconnected, a new server's own site decides its side, and a partition would reconnect the site.
-  if (created.length === 0 || joined === undefined || topology.disconnected.length > 0) return []
-  const groups = sides.map((side) => (side === joined ? [...side, ...created] : side))
-  // A partition replaces all cuts, so those within a side are made again.
+  const largestSide = greatest(sides, (side) => side.filter((id) => servers[id - 1]?.state === 'up').length)
+  // While a site (a data center) is disconnected, a new server's site decides which side it is on. A new
+  // partition would also reconnect that site.
+  if (created.length === 0 || largestSide === undefined || topology.disconnected.length > 0) return []
+  const groups = sides.map((side) => (side === largestSide ? [...side, ...created] : side))
+  // A partition replaces all existing cuts, so the cuts between servers on the same side must be repeated.
   const innerCuts = cuts.filter((cut) => sides.some((side) => cut.every((id) => side.includes(id))))
   return [
     { kind: 'Partition', groups },
@@ -296,26 +313,32 @@ function extendPartition(frame: Frame, added: readonly ServerId[]): Intervention
   ]
 }
 
-const wouldHoldMembershipChanges = (frame: Frame): boolean =>
+const wouldDelayMembershipChanges = (frame: Frame): boolean =>
   frame.settings.changeAfterOwnEntry && lacksEntryOfOwnTerm(frame)
 
-/** Whether the leader, or else the next one, has no entry from its own term, and nothing is about to give it one. */
+/**
+ * Whether the leader (or the next leader, if there is none) has no entry from its own term, and is not about
+ * to get one from a no-op, from the automatic workload or from a pending write.
+ */
 export function lacksEntryOfOwnTerm(frame: Frame): boolean {
   const { servers, clients, settings, end } = frame
   if (end !== null || settings.noOp || settings.clientRate > 0) return false
   const leader = currentLeader(servers)
   if (leader !== null && leader.lastTerm === leader.currentTerm) return false
-  const willReachLeader = (write: ClientOperation) =>
-    !write.once ||
-    (write.server === leader?.id && write.entry === undefined && !isWriteStranded(write, frame))
+  const willReachLeader = (write: ClientOperation) => {
+    const isRetriedUntilAnswered = !write.once
+    if (isRetriedUntilAnswered) return true
+    const isAppended = write.entry !== undefined
+    return write.server === leader?.id && !isAppended && !isWriteStranded(write, frame)
+  }
   return !clients.some(({ open }) =>
     open.filter(({ command }) => command.kind === 'Put').some(willReachLeader),
   )
 }
 
 /**
- * Starts an empty server, asks the leader to add it as a voter or a permanent learner, and selects it. Shows a
- * toast if the cluster is full.
+ * Starts an empty server, asks the leader to add it as a voter or a permanent learner, and selects it. Shows
+ * a toast if the cluster is full.
  */
 export function addServerToCluster(run: Run, as: 'voter' | 'learner' = 'voter'): void {
   run.withSettledFrame((frame) => {

@@ -1,3 +1,10 @@
+// Undoable edits of the scenario that a run simulates. The most common edit adds an intervention (an outside
+// action such as a crash) to the scenario's script at the displayed position, which replaces the run's
+// future.
+//
+// A position is a simulated time `at`, and the number of events at that time that have already run, `skip`. A
+// scenario can also have steps: pages of explanation that are each tied to a position.
+
 import { type Draft, produceWithPatches } from 'immer'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -5,6 +12,8 @@ import { MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import {
   afterEventsAt,
+  type ExactPosition,
+  getWorldPosition,
   type RunPosition,
   type StoredPosition,
   toRunPosition,
@@ -36,8 +45,10 @@ export function addInterventions(run: Run, interventions: readonly Intervention[
 function insertInterventions(run: Run, frame: Frame, added: readonly Intervention[]): void {
   const { scenario } = run.state.getState()
   if (frame.end !== null) return
+  // `scriptDone` counts the items of the script that have already run.
   const pending = scenario.script.slice(frame.scriptDone)
-  // Initial settings apply even before their event, so they are not part of the future that an edit replaces.
+  // A settings change at time 0 is in effect even before its event has run, so it is kept, ahead of the new
+  // items.
   const interventions = [...pending.filter(isInitialSettingsChange).map(({ act }) => act), ...added]
   const future = pending.filter((item) => !isInitialSettingsChange(item))
   if (frame.scriptDone + interventions.length > MAX_SCRIPT_LENGTH) {
@@ -51,24 +62,28 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
       'bad',
     )
   }
-  const at = Math.floor(run.player.now) as Micros
-  const skip = frame.at === at ? frame.eventCountNow : 0
-  editScenario(run, { at, skip }, { at, skip: skip + interventions.length }, (draft) => {
+  const now = Math.floor(run.player.now) as Micros
+  const position = getWorldPosition({ now: frame.at, eventCountNow: frame.eventCountNow }, now)
+  const { at, skip } = position
+  const positionAfter = { at, skip: skip + interventions.length }
+  editScenario(run, position, positionAfter, (draft) => {
     const { script } = draft
     const later = run.keepsLaterInterventions ? shiftByEvents(future, at, interventions.length) : []
     const items = [...interventions.map((act, i) => ({ at, skip: skip + i, act })), ...later]
     script.splice(frame.scriptDone, script.length, ...(items as typeof script))
-    draft.steps = truncateSteps(scenario.steps, { at, skip }) as typeof draft.steps
+    draft.steps = truncateSteps(scenario.steps, position) as typeof draft.steps
   })
   if (run.keepsLaterInterventions) return
-  // A toast would cover the slide. A lesson offers its own way back, and elsewhere Undo works as always.
+  // Tell the user what the edit has discarded, except in a presentation, where a toast would cover the slide.
   if (isPresenting()) return
   if (future.length > 0) notifyReplaced(run, future.length)
   else if (run.state.getState().scenario.steps.length < scenario.steps.length)
     showUndoToast(run, t('Your change removed the later steps.'))
 }
 
-/** Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them. */
+/**
+ * Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them.
+ */
 const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number): readonly ScriptItem[] =>
   items.map((item) => (item.at === time ? { ...item, skip: item.skip + count } : item))
 
@@ -76,13 +91,12 @@ const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number
  * Removes the steps that come after a newly inserted intervention. A step at the same position is kept,
  * and shows the state just before the intervention.
  */
-function truncateSteps(
-  steps: readonly ScenarioStep[],
-  { at, skip }: { at: Micros; skip: number },
-): readonly ScenarioStep[] {
+function truncateSteps(steps: readonly ScenarioStep[], { at, skip }: ExactPosition): readonly ScenarioStep[] {
+  // A step with a `null` skip comes after all events at its time. Pin it down, or it would include the new
+  // events.
   return steps
-    .filter((step) => step.at < at || (step.at === at && (step.skip ?? skip) <= skip))
     .map((step) => (step.at === at && step.skip === null ? { ...step, skip } : step))
+    .filter((step) => step.at < at || (step.at === at && step.skip !== null && step.skip <= skip))
 }
 
 function notifyReplaced(run: Run, count: number): void {
@@ -104,13 +118,13 @@ function showUndoToast(run: Run, text: string): void {
 
 /** Renames the run's scenario, as an undoable edit. */
 export function renameScenario(run: Run, name: string): void {
-  // A name does not depend on the position, so it need not wait for a seek, which may be long.
+  // Unlike other edits, renaming does not wait for a seek to finish, because a name has no position.
   run.afterQueuedActions(() => {
     const { frame, scenario, positionAfterEdit, seekProgress } = run.state.getState()
     if (frame === null || name === scenario.name) return
-    // Undo must not return to the target of a seek that may never finish.
-    const loading = seekProgress === null ? positionAfterEdit : afterEventsAt(seekProgress.time)
-    const here = run.isCurrentFrame(frame) ? run.player.currentPosition(frame) : loading
+    // During a long seek, undo returns to how far the seek has got, since its target may never be reached.
+    const positionWhileLoading = seekProgress === null ? positionAfterEdit : afterEventsAt(seekProgress.time)
+    const here = run.isCurrentFrame(frame) ? run.player.currentPosition(frame) : positionWhileLoading
     const recipe = (draft: Draft<Scenario>) => {
       draft.name = name
     }
@@ -144,11 +158,12 @@ export function editScenario(
   joins = false,
 ): void {
   const [, patches] = produceWithPatches(run.state.getState().scenario, recipe)
-  const change = { patches, before: toTimePosition(before), after: toTimePosition(after) }
+  const change = { patches, before: pickPosition(before), after: pickPosition(after) }
   commitOperation(run, joins ? { ...change, joins } : change, seekTarget)
 }
 
-const toTimePosition = ({ at, skip }: StoredPosition): StoredPosition => ({ at, skip })
+/** Copies only a position's own fields, since a caller may pass a larger object that extends it. */
+const pickPosition = ({ at, skip }: StoredPosition): StoredPosition => ({ at, skip })
 
 /** Undoes the last scenario edit, if any, and seeks to where it was made. */
 export const undoEdit = (run: Run): void => run.afterQueuedActions(() => commitOperation(run, 'undo'))
@@ -159,6 +174,7 @@ export const redoEdit = (run: Run): void => run.afterQueuedActions(() => commitO
 export const replayEditOperation = (run: Run, operation: EditOperation): void =>
   commitOperation(run, operation)
 
+/** Applies an edit, undo or redo to the run's history, and simulates the resulting scenario. */
 function commitOperation(run: Run, operation: EditOperation, seekTarget?: RunPosition): void {
   if (!canEditRun(run)) return
   const edits = run.state.getState()

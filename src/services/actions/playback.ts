@@ -1,3 +1,9 @@
+// The playback controls of a run: play, pause, speed, seeking, and jumping to the next event of some kind.
+//
+// *Stepping* is what the ‹ and › buttons do. It moves between *rests*, the positions at which a caption
+// explains what has just happened. Stepping and the other relative *moves* go through a queue, so that each
+// of several rapid key presses starts where the previous one ended.
+
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -16,7 +22,7 @@ import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts
 import { showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
 
-/** Starts playback, unless the run has ended or has no frame yet. */
+/** Starts playback, unless the run has ended or its first frame (the simulated state) has not arrived. */
 export function resumePlayback(run: Run): void {
   if (run.state.getState().frame?.end === null || run.player.canPlayPastEnd())
     run.state.setState({ playing: true })
@@ -33,8 +39,8 @@ export function setPlaying(run: Run, playing: boolean): void {
 }
 
 /**
- * Plays a run that the user has opened but has not asked to play. It pauses instead if `isWanted` is false or the
- * user prefers reduced motion.
+ * Plays a run that the user has opened but has not asked to play. It pauses instead if `isWanted` is false or
+ * the user prefers reduced motion.
  */
 export function autoplay(run: Run, isWanted = true): void {
   setPlaying(run, isWanted && !prefersReducedMotion())
@@ -43,7 +49,10 @@ export function autoplay(run: Run, isWanted = true): void {
 const prefersReducedMotion = (): boolean =>
   globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false
 
-/** Whether a run plays on, as opposed to being paused or playing one step. Only then should an interruption resume it. */
+/**
+ * Whether a run is playing continuously, as opposed to being paused or stepping to the next rest. Code that
+ * interrupts playback should resume it afterward only if this was true.
+ */
 export function isPlayingOn(run: Run): boolean {
   const { playing, stepping } = run.state.getState()
   return playing && stepping === null
@@ -56,8 +65,9 @@ export function togglePlayback(run: Run): void {
 }
 
 /**
- * Whether a run is playing, and if not, who stopped it. The user pauses to act at exactly that moment, whereas a slide
- * or a goal plays on after the next edit.
+ * Whether a run is playing, and if not, who paused it: the user, a lesson's slide, or a lesson's goal (a task
+ * that waits for the user to act). The user's own pause outlasts an edit, whereas the other two end with the
+ * next edit.
  */
 export type PlaybackStatus = 'playing' | 'pausedByUser' | 'pausedBySlide' | 'pausedByGoal'
 
@@ -65,14 +75,17 @@ export type PlaybackStatus = 'playing' | 'pausedByUser' | 'pausedBySlide' | 'pau
 export const getPlaybackStatus = (run: Run): PlaybackStatus =>
   run.state.getState().playing ? 'playing' : getPausedStatusSource(run).get()
 
-/** Lets whatever controls a run, such as a lesson or another window, supply its status while it is not playing. */
+/**
+ * Lets whatever controls a run, such as a lesson or another window, supply its status while it is not
+ * playing.
+ */
 export function setPausedStatusSource(run: Run, get: () => PlaybackStatus): void {
   getPausedStatusSource(run).get = get
 }
 
 const getPausedStatusSource = memoizePerRun(() => ({ get: (): PlaybackStatus => 'pausedByUser' }))
 
-/** Sets the playback speed, as a multiple of Auto speed. */
+/** Sets the playback speed, as a multiple of the default speed, which is called Auto. */
 export function setPlaybackSpeed(run: Run, autoRate: number): void {
   run.state.setState({ autoRate })
 }
@@ -98,7 +111,10 @@ export function seekToTime(run: Run, at: number): void {
   showTime(run, at)
 }
 
-/** Seeks to a viewing time (ms) of the playback schedule without pausing. Resolves when it is displayed. */
+/**
+ * Seeks without pausing to where playback at Auto speed would be after `viewingMs` milliseconds. Resolves
+ * when that position is displayed.
+ */
 export function seekToViewingTime(run: Run, viewingMs: number): Promise<void> {
   cancelQueuedMoves(run)
   return run.player.seekToViewingTime(viewingMs)
@@ -115,16 +131,18 @@ export function seekToEvent(run: Run, eventCount: number): void {
 }
 
 /**
- * Plays to the next caption and rests there (1), or returns to the previous rest (−1). If nothing more will happen, it
- * plays one round of heartbeats. With reduced motion, it jumps. Resolves once the step has begun.
- * @param compared A run that follows this one's clock, and whose steps count too.
+ * Plays to the next rest and pauses there (1), or jumps back to the previous rest (−1). If nothing more will
+ * happen in the run, it plays one round of heartbeats. If the user prefers reduced motion, it jumps instead
+ * of playing. Resolves once the move has begun.
+ * @param compared A second run that is shown beside this one on the same clock. Stepping stops at its rests
+ * too.
  */
 export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promise<void> {
   const { player, state } = run
   if (isPlayingOn(run)) pausePlayback(run)
-  getAutoResumeState(run).isHeld = false
+  getAutoResumeState(run).resumesAfterEdit = false
   return enqueueMove(run, async (_, isCancelled) => {
-    // A step that is still playing is finished on the way forward, and abandoned on the way back.
+    // If the previous press is still playing to its rest, › skips to that rest first, while ‹ abandons it.
     if (direction === 1 && state.getState().stepping !== null) player.jumpToDestination()
     pausePlayback(run)
     await player.settled()
@@ -138,8 +156,8 @@ export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promi
 }
 
 /**
- * In *What if*, two runs play side by side. Returns the nearer of their rests. Their event counts are unrelated, so rests
- * are compared by time.
+ * In *What if*, two runs play side by side. Returns the nearer of their rests. Their event counts are
+ * unrelated, so rests are compared by time.
  */
 async function findAdjacentRest(
   { run, compared }: { run: Run; compared: Run | undefined },
@@ -148,20 +166,22 @@ async function findAdjacentRest(
   isCancelled: IsCancelled,
 ): Promise<Rest | null> {
   const find = direction === 1 ? findNextRest : findPreviousRest
-  const own = await find(run, from, isCancelled)
-  const other = compared && (await find(compared, { at: from.at }, isCancelled))
-  return other && (own === null || direction * other.at < direction * own.at)
-    ? { kind: other.kind, at: other.at }
-    : own
+  const rest = await find(run, from, isCancelled)
+  const comparedRest = compared && (await find(compared, { at: from.at }, isCancelled))
+  if (!comparedRest) return rest
+  const isComparedNearer = rest === null || direction * comparedRest.at < direction * rest.at
+  return isComparedNearer ? { kind: comparedRest.kind, at: comparedRest.at } : rest
 }
 
 /** Pauses and moves one event forward (1) or backward (−1). */
 export function stepPlaybackByEvent(run: Run, by: 1 | -1): void {
   pausePlayback(run)
   void enqueueMove(run, (eventCount) => {
-    // From inside an event, the way forward leads to its end.
-    const isInside = run.player.seekTarget === null && run.player.getMoment()?.position.stage !== undefined
-    const target = isInside && by === 1 ? eventCount : eventCount + by
+    // Playback can show an event in several stages. Partway through one, `eventCount` already includes that
+    // event, so moving forward only finishes it.
+    const isInsideEvent =
+      run.player.seekTarget === null && run.player.getMoment()?.position.stage !== undefined
+    const target = isInsideEvent && by === 1 ? eventCount : eventCount + by
     void run.player.seek({ kind: 'events', eventCount: Math.max(0, target) })
   })
 }
@@ -202,13 +222,13 @@ export function seekToAdjacentEventOfKind(run: Run, landmark: JumpTarget, direct
     const { eventCount, searchedTo } = response
     if (eventCount !== null) void run.player.seek({ kind: 'events', eventCount })
     else if (direction === -1) showToast(NO_EARLIER_LANDMARK[landmark])
-    else showToast(NO_LATER_LANDMARK[landmark]((searchedTo / 1000).toFixed(0)))
+    else showToast(NO_LATER_LANDMARK[landmark](formatWholeMillis(searchedTo)))
   })
 }
 
 /**
- * Pauses and seeks to the next (1) or previous (−1) event in which a rule takes effect or is broken. Shows a toast
- * if there is none. The search ahead is bounded, so the toast says how far it got.
+ * Pauses and seeks to the next (1) or previous (−1) event in which a rule takes effect or is broken. Shows a
+ * toast if there is none. The search ahead is bounded, so the toast says how far it got.
  */
 export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Promise<void> {
   pausePlayback(run)
@@ -224,11 +244,13 @@ export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Pro
     else
       showToast(
         t('The search stopped at {time} ms without finding an event that triggers this rule.', {
-          time: (searchedTo / 1000).toFixed(0),
+          time: formatWholeMillis(searchedTo),
         }),
       )
   })
 }
+
+const formatWholeMillis = (time: Micros): string => (time / 1000).toFixed(0)
 
 /** Runs a search in the worker to its end. Returns `null` if it is cancelled or the worker fails. */
 async function findEvent(run: Run, query: WorkerRequestParams['find'], isCancelled: IsCancelled) {
@@ -236,13 +258,14 @@ async function findEvent(run: Run, query: WorkerRequestParams['find'], isCancell
     const response = await run.request({ kind: 'find', ...query })
     if (response === null || isCancelled()) return null
     const { eventCount, searchedTo } = response
+    // `'later'` means that the worker ran out of time. Repeating the request continues the search.
     if (eventCount !== 'later') return { eventCount, searchedTo }
   }
 }
 
 /**
- * Pauses and seeks to the event in which a server stored the given log entry. A toast says so, and offers the
- * way back, because an edit from there would discard what followed.
+ * Pauses and seeks to the event in which a server stored the given log entry. A toast reports the rewind and
+ * offers to go back, because an edit at the earlier position would discard everything after it.
  * @param entryLabel The entry's name in that toast.
  */
 export function seekToLogEntryAppend(
@@ -256,15 +279,20 @@ export function seekToLogEntryAppend(
     const response = await run.request({ kind: 'origin', eventCount, server, index })
     const { frame } = run.state.getState()
     if (response === null || frame === null || isCancelled()) return
-    // A second click on the entry must not replace the way back.
-    if (response.event >= 0 && response.event + 1 === eventCount) return
+    // The worker answers −1 for an entry in the initial log, which leads to the position before the first
+    // event.
+    const isInitialEntry = response.event < 0
+    const targetEventCount = response.event + 1
+    // After a second click on the entry, keep the first toast, whose button leads back to the original
+    // position.
+    if (!isInitialEntry && targetEventCount === eventCount) return
     const names = { server: formatNodeName(server), entryLabel }
     const before = run.player.currentPosition(frame)
     const goBack = { label: t('Go back'), run: () => void run.player.seek(toRunPosition(before)) }
-    void run.player.seek({ kind: 'events', eventCount: response.event + 1 })
+    void run.player.seek({ kind: 'events', eventCount: targetEventCount })
     showToastUntilRunChanges(
       run,
-      response.event < 0
+      isInitialEntry
         ? t('{server} had {entryLabel} on its disk from the start.', names)
         : t('Rewound to when {server} stored {entryLabel}.', names),
       goBack,
@@ -284,26 +312,29 @@ export function pauseAtTime(run: Run, at: number): void {
 }
 
 /**
- * Returns whether a queued playback step should be dropped, because the user has since jumped elsewhere or
- * edited the scenario.
+ * Returns whether a queued move should be dropped, because the user has since jumped elsewhere or edited the
+ * scenario.
  */
 type IsCancelled = () => boolean
 
-/** Returns a run's queue of pending playback steps, such as "next event". */
+/**
+ * Returns a run's queue of moves. `last` resolves when all of them are done. `seekCount` grows with each jump
+ * to an absolute position, which cancels the moves that were queued before it.
+ */
 const getMoveQueue = memoizePerRun(() => ({ last: Promise.resolve(), seekCount: 0 }))
 
-/** Drops the playback steps that have been requested but have not begun. Call it before seeking elsewhere. */
+/** Drops the moves that have been requested but have not begun. Call it before seeking elsewhere. */
 export function cancelQueuedMoves(run: Run): void {
   getMoveQueue(run).seekCount++
 }
 
 /**
- * Queues a playback step, such as "next event", so that rapid key presses all take effect.
- * @param step Performs the seek. It receives the position to start from, as a number of events.
+ * Queues a move, such as "next event", so that rapid key presses all take effect.
+ * @param move Performs the seek. It receives the position to start from, as a number of events.
  */
 function enqueueMove(
   run: Run,
-  step: (eventCount: number, isCancelled: IsCancelled) => unknown,
+  move: (eventCount: number, isCancelled: IsCancelled) => unknown,
 ): Promise<void> {
   const queue = getMoveQueue(run)
   const initialSeekCount = queue.seekCount
@@ -313,14 +344,18 @@ function enqueueMove(
       queue.seekCount !== initialSeekCount || run.state.getState().scenario !== scenario
     queue.last = queue.last.then(async () => {
       const eventCount = isCancelled() ? null : await getTargetEventCount(run)
-      if (eventCount !== null && !isCancelled()) await step(eventCount, isCancelled)
+      if (eventCount !== null && !isCancelled()) await move(eventCount, isCancelled)
     })
     return trackWork(queue.last)
   }
-  // Only an edit that is made after the press cancels it.
+  // Let earlier edits finish before `enqueue` notes the scenario, so that only a later edit cancels the move.
   return new Promise((resolve) => run.afterQueuedActions(() => resolve(enqueue())))
 }
 
+/**
+ * Returns the number of events at the position that playback shows or is seeking to, or `null` if there is no
+ * frame.
+ */
 async function getTargetEventCount({ player, state }: Run): Promise<number | null> {
   if (player.seekTarget?.kind === 'events') return player.seekTarget.eventCount
   await player.settled()
@@ -335,17 +370,23 @@ export function pauseUntilNextEdit(run: Run): void {
   const { playing, stepping } = run.state.getState()
   if (!playing) return
   run.state.setState({ playing: false })
-  getAutoResumeState(run).isHeld = stepping === null
+  getAutoResumeState(run).resumesAfterEdit = stepping === null
 }
 
+/**
+ * Returns the flag that `pauseUntilNextEdit` sets. The next edit, or pressing Play, clears it and resumes
+ * playback.
+ */
 const getAutoResumeState = memoizePerRun((run) => {
-  const hold = { isHeld: false }
+  const autoResume = { resumesAfterEdit: false }
   run.state.subscribe(({ playing, operations }, before) => {
-    if (!hold.isHeld || (!playing && operations === before.operations)) return
-    hold.isHeld = false
-    run.state.setState({ playing: true })
+    const wasEdited = operations !== before.operations
+    if (autoResume.resumesAfterEdit && (playing || wasEdited)) {
+      autoResume.resumesAfterEdit = false
+      run.state.setState({ playing: true })
+    }
   })
-  return hold
+  return autoResume
 })
 
 /** Removes all of a run's breakpoints. */

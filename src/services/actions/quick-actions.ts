@@ -1,5 +1,7 @@
-// The one-click actions. A user can click faster than the cluster elects a leader or commits a write, so an action
-// that needs either waits for it, and enters the script only then.
+// The one-click actions, such as Send a command and Crash the leader. A user can click faster than the
+// cluster elects a leader or commits a write. So an action that needs either one waits in a queue, which is
+// checked at each new `Frame` (the cluster's state as playback shows it). Only then is the action added to
+// the scenario's script.
 
 import { createStore } from 'zustand/vanilla'
 import { isWriteStranded } from '#analysis/queries/clients.ts'
@@ -22,18 +24,19 @@ export type QuickAction = 'send' | 'sendToMajority' | 'retry' | 'crashLeader' | 
 
 interface QuickActionTraits {
   /**
-   * Whether the action would miss its point now.
-   * @param earlier The actions that were waiting before it.
-   * @param isMomentChosen Whether the user has paused to act at exactly this moment.
+   * Whether it is too early for the action, for example because there is no leader to crash yet.
+   * @param earlier The actions that are ahead of it in the queue.
+   * @param isRequestedWhilePaused Whether the user has paused to act at exactly this position.
    */
-  mustWait(frame: Frame, earlier: readonly QuickAction[], isMomentChosen?: boolean): boolean
+  mustWait(frame: Frame, earlier: readonly QuickAction[], isRequestedWhilePaused?: boolean): boolean
   /** Edits the script, unless there is nothing to act on. */
   perform(run: Run, frame: Frame): void
 }
 
 const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   send: { mustWait: mustCommandWait, perform: sendNewCommand },
-  // A follower would redirect the client to the leader that it has lost.
+  // Waits until the majority has its own leader. Until then, a follower would redirect the client to the old
+  // leader on the other side of the partition.
   sendToMajority: {
     mustWait: (frame) => findWorkingLeader(frame) === null && canElectLeader(frame),
     perform: sendNewCommand,
@@ -56,14 +59,15 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
     mustWait: isAwaitingLeader,
     perform(run, frame) {
       const minority = chooseMinority(frame)
-      const rest = frame.servers.map(({ id }) => id).filter((id) => !minority.includes(id))
-      if (rest.length > 0) addIntervention(run, { kind: 'Partition', groups: [minority, rest] })
+      const others = frame.servers.map(({ id }) => id).filter((id) => !minority.includes(id))
+      if (others.length > 0) addIntervention(run, { kind: 'Partition', groups: [minority, others] })
     },
   },
-  // Healing any sooner would leave the two sides with nothing to disagree about.
+  // Waits for the user's writes to finish. Healing sooner would keep the logs of the two sides from
+  // diverging.
   heal: {
-    mustWait: (frame, earlier, isMomentChosen) =>
-      earlier.some(sendsNewCommand) || (!isMomentChosen && isWriteUnderWay(frame)),
+    mustWait: (frame, earlier, isRequestedWhilePaused) =>
+      earlier.some(sendsNewCommand) || (!isRequestedWhilePaused && isWriteUnderWay(frame)),
     perform(run, { cuts }) {
       if (cuts.length > 0) addIntervention(run, { kind: 'Heal' })
     },
@@ -73,8 +77,9 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
 const sendsNewCommand = (action: QuickAction): boolean => action === 'send' || action === 'sendToMajority'
 
 /**
- * Performs a one-click action as an undoable edit, now or as soon as it makes sense. A paused run stays paused.
- * Every request for a new command counts. Asking for another action again while it waits changes nothing.
+ * Performs a one-click action as an undoable edit, now or as soon as it no longer has to wait. If the user
+ * has paused the run, it stays paused. Each request for a new command is queued, but any other action is
+ * queued only once.
  */
 export function requestQuickAction(run: Run, action: QuickAction): void {
   const store = getWaitingActionsStore(run)
@@ -84,17 +89,18 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
     const { mustWait, perform } = QUICK_ACTIONS[action]
     const isPaused = getPlaybackStatus(run) !== 'playing'
     if (!mustWait(frame, actions, isPaused)) return perform(run, frame)
-    // A retry goes first, because a new command can withdraw the offer.
+    // A retry goes to the front of the queue, because after a new command there may be nothing left to retry.
     store.setState({
       actions: action === 'retry' ? [action, ...actions] : [...actions, action],
-      since: frame.eventCount,
+      requestedAtEventCount: frame.eventCount,
     })
     if (isPaused) playOrOfferToPlay(run)
   })
 }
 
+/** A waiting action needs time to pass. Resumes playback or, if the user paused it, offers to in a toast. */
 function playOrOfferToPlay(run: Run): void {
-  // A toast would cover the slide.
+  // In a presentation, resume without asking, because a toast would cover the slide.
   if (isPresenting() || getPlaybackStatus(run) !== 'pausedByUser') return resumePlayback(run)
   showToast(t('This action waits for a leader, but the run is paused.'), 'plain', {
     label: t('Play'),
@@ -110,7 +116,7 @@ export function cancelWaitingActions(run: Run): boolean {
   return wasWaiting
 }
 
-/** Drops one waiting action. Those behind it go on. */
+/** Drops one waiting action. The others stay in the queue. */
 export function cancelWaitingAction(run: Run, action: QuickAction): void {
   getWaitingActionsStore(run).setState(({ actions }) => ({
     actions: actions.filter((other) => other !== action),
@@ -121,29 +127,39 @@ interface WaitingActions {
   /** In the order in which they are to be performed. */
   readonly actions: readonly QuickAction[]
   /** The number of events that had happened when the newest one was requested. */
-  readonly since: number
+  readonly requestedAtEventCount: number
 }
 
 /** Returns the store of a run's waiting actions. Rewinding, undoing or opening a scenario drops them. */
 export const getWaitingActionsStore = memoizePerRun((run) => {
-  const store = createStore<WaitingActions>(() => ({ actions: [], since: 0 }))
-  // An action must not wait any longer because the cluster's work is being explained.
+  const store = createStore<WaitingActions>(() => ({ actions: [], requestedAtEventCount: 0 }))
+  // Playback normally slows down to explain some events in stages. Skip those stages while an action is
+  // waiting.
   run.player.skipStagesWhile(() => store.getState().actions.length > 0)
   run.state.subscribe((state, before) => {
-    const { actions, since } = store.getState()
+    const { actions, requestedAtEventCount } = store.getState()
     if (actions.length === 0) return
-    if (hasLeft(state, before, since)) store.setState({ actions: [] })
-    // The player is still busy with the frame that it has just published.
+    if (areActionsObsolete(state, before, requestedAtEventCount)) store.setState({ actions: [] })
+    // Act in a microtask, because the player is still handling the frame that it has just published.
     else if (state.frame !== before.frame) queueMicrotask(() => performNextWaitingAction(run))
   })
   return store
 })
 
-const hasLeft = ({ scenario, redoable, frame }: RunState, before: RunState, since: number): boolean =>
-  scenario.view !== before.scenario.view ||
-  redoable.length > before.redoable.length ||
-  (frame !== null && (frame.eventCount < since || frame.end !== null))
+/** Whether the user has left the situation in which the actions were requested, or the run has ended. */
+function areActionsObsolete(state: RunState, before: RunState, requestedAtEventCount: number): boolean {
+  // Edits keep a scenario's `view` (its opening position), so a new one means that another scenario was
+  // opened.
+  const hasOpenedScenario = state.scenario.view !== before.scenario.view
+  const hasUndone = state.redoable.length > before.redoable.length
+  if (hasOpenedScenario || hasUndone) return true
+  const { frame } = state
+  if (frame === null) return false
+  const hasRewound = frame.eventCount < requestedAtEventCount
+  return hasRewound || frame.end !== null
+}
 
+/** Performs the first action in the queue that no longer has to wait, if there is one. */
 function performNextWaitingAction(run: Run): void {
   const store = getWaitingActionsStore(run)
   run.withSettledFrame((frame) => {
@@ -158,7 +174,11 @@ function performNextWaitingAction(run: Run): void {
   })
 }
 
-/** The viewer gets to see the event that an action has waited for. Commands that waited together leave together. */
+/**
+ * Whether to put off the `next` action so that the user first sees the event that has just happened, such as
+ * the election that the action waited for. A new command is not put off by the sending of another, so that
+ * commands that waited together are sent together. An event's `facts` are the records of what happened in it.
+ */
 function mustShowLastEvent({ lastEvent }: Frame, next: QuickAction): boolean {
   const facts = lastEvent?.facts ?? []
   if (facts.some(({ kind }) => kind === 'ClientSent')) return !sendsNewCommand(next)
@@ -166,8 +186,10 @@ function mustShowLastEvent({ lastEvent }: Frame, next: QuickAction): boolean {
 }
 
 /**
- * A command that is sent once would be lost at a crashed server, so it waits for an election. If no leader can be
- * elected, it leaves anyway, to show that the cluster is unavailable. With sessions, the client finds a leader itself.
+ * Whether a command must wait, either for its turn or for a leader. Without client sessions, a command is
+ * sent only once and would be lost at a crashed server, so it waits for an election. If no leader can be
+ * elected, it is sent anyway, to show that the cluster is unavailable. With sessions, the client retries
+ * until it finds a leader.
  */
 function mustCommandWait(frame: Frame, earlier: readonly QuickAction[]): boolean {
   const wouldOvertake = earlier.some((action) => action !== 'heal' && !sendsNewCommand(action))
@@ -178,6 +200,7 @@ function sendNewCommand(run: Run, frame: Frame): void {
   sendCommand(run, chooseRecipient(frame))
 }
 
+/** Prefers a leader that can reach a quorum to one that cannot. `null` leaves the choice to the client. */
 const chooseRecipient = (frame: Frame): ServerId | null =>
   findWorkingLeader(frame) ?? currentLeader(frame.servers)?.id ?? null
 
@@ -194,12 +217,11 @@ function isWriteUnderWay(frame: Frame): boolean {
   const [client] = frame.clients
   if (client === undefined) return false
   const leader = findWorkingLeader(frame)
-  return (
-    client.open.some(
-      (write) => write.server === leader && write.command.kind !== 'Get' && !isWriteStranded(write, frame),
-    ) ||
-    frame.inFlightMessages.some(
-      ({ message }) => message.from === client.id && 'command' in message && message.command.kind !== 'Get',
-    )
+  const isWithLeader = client.open.some(
+    (write) => write.server === leader && write.command.kind !== 'Get' && !isWriteStranded(write, frame),
+  )
+  if (isWithLeader) return true
+  return frame.inFlightMessages.some(
+    ({ message }) => message.from === client.id && 'command' in message && message.command.kind !== 'Get',
   )
 }

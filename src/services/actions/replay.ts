@@ -1,3 +1,9 @@
+// Lets the user watch an episode again. An episode is a stretch of a run with one theme, such as an election
+// or a log repair, and the seek bar marks each one.
+//
+// Durations here are in viewing time: the milliseconds that playback takes at its default speed. Positions
+// (`at`) are in simulated microseconds.
+
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -5,32 +11,38 @@ import type { RunPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { isPlayingOn, pausePlayback, seekToViewingTime } from './playback.ts'
 
-/** The viewing time before an episode with which its replay starts, so that the viewer can find their bearings. */
+/** A replay starts this long before its episode, so that the viewer can get oriented. */
 const LEAD_IN_MS = 900
-/** The viewing time after an episode's last event in which the ring and the logs return to rest. */
+/** A replay continues this long after its episode, so that the animations can finish. */
 const SETTLE_MS = 4000
 /** A replay that would take longer than this is sped up. */
 const MAX_REPLAY_MS = 45_000
 
 const getEpisodeCache = memoizePerRun(() => ({
-  facts: 0,
+  factCount: 0,
   rewriteCount: 0,
   episodes: [] as readonly Episode[],
 }))
 
-/** Lists the episodes of a run as far as it has been simulated. The list keeps its identity until facts arrive. */
+/**
+ * Lists the episodes of a run as far as it has been simulated. Episodes are derived from facts, the
+ * simulation's records of what happened. The same array is returned until facts are added or an edit rewrites
+ * them.
+ */
 export function listEpisodes(run: Run): readonly Episode[] {
   const { records } = run
   const cache = getEpisodeCache(run)
-  const facts = records.evicted.facts + records.facts.length
-  if (cache.facts !== facts || cache.rewriteCount !== records.rewriteCount)
-    Object.assign(cache, { facts, rewriteCount: records.rewriteCount, episodes: findEpisodes(records) })
+  const factCount = records.evicted.facts + records.facts.length
+  const { rewriteCount } = records
+  if (cache.factCount !== factCount || cache.rewriteCount !== rewriteCount)
+    Object.assign(cache, { factCount, rewriteCount, episodes: findEpisodes(records) })
   return cache.episodes
 }
 
 /**
- * Plays from just before an episode until the picture has settled after it. A paused run then pauses again, and a
- * playing one goes on. Resolves then, or when it is interrupted.
+ * Plays from just before an episode until its animations have finished. A run that was paused then pauses
+ * again, and one that was playing keeps playing. Resolves at the end of the replay, or when the replay is
+ * interrupted.
  */
 export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'start' | 'end'>): Promise<void> {
   const { player, state } = run
@@ -40,17 +52,22 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
   pausePlayback(run)
   await seekToViewingTime(run, fromMs)
   const { frame, scenario: current } = state.getState()
-  // Another seek or an edit may have come first.
+  // Give up if the user edited the scenario or moved into the episode during the seek. When another clock
+  // drives this run (`isFollowing`), the frame lags behind the seek, so its position proves nothing.
   const isPastStart = frame === null || (frame.eventCount > start.event + 1 && !player.isFollowing())
   if (current !== scenario || isPastStart) return
   await player.playTo(findSettledPosition(run, end), { maxMs: MAX_REPLAY_MS, playsOn })
 }
 
-/** Returns the position at which the marks of an episode that ends at `end` have faded, or the next episode is due. */
+/**
+ * Returns where to stop the replay of an episode: `SETTLE_MS` after its `end`, or just before the next
+ * episode if that comes first. It is never before the episode's last event has run.
+ */
 function findSettledPosition(run: Run, end: Episode['end']): RunPosition {
   const { schedule } = run.player
   const settledAt = schedule.positionAt(schedule.viewingTimeOfLastStage(end) + SETTLE_MS).at
   const next = listEpisodes(run).find(({ start }) => start.event > end.event)
-  const at = Math.floor(Math.min(settledAt, (next?.start.at ?? Infinity) - 1)) as Micros
+  const justBeforeNext = next === undefined ? Infinity : next.start.at - 1
+  const at = Math.floor(Math.min(settledAt, justBeforeNext)) as Micros
   return at > end.at ? { kind: 'time', at } : { kind: 'events', eventCount: end.event + 1 }
 }

@@ -1,3 +1,6 @@
+// Makes the simulated client send a key-value command, by adding interventions (timed outside actions) to the
+// run's script at the displayed position.
+
 import { isRunningLeader } from '#analysis/queries/cluster.ts'
 import type { NodeId, ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
@@ -10,9 +13,9 @@ import { getPlaybackStatus } from './playback.ts'
 import { buildCommandIntervention, suggestCommand } from './suggestions.ts'
 
 /**
- * Sends a command, by default a new one, as one undoable edit. Without client sessions, a write is sent only once,
- * because a retry could apply it twice (§8). If the user has paused, a leader gets the write at once, so that they can
- * act between its append and its replication.
+ * Sends a command, by default a new one, as one undoable edit. Without client sessions, a write is sent only
+ * once, because a retry could apply it twice (§8). If playback is paused, a write reaches a leader without
+ * any network delay, so that the user can act after the leader has appended it and before it is replicated.
  * @param server The recipient, or `null` to leave the choice to the client.
  */
 export function sendCommand(run: Run, server: ServerId | null, command?: KeyValueCommand): void {
@@ -24,21 +27,22 @@ export function sendCommand(run: Run, server: ServerId | null, command?: KeyValu
         ? { kind: 'Command', server, command: sent, once: true }
         : buildCommandIntervention(frame, server, sent)
     const delivered =
-      isWrite && server !== null && isActingAtInstant(run) ? listRequestsToDeliver(frame, server) : []
+      isWrite && server !== null && shouldDeliverAtOnce(run) ? listRequestsToDeliver(frame, server) : []
     addInterventions(run, [request, ...delivered.map((message) => ({ kind: 'Deliver', message }) as const)])
   })
 }
 
 /**
- * Whether the user acts from a pause, their own or a slide's. In the lesson editor and in a comparison, which keep
- * the rest of the script, a pause only says where an intervention goes.
+ * Whether the user or a presented slide has paused the run. The lesson editor and side-by-side comparisons
+ * are excluded: they keep the later interventions, and pause only to choose where a new one goes.
  */
-const isActingAtInstant = (run: Run): boolean =>
+const shouldDeliverAtOnce = (run: Run): boolean =>
   ['pausedByUser', 'pausedBySlide'].includes(getPlaybackStatus(run)) && !run.keepsLaterInterventions
 
 /**
- * Names the request that the client is about to send to `server`, after those that it must not overtake. Returns none
- * unless that is a leader within the client's reach.
+ * Returns the IDs of the messages to deliver so that `server` gets the client's next request at once: first
+ * the client's earlier requests that are still in flight, to keep their order, and then the new one. The list
+ * is empty unless `server` is a running leader that the client can send to now.
  */
 function listRequestsToDeliver(frame: Frame, server: ServerId): MessageId[] {
   const [client] = frame.clients
@@ -51,8 +55,8 @@ function listRequestsToDeliver(frame: Frame, server: ServerId): MessageId[] {
     .filter(({ name, lost }) => name.from === client.id && name.to === server && lost === null)
     .map(({ name }) => name)
     .sort((a, b) => a.n - b.n)
-  return [
-    ...earlier,
-    { from: client.id, to: server, n: (client.requestCounts[server - 1] ?? 0) + 1, copy: 0 },
-  ]
+  // A message's ID has its 1-based number on its link, `n`. `copy` is 0 unless the network has duplicated it.
+  const sentCount = client.requestCounts[server - 1] ?? 0
+  const nextRequest = { from: client.id, to: server, n: sentCount + 1, copy: 0 }
+  return [...earlier, nextRequest]
 }

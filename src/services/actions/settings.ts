@@ -1,3 +1,6 @@
+// The layout of the settings dialog, and the action that applies its changes to a run. A change is an
+// intervention: an item in the scenario's script that takes effect at the displayed position.
+
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -26,7 +29,7 @@ export interface SettingsPage {
   readonly sections: readonly SettingsSection[]
 }
 
-/** The tabs of the settings dialog. The switches that break a rule have their own dialog. */
+/** The tabs of the settings dialog. The deliberate bugs, which break Raft's rules, have their own dialog. */
 export const SETTINGS_PAGES: readonly [SettingsPage, ...SettingsPage[]] = [
   { title: t('Network and timing'), sections: buildSections('Timing', 'Network', 'Clients') },
   {
@@ -53,7 +56,11 @@ function pickChangedSettings(current: Settings, wanted: Partial<Settings>): Part
 
 /**
  * Adds an intervention that changes settings from the displayed position onward. Does nothing if no value
- * differs. Choosing reads that wait for an entry from the leader's term also turns on the no-op (Thesis §6.4).
+ * differs.
+ *
+ * ReadIndex and lease reads wait until the leader has committed an entry from its own term (Thesis §6.4).
+ * Choosing them therefore also turns on the no-op entry that each new leader appends, unless `wanted` sets
+ * `noOp` itself.
  */
 export function changeRunSettings(run: Run, wanted: Partial<Settings>): void {
   run.withSettledFrame((frame) => {
@@ -67,7 +74,10 @@ export function changeRunSettings(run: Run, wanted: Partial<Settings>): void {
 const needsNoOp = ({ reads, followerReads }: Partial<Settings>): boolean =>
   reads === 'readIndex' || reads === 'lease' || followerReads === 'readIndex'
 
-/** Turns on the no-op along with `settings`, and says why. A leader that is already in office gets a command instead. */
+/**
+ * Turns on the no-op along with `settings`, and explains why in a toast. Only future leaders will append a
+ * no-op, so if the current leader has no entry from its term, this also sends it a command.
+ */
 function changeWithNoOp(run: Run, frame: Frame, settings: Partial<Settings>): void {
   const change = { kind: 'Change', settings: { ...settings, noOp: true } } as const
   const server = findWorkingLeader(frame)

@@ -1,3 +1,7 @@
+// A site is a named group of servers, like a data center. A client's *place* is a site or a spot next to one
+// server, and decides its latency to each server. This file lists the interventions (outside actions on the
+// cluster) that menus and dialogs offer for sites and places.
+
 import { describeClientPlace } from '#content/narration/sites.ts'
 import type { ClientId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -11,22 +15,29 @@ export interface LabeledIntervention {
   readonly intervention: Intervention
 }
 
-/** Lists what can be done to a whole site in its current state: crash or restart it, and disconnect or reconnect it. */
+/**
+ * Lists what can be done to a whole site in its current state: crash or restart it, and disconnect or
+ * reconnect it.
+ */
 export function listSiteActions({ servers, topology }: Frame, site: Site): readonly LabeledIntervention[] {
   const isDown = site.servers.map((id) => servers[id - 1]?.state === 'down')
   const isDisconnected = topology.disconnected.includes(site.name)
-  const all = [
-    [t('Crash'), 'CrashSite', isDown.includes(false)],
-    [t('Restart'), 'RestartSite', isDown.includes(true)],
-    [t('Disconnect'), 'DisconnectSite', !isDisconnected && topology.sites.length > 1],
-    [t('Reconnect'), 'ReconnectSite', isDisconnected],
+  const actions = [
+    { label: t('Crash'), kind: 'CrashSite', isAvailable: isDown.includes(false) },
+    { label: t('Restart'), kind: 'RestartSite', isAvailable: isDown.includes(true) },
+    {
+      label: t('Disconnect'),
+      kind: 'DisconnectSite',
+      isAvailable: !isDisconnected && topology.sites.length > 1,
+    },
+    { label: t('Reconnect'), kind: 'ReconnectSite', isAvailable: isDisconnected },
   ] as const
-  return all.flatMap(([label, kind, applies]) =>
-    applies ? [{ label, intervention: { kind, site: site.name } }] : [],
-  )
+  return actions
+    .filter(({ isAvailable }) => isAvailable)
+    .map(({ label, kind }) => ({ label, intervention: { kind, site: site.name } }))
 }
 
-/** Lists the interventions that remove all sites and the clients' places. */
+/** Lists the interventions that make the network uniform again, by removing all sites and clients' places. */
 export const listInterventionsToFlatten = ({ sites, clients }: Topology): readonly Intervention[] => [
   ...CLIENT_IDS.filter((client) => client in clients).map(
     (client) => ({ kind: 'PlaceClient', client, place: null }) as const,
@@ -34,7 +45,9 @@ export const listInterventionsToFlatten = ({ sites, clients }: Topology): readon
   ...(sites.length > 0 ? [{ kind: 'SetSites', sites: [], latencies: [] } as const] : []),
 ]
 
-/** Lists the interventions that give a new cluster of any size the same sites, with the same clients in them. */
+/**
+ * Lists the interventions that give a new cluster of any size the same sites, with the same clients in them.
+ */
 export const listInterventionsToCopySites = ({
   sites,
   latencies,
@@ -50,7 +63,7 @@ export const listInterventionsToCopySites = ({
         }),
       ]
 
-/** Names a client's place in a list of choices, such as `in West` or `next to S4`. */
+/** Names a client's place in a list of choices, such as `in West` or `next to S4`. `null` means no place. */
 export const formatClientPlace = (place: ClientPlace | null): string =>
   place === null ? t('outside the network') : describeClientPlace(place)
 

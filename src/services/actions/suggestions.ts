@@ -1,5 +1,10 @@
-// What the one-click actions suggest in a given state: which command to send and to whom, which servers to cut
-// off, which server to restart, and which repair to replay.
+// What the one-click actions suggest in a given state of the cluster (a `Frame`): which command to send and
+// to whom, which servers to cut off, which server to restart, which command to retry, and which log repair to
+// replay.
+//
+// A scenario's `script` lists the user's interventions, such as crashes and commands. Its first
+// `frame.scriptDone` items have already happened. A command that is "sent once" is one that the client does
+// not resend by itself.
 
 import { dequal } from 'dequal'
 import type { Episode } from '#analysis/episodes/episode.ts'
@@ -18,19 +23,22 @@ import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /** A command that sets a key. */
 export type PutCommand = Extract<KeyValueCommand, { kind: 'Put' }>
 
-/** The largest value that suggestions count on from. Longer values would not fit in an entry. */
+/**
+ * A suggestion continues from the highest value in use, ignoring those above this: they are too wide for a
+ * log cell.
+ */
 const MAX_COUNTED_VALUE = 99
-/** The largest value that the workload client writes. */
+/** The largest value that the automatic workload (`clientRate`) writes. */
 const MAX_WORKLOAD_VALUE = 9
 
 /**
- * Returns a write whose value occurs nowhere in the scenario, including the part after the playhead: x←1, y←2,
- * x←3 and so on.
+ * Returns a write whose value occurs nowhere in the scenario, including the part after the playhead: x←1,
+ * y←2, x←3 and so on.
  */
 export function suggestCommand({ script, initial, settings }: Scenario): PutCommand {
   const commands = [
@@ -41,7 +49,8 @@ export function suggestCommand({ script, initial, settings }: Scenario): PutComm
   const hasWorkload =
     settings.clientRate > 0 || script.some(({ act }) => act.kind === 'Change' && act.settings.clientRate)
   const counted = [...used].filter((value) => Number.isInteger(value) && value <= MAX_COUNTED_VALUE)
-  let value = Math.max(hasWorkload ? MAX_WORKLOAD_VALUE : 0, ...counted) + 1
+  const highestValue = Math.max(hasWorkload ? MAX_WORKLOAD_VALUE : 0, ...counted)
+  let value = highestValue + 1
   while (used.has(value)) value++
   return { kind: 'Put', key: value % 2 === 1 ? 'x' : 'y', value: String(value) }
 }
@@ -56,15 +65,18 @@ export function buildCommandIntervention(
   command: KeyValueCommand,
 ): Intervention {
   const isLeader = runningLeaders(cluster.servers).some(({ id }) => id === server)
-  const isOnce = isLeader && server !== findWorkingLeader(cluster) && command.kind !== 'Get'
-  return { kind: 'Command', server, command, ...(isOnce && { once: true }) }
+  const isSentOnce = isLeader && server !== findWorkingLeader(cluster) && command.kind !== 'Get'
+  return { kind: 'Command', server, command, ...(isSentOnce && { once: true }) }
 }
 
 /** Returns the running leader with the highest term among those that can reach a quorum, or `null`. */
 export const findWorkingLeader = (cluster: ClusterSummary): ServerId | null =>
   runningLeaders(cluster.servers).find((leader) => canServerReachQuorum(cluster, leader))?.id ?? null
 
-/** Returns the newest running leader that has no quorum, and cannot reach a server that has one, or `null`. */
+/**
+ * Returns the newest running leader on the minority side of a partition, or `null`. Such a leader cannot
+ * reach a quorum, and is cut off from some server that can.
+ */
 export const findCutOffLeader = (cluster: ClusterSummary): ServerId | null =>
   runningLeaders(cluster.servers).find(
     (leader) =>
@@ -75,8 +87,9 @@ export const findCutOffLeader = (cluster: ClusterSummary): ServerId | null =>
   )?.id ?? null
 
 /**
- * Chooses the smaller side of a split: the leader, or else the first running server, and its next neighbors on the
- * ring. It is the largest minority that leaves the other side enough running servers to elect a leader.
+ * Chooses the smaller side of a split: the leader, or else the first running server, and the servers that
+ * follow it in ID order, wrapping around. It is the largest minority that leaves the other side enough
+ * running servers to elect a leader.
  */
 export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[] {
   const members = clusterConfiguration(servers)
@@ -87,7 +100,8 @@ export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[]
   if (first === undefined) return []
   const minority = [first]
   for (const next of [...running.filter((id) => id > first), ...running.filter((id) => id < first)]) {
-    if (!hasQuorum(members, (id) => id !== next && running.includes(id) && !minority.includes(id))) break
+    const staysInMajority = (id: ServerId) => id !== next && running.includes(id) && !minority.includes(id)
+    if (!hasQuorum(members, staysInMajority)) break
     minority.push(next)
   }
   return minority.sort((a, b) => a - b)
@@ -97,8 +111,10 @@ export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[]
 const MAX_REPAIR_GAP = millis(1000)
 
 /**
- * Returns the repair of all followers that followed the latest healing of the network, `'under way'` until the playhead has passed
- * its end, or `null` if there is none. It is no longer offered once the user has intervened after it.
+ * After the network heals, the leader repairs the followers' logs, and the user can replay that. Returns the
+ * span that covers those repairs, or `'under way'` until playback has passed its end. Returns `null` if there
+ * is no such repair, or if the user has intervened again after it.
+ * @param episodes The run's stretches with one theme each. Every follower's repair is a separate episode.
  */
 export function findRepairToReplay(
   frame: Frame,
@@ -108,21 +124,26 @@ export function findRepairToReplay(
   const done = script.slice(0, frame.scriptDone)
   const heal = done.findLast(({ act }) => act.kind === 'Heal')
   if (heal === undefined || frame.cuts.length > 0) return null
-  // An episode looks complete between one follower's repair and the next one's.
+  // Between one follower's repair and the next one's, all episodes look complete, so check the logs as well.
   if (isOverwriteDue(frame)) return 'under way'
-  const lastActAt = done.at(-1)?.at ?? heal.at
-  const begun = episodes.filter(
-    ({ kind, start, end }) => kind === 'repair' && end.at >= lastActAt && start.event < frame.eventCount,
+  const lastInterventionAt = done.at(-1)?.at ?? heal.at
+  const begunRepairs = episodes.filter(
+    ({ kind, start, end }) =>
+      kind === 'repair' && end.at >= lastInterventionAt && start.event < frame.eventCount,
   )
-  const [first] = begun
+  const [first] = begunRepairs
   if (first === undefined) return null
-  const repairs = begun.filter(({ start }) => start.at <= first.end.at + MAX_REPAIR_GAP)
+  const repairs = begunRepairs.filter(({ start }) => start.at <= first.end.at + MAX_REPAIR_GAP)
   if (repairs.some(({ isComplete, end }) => !isComplete || end.event >= frame.eventCount)) return 'under way'
   const last = repairs.reduce((a, b) => (b.end.event > a.end.event ? b : a))
   return { start: first.start, end: last.end }
 }
 
-/** Whether an unanswered command still has its entry, although the leader has one from a later term, or is about to. */
+/**
+ * Whether the leader has yet to overwrite the entry of an unanswered command on some running server. That is
+ * expected if the server's log ends in the entry's term, and the leader has an entry from a later term or is
+ * about to append one.
+ */
 function isOverwriteDue({ servers, clients }: Frame): boolean {
   const leader = currentLeader(servers)
   if (leader === null) return false
@@ -131,19 +152,15 @@ function isOverwriteDue({ servers, clients }: Frame): boolean {
     ({ state, server, command }) => state === 'waiting' && server === leader.id && command.kind !== 'Get',
   )
   const leaderTerm = isAboutToAppend ? leader.currentTerm : leader.lastTerm
-  return operations.some(
-    ({ entry, result, lostIn }) =>
-      entry !== undefined &&
-      result === null &&
-      lostIn === undefined &&
-      servers.some(
-        ({ state, lastIndex, lastTerm }) =>
-          state === 'up' &&
-          lastTerm === entry.term &&
-          lastTerm < leaderTerm &&
-          (lastTerm !== leader.lastTerm || lastIndex > leader.lastIndex),
-      ),
-  )
+  const hasStaleTail = ({ state, lastIndex, lastTerm }: ServerViewModel) => {
+    const differsFromLeader = lastTerm !== leader.lastTerm || lastIndex > leader.lastIndex
+    return state === 'up' && lastTerm < leaderTerm && differsFromLeader
+  }
+  return operations.some(({ entry, result, lostIn }) => {
+    const isUndecided = result === null && lostIn === undefined
+    if (entry === undefined || !isUndecided) return false
+    return servers.some((server) => server.lastTerm === entry.term && hasStaleTail(server))
+  })
 }
 
 /** Returns the crashed server that went down last, or `null` if none is down. */
@@ -155,43 +172,49 @@ export function findServerToRestart({ servers, scriptDone }: Frame, { script }: 
 }
 
 /**
- * Returns the oldest of the unanswered commands that was sent once and has no reply in sight, or `null`. Its entry may
- * have survived, in which case a retry applies it twice (§8).
+ * Returns the oldest unanswered command that the user may want to send again, or `null`. The command's entry
+ * may have survived, in which case a retry applies the command twice (§8).
  */
 export function findCommandToRetry(frame: Frame): KeyValueCommand | null {
   const offered = listUnansweredCommands(frame.clients).find((operation) => needsRetry(operation, frame))
   return offered !== undefined && isKeyValueCommand(offered.command) ? offered.command : null
 }
 
-/** Like `findCommandToRetry`, but `null` while it is unclear which of two sides or leaders should get the command. */
+/**
+ * Like `findCommandToRetry`, but `null` while it is unclear which of two sides or leaders should get the
+ * command.
+ */
 export const findOfferedRetry = (frame: Frame): KeyValueCommand | null =>
   runningLeaders(frame.servers).length > 1 || findCutOffLeader(frame) !== null
     ? null
     : findCommandToRetry(frame)
 
 /**
- * Returns the oldest unanswered write that was sent once, before some other intervention such as a crash, and that no
- * leader is going to answer, or `null`. It is also `null` while a leader is cut off, because Retry has to wait then.
+ * Returns the command for which the action bar shows a Retry button, or `null`. That is the oldest unanswered
+ * write that was sent once, was followed by another kind of intervention such as a crash, and is not waiting
+ * at a leader that can commit it. There is none while a leader is cut off, because no retry is offered then.
  */
 export function findInterruptedCommand(frame: Frame, { script }: Scenario): KeyValueCommand | null {
   if (findCutOffLeader(frame) !== null) return null
   const done = script.slice(0, frame.scriptDone)
-  // While paused, sending a command also delivers it.
-  const interruption = done.findLastIndex(({ act }) => act.kind !== 'Command' && act.kind !== 'Deliver')
+  // `Deliver` is no interruption, because a command that is sent while paused comes with one.
+  const interruptionIndex = done.findLastIndex(({ act }) => act.kind !== 'Command' && act.kind !== 'Deliver')
   const leader = findWorkingLeader(frame)
-  const interrupted = listUnansweredCommands(frame.clients).find(
-    ({ once, command, state, server }) =>
-      once &&
-      (state !== 'waiting' || server !== leader) &&
-      done.findLastIndex(({ act }) => act.kind === 'Command' && dequal(act.command, command)) < interruption,
-  )
+  const interrupted = listUnansweredCommands(frame.clients).find(({ once, command, state, server }) => {
+    const isWaitingAtLeader = state === 'waiting' && server === leader
+    if (!once || isWaitingAtLeader) return false
+    const sendIndex = done.findLastIndex(({ act }) => act.kind === 'Command' && dequal(act.command, command))
+    return sendIndex < interruptionIndex
+  })
   return interrupted !== undefined && isKeyValueCommand(interrupted.command) ? interrupted.command : null
 }
 
+/** Whether a command's entry is known to be lost, or the command was sent once and no reply is coming. */
 function needsRetry(operation: ClientOperation, frame: Frame): boolean {
   const { once, lostIn, state, session } = operation
   if (lostIn !== undefined) return true
-  // The user's retry gets a new serial number, so a session would not recognize it (Thesis §6.3).
+  // Offer no retry within a session: the user's retry gets a new serial number, so the session would not
+  // recognize it as a duplicate (Thesis §6.3).
   if (!once || session !== null) return false
   return state === 'given up' || isWriteStranded(operation, frame)
 }
