@@ -1,3 +1,8 @@
+// A UI command is a user action, such as play or undo. It is defined once, and buttons, keyboard shortcuts,
+// the command palette and the help dialog all use that definition. A view, such as a lesson or the editor,
+// can override how commands behave while it is shown. Commands act on a `Run`, the page's handle on a
+// simulation.
+
 import { t } from '#core/i18n/translate.ts'
 import type { SITE_PRESETS } from '#core/scenario/site-presets.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -37,7 +42,7 @@ export const UI_COMMAND_GROUP_LABELS = {
   presentation: t('Present mode'),
 } as const
 
-/** A user action, such as play or undo, defined once for its buttons, shortcuts and help entry. */
+/** The definition of a UI command. */
 export interface UiCommand {
   readonly id: UiCommandId
   readonly label: string
@@ -53,7 +58,7 @@ export interface UiCommand {
   readonly helpKeys?: readonly Shortcut[]
   /** Set if the command makes sense only as a key press, which keeps it out of the command palette. */
   readonly keyboardOnly?: true
-  /** Set if the command's shortcuts work on every page, whichever others a view turns off. */
+  /** Set if the command's shortcuts work on every page, even in a view that turns the others off. */
   readonly hasGlobalKeys?: true
   /** Whether the command can run now. If omitted, the command is always enabled. */
   readonly enabled?: (run: Run) => boolean
@@ -86,18 +91,18 @@ export function resolveUiCommandsForView(
   table: readonly UiCommand[],
   { bindings = [], only }: ViewCommandOverrides,
 ): UiCommand[] {
-  const bound = bindings.flatMap((binding) => {
+  const viewCommands = bindings.flatMap((binding) => {
     const command = table.find(({ id }) => id === binding.id)
+    // Drop the default `enabled` check. The binding may bring its own.
     return command === undefined ? [] : [{ ...command, enabled: () => true, ...binding }]
   })
   const defaults = table
     .filter(({ run }) => run !== undefined)
-    .map((command) =>
-      only === undefined || command.hasGlobalKeys || only.includes(command.id)
-        ? command
-        : { ...command, keys: [] },
-    )
-  return [...bound, ...defaults]
+    .map((command) => {
+      const keepsKeys = only === undefined || command.hasGlobalKeys || only.includes(command.id)
+      return keepsKeys ? command : { ...command, keys: [] }
+    })
+  return [...viewCommands, ...defaults]
 }
 
 /** Creates a UI command that opens a dialog. The command is disabled while a recorded trace is shown. */

@@ -1,3 +1,9 @@
+// The table of built-in UI commands, from which keyboard shortcuts, the command palette and the help dialog
+// are made. An entry without `run` only declares a label and keys, and a view supplies its handler.
+//
+// The *ring* is the diagram of the servers. A ring *tool* decides what a click on a server does, such as
+// crash it.
+
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -40,6 +46,7 @@ import { toggleTheme } from '../ui-state/preferences.ts'
 import { showToast, stopPresenting } from '../ui-state/ui-store.ts'
 import type { UiCommand } from './command.ts'
 
+/** Lists the commands under one heading of the keyboard help dialog. */
 const inGroup = (group: NonNullable<UiCommand['group']>, commands: readonly UiCommand[]): UiCommand[] =>
   commands.map((command) => ({ ...command, group }))
 
@@ -186,7 +193,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       enabled: canEditRun,
       run: restartAllServers,
     },
-    // The button toggles the input, but Enter never closes it.
+    // A button toggles the command input. The Enter key only opens it.
     {
       id: 'tool.command',
       label: t('Type a client command'),
@@ -217,7 +224,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       keys: ['Escape'],
       order: 100,
       keyboardOnly: true,
-      run: cancel,
+      run: handleEscape,
     },
   ]),
   {
@@ -252,7 +259,8 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   { id: 'pane.side', label: t('Show or hide the debugger'), keys: ['d'], group: 'page', order: 5 },
   { id: 'pane.timeline', label: t('Show or hide the timeline') },
   { id: 'pane.reset', label: t('Reset the layout') },
-  // Lessons have these too, but the workbench has its own panes.
+  // In a lesson, these keys show the debugger's panels. The main simulator uses the `pane.*` commands
+  // instead.
   ...inGroup('presentation', [
     { id: 'debugger.algorithm', label: t('Show or hide the algorithm'), keys: ['a'] },
     { id: 'debugger.variables', label: t('Show or hide the variables'), keys: ['d'] },
@@ -289,7 +297,10 @@ function createJumpCommands(
   ]
 }
 
-/** Moves to the lesson's next (1) or previous (−1) step, as a clicker does. If there is none, it steps playback. */
+/**
+ * Moves to the lesson's next (1) or previous (−1) step, as a presenter's remote does. If there is no such
+ * step, it acts like the › or ‹ button of playback.
+ */
 export function stepLessonOrPlayback(run: Run, direction: 1 | -1): void {
   const moved = direction === 1 ? revealAnswerOrAdvance(run) : goToAdjacentStep(run, -1)
   if (!moved) void stepPlayback(run, direction)
@@ -301,15 +312,20 @@ export function hasActiveRingToolOrSelection(run: Run): boolean {
   return tool !== 'select' || selection !== null || selectedLink !== null || selectedSite !== null
 }
 
-function cancel(run: Run): void {
+/**
+ * Ends the first of these that is active: a tool, a selection, the waiting one-click actions, present mode.
+ */
+function handleEscape(run: Run): void {
   if (run.state.getState().tool !== 'select') resetRingTool(run)
   else if (hasActiveRingToolOrSelection(run)) setSelection(run, null)
   else if (!cancelWaitingActions(run)) stopPresenting()
 }
 
+/** Acts like a click on the server with this number, if there is one. */
 function selectByDigit(run: Run, digit?: string): void {
-  if (Number(digit) <= (run.state.getState().frame?.servers.length ?? 0))
-    applyRingToolToServer(run, Number(digit))
+  const serverNumber = Number(digit)
+  const serverCount = run.state.getState().frame?.servers.length ?? 0
+  if (serverNumber <= serverCount) applyRingToolToServer(run, serverNumber)
 }
 
 function isolateSelected(run: Run): void {

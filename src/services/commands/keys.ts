@@ -1,6 +1,9 @@
+// Turns key presses into shortcut names that work across keyboard layouts, and formats those names for
+// display.
+
 /**
- * A key with its modifiers, such as `x`, `Space`, `Shift+ArrowRight` or `Control+Shift+z`. Keys are named as in
- * `KeyboardEvent.key`, with letters in lower case. `Control` also matches ⌘.
+ * A key with its modifiers, such as `x`, `Space`, `Shift+ArrowRight` or `Control+Shift+z`. Keys are named as
+ * in `KeyboardEvent.key`, with letters in lower case. `Control` also matches ⌘.
  */
 export type Shortcut = string
 
@@ -8,33 +11,50 @@ type KeyPress = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' |
   readonly code?: string
 }
 
-/** Whether a shortcut is a letter, digit or symbol without modifiers. Users can turn these off (WCAG 2.1.4). */
-export const isSingleKeyShortcut = (shortcut: Shortcut): boolean => /^[!-~]$/.test(shortcut)
+/** Matches a single printable ASCII character other than the space. */
+const PRINTABLE_ASCII = /^[!-~]$/
+
+/**
+ * Whether a shortcut is a letter, digit or symbol without modifiers. Users can turn these off (WCAG 2.1.4).
+ */
+export const isSingleKeyShortcut = (shortcut: Shortcut): boolean => PRINTABLE_ASCII.test(shortcut)
 
 /** Returns the shortcut that was pressed, or null for Alt combinations, which are left to the browser. */
 export function shortcutFromKeyEvent(event: KeyPress): Shortcut | null {
   const { key, shiftKey, ctrlKey, metaKey, altKey } = event
-  // Many layouts type symbols such as `[` with Option or AltGr. Windows reports AltGr as Ctrl+Alt.
-  if (altKey) return !metaKey && isSingleKeyShortcut(key) && !/[a-z\d]/i.test(key) ? key : null
-  const control = ctrlKey || metaKey
+  if (altKey) {
+    // Many layouts type symbols such as `[` with Option or AltGr, so those count. Windows reports AltGr as
+    // Ctrl+Alt.
+    const isSymbol = PRINTABLE_ASCII.test(key) && !/[a-z\d]/i.test(key)
+    return isSymbol && !metaKey ? key : null
+  }
+  const hasControl = ctrlKey || metaKey
+  const isNamedKey = key.length > 1
   // Shift is ignored for plain characters: `?` needs it on some layouts and not on others.
-  const shift = shiftKey && (control || key.length > 1)
-  const name = key === ' ' ? 'Space' : key.length === 1 ? toLatinCharacter(event) : key
-  return `${control ? 'Control+' : ''}${shift ? 'Shift+' : ''}${name}`
+  const hasShift = shiftKey && (hasControl || isNamedKey)
+  return `${hasControl ? 'Control+' : ''}${hasShift ? 'Shift+' : ''}${getKeyName(event)}`
+}
+
+function getKeyName(event: KeyPress): string {
+  if (event.key === ' ') return 'Space'
+  return event.key.length === 1 ? toLatinCharacter(event) : event.key
 }
 
 /**
- * Returns the character that was typed, in lower case. If the layout has put something else on the key of a Latin letter,
- * a digit or the period, as Russian and French do, returns what a US keyboard has there. A clicker sends those keys.
+ * Returns the character that was typed, in lower case. Some layouts, such as Russian and French, put other
+ * characters on the keys of the Latin letters, the digits or the period. For those keys, it returns what a US
+ * keyboard has there, which is also what a presenter's remote means by them.
  */
 function toLatinCharacter({ key, code = '', shiftKey }: KeyPress): string {
-  const letter = /^Key([A-Z])$/.exec(code)?.[1]
-  if (letter !== undefined && !isSingleKeyShortcut(key)) return letter.toLowerCase()
-  const symbol = code === 'Period' ? '.' : /^Digit(\d)$/.exec(code)?.[1]
-  return symbol !== undefined && !shiftKey && !/[a-z]/i.test(key) ? symbol : key.toLowerCase()
+  const usLetter = /^Key([A-Z])$/.exec(code)?.[1]
+  if (usLetter !== undefined && !PRINTABLE_ASCII.test(key)) return usLetter.toLowerCase()
+  const usDigitOrPeriod = code === 'Period' ? '.' : /^Digit(\d)$/.exec(code)?.[1]
+  const isLatinLetter = /[a-z]/i.test(key)
+  if (usDigitOrPeriod !== undefined && !shiftKey && !isLatinLetter) return usDigitOrPeriod
+  return key.toLowerCase()
 }
 
-/** Whether a key only modifies others. On a French keyboard, Shift comes before a digit or a period. */
+/** Whether a key only modifies others. On a French keyboard, typing a digit or a period starts with Shift. */
 export const isModifierKey = (key: string): boolean =>
   /^(Shift|Control|Alt|AltGraph|Meta|CapsLock)$/.test(key)
 
@@ -44,8 +64,13 @@ const displayNames = (shortcut: Shortcut, names: Readonly<Record<string, string>
   shortcut.split('+').map((key) => names[key] ?? (key.length === 1 ? key.toUpperCase() : key))
 
 /** Returns what is printed on each key of a shortcut, such as `['Shift', '→']`. */
-export const getKeyCapLabels = (shortcut: Shortcut, mac: boolean): string[] =>
-  displayNames(shortcut, { ...KEY_NAMES, PageDown: 'Page ↓', PageUp: 'Page ↑', ...(mac && { Control: '⌘' }) })
+export const getKeyCapLabels = (shortcut: Shortcut, isMac: boolean): string[] =>
+  displayNames(shortcut, {
+    ...KEY_NAMES,
+    PageDown: 'Page ↓',
+    PageUp: 'Page ↑',
+    ...(isMac && { Control: '⌘' }),
+  })
 
 /** Formats a shortcut for a button or tooltip, such as `Ctrl+Z`. */
 export const formatShortcut = (shortcut: Shortcut): string =>
