@@ -1,4 +1,6 @@
-// Lectures, and the tours that users wrote for their scenarios, are now lessons.
+// Earlier versions had two formats that lessons have replaced. A *lecture* was a list of parts, each a
+// lesson, scenario or experiment. A *tour* was a list of steps (pages) that a user wrote for one scenario.
+// This file converts both to a lesson's Markdown, so that old files, links and saved work still open.
 
 import { findIncludable } from '#content/built-in/find-includable.ts'
 import { EXPERIMENT_SUMMARIES, isBuiltInExperimentId } from '#content/experiments/experiment-summaries.ts'
@@ -48,11 +50,13 @@ export const convertTour = (scenario: Scenario): ConvertedLesson =>
   })
 
 /**
- * Converts a lecture, whose steps keep their numbers. Text that has no place in the lesson is kept in a comment below
- * its front matter, and a last step explains what is different.
+ * Converts a lecture by joining the steps of its parts, so that each step keeps its number. Text that has no
+ * place in a lesson is kept in a comment below the front matter. If anything is different, an extra last step
+ * explains it.
  */
 export function convertLecture({ name, about, parts }: Lecture): ConvertedLesson {
   const title = name || t('Untitled lesson')
+  // The parts may come from an untrusted link, so they share one limit on the work of parsing them.
   const converted = withSharedLessonBudget(() => parts.map(convertPart))
   const notice = joinSentences(
     ...new Set(converted.map(({ problem }) => problem)),
@@ -67,15 +71,18 @@ export function convertLecture({ name, about, parts }: Lecture): ConvertedLesson
     ...BLANK_LESSON,
     title,
     description: about,
-    steps: withUniqueIds(steps).map((step) =>
-      parts.length === 1 && step.section === title ? { ...step, section: '' } : step,
-    ),
+    steps: withUniqueIds(steps).map((step) => {
+      const isSectionRedundant = parts.length === 1 && step.section === title
+      return isSectionRedundant ? { ...step, section: '' } : step
+    }),
     recap: converted.flatMap(({ lesson }) => lesson.recap),
     ...(sources.length > 0 && { sources }),
   })
   const comments = leftovers.map((leftover) => `\n${formatNotes(leftover)}\n`).join('')
-  return { text: text.replace('\n---\n', (end) => end + comments), notice }
+  return { text: text.replace(FRONT_MATTER_END, (end) => end + comments), notice }
 }
+
+const FRONT_MATTER_END = '\n---\n'
 
 const explainDifferences = (notice: string, hasLeftovers: boolean): LessonStep => ({
   ...BLANK_STEP,
@@ -87,7 +94,7 @@ const explainDifferences = (notice: string, hasLeftovers: boolean): LessonStep =
   ),
 })
 
-/** Leaves room for one more sentence in a step's text. */
+/** The notice is cut to this many characters, so that one more sentence still fits in a step's text. */
 const MAX_NOTICE_LENGTH = 1000
 
 function withUniqueIds(steps: readonly LessonStep[]): LessonStep[] {
@@ -96,17 +103,19 @@ function withUniqueIds(steps: readonly LessonStep[]): LessonStep[] {
   return unique
 }
 
-/** What a part adds to the lesson. `problem` is empty unless the teacher would miss something. */
+/** What one part of a lecture adds to the lesson. */
 interface ConvertedPart {
   readonly lesson: Lesson
+  /** A sentence that tells the teacher what could not be converted, or an empty string. */
   readonly problem: string
   /** The user's text that is not in `lesson`. */
   readonly leftover: string
 }
 
+/** Converts a part, and moves its speaker notes to its first step if they fit there. */
 function convertPart(part: LecturePart): ConvertedPart {
   const lesson = readPart(part)
-  const [first, ...rest] = lesson.steps
+  const [first, ...laterSteps] = lesson.steps
   if (first === undefined)
     return {
       lesson,
@@ -119,7 +128,7 @@ function convertPart(part: LecturePart): ConvertedPart {
   const notes = joinParagraphs(part.notes, first.notes)
   const leftover = joinParagraphs(lesson.description, lesson.misconception)
   if (notes.length <= MAX_STEP_NOTES_LENGTH)
-    return { lesson: { ...lesson, steps: [{ ...first, notes }, ...rest] }, problem: '', leftover }
+    return { lesson: { ...lesson, steps: [{ ...first, notes }, ...laterSteps] }, problem: '', leftover }
   const problem = t(/* id: notesTooLong */ 'Some speaker notes were too long for their step.')
   return { lesson, problem, leftover: joinParagraphs(leftover, part.notes) }
 }
@@ -150,7 +159,9 @@ function readPart(part: LecturePart): Lesson {
   }
 }
 
-/** Puts a lesson's steps in a section with its title, which also precedes the titles of its own sections. */
+/**
+ * Puts a lesson's steps in a section named after the lesson. An existing section becomes "Lesson · Section".
+ */
 const asSection = (lesson: Lesson): Lesson => ({
   ...lesson,
   steps: lesson.steps.map((step) => ({
@@ -159,10 +170,15 @@ const asSection = (lesson: Lesson): Lesson => ({
   })),
 })
 
+/** An unknown experiment's ID serves as its title in the notice, cut to this length. */
+const MAX_SHOWN_ID_LENGTH = 60
+
 function readExperiment({ source, title: ownTitle }: LecturePart & { kind: 'experiment' }): Lesson {
   const builtIn = isBuiltInExperimentId(source) ? EXPERIMENT_SUMMARIES[source] : undefined
   // An encoded experiment, unlike an ID, contains a period.
-  if (builtIn === undefined && !source.includes('.')) return { ...BLANK_LESSON, title: source.slice(0, 60) }
+  const isEncoded = source.includes('.')
+  if (builtIn === undefined && !isEncoded)
+    return { ...BLANK_LESSON, title: source.slice(0, MAX_SHOWN_ID_LENGTH) }
   const title = translateStoredName(builtIn?.title ?? ownTitle) || t('Experiment')
   const text = builtIn?.finding ?? t('Each point on the plot is one simulated run.')
   return {

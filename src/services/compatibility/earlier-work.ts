@@ -1,5 +1,8 @@
-// Where lectures, tours and the user's lessons were saved before they shared one store. This file converts nothing,
-// so that it can be loaded to see whether there is anything to convert.
+// Finds the work that earlier versions saved in this browser, and that is now kept as lessons: lectures
+// (lists of lessons and scenarios), tours (steps that a user wrote for a scenario), and lessons in
+// localStorage.
+//
+// The converters are in other files, so that they are downloaded only if there is something to convert.
 
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
@@ -24,28 +27,38 @@ export const LECTURE_REPOSITORY = {
       typeof id === 'string' && Number.isFinite(savedAt) && typeof file === 'string' && isJsonObject(version)
     )
   },
+  /** Whether `record` includes every edit of `other`, by comparing their version vectors. */
   supersedes: (record: LectureRecord, other: LectureRecord): boolean =>
     Object.entries(getVersion(other)).every(([writer, time]) => (getVersion(record)[writer] ?? 0) >= time),
 }
 
+/** A record without a version vector counts as written by one unnamed tab. */
 const getVersion = ({ version, savedAt }: LectureRecord): Readonly<Record<string, number>> =>
   version ?? { unversioned: savedAt }
 
-/** Whether a file's text starts like a lecture file. Does not validate it. */
-export const isLectureFile = (text: string): boolean => text.slice(0, 200).includes('"whitewaterLecture"')
+/** How many characters at the start of a file are searched for the field that marks a lecture. */
+const FILE_HEADER_LENGTH = 200
 
-/** Whether what follows `#/learn/` in a link is an encoded lecture. */
+/** Whether a file's text starts like a lecture file. Does not validate it. */
+export const isLectureFile = (text: string): boolean =>
+  text.slice(0, FILE_HEADER_LENGTH).includes('"whitewaterLecture"')
+
+/** Whether what follows `#/learn/` in a link is an encoded lecture, such as `l1.…`. */
 export const isLectureLink = (source: string): boolean => /^l\d+\./.test(source)
 
 /**
- * Whether the user ever added, changed, moved or deleted a step of a saved scenario. Acting on the cluster also drops
- * steps, but it replaces the whole list.
+ * Whether the user ever added, changed, moved or deleted a step of a saved scenario. It looks for a patch to
+ * a single step. An action on the cluster can drop steps too, but its patch replaces the whole list, and so
+ * does not match.
+ * @param journal The scenario's edit history, as JSON text.
  */
 export const hasTourEdits = (journal: string): boolean => upgradeJournal(journal).includes('"path":["steps",')
 
 const LESSON_KEY_PREFIX = 'whitewater.lesson.'
 
-/** Lists the lessons in localStorage. The text of a damaged record is all that was stored. */
+/**
+ * Lists the lessons in localStorage. For a damaged record, `text` is the raw stored value and `savedAt` is 0.
+ */
 export const listLocalStorageLessons = (): { id: string; savedAt: number; text: string }[] =>
   safeLocalStorage
     .keys()
@@ -65,7 +78,10 @@ function readLesson(stored: string): { savedAt: number; text: string } {
   return { text: stored, savedAt: 0 }
 }
 
-/** Deletes a lesson from localStorage, whose little room the write-ahead logs need, unless it has changed. */
+/**
+ * Deletes a converted lesson from localStorage, to free the little space there for pending saves. Does
+ * nothing if the stored text is no longer `text`.
+ */
 export function removeLocalStorageLesson(id: string, text: string): void {
   const key = LESSON_KEY_PREFIX + id
   if (readLesson(safeLocalStorage.get(key) ?? '').text === text) safeLocalStorage.remove(key)

@@ -1,8 +1,10 @@
-// The options and messages of earlier embeds, which other people's pages still use.
+// Other sites embed the simulator in an iframe, pass it options in the query string, and receive messages
+// from it. This file keeps those sites working with the option and message names of earlier versions.
 
 /**
- * Parses the query string of an embed, and converts the options that no longer exist. `panel=state-machines` now shows
- * the logs, where each row ends in its server's state machine.
+ * Parses the query string of an embed, and converts the options that no longer exist. The state machines used
+ * to have a panel, and are now drawn beside the logs. So `panel=state-machines` is dropped, and so is any
+ * `logs` option that might hide them.
  */
 export function upgradeEmbedQuery(query: string): URLSearchParams {
   const params = new URLSearchParams(query)
@@ -14,13 +16,18 @@ export function upgradeEmbedQuery(query: string): URLSearchParams {
 }
 
 interface EmbedMessage {
+  /** The message's type. */
   readonly whitewater: string
   readonly steps?: unknown
   readonly stops?: unknown
 }
 
-/** Returns what an embed posts for `message`, so that pages that still call a step a "stop" keep working. */
+/**
+ * Returns the messages to post to the host page for `message`. A lesson's steps used to be called "stops", so
+ * a `step` message is repeated as `stop`, and the `ready` message has its `steps` under both names.
+ */
 export function withFormerNames(message: EmbedMessage): EmbedMessage[] {
   if (message.whitewater === 'step') return [message, { ...message, whitewater: 'stop' }]
-  return [message.whitewater === 'ready' ? { ...message, stops: message.steps } : message]
+  if (message.whitewater === 'ready') return [{ ...message, stops: message.steps }]
+  return [message]
 }

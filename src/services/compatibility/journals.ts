@@ -1,6 +1,11 @@
+// A journal is the edit history of a saved scenario, as JSON text: the scenario and the patches made to it.
+// Earlier versions called a scenario's `steps` field `stops`.
+
 /**
- * Renames a scenario's `stops` to `steps` in a saved edit history, both as a key and in the path of a patch. Quotes
- * inside a JSON string are escaped, so no text of the user's can match. The length stays the same.
+ * Matches `"stops"` as an object's key (`{"stops":` or `,"stops":`) and as the start of a patch's path
+ * (`"path":["stops"`). Quotes inside a JSON string are escaped, so no text of the user's can match.
  */
-export const upgradeJournal = (journal: string): string =>
-  journal.replace(/(?<=[{,])"stops"(?=:)|(?<="path":\[)"stops"/g, '"steps"')
+const FORMER_FIELD_NAME = /(?<=[{,])"stops"(?=:)|(?<="path":\[)"stops"/g
+
+/** Renames `stops` to `steps` in a journal without parsing it. The length of the text stays the same. */
+export const upgradeJournal = (journal: string): string => journal.replace(FORMER_FIELD_NAME, '"steps"')

@@ -1,3 +1,8 @@
+// Reads the lectures that earlier versions saved as JSON files and shared as binary links. Lessons have
+// replaced this format, so a lecture is read only to be converted.
+//
+// Each field has a codec, which validates the field's value and reads and writes its binary form.
+
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -31,12 +36,16 @@ export interface Lecture {
   readonly parts: readonly LecturePart[]
 }
 
-/** One lesson, scenario or experiment in a lecture. Built-in content is referenced by ID to keep links short. */
+/**
+ * One lesson, scenario or experiment in a lecture. Built-in content is referenced by ID to keep links short.
+ */
 export type LecturePart =
   | { readonly kind: 'lesson'; readonly id: string; readonly notes: string }
   | { readonly kind: 'library'; readonly id: string; readonly notes: string }
   | { readonly kind: 'own'; readonly scenario: Scenario; readonly notes: string }
-  /** A copy of a lesson that the user wrote. It may have mistakes, because it is parsed only when it is shown. */
+  /**
+   * A copy of a lesson that the user wrote. It may have mistakes, because it is parsed only when it is shown.
+   */
   | { readonly kind: 'markdown'; readonly text: string; readonly notes: string }
   | {
       readonly kind: 'experiment'
@@ -71,6 +80,9 @@ const source = stringCodec(
   (field) => t('{field} must be the ID or link of an experiment.', { field }),
 )
 
+/**
+ * The codec for a user's own scenario, which is stored as its length in bytes followed by its usual encoding.
+ */
 const scenario: Codec<Scenario> = {
   validate(value) {
     const checked = validateScenario(value)
@@ -96,6 +108,7 @@ const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
   name: textCodec(MAX_SCENARIO_NAME_LENGTH),
   about: visibleTextCodec(MAX_LECTURE_DESCRIPTION_LENGTH),
   parts: arrayCodec(
+    // Each kind of part has the number that stands for it in a link, and the codecs of its fields.
     taggedUnionCodec<LecturePart>('part', {
       lesson: [1, { id, notes }],
       library: [2, { id, notes }],
@@ -106,6 +119,7 @@ const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
     MAX_LECTURE_PARTS,
   ),
 }
+
 /** A valid lecture, or an error message to show to the user. */
 export type LectureValidationResult =
   { readonly ok: true; readonly lecture: Lecture } | { readonly ok: false; readonly sentence: string }
@@ -140,6 +154,7 @@ export function parseLectureFile(text: string): LectureValidationResult {
   if (version > LAST_FILE_VERSION)
     return failure(t('This file is from a newer version of Whitewater. Reload the page to update.'))
   const lecture = { name: '', about: '', parts: [], ...fields }
+  // A list that is malformed or too long is passed on as it is, for `validateLecture` to reject.
   const parts =
     Array.isArray(lecture.parts) && lecture.parts.length <= MAX_LECTURE_PARTS
       ? lecture.parts.map(readPart)
@@ -153,8 +168,10 @@ export function parseLectureFile(text: string): LectureValidationResult {
  */
 function readPart(part: unknown): unknown {
   if (!isJsonObject(part)) return part
-  const read = part['kind'] === 'own' ? scenarioFromJson(part['scenario']) : null
-  return { notes: '', ...part, ...(read?.ok === true ? { scenario: read.scenario } : {}) }
+  const withNotes = { notes: '', ...part }
+  if (part['kind'] !== 'own') return withNotes
+  const parsed = scenarioFromJson(part['scenario'])
+  return parsed.ok ? { ...withNotes, scenario: parsed.scenario } : withNotes
 }
 
 const failure = (sentence: string): LectureValidationResult => ({ ok: false, sentence })

@@ -1,12 +1,22 @@
-// A practice question about an AppendEntries used to be answered with the reply and the resulting log: 1 for success
-// or 0 for failure, followed by the term of each entry. It is now a `DecisionAnswer`. The other kinds kept their form.
+// Converts students' saved answers to practice questions that ask how a follower handles an AppendEntries.
+//
+// Such an answer used to list the reply (1 for success, 0 for failure) and then the term of each entry in the
+// resulting log, as in `[1, 1, 1, 3]`. It is now a single number that stands for a decision: reject, accept,
+// or accept and erase from some index on. Answers to other kinds of question have kept their form.
 
+import { dequal } from 'dequal'
 import { APPEND_ANSWERS, acceptAndErase, OTHER_LOG_ANSWER } from '#analysis/decisions/answers.ts'
 import type { PracticeKind, PracticeQuestion } from '#analysis/practice/practice.ts'
 import { logIndex } from '#core/base/ids.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
 
-/** Returns the key of the answer to the practice question `name`. An answer in the earlier form is under `name` itself. */
+const FORMER_SUCCESS = 1
+const FORMER_FAILURE = 0
+
+/**
+ * Returns the key under which the answer to the question `name` is saved. An answer in the earlier form is
+ * under `name` itself, so the new form needs another key.
+ */
 export const getPracticeAnswerId = (kind: PracticeKind, name: string): string =>
   kind === 'append' ? `${name}-decision` : name
 
@@ -16,15 +26,21 @@ export function upgradePracticeAnswer(
   former: readonly number[],
 ): readonly number[] {
   if (decision?.kind !== 'append') return former
-  const { server, after, answer: right } = decision
-  const formerSolution = [Number(right !== APPEND_ANSWERS.reject), ...listTerms(after.log)]
-  if (former.join() === formerSolution.join()) return [right]
-  const [success, ...terms] = former
-  const kept = listTerms(server.log).findIndex((term, i) => term !== terms[i])
-  const accept = kept === -1 ? APPEND_ANSWERS.accept : acceptAndErase(kept + 1)
-  const closest = success === 1 ? accept : APPEND_ANSWERS.reject
-  // Some mistakes can no longer be made, such as accepting the request without appending its entries.
-  return [closest === right ? OTHER_LOG_ANSWER : closest]
+  const { server, after, answer: rightAnswer } = decision
+  const rightReply = rightAnswer === APPEND_ANSWERS.reject ? FORMER_FAILURE : FORMER_SUCCESS
+  if (dequal(former, [rightReply, ...listTerms(after.log)])) return [rightAnswer]
+  const closest = findClosestDecision(former, server.log)
+  // Some mistakes can no longer be made, such as accepting the request without appending its entries. Such an
+  // answer must not turn into the right one, so it becomes a special wrong answer.
+  return [closest === rightAnswer ? OTHER_LOG_ANSWER : closest]
+}
+
+/** Returns the decision that has a former answer's reply, and erases the same entries of `logBefore`. */
+function findClosestDecision([reply, ...answeredTerms]: readonly number[], logBefore: Log): number {
+  if (reply !== FORMER_SUCCESS) return APPEND_ANSWERS.reject
+  const firstChanged = listTerms(logBefore).findIndex((term, i) => term !== answeredTerms[i])
+  // Log indexes start at 1.
+  return firstChanged === -1 ? APPEND_ANSWERS.accept : acceptAndErase(firstChanged + 1)
 }
 
 const listTerms = (log: Log): number[] =>

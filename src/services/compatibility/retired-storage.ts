@@ -1,8 +1,9 @@
-// Work in a format that is no longer read stays in localStorage, so that the user can download it.
+// Earlier versions saved some work in localStorage, in formats that this version cannot open. That work is
+// never deleted. These functions list it, so that the user can download it.
 
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
-/** A localStorage key and its unparsed value. */
+/** A localStorage key (`id`) and its unparsed value (`entry`). */
 interface StoredText {
   readonly id: string
   readonly entry: string
@@ -24,7 +25,10 @@ const readKeys = (keys: readonly string[]): StoredText[] =>
 /** Holds a JSON array of `{ file, link }`, most recently edited first. Nothing writes to it anymore. */
 const EXPERIMENT_DRAFTS_KEY = 'whitewater.experiments'
 
-/** Returns the drafts that the former experiment form saved, as experiment files. A damaged list counts as empty. */
+/**
+ * Returns the drafts that the former experiment form saved, as experiment files. A damaged list counts as
+ * empty.
+ */
 export function listExperimentDrafts(): { readonly fileName: string; readonly text: string }[] {
   try {
     const stored: ({ file?: unknown } | null)[] = JSON.parse(
