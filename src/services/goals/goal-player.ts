@@ -1,3 +1,11 @@
+// Runs the steps of a lesson that set a *goal*, such as "get two leaders at once". The user acts on a copy of
+// the step's *scene* (its scenario). Each action, or *move*, is an ordinary edit of that copy, and the moves
+// so far are the user's *attempt*.
+//
+// The simulation is deterministic, so after each move the player computes whether waiting would reach the
+// goal. If so, it plays straight to the goal. Otherwise it plays to the next point at which the user may want
+// to act. A step can also define a *dead end*: conditions after which the goal can no longer be reached.
+
 import {
   findAttemptStart,
   findGoalOutcome,
@@ -30,8 +38,13 @@ import { resetRingTool, setSelection } from '../selection/selection.ts'
 
 /** The longest that playback takes to get to the goal or to the next pause, in milliseconds. */
 const MAX_PLAY_MS = 12_000
+/** The longest that a whole solution takes to play, in milliseconds. */
+const MAX_SOLUTION_PLAY_MS = 2 * MAX_PLAY_MS
 
-/** Returns the player of a run's goal steps. From the first call on, it takes over whenever the lesson reaches one. */
+/**
+ * Returns the player of a run's goal steps. From the first call on, it takes over whenever the lesson reaches
+ * one.
+ */
 export const getGoalPlayer = memoizePerRun((run) => new GoalPlayer(run))
 
 interface GoalStep {
@@ -41,15 +54,16 @@ interface GoalStep {
 }
 
 /**
- * Lets the user act on a copy of the step's scene, and runs the clock for them. The user's moves are ordinary edits.
- * After each, playback goes straight to the goal if waiting reaches it, and otherwise to the next pause.
+ * Watches the lesson and its run, and controls playback during a goal step. It updates the lesson's
+ * `attempt`.
  */
 class GoalPlayer {
   private readonly run: Run
   /** The scenario that `outcome` is for. */
   private scenario: Scenario | null = null
+  /** Whether and when `scenario` reaches the goal if the user makes no further move. */
   private outcome: GoalOutcome = { kind: 'missed' }
-  /** When `scenario` runs into the step's dead end, or `null` until that is needed. */
+  /** Whether and when `scenario` runs into the step's dead end. `null` until it is first needed. */
   private deadEndOutcome: GoalOutcome | null = null
   /** The playback that this player has started and that has not ended. */
   private playback: Promise<void> | null = null
@@ -60,7 +74,7 @@ class GoalPlayer {
 
   constructor(run: Run) {
     this.run = run
-    // The lesson and the run are in the middle of a change when they notify.
+    // Update in a microtask, because the lesson and the run notify subscribers in the middle of a change.
     const schedule = () => queueMicrotask(() => this.update())
     getLessonStore(run).subscribe(schedule)
     run.state.subscribe(schedule)
@@ -70,7 +84,7 @@ class GoalPlayer {
   /** Lets time pass until the goal or the next pause. */
   play(): void {
     this.isPausedByUser = false
-    this.proceed('play')
+    this.playToGoalOrPause('play')
   }
 
   pause(): void {
@@ -80,7 +94,7 @@ class GoalPlayer {
 
   /** Discards the user's moves and returns to the step. Hints stay revealed. */
   reset(): void {
-    const current = this.getStep()
+    const current = this.getGoalStep()
     if (current === null) return
     getLessonStore(this.run).setState({ isAnswerRevealed: false, isFinished: false })
     this.open(current, 'ready', [])
@@ -92,7 +106,7 @@ class GoalPlayer {
 
   /** Reacts to any change of the lesson or the run. */
   private update(): void {
-    const current = this.getStep()
+    const current = this.getGoalStep()
     if (current === null) return
     const state = getLessonStore(this.run).getState()
     const { attempt, isSeeking } = state
@@ -105,7 +119,8 @@ class GoalPlayer {
     const state = getLessonStore(run).getState()
     const { scenario, frame } = run.state.getState()
     if (isLessonSuspended(run, state)) {
-      // A presenter can do anything. What the goal does not allow is no attempt at it, and suspends the lesson.
+      // A presenter's edit suspends the lesson. If the goal allows the edit, it counts as a move and the
+      // lesson resumes. Otherwise the lesson stays suspended.
       if (!hasOnlyAllowedMoves(scenario, current)) return
       acceptAsAttempt(run, scenario)
     }
@@ -121,7 +136,8 @@ class GoalPlayer {
     if (playing && isChoosing) return this.pauseForChoice()
     if (this.isPausedForChoice && !isChoosing) return this.resumeAfterChoice()
     if (!playing) return this.updateOutcome(current, eventCount)
-    // A presenter can also start playback with a key.
+    // A presenter can also start playback with a key. Take that over, so that it stops at the goal or next
+    // pause.
     if (this.playback === null) this.play()
   }
 
@@ -146,7 +162,9 @@ class GoalPlayer {
     getLessonStore(this.run).setState({ isAnswerRevealed: true })
   }
 
-  /** Marks an attempt that has run into its dead end within `eventCount` events, and reveals the first hint. */
+  /**
+   * Marks an attempt that has run into its dead end within `eventCount` events, and reveals the first hint.
+   */
   private checkDeadEnd({ scene, step }: GoalStep, eventCount: number): void {
     const state = getLessonStore(this.run).getState()
     const { attempt } = state
@@ -159,8 +177,8 @@ class GoalPlayer {
   }
 
   /**
-   * Begins an attempt. The first one continues from the last move of a saved attempt, if there is one. A step that is
-   * entered with its answer starts where the solution ends.
+   * Begins an attempt. If the answer is already revealed, it shows the end of the solution instead. This
+   * player's first attempt continues one that was saved before a reload, if there is one.
    */
   private start(current: GoalStep): void {
     const { scene, step, question } = current
@@ -169,9 +187,9 @@ class GoalPlayer {
       return void this.openAt(solved, findSolutionEnd(scene, step, question), 'shown')
     }
     const script = this.scenario === null ? this.loadScript(scene) : []
-    const last = script.at(-1)
-    if (last === undefined) return void this.open(current, 'ready', [])
-    const scenario = this.openAt({ ...scene, script }, afterEventsAt(last.at), 'trying')
+    const lastMove = script.at(-1)
+    if (lastMove === undefined) return void this.open(current, 'ready', [])
+    const scenario = this.openAt({ ...scene, script }, afterEventsAt(lastMove.at), 'trying')
     this.outcome = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
   }
 
@@ -181,12 +199,17 @@ class GoalPlayer {
     this.deadEndOutcome = null
     this.outcome = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
     this.saveScript(scenario.script)
-    this.proceed('move')
+    this.playToGoalOrPause('move')
   }
 
-  private proceed(cause: 'move' | 'play'): void {
+  /**
+   * Plays to the goal if waiting reaches it, and otherwise to the next point at which the user may want to
+   * act.
+   * @param cause Whether the user has just made a move or has pressed Play.
+   */
+  private playToGoalOrPause(cause: 'move' | 'play'): void {
     const { run, outcome } = this
-    const question = this.getStep()?.question
+    const question = this.getGoalStep()?.question
     if (question === undefined) return
     this.isPausedForChoice = false
     setSelection(run, null)
@@ -194,6 +217,7 @@ class GoalPlayer {
     this.setAttempt({ phase: 'trying', isAtDeadEnd: false })
     const { scenario, positionAfterEdit } = run.state.getState()
     const now = cause === 'move' ? positionAfterEdit.at : micros(Math.floor(run.player.now))
+    // After the user has pressed Pause, treat the goal as one whose time stands still until Play is pressed.
     const pace = this.isPausedByUser ? ({ ...question, time: 'manual' } as const) : question
     const playback = run.player.playTo(
       outcome.kind === 'reached'
@@ -209,23 +233,26 @@ class GoalPlayer {
 
   private async showSolution(current: GoalStep): Promise<void> {
     const { scene, step, question } = current
-    // With nothing to show, the user's own attempt is the evidence.
+    // If there is no solution to play, leave the user's own attempt on screen.
     if (question.solution.length === 0) {
       pausePlayback(this.run)
       return this.setAttempt({ phase: 'shown' })
     }
     const scenario = this.open(current, 'showing', question.solution)
     const end = findSolutionEnd(scene, step, question)
-    await this.run.player.playTo(toRunPosition(end), { maxMs: 2 * MAX_PLAY_MS })
+    await this.run.player.playTo(toRunPosition(end), { maxMs: MAX_SOLUTION_PLAY_MS })
     if (this.scenario === scenario) this.setAttempt({ phase: 'shown' })
   }
 
-  /** Opens the scene at the step, with `moves` in place of its future. */
+  /**
+   * Opens the scene at the step, with `moves` in place of its later interventions. Forgets any saved attempt.
+   */
   private open({ scene, step }: GoalStep, phase: GoalAttempt['phase'], moves: readonly GoalMove[]): Scenario {
     this.saveScript(null)
     return this.openAt(withGoalMoves(scene, step, moves), step, phase)
   }
 
+  /** Opens a copy of `scene`, paused at a position, and starts a new attempt in `phase`. Returns the copy. */
   private openAt(scene: Scenario, { at, skip }: StoredPosition, phase: GoalAttempt['phase']): Scenario {
     const scenario = { ...scene, steps: [], view: { ...scene.view, at, skip, selection: null } }
     this.scenario = scenario
@@ -263,12 +290,17 @@ class GoalPlayer {
     else safeSessionStorage.set(key, JSON.stringify(script))
   }
 
+  /** Returns `null` if the lesson does not keep attempts across a reload. */
   private getStorageKey(): string | null {
     const { attemptName } = getLessonStore(this.run).getState().lesson
     return attemptName === undefined ? null : `whitewater.attempt.${attemptName}`
   }
 
-  private getStep(): GoalStep | null {
+  /**
+   * Returns the current step if it is a goal that can be attempted and playback has arrived there, or else
+   * `null`.
+   */
+  private getGoalStep(): GoalStep | null {
     const state = getLessonStore(this.run).getState()
     const step = getCurrentStep(state)
     if (!step?.scene || step.question?.kind !== 'goal') return null
