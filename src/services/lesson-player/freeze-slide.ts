@@ -1,3 +1,7 @@
+// Makes still pictures of a lesson's slides, for exporting them and for the speaker's preview of the next
+// one. Each is a *frozen run*: a `Run` that holds one state of the cluster and cannot play, which the usual
+// components draw.
+
 import { completePicks } from '#analysis/decisions/majority-picks.ts'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
@@ -10,15 +14,19 @@ import { attachStep, getLessonStore } from './lesson-state.ts'
 
 /** One of the slides of a lesson. */
 export interface SlidePosition {
-  /** The index of the slide's step in the lesson. The recap comes after the last. */
+  /**
+   * The index of the slide's step in the lesson. The index after the last step stands for the lesson's recap.
+   */
   readonly index: number
   /** A step with a question has two slides, and a step without one has a `plain` slide. */
   readonly kind: 'plain' | 'question' | 'answer'
 }
 
 /**
- * Resolves to a frozen run in the state in which the live slide comes to rest. For an answer, that is after the
- * decision, the goal's solution or the what-if run has played. Rejects if the simulation fails.
+ * Resolves to a frozen run that looks as the live slide does once it has finished playing. Rejects if the
+ * simulation fails.
+ * @param simulator A live run in which to simulate the slide's scenario. Its scenario and position are
+ * changed.
  */
 export async function freezeSlide(simulator: Run, lesson: Lesson, slide: SlidePosition): Promise<Run> {
   const { index, kind } = slide
@@ -34,11 +42,12 @@ export async function freezeSlide(simulator: Run, lesson: Lesson, slide: SlidePo
   const frozen = await freezeRun(simulator, { lesson, index })
   const store = getLessonStore(frozen)
   store.setState({ isAnswerRevealed })
-  const asks = isAnswerRevealed ? step.question?.kind : undefined
-  if (asks === 'majorities') store.setState({ chosenAnswers: completePicks([], step.scene.servers) })
-  if (asks === 'goal')
+  // Some kinds of question need more state to show their answer.
+  const answeredKind = isAnswerRevealed ? step.question?.kind : undefined
+  if (answeredKind === 'majorities') store.setState({ chosenAnswers: completePicks([], step.scene.servers) })
+  if (answeredKind === 'goal')
     store.setState({ attempt: { phase: 'shown', hintCount: 0, isAtDeadEnd: false, resumeAt: null } })
-  if (asks === 'winners') {
+  if (answeredKind === 'winners') {
     const response = await simulator.request({ kind: 'winners', position: toRunPosition(step) })
     if (!response) throw new Error('the simulation has failed')
     store.setState({ electionForecasts: response.electionForecasts })
@@ -46,14 +55,21 @@ export async function freezeSlide(simulator: Run, lesson: Lesson, slide: SlidePo
   return frozen
 }
 
+/**
+ * Seeks to what a slide shows. That is the step's own position, except for three kinds of answer: the end of
+ * a goal's solution, the server's decision in a `decide` question, and the outcome of a `what if` question's
+ * action.
+ */
 async function seekToSlide(run: Run, scene: Scenario, step: LessonStep, isAnswer: boolean): Promise<void> {
   const { question } = step
   if (question?.kind === 'goal') {
-    // The scene itself continues with the solution.
+    // The scene's script continues with the solution, so replace that part: the question's slide must not
+    // have it.
     const scenario = withGoalMoves(scene, step, isAnswer ? question.solution : [])
     return seekInScenario(run, scenario, isAnswer ? findSolutionEnd(scene, step, question) : step)
   }
-  await seekInScenario(run, scene, isAnswer && question?.kind === 'decide' ? question.until : step)
+  if (isAnswer && question?.kind === 'decide') return seekInScenario(run, scene, question.until)
+  await seekInScenario(run, scene, step)
   if (!isAnswer || question?.kind !== 'what if') return
   addIntervention(run, question.act)
   await run.player.seek({ kind: 'time', at: question.until })

@@ -1,12 +1,16 @@
+// A *frozen run* is a `Run` that holds one frame (one state of the cluster) and has no simulation worker.
+// Thumbnails and exported slides draw many of them with the ordinary components. One live run simulates each
+// position in turn, and `freezeRun` copies what it shows.
+
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { attachStep, type LessonPosition } from './lesson-state.ts'
 
-/** The range of log entries that a frozen run's frame includes. */
+/** A frozen run's frame includes this many of the newest log entries. */
 export const FROZEN_LOG_WINDOW = { first: 'head', columns: 64 } as const
 
-/** Starts a run in which one moment after another can be simulated and frozen. Close it when done. */
+/** Starts the live run in which to simulate the positions to freeze. Close it when done. */
 export function startRunToFreeze(): Run {
   const run = new Run(DEFAULT_SCENARIO)
   run.keepsLaterInterventions = true
@@ -15,7 +19,7 @@ export function startRunToFreeze(): Run {
   return run
 }
 
-/** Seeks to a moment of a scenario, which it first opens if the run holds another. */
+/** Seeks to a position in a scenario, after opening that scenario if the run holds another. */
 export async function seekInScenario(
   run: Run,
   scenario: Scenario,
@@ -26,23 +30,24 @@ export async function seekInScenario(
 }
 
 /**
- * Copies a run's displayed frame, and the records from which its scenes are built, into a run without a worker. The
- * cluster's components can draw any number of those at once. They cannot tell it from a paused run, and so draw the same
- * picture; the caller must keep pointer and keyboard input away from it.
- * @param step The step whose picture the frame is, if any.
+ * Copies a run's displayed frame, and its records of past events, into a frozen run. Components cannot tell
+ * that from a paused run, so the caller must keep pointer and keyboard input away from them.
+ * @param step The lesson step that the frame illustrates, if any.
  * @throws If the simulation has failed.
  */
 export async function freezeRun(run: Run, step: LessonPosition | null): Promise<Run> {
   const { state, player, records } = run
-  const { frame: shown, scenario } = state.getState()
-  // A seek resolves before all records have arrived.
-  const frame = shown && (await run.frameAt(toRunPosition(player.currentPosition(shown)), FROZEN_LOG_WINDOW))
+  const { frame: displayed, scenario } = state.getState()
+  // Request the frame again, because a seek resolves before all the records up to that frame have arrived.
+  const frame =
+    displayed && (await run.frameAt(toRunPosition(player.currentPosition(displayed)), FROZEN_LOG_WINDOW))
   if (frame === null) throw new Error('the simulation has failed')
   const frozenRun = new Run({ ...scenario, steps: [] })
   const { facts, messages, statusChanges } = records
   frozenRun.records.applyDelta({ ...frame.recordDelta, from: 0, changed: [], facts, messages, statusChanges })
   frozenRun.state.setState({ frame, playing: false })
   frozenRun.player.now = player.now
+  // Draw the last event as complete, rather than at one of the stages in which playback explains it.
   frozenRun.player.skipStagesWhile(() => true)
   if (step !== null) attachStep(frozenRun, step)
   return frozenRun

@@ -1,3 +1,12 @@
+// Plays a lesson in a run: keeps track of the current step, and moves between steps.
+//
+// A lesson is a list of *steps* (pages). Most show a position in a *scene*, which is a scenario to simulate.
+// Going forward plays the simulation up to the next step, and going back jumps. Three things can interrupt
+// that:
+// - At a step with a *goal*, the user edits a copy of the scene to reach the goal. That is an *attempt*.
+// - Any other edit by a presenter *suspends* the lesson. Returning to the step undoes the edit.
+// - A *detour* shows another scenario's steps, and then returns to the step that it left.
+
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
@@ -11,8 +20,12 @@ import {
 import { explainsScenario, toLesson } from '#content/lessons/scenario-lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { ScenarioStep } from '#core/scenario/step.ts'
-import { afterEventsAt, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
+import {
+  afterEventsAt,
+  getWorldPosition,
+  type StoredPosition,
+  toRunPosition,
+} from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
@@ -20,17 +33,18 @@ import { type PlaybackStatus, pausePlayback, setPausedStatusSource, setPlaying }
 import { isPresenting } from '../ui-state/ui-store.ts'
 import { findTransitionStart, getTransitionLimits } from './scene-transition.ts'
 
-/** How far the lesson that a run plays has got. */
+/** Which lesson a run plays, and the user's progress through it. */
 export interface LessonState {
-  /** It has no steps if the run plays no lesson. */
+  /** A blank lesson without steps if the run plays no lesson. */
   readonly lesson: Lesson
   /**
-   * The scene that the lesson last opened, and the copy of it that the run got. Comparing that with the run's scenario
-   * reveals the user's edits. `scene` is `null` while the run holds an attempt at a goal.
+   * The scene that the lesson last opened, and the copy of it that the run got. Comparing that with the run's
+   * scenario reveals the user's edits. `scene` is `null` while the run holds an attempt at a goal.
    */
   readonly opened: { readonly scene: Scenario | null; readonly scenario: Scenario } | null
   /** The index of the step that is shown or that playback is moving toward; −1 without a lesson. */
   readonly index: number
+  /** Whether playback is still moving toward the current step. */
   readonly isAnimating: boolean
   /** Whether the lesson has jumped to a step whose frame is not displayed yet. */
   readonly isSeeking: boolean
@@ -40,11 +54,14 @@ export interface LessonState {
   readonly chosenAnswers: readonly number[]
   /** Whether the answer to the current step's question has been revealed. */
   readonly isAnswerRevealed: boolean
-  /** Whether the user has reopened the question after a wrong answer. The first answer is the one that is scored. */
+  /**
+   * Whether the user has reopened the question after a wrong answer. The first answer is the one that is
+   * scored.
+   */
   readonly isRetry: boolean
   /** Each server's simulated election result for a "who can win?" question; `null` until revealed. */
   readonly electionForecasts: readonly ElectionForecast[] | null
-  /** The user's attempt at the current step's goal, or `null` if the cluster is not live. */
+  /** The user's attempt at the current step's goal, or `null` if none has begun. */
   readonly attempt: GoalAttempt | null
   /** Whether present mode shows the lesson's title in place of its first step. */
   readonly isAtTitle: boolean
@@ -59,12 +76,19 @@ export type LessonPosition = Pick<LessonState, 'lesson' | 'index'>
 
 /** How far the user is with a goal. The step stays current meanwhile, wherever playback is. */
 export interface GoalAttempt {
-  /** The user has not started, is trying or has reached the goal, or else the solution is playing or has played. */
+  /**
+   * `ready` before the first move, then `trying`, and `reached` on success. If the user asks for the solution
+   * instead, it is `showing` while the solution plays and `shown` afterward.
+   */
   readonly phase: 'ready' | 'trying' | 'reached' | 'showing' | 'shown'
+  /** How many hints have been revealed. */
   readonly hintCount: number
-  /** Whether the attempt has run into the step's `deadEnd`. */
+  /** Whether the attempt has run into the step's `deadEnd`, from which the goal cannot be reached. */
   readonly isAtDeadEnd: boolean
-  /** Once the user has reached the goal, the time at which the scene's own solution does. */
+  /**
+   * Once the user has reached the goal, the time at which the author's solution reaches it. The lesson
+   * continues from there.
+   */
   readonly resumeAt: Micros | null
 }
 
@@ -74,10 +98,14 @@ type StepAnswer = Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed' | 'isRe
 export const getCurrentStep = ({ lesson, index }: LessonPosition): LessonStep | undefined =>
   lesson.steps[index]
 
-/** Whether the current step is a goal that can be attempted, which takes a run of the lesson's own. */
+/**
+ * Whether the current step is a goal that can be attempted. An attempt replaces the run's scenario, so it is
+ * not possible in a lesson that only explains the user's open scenario.
+ */
 export const isLiveGoalStep = (state: LessonState): boolean =>
   getCurrentStep(state)?.question?.kind === 'goal' && !explainsScenario(state.lesson)
 
+/** The part of the state that is reset at each step. */
 const INITIAL_STEP_STATE = {
   isIdling: false,
   chosenAnswers: [],
@@ -99,7 +127,9 @@ const NO_LESSON: LessonState = {
   ...INITIAL_STEP_STATE,
 }
 
-/** Returns the store with the state of a run's lesson. It updates itself when a scenario is opened or edited. */
+/**
+ * Returns the store with the state of a run's lesson. It updates itself when a scenario is opened or edited.
+ */
 export const getLessonStore = memoizePerRun((run) => {
   run.state.subscribe((state, before) => {
     // The list of edit operations is replaced whenever a scenario is opened or edited.
@@ -109,11 +139,12 @@ export const getLessonStore = memoizePerRun((run) => {
     if (!isPausedByLesson(run, run.state.getState().scenario)) return 'pausedByUser'
     return getLessonStore(run).getState().attempt === null ? 'pausedBySlide' : 'pausedByGoal'
   })
+  // Playback normally explains some events in stages. Skip those while the lesson's text does the explaining.
   run.player.skipStagesWhile(() => isPacedByLesson(run))
   return createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
 })
 
-/** Whether a lesson is showing one of its steps, or playing to the next. Its own text then explains the run. */
+/** Whether a lesson is showing one of its steps, or playing to the next. */
 function isPacedByLesson(run: Run): boolean {
   const state = getLessonStore(run).getState()
   return state.isAnimating || isAtStep(run, state)
@@ -135,24 +166,37 @@ function onScenarioChange(run: Run, state: RunState, before: RunState): void {
 }
 
 /** Whether a run state change was an edit, undo or redo, rather than the opening of another scenario. */
-const isEdit = ({ undoable, redoable }: RunState, before: RunState): boolean =>
-  [undoable, redoable].some((edits) => edits.at(-1)?.scenario === before.scenario)
+function isEdit({ undoable, redoable }: RunState, before: RunState): boolean {
+  // An edit or a redo pushes the previous scenario onto the undo stack, and an undo pushes it onto the redo
+  // stack.
+  return [undoable, redoable].some((stack) => stack.at(-1)?.scenario === before.scenario)
+}
 
-/** Takes an edited scenario for the user's attempt at the current goal, so that it does not suspend the lesson. */
+/**
+ * Treats an edited scenario as the user's attempt at the current goal, so that it does not suspend the
+ * lesson.
+ */
 export const acceptAsAttempt = (run: Run, scenario: Scenario): void =>
   getLessonStore(run).setState({ opened: { scene: null, scenario } })
 
-/** A presenter's edit suspends the lesson, and is undone when the lesson resumes. */
+/**
+ * Handles an edit that suspends the lesson. If the lesson had paused the run, it plays to show the edit's
+ * effect.
+ */
 function onPresenterEdit(run: Run, scenarioBefore: Scenario): void {
   const store = getLessonStore(run)
   const { index, isAnimating } = store.getState()
   if (isPausedByLesson(run, scenarioBefore)) setPlaying(run, true)
-  // The audience has not seen the next step yet, so fall back to the previous one.
+  // The edit has interrupted playback toward a step that the audience has not seen. Make the previous step
+  // current again, so that the lesson resumes there.
   if (isAnimating)
     store.setState({ index: Math.max(0, index - 1), isAnimating: false, ...INITIAL_STEP_STATE })
 }
 
-/** Whether a paused run of `scenario` is at a goal, or where its slide stopped. Any other pause is the user's own. */
+/**
+ * Whether a paused run of `scenario` is at a goal, or where its slide stopped. Any other pause is the user's
+ * own.
+ */
 function isPausedByLesson(run: Run, scenario: Scenario): boolean {
   const state = getLessonStore(run).getState()
   const step = getCurrentStep(state)
@@ -163,21 +207,24 @@ function isPausedByLesson(run: Run, scenario: Scenario): boolean {
 }
 
 /**
- * A newly opened scenario starts its own steps, and only those follow an edit. Any other lesson ends, and a closed one
- * stays closed.
+ * Returns the lesson state after the run's scenario has changed. A scenario can carry steps of its own, as a
+ * counterexample does. Opening the scenario starts those steps, and they stay active through an edit. An edit
+ * ends any other lesson, and does not reopen steps that the user has closed.
  */
 function createStateAfterChange(
   { lesson, index }: LessonPosition,
   { scenario, operations, positionAfterEdit }: RunState,
   { steps: stepsBefore }: Scenario,
 ): LessonState {
-  if (operations.length === 0) return createScenarioState(scenario)
+  const isNewlyOpened = operations.length === 0
+  if (isNewlyOpened) return createScenarioState(scenario)
   const playsOwnSteps = stepsBefore.length === 0 || lesson.steps[0]?.scene?.steps === stepsBefore
   return playsOwnSteps ? createScenarioState(scenario, index, positionAfterEdit) : NO_LESSON
 }
 
 /**
- * Returns the state that plays a scenario's own steps. It starts at the last one that is at or before `position`.
+ * Returns the state that plays a scenario's own steps. It starts at the last one that is at or before
+ * `position`.
  * @param minIndex If several steps are at that position, the first one from this index on is chosen.
  */
 function createScenarioState(
@@ -188,12 +235,21 @@ function createScenarioState(
   const { steps } = scenario
   if (steps.length === 0) return NO_LESSON
   const lesson = toLesson(scenario)
-  const isAtPosition = ({ at, skip }: ScenarioStep) =>
-    at === position.at && (skip ?? position.skip) === (position.skip ?? skip)
-  const found = steps.findIndex((step, i) => i >= minIndex && isAtPosition(step))
-  const first = found === -1 ? steps.findIndex(isAtPosition) : found
-  const index = first === -1 ? Math.max(0, findLastPassedIndex({ lesson, index: 0 }, position.at)) : first
+  const index = findStepIndexAt(lesson, position, minIndex)
   return { ...NO_LESSON, lesson, opened: { scene: scenario, scenario }, index }
+}
+
+function findStepIndexAt(lesson: Lesson, position: StoredPosition, minIndex: number): number {
+  const isAtPosition = ({ at, skip }: StoredPosition) => {
+    // `skip` counts the events at time `at` that have run. Without a count, the time alone decides.
+    const isSameEvent = skip === null || position.skip === null || skip === position.skip
+    return at === position.at && isSameEvent
+  }
+  const preferredMatch = lesson.steps.findIndex((step, i) => i >= minIndex && isAtPosition(step))
+  if (preferredMatch !== -1) return preferredMatch
+  const firstMatch = lesson.steps.findIndex(isAtPosition)
+  if (firstMatch !== -1) return firstMatch
+  return Math.max(0, findLastPassedIndex({ lesson, index: 0 }, position.at))
 }
 
 /** Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed. */
@@ -204,16 +260,21 @@ export function startLesson(run: Run, lesson: Lesson, index = 0): Promise<void> 
     { ...NO_LESSON, lesson, opened: isOpen ? { scene: scenario, scenario } : null },
     true,
   )
-  return jumpToStep(run, Math.max(0, Math.min(index, lesson.steps.length - 1)))
+  const lastIndex = lesson.steps.length - 1
+  const clampedIndex = Math.max(0, Math.min(index, lastIndex))
+  return jumpToStep(run, clampedIndex)
 }
 
-/** Makes a step the current one without seeking or opening anything. The run must hold the step's scene already. */
+/**
+ * Makes a step the current one without seeking or opening anything. The run must hold the step's scene
+ * already.
+ */
 export function attachStep(run: Run, { lesson, index }: LessonPosition): void {
   const opened = { scene: lesson.steps[index]?.scene ?? null, scenario: run.state.getState().scenario }
   getLessonStore(run).setState({ ...NO_LESSON, lesson, index, opened }, true)
 }
 
-/** Shows a scenario's own steps. Stepping past either of their ends returns to the current step. */
+/** Shows a scenario's own steps. Going past the first or the last of them returns to the current step. */
 export function startDetour(run: Run, scenario: Scenario): void {
   const store = getLessonStore(run)
   const { lesson, index, chosenAnswers, isAnswerRevealed, isRetry, electionForecasts } = store.getState()
@@ -225,17 +286,22 @@ export function startDetour(run: Run, scenario: Scenario): void {
   void jumpToStep(run, 0)
 }
 
-/** Returns to the step at which `startDetour` was called, with its answer. Returns false if there is no detour. */
+/**
+ * Returns to the step at which `startDetour` was called, with its answer. Returns false if there is no
+ * detour.
+ */
 export function endDetour(run: Run): boolean {
   const { detourFrom } = getLessonStore(run).getState()
   if (detourFrom === null) return false
-  const { answer, ...left } = detourFrom
-  getLessonStore(run).setState({ ...NO_LESSON, ...left }, true)
-  void jumpToStep(run, left.index, answer)
+  const { answer, ...position } = detourFrom
+  getLessonStore(run).setState({ ...NO_LESSON, ...position }, true)
+  void jumpToStep(run, position.index, answer)
   return true
 }
 
-/** Explains the open scenario with other steps than its own. Resolves when the first one is shown. */
+/**
+ * Explains the open scenario with the given steps instead of its own. Resolves when the first one is shown.
+ */
 export function explainWithSteps(run: Run, { name, steps }: Pick<Scenario, 'name' | 'steps'>): Promise<void> {
   attachStep(run, { lesson: toLesson({ ...run.state.getState().scenario, name, steps }), index: 0 })
   return jumpToStep(run, 0)
@@ -244,7 +310,7 @@ export function explainWithSteps(run: Run, { name, steps }: Pick<Scenario, 'name
 /** Closes the lesson, keeping the scenario and the playback position. */
 export const leaveLesson = (run: Run): void => getLessonStore(run).setState(NO_LESSON, true)
 
-/** Whether the lesson is on hold because the presenter has edited its scenario to try something out. */
+/** Whether the lesson is suspended because the presenter has edited its scenario to try something out. */
 export const isLessonSuspended = ({ state }: Run, { opened }: LessonState): boolean =>
   opened !== null && state.getState().scenario !== opened.scenario
 
@@ -257,7 +323,10 @@ export function returnToStep(run: Run): Promise<void> {
   return step === undefined ? Promise.resolve() : showStep(run, step)
 }
 
-/** Whether playback is paused exactly at the current step. That always holds for one that idles or has no cluster. */
+/**
+ * Whether playback is paused exactly at the current step. Unless the lesson is suspended, that is always true
+ * during an attempt at a goal, while the step idles, and for a step without a scene.
+ */
 export function isAtStep(run: Run, state: LessonState): boolean {
   const { frame, playing, stepping } = run.state.getState()
   const { now } = run.player
@@ -266,12 +335,16 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   if (state.attempt !== null || state.isIdling || step?.scene === null) return true
   if (frame === null || state.isAnimating || step === undefined) return false
   const { at, skip, question } = step
-  // The server's own decision plays as part of the answer.
+  // In a `decide` question, the user takes a server's place. Its answer plays on until the real server has
+  // decided, and all of that stretch belongs to the step.
   if (question?.kind === 'decide' && state.isAnswerRevealed) return now >= at && now <= question.until.at
   if (playing || stepping !== null) return false
   // A step past the end of the run counts as reached at the end.
   if (frame.end !== null && at > frame.end.at) return true
-  return now === at && (skip === null || (frame.at === at ? frame.eventCountNow : 0) === skip)
+  if (now !== at) return false
+  // Several events can share the step's time. `skip`, if set, says how many of them must have run.
+  const displayed = getWorldPosition({ now: frame.at, eventCountNow: frame.eventCountNow }, at)
+  return skip === null || displayed.skip === skip
 }
 
 /** Whether playback is paused at the current step, or seeking to it. */
@@ -283,17 +356,19 @@ export function isAtOrSeekingStep(run: Run, state: LessonState): boolean {
 }
 
 /**
- * Returns the index of the current step. If the user has moved the playhead elsewhere, returns that of the last step
- * before the playhead, or −1 if there is none.
+ * Returns the index of the current step. If the user has moved the playhead elsewhere, returns that of the
+ * last step before the playhead, or −1 if there is none.
  */
 export function getReachedStepIndex(run: Run, state: LessonState): number {
-  const scene = getCurrentStep(state)?.scene
-  return !scene || state.isAnimating || isLessonSuspended(run, state) || isAtOrSeekingStep(run, state)
-    ? state.index
-    : findLastPassedIndex(state, run.player.now)
+  if (!getCurrentStep(state)?.scene || state.isAnimating) return state.index
+  if (isLessonSuspended(run, state) || isAtOrSeekingStep(run, state)) return state.index
+  return findLastPassedIndex(state, run.player.now)
 }
 
-/** A run can appear in several places. This looks only at the stretch of steps around the current one. */
+/**
+ * Returns the index of the last step at or before the time `now` (µs) in the current step's scene. A lesson
+ * can come back to a scene later, so only the steps around the current one are searched.
+ */
 function findLastPassedIndex({ lesson: { steps }, index }: LessonPosition, now: number): number {
   return findMomentInsertionIndex(steps, index, now, (scene) => isSameScene(scene, steps[index]?.scene)) - 1
 }
@@ -301,7 +376,8 @@ function findLastPassedIndex({ lesson: { steps }, index }: LessonPosition, now: 
 /** Plays to the next step (1) or jumps to the previous one (−1). Returns false if there is none. */
 export function goToAdjacentStep(run: Run, by: 1 | -1): boolean {
   const state = getLessonStore(run).getState()
-  // A clicker has only these two keys, so both return from what the presenter tried out.
+  // While the lesson is suspended, both directions return to the current step, because a presenter's remote
+  // has no other keys for that.
   if (isLessonSuspended(run, state)) {
     void returnToStep(run)
     return true
@@ -331,41 +407,46 @@ function goBack(run: Run, state: LessonState): boolean {
 }
 
 /**
- * Whether playback can lead to a step. That does not depend on where the step before it came from, so editing one slide
- * never costs the next its animation. It cannot go backward, and an included lesson starts at its first step.
+ * Whether to play the simulation up to a step, rather than jump there. Within the open scene, playback can
+ * only go forward. A step in another scene is played to as well, unless it is the first step of an included
+ * lesson.
  */
 function canPlayTo(run: Run, step: LessonStep): boolean {
   if (step.scene === null) return false
   return isSceneOpen(run, step) ? step.at >= Math.floor(run.player.now) : step.origin?.stepNumber !== 1
 }
 
-/** Seeks to step `index` without animation and resets its question, or gives it `answer`. Resolves when it is displayed. */
+/**
+ * Seeks to step `index` without animation and resets its question, or gives it `answer`. Resolves when it is
+ * displayed.
+ */
 export async function jumpToStep(run: Run, index: number, answer?: Partial<StepAnswer>): Promise<void> {
   const store = getLessonStore(run)
   const { lesson } = store.getState()
   const step = lesson.steps[index]
   if (step === undefined) return
-  const isShown =
-    step.scene === null ||
-    (isSceneOpen(run, step) &&
-      isAtStep(run, {
-        ...store.getState(),
-        index,
-        isAnimating: false,
-        isIdling: false,
-        isAnswerRevealed: false,
-      }))
-  store.setState({ index, isAnimating: false, isSeeking: !isShown, ...INITIAL_STEP_STATE, ...answer })
+  const stateAtStep = {
+    ...store.getState(),
+    index,
+    isAnimating: false,
+    isIdling: false,
+    isAnswerRevealed: false,
+  }
+  const isAlreadyShown = step.scene === null || (isSceneOpen(run, step) && isAtStep(run, stateAtStep))
+  store.setState({ index, isAnimating: false, isSeeking: !isAlreadyShown, ...INITIAL_STEP_STATE, ...answer })
   await showStep(run, step)
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isSeeking: false })
 }
 
+/**
+ * Undoes any edits that suspend the lesson, and pauses at a step's position, opening its scene if necessary.
+ */
 async function showStep(run: Run, step: LessonStep): Promise<void> {
   const { opened, isAnswerRevealed, isIdling, attempt } = getLessonStore(run).getState()
   if (isIdling) getLessonStore(run).setState({ isIdling: false })
   if (opened !== null) revertToScenario(run, opened.scenario)
   pausePlayback(run)
-  // Undoing has returned to where the goal was reached.
+  // After an attempt at a goal, keep showing the attempt instead of seeking back to the step.
   if (attempt !== null) return
   const { question } = step
   const { at, skip } = isAnswerRevealed && question?.kind === 'decide' ? question.until : step
@@ -374,12 +455,13 @@ async function showStep(run: Run, step: LessonStep): Promise<void> {
     : openScene(run, step, { at, skip }))
 }
 
+/** Makes step `index` the current one, and plays the simulation up to it. */
 async function animateToStep(run: Run, index: number): Promise<void> {
   const store = getLessonStore(run)
   const { lesson, attempt } = store.getState()
   const step = lesson.steps[index]
   if (step === undefined) return
-  // Having reached a goal, the user need not watch the scene's solution get there too.
+  // If the user has just reached a goal in this scene, skip the author's solution and continue from its end.
   const resumeAt = isSameScene(lesson.steps[index - 1]?.scene, step.scene) ? attempt?.resumeAt : null
   store.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
   if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? afterEventsAt(resumeAt) : step)

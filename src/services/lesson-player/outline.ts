@@ -1,3 +1,5 @@
+// The outline of a lesson lists its steps (pages) by section, so that a presenter can jump to any of them.
+
 import { createStore } from 'zustand/vanilla'
 import type { BuiltInId, Lesson, LessonStep } from '#content/lessons/lesson.ts'
 
@@ -6,35 +8,55 @@ export interface OutlineSection {
   readonly title: string
   /** The 1-based number of the section's first step. */
   readonly firstStep: number
-  /** Each step's title and text, and the built-in lesson or scenario and the 1-based step at which a search finds it. */
-  readonly steps: readonly {
-    readonly title: string
-    readonly text: string
-    readonly address: BuiltInId & { readonly step: number }
-  }[]
+  readonly steps: readonly OutlineStep[]
 }
 
-/** Lists a lesson's sections in order. Steps that are in none go by the lesson's title. */
+interface OutlineStep {
+  readonly title: string
+  readonly text: string
+  /**
+   * Where a search finds this step: the lesson or scenario that it comes from, and its 1-based number there.
+   */
+  readonly address: BuiltInId & { readonly step: number }
+}
+
+/** Lists a lesson's sections in order. Steps outside any section form one with the lesson's title. */
 export function buildOutline({ id, title, steps }: Lesson): OutlineSection[] {
-  const starts = steps.flatMap(({ section }, i) => (section === steps[i - 1]?.section ? [] : i))
-  return starts.map((start, i) => ({
-    title: steps[start]?.section || title,
-    firstStep: start + 1,
-    steps: steps.slice(start, starts[i + 1]).map((step, j) => {
-      const { origin = { kind: 'lesson', id, stepNumber: start + j + 1 } as const } = step
-      return {
-        title: getStepLabel(step),
-        text: step.text,
-        address: { kind: origin.kind, id: origin.id, step: origin.stepNumber },
-      }
-    }),
-  }))
+  const sectionStarts = steps.flatMap(({ section }, i) => (section === steps[i - 1]?.section ? [] : [i]))
+  return sectionStarts.map((start, sectionIndex) => {
+    const firstStep = start + 1
+    const sectionSteps = steps.slice(start, sectionStarts[sectionIndex + 1])
+    return {
+      title: steps[start]?.section || title,
+      firstStep,
+      steps: sectionSteps.map((step, offset) => toOutlineStep(step, id, firstStep + offset)),
+    }
+  })
 }
 
-/** Returns a step's title or, if it has none, its first sentence, which may be the description of its image. */
+function toOutlineStep(step: LessonStep, lessonId: string, stepNumber: number): OutlineStep {
+  // Only a step that is included from another lesson or scenario has an origin.
+  const origin = step.origin ?? ({ kind: 'lesson', id: lessonId, stepNumber } as const)
+  return {
+    title: getStepLabel(step),
+    text: step.text,
+    address: { kind: origin.kind, id: origin.id, step: origin.stepNumber },
+  }
+}
+
+/** Markdown's markers for bold and italic text. */
+const EMPHASIS_MARKERS = /\*\*|\b_|_\b/g
+/** Text up to the first sentence-ending mark. Chinese marks need no space after them. */
+const FIRST_SENTENCE = /^.*?(?:[.?!](?=\s)|[。？！])/su
+
+/**
+ * Returns a step's title or, if it has none, the first sentence of its text, question or image description.
+ */
 export function getStepLabel({ title, text, question, image }: LessonStep): string {
-  const plain = (text || (question?.text ?? image?.alt ?? '')).replace(/\*\*|\b_|_\b/g, '')
-  return title || (/^.*?(?:[.?!](?=\s)|[。？！])/su.exec(plain)?.[0] ?? plain)
+  if (title) return title
+  const markdown = text || (question?.text ?? image?.alt ?? '')
+  const plainText = markdown.replace(EMPHASIS_MARKERS, '')
+  return FIRST_SENTENCE.exec(plainText)?.[0] ?? plainText
 }
 
 /** The lesson that is being presented, as the audience window or the speaker window knows it. */
@@ -43,9 +65,14 @@ export interface PresentedLesson {
   /** The current step, starting at 1. It is 0 on the title slide. */
   readonly stepNumber: number
   readonly goToStep: (stepNumber: number) => void
-  /** Shows another lesson, and then returns to the current step. The simulator cannot. */
+  /**
+   * Shows another lesson, and then returns to the current step. Absent when presenting from the simulator.
+   */
   readonly showDetour?: ((lesson: Lesson, stepNumber: number) => void) | undefined
 }
 
-/** The lesson that this window presents or controls, or `null`. The outline and the command palette jump through it. */
+/**
+ * The lesson that this window presents or controls, or `null`. The outline and the command palette use it to
+ * jump to a step.
+ */
 export const presentedLessonStore = createStore<PresentedLesson | null>(() => null)

@@ -1,3 +1,12 @@
+// Records the user's answer to the question at a lesson's current step, and reveals the solution. Besides
+// multiple choice and numbers, a question can be of these kinds:
+// - `servers`: pick the servers that fit a description.
+// - `winners`: pick the servers that could win an election now.
+// - `majorities`: pick two majorities, to see that they overlap.
+// - `decide`: handle a message in a server's place.
+// - `what if`: predict the effect of an action, and then watch the run with and without it.
+// - `goal`: act on the cluster until it reaches a given state.
+
 import { arePicksComplete, completePicks, togglePick } from '#analysis/decisions/majority-picks.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -30,12 +39,12 @@ export function chooseAnswer(run: Run, choice: number): void {
     const picks = togglePick(chosenAnswers, choice, count)
     return store.setState({ chosenAnswers: picks, isAnswerRevealed: arePicksComplete(picks, count) })
   }
-  const isSingleChoice =
-    question.kind !== 'winners' && (question.kind !== 'servers' || question.right.length === 1)
-  store.setState({ chosenAnswers: isSingleChoice ? [choice] : toggleServerChoice(chosenAnswers, choice) })
+  const allowsSeveral =
+    question.kind === 'winners' || (question.kind === 'servers' && question.right.length !== 1)
+  store.setState({ chosenAnswers: allowsSeveral ? toggleServerChoice(chosenAnswers, choice) : [choice] })
 }
 
-/** Adds a server to a sorted answer, or removes it. `NO_SERVER_ANSWER` and the servers exclude each other. */
+/** Adds a server to a sorted answer, or removes it. "None of them" and the servers exclude each other. */
 function toggleServerChoice(chosen: readonly number[], choice: number): number[] {
   if (chosen.includes(choice)) return chosen.filter((other) => other !== choice)
   if (choice === NO_SERVER_ANSWER || chosen.includes(NO_SERVER_ANSWER)) return [choice]
@@ -63,18 +72,21 @@ export function clearAnswer(run: Run): void {
 export const retryQuestion = (run: Run): Promise<void> =>
   jumpToStep(run, getLessonStore(run).getState().index, { isRetry: true })
 
-/** Answers the current question and reveals the solution. It also brings back an earlier answer. */
+/** Answers the current question and reveals the solution. Also used to restore an earlier answer. */
 export function submitAnswer(run: Run, chosenAnswers: readonly number[]): void {
   getLessonStore(run).setState({ chosenAnswers })
   void revealAnswer(run)
 }
 
-/** The longest that a message takes to arrive after an answer. What other servers do meanwhile is not the subject. */
+/**
+ * After a `decide` question is answered, playback takes at most this long to deliver the message to the real
+ * server.
+ */
 const MAX_ANSWER_PLAY_MS = 1500
 
 /**
- * Reveals the answer to the current question. For "who can win?", it first simulates the elections. For
- * "what if?", it opens a side-by-side comparison. If the user was the server, it plays the server's own decision.
+ * Reveals the answer to the current question. For `winners`, it first simulates the elections. For `what if`,
+ * it opens a side-by-side comparison. For `decide`, it plays the real server's decision.
  */
 async function revealAnswer(run: Run): Promise<void> {
   const store = getLessonStore(run)
@@ -101,22 +113,25 @@ async function revealAnswer(run: Run): Promise<void> {
   }
 }
 
-/** The answer that counts is the one that was submitted, even if the user changes it while the elections are simulated. */
+/**
+ * Simulates an election for each server, and then reveals who wins. It also restores the submitted answer, in
+ * case the user has changed it during the simulation.
+ */
 async function revealElectionWinners(run: Run, step: LessonStep): Promise<void> {
   const store = getLessonStore(run)
   const { index, chosenAnswers } = store.getState()
-  const found = await run.request({ kind: 'winners', position: toRunPosition(step) })
+  const response = await run.request({ kind: 'winners', position: toRunPosition(step) })
   if (store.getState().index === index)
     store.setState({
       isAnswerRevealed: true,
       chosenAnswers,
-      electionForecasts: found?.electionForecasts ?? [],
+      electionForecasts: response?.electionForecasts ?? [],
     })
 }
 
 /**
- * Handles a lesson's Next button: reveals the answer to an open question, skips to the end of a goal's solution, or else
- * moves to the next step. Returns false if there is nothing to do.
+ * Handles a lesson's Next button: reveals the answer to an open question, skips to the end of a goal's
+ * solution, or else moves to the next step. Returns false if there is nothing to do.
  */
 export function revealAnswerOrAdvance(run: Run): boolean {
   const state = getLessonStore(run).getState()
@@ -133,12 +148,15 @@ export function revealAnswerOrAdvance(run: Run): boolean {
 /** Whether the current step has a question whose answer has not been revealed yet. */
 export function hasUnrevealedAnswer({ lesson, index, isAnswerRevealed }: LessonState): boolean {
   const question = lesson.steps[index]?.question ?? null
-  // Homework withholds the solution to a challenge.
+  // In homework, a goal comes without its solution, so there is nothing to reveal.
   if (question?.kind === 'goal' && question.solution.length === 0 && !question.isImpossible) return false
   return question !== null && !isAnswerRevealed
 }
 
-/** Whether the current step has an answer that the picture must not spell out yet. A goal is reached, not answered. */
+/**
+ * Whether the picture must avoid giving away the current question's answer. A goal has no answer to give
+ * away.
+ */
 export const isAnswerWithheld = (state: LessonState): boolean =>
   hasUnrevealedAnswer(state) && getCurrentStep(state)?.question?.kind !== 'goal'
 
@@ -183,10 +201,13 @@ export function getCorrectAnswerServers({
   return electionForecasts.filter(({ wins }) => wins).map(({ server }) => server)
 }
 
-/** Returns the step whose text is on screen: the current one, or the one before while playback moves to a step without text. */
+/**
+ * Returns the step whose text is on screen. That is the current step, except that the previous step's text
+ * stays while playback moves to a step without text.
+ */
 export function getNarratedStep({ lesson, index, isAnimating }: LessonState): LessonStep | undefined {
   const current = lesson.steps[index]
-  return isAnimating && current?.text === '' && lesson.steps[index - 1]?.scene
-    ? lesson.steps[index - 1]
-    : current
+  const previous = lesson.steps[index - 1]
+  const isMovingToStepWithoutText = isAnimating && current?.text === ''
+  return isMovingToStepWithoutText && previous?.scene ? previous : current
 }

@@ -1,3 +1,6 @@
+// Lets an author edit a lesson in one tab while another tab shows it. The edited version replaces the running
+// one without losing the reader's place.
+
 import { dequal } from 'dequal'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -12,54 +15,61 @@ import {
 } from './lesson-state.ts'
 
 /**
- * Replaces the lesson that a run plays with an edited version, and stays at the current step. The picture and the answer
- * are kept unless the edit has changed them. While something plays or the presenter tries something out, it waits.
- * Returns a function that ends the wait.
+ * Replaces the lesson that a run plays with an edited version, and stays at the current step. The picture and
+ * the user's answer are kept unless the edit has changed the step's scenario, position or question.
+ *
+ * If the replacement would interrupt something, such as playback or a presenter's experiment, it waits until
+ * that is over. Returns a function that cancels the wait.
  */
 export function reviseLesson(run: Run, revision: Lesson): () => void {
   const store = getLessonStore(run)
   let isWaiting = true
-  const replaceIfAtRest = () => {
-    if (!isWaiting || !isAtRest(run, store.getState())) return
+  const replaceIfPossible = () => {
+    if (!isWaiting || !canReplaceLesson(run, store.getState())) return
     stop()
     replaceLesson(run, revision)
   }
-  // The lesson and the run are in the middle of a change when they notify.
-  const schedule = () => queueMicrotask(replaceIfAtRest)
+  // Check in a microtask, because the lesson and the run notify subscribers in the middle of a change.
+  const schedule = () => queueMicrotask(replaceIfPossible)
   const subscriptions = [store.subscribe(schedule), run.state.subscribe(schedule)]
   const stop = () => {
     isWaiting = false
     for (const unsubscribe of subscriptions) unsubscribe()
   }
-  replaceIfAtRest()
+  replaceIfPossible()
   return stop
 }
 
-const isAtRest = (run: Run, state: LessonState): boolean =>
-  isAtStep(run, state) &&
-  !state.isSeeking &&
-  (state.isIdling || !run.state.getState().playing) &&
-  state.attempt?.phase !== 'trying' &&
-  state.detourFrom === null &&
-  activeComparison() === null
+/** Whether the lesson is simply showing its current step, so that replacing it interrupts nothing. */
+function canReplaceLesson(run: Run, state: LessonState): boolean {
+  if (!isAtStep(run, state) || state.isSeeking) return false
+  // A step that idles only shows heartbeats, and would never stop playing.
+  const isPlaying = run.state.getState().playing && !state.isIdling
+  const isTryingGoal = state.attempt?.phase === 'trying'
+  const isShowingOtherRun = state.detourFrom !== null || activeComparison() !== null
+  return !isPlaying && !isTryingGoal && !isShowingOtherRun
+}
 
 function replaceLesson(run: Run, lesson: Lesson): void {
   const store = getLessonStore(run)
   const state = store.getState()
   const { isAtTitle } = state
   const index = isAtTitle ? 0 : findRevisedIndex(state, lesson)
-  const [before, after] = [getCurrentStep(state), lesson.steps[index]]
+  const before = getCurrentStep(state)
+  const after = lesson.steps[index]
   if (after === undefined) return
   const isFinished = state.isFinished && index === lesson.steps.length - 1
   store.setState({ lesson, index, isFinished })
-  if (before !== undefined && haveSameMomentAndQuestion(before, after)) return
+  if (before !== undefined && haveSamePositionAndQuestion(before, after)) return
   void jumpToStep(run, index)
+  // Jumping has reset these two flags, so restore them.
   store.setState({ isAtTitle, isFinished })
 }
 
 /**
- * Finds the current step in the revision. An ID that the author has not written out can change with an edit, so the
- * title counts too. If the step is gone, the one that has taken its place is shown.
+ * Returns the index of the current step in the revised lesson. It matches by ID and then by title, because an
+ * ID that the author has not written out can change with an edit. If the step is gone, it keeps the index if
+ * it can.
  */
 function findRevisedIndex(position: LessonPosition, { steps }: Lesson): number {
   const current = getCurrentStep(position)
@@ -70,5 +80,5 @@ function findRevisedIndex(position: LessonPosition, { steps }: Lesson): number {
   return matches.find((index) => index !== -1) ?? Math.min(position.index, steps.length - 1)
 }
 
-const haveSameMomentAndQuestion = (a: LessonStep, b: LessonStep): boolean =>
+const haveSamePositionAndQuestion = (a: LessonStep, b: LessonStep): boolean =>
   dequal([a.scene, a.at, a.skip, a.question], [b.scene, b.at, b.skip, b.question])

@@ -1,57 +1,93 @@
+// When a lesson moves on to its next step (page), the simulation plays up to that step's position. This file
+// decides how long that may take and, if the step has a different *scene* (scenario), at which time playback
+// starts.
+
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { PictureId } from '#core/scenario/step.ts'
 import type { PlayToOptions } from '#engine/client/run/shared-clock.ts'
 
 /** The longest that playback takes from one step to the next, in milliseconds. */
-const MAX_TRANSITION_MS = { step: 30_000, slide: 10_000, stages: 8000 } as const
-/** At a higher speed, an audience cannot follow a message. */
+const MAX_TRANSITION_MS = { reading: 30_000, slide: 10_000, figure8Stages: 8000 } as const
+/**
+ * How many times faster than normal a slide may play. Any faster, and an audience cannot follow a message.
+ */
 const MAX_SLIDE_SPEEDUP = 2
 
-/** Returns how long and how fast playback may lead to a step. An audience waits less patiently than a reader. */
-export function getTransitionLimits({ shows }: LessonStep, isSlide: boolean): PlayToOptions {
-  // The stages of Figure 8 and the terms of Figure 5 show no messages and keep the past in view, so any speed will do.
-  if (shows.join() === 'stages') return { maxMs: MAX_TRANSITION_MS.stages }
-  if (!isSlide) return { maxMs: MAX_TRANSITION_MS.step }
+/**
+ * Returns the limits on how long and how fast playback runs on its way to a step.
+ * @param isSlide Whether the step is shown as a slide. An audience waits less patiently than a reader.
+ */
+export function getTransitionLimits(step: LessonStep, isSlide: boolean): PlayToOptions {
+  // Two pictures need no speed limit, because they show no messages and keep the past in view: the stages of
+  // the paper's Figure 8, and the terms of its Figure 5.
+  if (showsOnly(step, 'stages')) return { maxMs: MAX_TRANSITION_MS.figure8Stages }
+  if (!isSlide) return { maxMs: MAX_TRANSITION_MS.reading }
   return {
     maxMs: MAX_TRANSITION_MS.slide,
-    maxSpeedup: shows.join() === 'terms' ? Infinity : MAX_SLIDE_SPEEDUP,
+    maxSpeedup: showsOnly(step, 'terms') ? Infinity : MAX_SLIDE_SPEEDUP,
   }
 }
 
-/** How much of a new scene is played before a goal or a decision: enough for an election or a commit. */
+const showsOnly = ({ shows }: LessonStep, picture: PictureId): boolean =>
+  shows.length === 1 && shows[0] === picture
+
+/** How much of a new scene is played before a task: enough for an election or a commit. */
 const TASK_LEAD_IN_MICROS = 100_000
 
 /**
- * Returns the time from which to play toward a step in another scene, while `shown` is displayed at `now` (µs). That is
- * the same time or, if the two scenarios diverge earlier, just before they do. It is never after the step.
+ * Returns the time from which to play toward a step in another scene, while `currentScene` is displayed at
+ * `now` (µs). So that the switch goes unnoticed, that is `now` or, if the two scenes diverge earlier, just
+ * before they do. It is never after the step, and for a task it is never long before the step.
  */
-export function findTransitionStart(shown: Scenario, now: number, step: LessonStep): Micros {
-  const next = step.scene ?? shown
-  const commonTime = Math.min(Math.floor(now), lastCommonTime(shown, next), step.at)
-  return Math.max(commonTime, findEarliestStart(next, step)) as Micros
+export function findTransitionStart(currentScene: Scenario, now: number, step: LessonStep): Micros {
+  const nextScene = step.scene ?? currentScene
+  const commonTime = Math.min(Math.floor(now), findLastCommonTime(currentScene, nextScene), step.at)
+  return Math.max(commonTime, findEarliestStart(nextScene, step)) as Micros
 }
 
-/** A task describes one moment, so only its lead-in is played. */
+/**
+ * Returns the earliest time (µs) from which playback may start. A task asks the user to reach a goal or to
+ * decide in a server's place. Only the situation at the step matters for that, so most of what comes before
+ * is skipped.
+ */
 function findEarliestStart(scene: Scenario, { at, question }: LessonStep): number {
   if (question?.kind === 'goal' && isIdleUntil(scene, at)) return at
-  return question?.kind === 'goal' || question?.kind === 'decide' ? at - TASK_LEAD_IN_MICROS : 0
+  const isTask = question?.kind === 'goal' || question?.kind === 'decide'
+  return isTask ? at - TASK_LEAD_IN_MICROS : 0
 }
 
-/** Whether a scene starts with a leader and empty logs, and nobody intervenes before `at`, so there is nothing to watch. */
+/**
+ * Whether a scene has nothing to watch up to the time `at` (µs): it starts with a leader and empty logs, and
+ * its script has no action by then.
+ */
 export function isIdleUntil({ initial, script }: Scenario, at: number): boolean {
   if (initial === null || script.some((item) => item.at <= at)) return false
   return initial.some(({ isLeader }) => isLeader) && initial.every(({ log }) => log.length === 0)
 }
 
 /**
- * Returns the last time (µs) at which two scenarios have the same history; 0 if their initial states differ.
+ * Returns the last time (µs) at which two scenarios have the same history. That is 0 if their initial states
+ * differ, and `Infinity` if they never diverge.
  */
-function lastCommonTime(a: Scenario, b: Scenario): number {
-  const start = ({ seed, servers, settings, initial }: Scenario) =>
-    JSON.stringify([seed, servers, settings, initial])
-  if (start(a) !== start(b)) return 0
-  const i = a.script.findIndex((item, i) => JSON.stringify(item) !== JSON.stringify(b.script[i]))
-  const next = (i === -1 ? [b.script[a.script.length]] : [a.script[i], b.script[i]]).map((item) => item?.at)
-  return Math.max(0, Math.min(...next.map((at) => at ?? Infinity)) - 1)
+function findLastCommonTime(first: Scenario, second: Scenario): number {
+  if (serializeInitialState(first) !== serializeInitialState(second)) return 0
+  const commonCount = countCommonScriptItems(first, second)
+  const divergesAt = Math.min(
+    first.script[commonCount]?.at ?? Infinity,
+    second.script[commonCount]?.at ?? Infinity,
+  )
+  return Math.max(0, divergesAt - 1)
+}
+
+const serializeInitialState = ({ seed, servers, settings, initial }: Scenario): string =>
+  JSON.stringify([seed, servers, settings, initial])
+
+/** Returns the length of the common prefix of two scenarios' scripts. */
+function countCommonScriptItems(first: Scenario, second: Scenario): number {
+  const firstDifference = first.script.findIndex(
+    (item, i) => JSON.stringify(item) !== JSON.stringify(second.script[i]),
+  )
+  return firstDifference === -1 ? first.script.length : firstDifference
 }

@@ -1,4 +1,5 @@
-// The title slide comes before the first step, which is already loaded behind it.
+// A presented lesson opens with a title slide. That slide is not one of the lesson's steps: it only covers
+// the first step, which is already loaded, for as long as `isAtTitle` is set.
 
 import type { Run } from '#engine/client/run/run.ts'
 import { getLessonStore, isAtOrSeekingStep } from './lesson-state.ts'
@@ -15,6 +16,7 @@ export function leaveTitleSlide(run: Run): boolean {
 export function returnToTitleSlide(run: Run): boolean {
   const store = getLessonStore(run)
   const state = store.getState()
+  // During a detour, `index` counts the steps of another scenario, which has no title slide.
   const isAtStart =
     state.index === 0 && state.detourFrom === null && !state.isFinished && isAtOrSeekingStep(run, state)
   if (isAtStart) store.setState({ isAtTitle: true })

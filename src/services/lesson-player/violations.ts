@@ -1,3 +1,7 @@
+// Decides when the UI reports that a run has violated a safety property or has halted. A `Frame` is the state
+// of the cluster at one position in the run. A report stays visible when the user rewinds to look for the
+// cause.
+
 import {
   findViolationCause,
   NO_HARMLESS_FAULTS,
@@ -21,16 +25,19 @@ export const isHaltOrGuaranteeViolation = ({ end, safety, eventCount }: Frame): 
  */
 export function shouldShowViolation(frame: Frame, { lesson }: Pick<LessonState, 'lesson'>): boolean {
   if (frame.violation === null && frame.end === null) return false
-  return (
-    isHaltOrGuaranteeViolation(frame) ||
-    frame.time >= (lesson.steps.findLast(({ scene }) => scene !== null)?.at ?? 0)
-  )
+  if (isHaltOrGuaranteeViolation(frame)) return true
+  // Without a lesson there is no such step, and every violation is shown.
+  const lastStepWithCluster = lesson.steps.findLast(({ scene }) => scene !== null)
+  return frame.time >= (lastStepWithCluster?.at ?? 0)
 }
 
-/** Finds what to blame for this frame's violation or failed invariant, or returns `null` if nothing is known. */
+/**
+ * Finds what to blame for this frame's violation or failed invariant, or returns `null` if nothing is known.
+ */
 export function findCauseOfFrameViolation(run: Run, frame: Frame): ViolationCause | null {
   const { violation, end, safety, eventCount, harmlessFaults = NO_HARMLESS_FAULTS } = frame
-  if (violation === null && end?.fact?.kind !== 'Impossible') return null
+  const hasFailedInvariant = end?.fact?.kind === 'Impossible'
+  if (violation === null && !hasFailedInvariant) return null
   return findViolationCause(
     run.records.facts.slice(0, run.records.factsUpTo(eventCount)),
     violation,
@@ -44,16 +51,17 @@ const getLastViolation = memoizePerRun((run) => {
   const last: { frame: Frame | null } = { frame: null }
   const update = ({ frame, playing }: RunState) => {
     if (frame === null) return
-    const isBehind = isBefore(frame, last.frame)
-    // Clear it on replay, so that the user can watch it happen again.
-    if (isBehind && playing) last.frame = null
-    else if (!isBehind && shouldShowViolation(frame, getLessonStore(run).getState())) last.frame = frame
+    const isRewound = isBefore(frame, last.frame)
+    // Forget the violation once the user plays toward it, so that they can watch it happen again.
+    if (isRewound && playing) last.frame = null
+    else if (!isRewound && shouldShowViolation(frame, getLessonStore(run).getState())) last.frame = frame
   }
   run.state.subscribe(update)
   update(run.state.getState())
   return last
 })
 
+/** Whether `frame` comes before `last` in the same revision (`epoch`) of the scenario. */
 const isBefore = (frame: Frame, last: Frame | null): last is Frame =>
   last !== null && last.epoch === frame.epoch && frame.eventCount < last.eventCount
 
