@@ -1,8 +1,9 @@
-// Copies the work that earlier versions saved (see `compatibility/earlier-work.ts`) into the store of lessons.
+// Copies the work that earlier versions saved into the store of lessons: lectures, the steps that users wrote
+// for their scenarios ("tours"), and lessons in localStorage.
 //
-// A copy's ID and version follow from its original. So saving it again, after an interruption or in a second tab,
-// changes nothing, even if the user has edited it. Once a copy is committed, a mark in localStorage keeps it from
-// being made again, so that a deleted lesson stays deleted.
+// A copy's ID and version are derived from its original. So saving the copy again, after an interruption or
+// in a second tab, changes nothing, even if the user has edited it. Once a copy is committed, a mark in
+// localStorage keeps it from being made again, so that a deleted lesson stays deleted.
 
 import { dequal } from 'dequal'
 import { trackWork } from '#engine/client/pending-work.ts'
@@ -25,13 +26,19 @@ import { lessonRepository } from './lesson-repository.ts'
 
 /** The outcome of `convertSavedWork`. */
 export interface Conversion {
-  /** Whether lessons were added after the call returned, so that a list requested in the meantime may lack them. */
+  /**
+   * Whether lessons were added after the call returned, so that a list requested in the meantime may lack
+   * them.
+   */
   readonly hasAdded: boolean
   /** What could not be converted. It stays where it is, and the next visit tries again. */
   readonly unreadable: readonly UnreadableStoredRecord[]
 }
 
-/** Identifies a copy. `revision` grows when a tab that still runs the earlier version saves the original again. */
+/**
+ * Identifies a copy. `revision` grows when a tab that still runs the earlier version saves the original
+ * again.
+ */
 interface Copy {
   readonly id: string
   readonly savedAt: number
@@ -41,8 +48,8 @@ interface Copy {
 const lectureRepository = new DocumentRepository(LECTURE_REPOSITORY.name, LECTURE_REPOSITORY)
 
 /**
- * Converts whatever has not been converted yet. It never rejects. If storage hangs, it resolves without the rest, and
- * calls `onLate` once that can be read.
+ * Converts whatever has not been converted yet. It never rejects. If storage hangs, it resolves without the
+ * records that it could not read, and calls `onLate` once storage responds.
  */
 export async function convertSavedWork(onLate: () => void): Promise<Conversion> {
   for (const { id, savedAt, text } of listLocalStorageLessons())
@@ -67,10 +74,10 @@ async function convertRecords(
   )
   const unreadable: UnreadableStoredRecord[] = []
   // One record that fails, or a failed download, must not keep the other lessons from opening.
-  const attempt = (record: UnreadableStoredRecord, converting: Promise<void>) =>
+  const awaitOrListAsUnreadable = (record: UnreadableStoredRecord, converting: Promise<void>) =>
     trackWork(converting).catch(() => unreadable.push(record))
-  for (const record of lectures) await attempt(record, convertLectureRecord(record))
-  for (const record of scenarios) await attempt(record, convertScenarioRecord(record))
+  for (const record of lectures) await awaitOrListAsUnreadable(record, convertLectureRecord(record))
+  for (const record of scenarios) await awaitOrListAsUnreadable(record, convertScenarioRecord(record))
   return { hasAdded: lectures.length + scenarios.length > 0, unreadable }
 }
 
@@ -86,27 +93,37 @@ async function convertScenarioRecord(record: SavedScenario): Promise<void> {
   const read = parseEditJournal(record.journal, record.view)
   if (!read.ok) throw new Error(read.sentence)
   const { scenario, undoable } = read.edits
-  const opened = undoable[0]?.scenario ?? scenario
-  if (scenario.steps.length > 0 && !dequal(scenario.steps, opened.steps))
+  // Only steps that the user has written are worth a copy, not those that the scenario was opened with.
+  const original = undoable[0]?.scenario ?? scenario
+  if (scenario.steps.length > 0 && !dequal(scenario.steps, original.steps))
     void save(copyOfScenario(record), (await loadConverter()).convertTour(scenario).text)
 }
 
 const copyOfLecture = ({ id, savedAt }: LectureRecord): Copy => ({ id, savedAt, revision: savedAt })
 
-/** This version saves the scenario too, but cannot edit its steps, so the copy has only one revision. */
+/**
+ * The revision is fixed, because the current version still saves the scenario, which changes `savedAt`, but
+ * cannot edit its steps.
+ */
 const copyOfScenario = ({ id, savedAt }: SavedScenario): Copy => ({ id: `my-${id}`, savedAt, revision: 1 })
 
 const MARK_PREFIX = 'whitewater.converted.'
 
-const isConverted = ({ id, revision }: Copy): boolean =>
-  Number(safeLocalStorage.get(MARK_PREFIX + id) ?? -1) >= revision
+/**
+ * Whether this revision of a copy, or a later one, has been saved. The mark holds the last saved revision.
+ */
+function isConverted({ id, revision }: Copy): boolean {
+  const mark = safeLocalStorage.get(MARK_PREFIX + id)
+  return mark !== null && Number(mark) >= revision
+}
 
 /** Saves a copy, unless that has been done. Resolves to whether it is committed. */
 async function save(copy: Copy, text: string): Promise<boolean> {
   if (isConverted(copy)) return true
   const { id, savedAt, revision } = copy
   const lesson = { id, savedAt, text, version: { converted: revision }, undo: [], redo: [] }
-  const { problem } = await lessonRepository.save(lesson, `${id}-${revision}`)
+  const idOnConflict = `${id}-${revision}`
+  const { problem } = await lessonRepository.save(lesson, idOnConflict)
   if (problem === null) safeLocalStorage.set(MARK_PREFIX + id, `${revision}`)
   return problem === null
 }

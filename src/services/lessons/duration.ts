@@ -1,3 +1,5 @@
+// Estimates how long it takes to present a lesson, so that a teacher can fit it into a class.
+
 import { sum } from 'd3-array'
 import { isSameScene, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import { UNSPACED_CHARACTER } from '#content/narration/terms.ts'
@@ -14,15 +16,16 @@ const SECONDS_PER_STEP = 10
 const SECONDS_PER_QUESTION = 50
 /** The time that other kinds of question and task take, apart from their words. */
 const SECONDS_BY_KIND: Partial<Record<Question['kind'], number>> = { 'what if': 55, goal: 55 }
-/** Playback at Auto speed, averaged over the lectures, and the longest that a slide plays. */
+/** How slowly the simulation plays at its default speed, averaged over the built-in lectures. */
 const PLAYBACK_SECONDS_PER_SIMULATED_MS = 0.15
+/** The longest that the simulation plays between two slides. */
 const MAX_PLAYBACK_SECONDS = 10
 
 const MINUTES_PER_EXPERIMENT = 3
 
 /**
- * Estimates how many whole minutes it takes to present a lesson to an audience: to play each step, say its text
- * and its notes, and let the audience answer its question. Questions from the audience are not included.
+ * Estimates how many whole minutes it takes to present a lesson to an audience: to play each step, say its
+ * text and its notes, and let the audience answer its question. Questions from the audience are not included.
  */
 export const estimatePresentationMinutes = ({ steps }: Pick<Lesson, 'steps'>): number =>
   Math.ceil(sum(steps, (step, i) => estimateStepSeconds(step, steps[i - 1])) / 60)
@@ -37,18 +40,26 @@ export const describeLessonLength = (lesson: Pick<Lesson, 'steps'>): string =>
     },
   )
 
-function estimateStepSeconds(
-  { scene, at, text, question, notes, experiment }: LessonStep,
-  previous: LessonStep | undefined,
-): number {
+function estimateStepSeconds(step: LessonStep, previous: LessonStep | undefined): number {
+  const { text, question, notes, experiment } = step
   if (experiment !== undefined) return 60 * MINUTES_PER_EXPERIMENT
-  // Another run plays from its start.
-  const start = previous === undefined ? at : isSameScene(previous.scene, scene) ? previous.at : 0
-  const simulatedMs = scene === null ? 0 : Math.max(0, at - start) / 1000
-  const playback = Math.min(MAX_PLAYBACK_SECONDS, simulatedMs * PLAYBACK_SECONDS_PER_SIMULATED_MS)
-  const words = countWords([text, notes, ...listSpokenTexts(question)].join(' '))
-  const thinking = question === null ? 0 : (SECONDS_BY_KIND[question.kind] ?? SECONDS_PER_QUESTION)
-  return SECONDS_PER_STEP + playback + (60 * words) / WORDS_PER_MINUTE + thinking
+  const playbackSeconds = estimatePlaybackSeconds(step, previous)
+  const wordCount = countWords([text, notes, ...listSpokenTexts(question)].join(' '))
+  const speakingSeconds = (60 * wordCount) / WORDS_PER_MINUTE
+  const thinkingSeconds = question === null ? 0 : (SECONDS_BY_KIND[question.kind] ?? SECONDS_PER_QUESTION)
+  return SECONDS_PER_STEP + playbackSeconds + speakingSeconds + thinkingSeconds
+}
+
+/**
+ * Estimates how long a step's scenario (its `scene`) plays before it reaches the step's simulated time, `at`
+ * (µs).
+ */
+function estimatePlaybackSeconds({ scene, at }: LessonStep, previous: LessonStep | undefined): number {
+  if (scene === null || previous === undefined) return 0
+  // A scenario that the previous step did not show plays from its start.
+  const start = isSameScene(previous.scene, scene) ? previous.at : 0
+  const simulatedMs = Math.max(0, at - start) / 1000
+  return Math.min(MAX_PLAYBACK_SECONDS, simulatedMs * PLAYBACK_SECONDS_PER_SIMULATED_MS)
 }
 
 /** Lists what a presenter says for a question: the question, its options and the reason for one answer. */
@@ -61,6 +72,10 @@ function listSpokenTexts(question: Question | null): string[] {
 
 const UNSPACED_CHARACTERS = new RegExp(UNSPACED_CHARACTER, 'gu')
 
+/**
+ * Counts words. Characters of scripts that have no spaces, such as Chinese, count as a fraction of a word
+ * each.
+ */
 function countWords(text: string): number {
   const characters = text.match(UNSPACED_CHARACTERS)?.length ?? 0
   const words = text.replace(UNSPACED_CHARACTERS, ' ').split(/\s+/)

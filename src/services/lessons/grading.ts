@@ -1,3 +1,6 @@
+// Grades a student's answers to a lesson. Each question with a correct answer is worth one point. A teacher
+// who assigns the lesson can choose which questions count, and can also give a point for finishing it.
+
 import { type Lesson, listScenes } from '#content/lessons/lesson.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -15,9 +18,9 @@ export interface LessonPoint {
 }
 
 /**
- * A lesson's question that has a correct answer. Its ID is unique across the course. It is derived from the question's
- * position in the run, its kind, its number of options and its answer, so it survives rewording and translation but
- * changes if any of those do.
+ * A lesson's question that has a correct answer. Its ID is unique across the course, and is a hash of where
+ * the question is asked, its kind, its number of options and its answer. So saved answers survive rewording
+ * and translation, but no longer count once the question itself changes.
  */
 export interface GradedQuestion extends LessonPoint {
   readonly question: Question
@@ -37,7 +40,9 @@ export interface LessonGrade {
   readonly questions: readonly (LessonPoint & { readonly isAnswered: boolean; readonly isCorrect: boolean })[]
 }
 
-/** Lists what earns a point in a lesson: its graded questions or, if it is assigned, what its teacher chose. */
+/**
+ * Lists what earns a point in a lesson: its graded questions or, if it is assigned, what its teacher chose.
+ */
 export function listLessonPoints(lesson: Lesson): readonly LessonPoint[] {
   const { countedIds } = lesson
   return countedIds === undefined
@@ -51,20 +56,28 @@ export const listAssignablePoints = (lesson: Lesson): readonly LessonPoint[] => 
   getCompletionPoint(lesson),
 ]
 
-/** Returns the point for finishing a lesson. Whoever finishes it gets `correct` saved as their answer. */
+/** The answer that is saved for whoever finishes a lesson. */
+const COMPLETION_ANSWER: readonly number[] = [1]
+
+/** Returns the point for finishing a lesson. */
 export const getCompletionPoint = ({ id, steps }: Lesson): LessonPoint => ({
   id: getCompletionId(id),
   stepIndex: steps.length - 1,
   text: t('Finish the lesson'),
-  correct: [1],
+  correct: COMPLETION_ANSWER,
 })
 
 /** Returns the ID of the point for finishing a lesson. */
 export const getCompletionId = (lessonId: string): string => `finish-${lessonId}`
 
-/** Lists a lesson's graded questions in step order. Predictions, open questions, goals, what-ifs and prompts are not graded. */
+/**
+ * Lists a lesson's graded questions in step order. Predictions, open questions, goals, what-ifs and prompts
+ * are not graded.
+ */
 export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
-  // An update can add or remove included scenes, which must not change the IDs of the other questions.
+  // A scene is the scenario that a step shows. Only the lesson's own scenes are numbered: an update can add
+  // or remove scenes that are included from other lessons, and that must not change the IDs of the other
+  // questions.
   const ownScenes = listScenes({ steps: lesson.steps.filter(({ origin }) => origin === undefined) })
   const keys = new Set<string>()
   return lesson.steps.flatMap((step, stepIndex) => {
@@ -72,10 +85,12 @@ export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
     const correct = question === null ? null : findCorrectAnswer(question, claims.winners)
     if (question === null || correct === null || isPrediction) return []
     const optionCount = question.kind === 'choice' ? question.options.length : 0
-    const place = origin ? `${origin.kind}/${origin.id}/${origin.step.id}` : scene && ownScenes.indexOf(scene)
-    const position = [lesson.id, place, at, question.kind, optionCount, ...correct].join()
-    // Several questions can be asked at one moment.
-    const key = keys.has(position) ? `${position},${id}` : position
+    const sceneNumber = scene === null ? null : ownScenes.indexOf(scene)
+    const place = origin ? `${origin.kind}/${origin.id}/${origin.step.id}` : sceneNumber
+    const baseKey = [lesson.id, place, at, question.kind, optionCount, ...correct].join()
+    // Two questions at the same position can agree in all of that. The step's ID then tells the later one
+    // apart.
+    const key = keys.has(baseKey) ? `${baseKey},${id}` : baseKey
     keys.add(key)
     const hash = new Hasher().string(key).value().toString(36)
     return [{ id: `q${hash}`, stepIndex, text: question.text, question, correct }]

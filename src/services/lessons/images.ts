@@ -1,5 +1,6 @@
-// The images of lessons, by ID. They are stored apart from the text, and never changed or deleted, so that undo, a
-// restored lesson and a copy in another tab all still find theirs.
+// Stores the images of the user's lessons. A lesson's *text* refers to an image by ID, while its *file* also
+// has the image's data. Images are kept in their own database and are never changed or deleted, so that an
+// undone edit, a restored lesson and a copy in another tab all still find their images.
 
 import { embedImages, extractImages, listImageIds } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -7,7 +8,7 @@ import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { IndexedDbStore, STORAGE_TIMEOUT_MS, withTimeout } from '../persistence/database.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 
-/** The data URLs of the images that this page has seen, by ID. `null` stands for one that it could not find. */
+/** The data URLs of the images that this page has seen, by ID. `null` marks an image that failed to load. */
 export const imageStore = createErrorIsolatingStore<Readonly<Record<string, string | null>>>({})
 
 const database = new IndexedDbStore('whitewater-images')
@@ -30,17 +31,22 @@ export function takeImages(file: string): string {
 /** Puts an image into `imageStore`, or `null` if storage lacks it or does not respond. Never rejects. */
 export async function loadImage(id: string): Promise<void> {
   if (imageStore.getState()[id]) return
-  const settle = (url: unknown) =>
-    imageStore.getState()[id] || imageStore.setState({ [id]: typeof url === 'string' ? url : null })
+  const publish = (url: unknown) => {
+    // The image may have been added while it was being read.
+    if (!imageStore.getState()[id]) imageStore.setState({ [id]: typeof url === 'string' ? url : null })
+  }
   const reading = database
     .transact('readonly', (store) => store.get(id))
-    .then((record) => settle(record?.url), settle)
-  await withTimeout(reading, STORAGE_TIMEOUT_MS, () => settle(null))
+    .then(
+      (record) => publish(record?.url),
+      () => publish(null),
+    )
+  await withTimeout(reading, STORAGE_TIMEOUT_MS, () => publish(null))
 }
 
 /**
- * Resolves to a lesson's file: its text, followed by the data of its images. Warns with a toast if one cannot be read.
- * Check `hasMissingImage` before you show another toast, which would replace that one.
+ * Resolves to a lesson's file: its text, followed by the data of its images. Warns with a toast if one cannot
+ * be read. Check `hasMissingImage` before you show another toast, which would replace the warning.
  */
 export async function toLessonFile(text: string): Promise<string> {
   const file = await embedStoredImages(text)
@@ -60,13 +66,18 @@ export async function embedStoredImages(text: string): Promise<string> {
   return embedImages(text, (id) => imageStore.getState()[id])
 }
 
-/** Whether a lesson's text refers to an image that this page has looked for in vain. */
+/** Whether a lesson's text refers to an image that this page has tried and failed to load. */
 export const hasMissingImage = (text: string): boolean =>
   listImageIds(text).some((id) => imageStore.getState()[id] === null)
 
-/** Stores the images that a lesson's text refers to. Resolves to false if that fails, and a later call tries again. */
+/**
+ * Stores the images that a lesson's text refers to. Resolves to false if that fails, and a later call tries
+ * again.
+ */
 export async function saveImages(text: string): Promise<boolean> {
-  const ids = unsavedIds.size === 0 ? [] : listImageIds(text).filter((id) => unsavedIds.delete(id))
+  if (unsavedIds.size === 0) return true
+  // Take the IDs out of the set at once, so that an overlapping call does not store the same images again.
+  const ids = listImageIds(text).filter((id) => unsavedIds.delete(id))
   if (ids.length === 0) return true
   const records = ids.map((id) => ({ id, savedAt: Date.now(), url: imageStore.getState()[id] }))
   try {

@@ -1,4 +1,6 @@
-// A link to a user's lesson holds the lesson's Markdown in place of an ID, as in `#/learn/m1.…`.
+// Encodes and loads the lessons that users write. Such a lesson has two kinds of address: the ID under which
+// this browser has saved it, and a link that holds its whole Markdown, as in `#/learn/m1.…`. Only a link
+// works in other browsers. A link leaves out the speaker notes.
 
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
@@ -29,22 +31,26 @@ export async function encodeLessonLink(text: string): Promise<string | null> {
   // With its images, a file can have many megabytes.
   if (text.length > MAX_LESSON_FILE_LENGTH) return null
   const link = await encodeLesson(text)
-  return typeof (await decodeUrlFragment(LINK_PREFIX, `#${link}`)) === 'string' ? null : link
+  // The decoder enforces the limits on a link's length, and reports a failure as a string.
+  const decoded = await decodeUrlFragment(LINK_PREFIX, `#${link}`)
+  return typeof decoded === 'string' ? null : link
 }
 
-/** A lesson's Markdown, and the saved lesson that it is if this is its author's browser. */
+/** The Markdown that an address leads to. */
 export interface LessonText {
   readonly text: string
+  /** The saved lesson with this text, if this browser has one. */
   readonly saved?: SavedLesson | undefined
-  /** How the lesson differs from what an earlier version put in the link. */
+  /** If the link was in an earlier version's format, says what its conversion has changed. */
   readonly notice?: string
 }
 
 /**
- * Resolves to the text of a saved lesson or of the lesson in a link, or to an error message. In its author's browser, a
- * link leads to the saved lesson, which has the speaker notes.
+ * Resolves to the text of a saved lesson or of the lesson in a link, or to an error message. In its author's
+ * browser, a link leads to the saved lesson, which has the speaker notes.
  */
 export async function loadLessonText(idOrLink: string): Promise<LessonText | string> {
+  // A link always contains a period, and an ID never does.
   if (!idOrLink.includes('.')) {
     await loadSavedLessons()
     const saved = findSavedLesson(idOrLink)
@@ -57,11 +63,19 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
   if (typeof payload === 'string') return t('This link is damaged. Check that it was copied correctly.')
   const shared = takeImages(new TextDecoder().decode(payload))
   await loadSavedLessons()
+  return restoreSpeakerNotes(shared)
+}
+
+/**
+ * Returns the full text from which a link's `shared` text was made if this page has it, or else `shared`
+ * itself.
+ */
+function restoreSpeakerNotes(shared: string): LessonText {
   const fromWebPage = findWebPageLesson(shared)
   if (fromWebPage !== undefined) return { text: fromWebPage }
   const matches =
     savedLessonStore.getState().all?.filter(({ text }) => removeSpeakerNotes(text) === shared) ?? []
-  // A link does not say which of several lessons with different notes it came from.
+  // If saved lessons differ only in their notes, the link does not say which it came from, so none is used.
   const saved = matches.every(({ text }) => text === matches[0]?.text) ? matches[0] : undefined
   return { text: saved?.text ?? shared, saved }
 }
@@ -77,26 +91,28 @@ function describeMissingLesson(id: string): string {
 }
 
 /**
- * Like `loadLessonText`, but parses the lesson. Its ID is its link, so that every address made from it works in any
- * browser. Only a lesson that is too long for a link has the same `id` as `savedId`.
+ * Like `loadLessonText`, but parses the lesson. The lesson's `id` is its encoded link, so that every address
+ * made from the `id` works in any browser. A saved lesson that is too long for a link uses its `savedId`
+ * instead.
  */
 export async function loadWrittenLesson(idOrLink: string): Promise<Lesson | string> {
-  const found = await loadLessonText(idOrLink)
-  if (typeof found === 'string') return found
-  const { text, saved } = found
+  const loaded = await loadLessonText(idOrLink)
+  if (typeof loaded === 'string') return loaded
+  const { text, saved } = loaded
   const parsed = await loadLessonFile(text)
   if (!parsed.ok) return joinSentences(t('This lesson has a mistake.'), describeLessonMistake(parsed))
+  // Drop `formerIds`, with which a built-in lesson takes over the addresses of those that it has replaced.
   const { formerIds: _, ...written } = parsed.lesson
   const lesson = { ...written, title: written.title || t('Untitled lesson') }
-  if (saved === undefined) return { ...lesson, id: idOrLink, ...(found.notice && { notice: found.notice }) }
+  if (saved === undefined) return { ...lesson, id: idOrLink, ...(loaded.notice && { notice: loaded.notice }) }
   const id = idOrLink === saved.id ? ((await encodeLessonLink(text)) ?? saved.id) : idOrLink
   const notice = joinSentences(lesson.notice ?? '', describeIncludedChanges(saved.included, lesson))
   return { ...lesson, id, savedId: saved.id, notice }
 }
 
 /**
- * Calls `onEdit` with each new version of a saved lesson, such as one from another tab, unless it has a mistake.
- * Returns a cleanup function.
+ * Calls `onEdit` with each new version of a saved lesson, such as one from another tab, unless it has a
+ * mistake. Returns a cleanup function.
  */
 export function watchWrittenLesson(savedId: string, onEdit: (lesson: Lesson) => void): () => void {
   let latest = findSavedLesson(savedId)

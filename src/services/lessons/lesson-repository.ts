@@ -1,3 +1,7 @@
+// How the user's lessons are stored in the browser: the record's format, its validation, and the text patches
+// that make up its undo history. Several tabs can edit one lesson, so each record has a version vector to
+// detect conflicts.
+
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { DocumentRepository } from '../persistence/repository.ts'
 import type { IncludedSteps } from './included-changes.ts'
@@ -16,13 +20,16 @@ export interface SavedLesson {
   /** The stack of patches that undo past edits. The last patch is applied first. */
   readonly undo: readonly TextPatch[]
   readonly redo: readonly TextPatch[]
-  /** What `text` included when it was last open in the editor, unless it has been changed without parsing it since. */
+  /**
+   * Checksums of the built-in steps that `text` included when the editor last parsed it, to detect later
+   * updates to those steps. Absent if `text` has changed since without being parsed.
+   */
   readonly included?: IncludedSteps | undefined
 }
 
 /** Whether the first version of a lesson includes every edit that the second one has. */
 export const versionVectorIncludes = (version: VersionVector, other: VersionVector): boolean =>
-  Object.entries(other).every(([writer, count]) => (version[writer] ?? 0) >= count)
+  Object.entries(other).every(([writer, editedAt]) => (version[writer] ?? 0) >= editedAt)
 
 const isNumberRecord = (value: unknown): boolean =>
   isJsonObject(value) && Object.values(value).every(Number.isFinite)
@@ -47,21 +54,30 @@ export const lessonRepository = new DocumentRepository('whitewater-lessons', {
   supersedes: (record, other) => versionVectorIncludes(record.version, other.version),
 })
 
-/** One undo or redo step. It replaces `length` characters from `start` on with `text`. */
+/** One entry of the undo or redo stack. It replaces `length` characters from `start` on with `text`. */
 export interface TextPatch {
   readonly start: number
   readonly length: number
   readonly text: string
 }
 
-/** Returns the patch that turns the first text into the second. */
+/**
+ * Returns the patch that turns `from` into `to`, by replacing what lies between their common prefix and
+ * suffix.
+ */
 export function diffText(from: string, to: string): TextPatch {
-  const shorter = Math.min(from.length, to.length)
-  let start = 0
-  while (start < shorter && from[start] === to[start]) start++
-  let tail = 0
-  while (start + tail < shorter && from.at(-1 - tail) === to.at(-1 - tail)) tail++
-  return { start, length: from.length - start - tail, text: to.slice(start, to.length - tail) }
+  const shorterLength = Math.min(from.length, to.length)
+  let prefixLength = 0
+  while (prefixLength < shorterLength && from[prefixLength] === to[prefixLength]) prefixLength++
+  const maxSuffixLength = shorterLength - prefixLength
+  let suffixLength = 0
+  while (suffixLength < maxSuffixLength && from.at(-1 - suffixLength) === to.at(-1 - suffixLength))
+    suffixLength++
+  return {
+    start: prefixLength,
+    length: from.length - prefixLength - suffixLength,
+    text: to.slice(prefixLength, to.length - suffixLength),
+  }
 }
 
 /** Returns the patched text. */

@@ -1,3 +1,5 @@
+// Opens a lesson that the user supplies as Markdown, for example from a file.
+
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH } from '#core/scenario/file.ts'
@@ -9,9 +11,10 @@ import { saveImages, takeImages } from './images.ts'
 import { addLesson, loadSavedLessons, savedLessonStore } from './saved-lessons.ts'
 
 /**
- * Opens a lesson's Markdown, with the definitions of its images, to be read: the editor would show its answers. It is
- * also saved in this browser, so that its notes and images survive a reload. A lesson with a mistake opens in the
- * editor, at that line. If it is too large, shows a toast and resolves to false.
+ * Saves a lesson in this browser, so that its notes and images survive a reload, and navigates to it. It
+ * opens for reading, because the editor would show the answers. Only a lesson with a mistake opens in the
+ * editor. If the lesson is too large, this shows a toast and resolves to false.
+ * @param markdown The lesson's text, followed by the data of its images.
  */
 export async function openLessonMarkdown(markdown: string): Promise<boolean> {
   const text = takeImages(markdown.replace(/\r\n?/g, '\n'))
@@ -19,6 +22,7 @@ export async function openLessonMarkdown(markdown: string): Promise<boolean> {
   const id = await saveUnlessPresent(text)
   const { ok } = parseLessonFile(text)
   navigate(ok ? lessonUrlFragment(id) : lessonEditorUrlFragment(id))
+  // What looks like a mistake may be syntax from a newer version of the app.
   if (!ok) void offerNewerVersionForFile()
   return true
 }
@@ -29,12 +33,12 @@ export function rejectLargeLesson(): false {
   return false
 }
 
-/** Resolves to the ID of the saved lesson with this text. */
+/** Saves a lesson unless one with the same text is saved already. Resolves to the saved lesson's ID. */
 async function saveUnlessPresent(text: string): Promise<string> {
   await loadSavedLessons()
-  const same = savedLessonStore.getState().all?.find((saved) => saved.text === text)
-  if (same === undefined) return addLesson(text)
-  // The saved lesson may have come from a link, which had no room for the images.
+  const existing = savedLessonStore.getState().all?.find((saved) => saved.text === text)
+  if (existing === undefined) return addLesson(text)
+  // Store the images anyway: the existing lesson may have come from a link, which was too small to hold them.
   void saveImages(text)
-  return same.id
+  return existing.id
 }

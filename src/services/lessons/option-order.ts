@@ -3,10 +3,12 @@ import { Hasher } from '#core/base/hash.ts'
 import type { Question } from '#core/scenario/step.ts'
 
 /**
- * Returns the authored indexes of a multiple-choice question's options, in the order in which to show them. The
- * order depends on the question's place in its lesson and on `seed`, but not on wording or on the answer.
- * @param lesson The lesson that asks the question. If it has no ID, the authored order is kept, as it is on an
- * author's slides unless there is a seed.
+ * Shuffles the options of a multiple-choice question, so that their order gives no hint. Returns the options'
+ * original indexes, in the order in which to show them.
+ *
+ * The shuffle is deterministic. It depends on the lesson's ID, the question's place in the lesson and `seed`,
+ * but not on the wording or the answer. The original order is kept if the lesson has no ID, or if the
+ * question was written as a slide and `seed` is 0.
  */
 export function getOptionOrder(
   question: Question & { kind: 'choice' },
@@ -14,10 +16,11 @@ export function getOptionOrder(
   seed = 0,
 ): readonly number[] {
   const indexes = question.options.map((_, i) => i)
-  const step = lesson.steps.findIndex((step) => step.question === question)
-  const { isDeck } = lesson.steps[step]?.origin ?? lesson
+  const stepIndex = lesson.steps.findIndex((step) => step.question === question)
+  // A step that is included from another lesson, its `origin`, is a slide if that lesson is a slide deck.
+  const { isDeck } = lesson.steps[stepIndex]?.origin ?? lesson
   if (lesson.id === '' || (isDeck && seed === 0)) return indexes
-  const rank = (option: number) =>
-    new Hasher().number(option).number(seed).number(step).string(lesson.id).value()
-  return indexes.sort((a, b) => rank(a) - rank(b))
+  const sortKey = (option: number) =>
+    new Hasher().number(option).number(seed).number(stepIndex).string(lesson.id).value()
+  return indexes.sort((a, b) => sortKey(a) - sortKey(b))
 }

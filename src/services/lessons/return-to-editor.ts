@@ -1,4 +1,6 @@
-// A presentation that the editor has started ends in the editor, at the slide that was shown, even after a reload.
+// When an author presents a lesson from the editor, ending the presentation returns to the editor, at the
+// slide that was shown last. Where the presentation began is kept in sessionStorage, so that this also works
+// after a reload.
 
 import { presentedLessonStore } from '../lesson-player/outline.ts'
 import { safeSessionStorage } from '../persistence/tab-state.ts'
@@ -13,7 +15,9 @@ export function notePresentedFromEditor(savedId: string): void {
   safeSessionStorage.set(STORAGE_KEY, savedId)
 }
 
-/** Opens the editor when present mode ends, if that is where it began. Returns a function that stops watching. */
+/**
+ * Opens the editor when present mode ends, if that is where it began. Returns a function that stops watching.
+ */
 export const returnToEditorAfterPresenting = (savedId: string): (() => void) =>
   uiStore.subscribe((state, before) => {
     const hasEnded = isPresenting(before) && !isPresenting(state)

@@ -1,3 +1,9 @@
+// The lessons that the user has written, which are saved in this browser. An edit updates an in-memory store
+// at once, and is written to storage in the background, together with the lesson's undo history.
+//
+// Several tabs can edit one lesson. A version vector detects conflicting edits, and the tab that saves second
+// then continues in a copy of the lesson, so that neither tab's edits are lost.
+
 import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
@@ -31,7 +37,9 @@ interface SavedLessonsState {
   readonly isPartial: boolean
   /** The IDs of the lessons that have edits which storage has not confirmed. */
   readonly unsaved: readonly string[]
-  /** The latest time that this tab's edits went to a copy, because another tab had changed the lesson too. */
+  /**
+   * The last conflict with another tab: the lesson's ID, and that of the copy to which this tab's edits went.
+   */
   readonly fork: { readonly from: string; readonly to: string } | null
 }
 
@@ -45,8 +53,10 @@ export const savedLessonStore = createErrorIsolatingStore<SavedLessonsState>({
   fork: null,
 })
 
-const MAX_UNDO_STEPS = 100
-/** The undo stack is saved at every key press, so its older steps go once they have this many characters. */
+const MAX_UNDO_PATCHES = 100
+/**
+ * The most characters in a lesson's undo stack. The stack is saved at every key press, so it must stay small.
+ */
 const MAX_UNDO_LENGTH = 300_000
 
 /** A random ID that identifies this tab's writes in a lesson's version vector. */
@@ -56,15 +66,17 @@ const writerId = createRandomId()
  * edits, a copy is saved under the spare ID.
  */
 const spareIds = new Map<string, string>()
+/** The result of the latest edit, with which `updateLesson` recognizes continued typing in one field. */
 let lastEdit: { readonly id: string; readonly text: string; readonly field: string | undefined } | null = null
 
 /** The conversion of earlier versions' work, which a page starts once. */
 let conversion: Promise<Conversion> | null = null
+/** The earlier versions' work that could not be converted. */
 let unconverted: readonly UnreadableStoredRecord[] = []
 
 /**
- * Refreshes `savedLessonStore` from storage, after converting what earlier versions have saved. If storage hangs,
- * resolves with a partial list and completes it later.
+ * Refreshes `savedLessonStore` from storage, after converting what earlier versions have saved. If storage
+ * hangs, resolves with a partial list and completes it later.
  */
 export async function loadSavedLessons(): Promise<void> {
   conversion ??= convertSavedWork(() => {
@@ -93,8 +105,8 @@ export function watchSavedLessons(): () => void {
 }
 
 /**
- * Merges stored lessons into `savedLessonStore`. Keeps unsaved edits, and keeps the lesson that is open in the editor
- * even if another tab has deleted it.
+ * Merges stored lessons into `savedLessonStore`. Keeps unsaved edits, and keeps the lesson that is open in
+ * the editor even if another tab has deleted it.
  */
 function mergeStored({ records, unreadable, isPartial }: StoredDocumentListing<SavedLesson>): void {
   const { all, deleted, unsaved } = savedLessonStore.getState()
@@ -102,10 +114,12 @@ function mergeStored({ records, unreadable, isPartial }: StoredDocumentListing<S
     isPartial || unsaved.includes(id) || currentUrlFragment() === lessonEditorUrlFragment(id)
   const merged = new Map(all?.filter(isRetained).map((entry) => [entry.id, entry]))
   for (const stored of records) {
-    const covers = (entry: SavedLesson) =>
+    const includesStored = (entry: SavedLesson) =>
       entry.id === stored.id && versionVectorIncludes(entry.version, stored.version)
-    if (!unsaved.includes(stored.id) && !deleted.some(covers))
-      merged.set(stored.id, all?.find(covers) ?? stored)
+    // A lesson that was deleted here comes back only if another tab has edited it since.
+    if (unsaved.includes(stored.id) || deleted.some(includesStored)) continue
+    // Prefer the copy in memory if it is at least as new.
+    merged.set(stored.id, all?.find(includesStored) ?? stored)
   }
   savedLessonStore.setState({
     all: [...merged.values()],
@@ -132,8 +146,9 @@ export const addLesson = (file: string): string =>
 
 /**
  * Changes and saves a lesson's text, as an undoable edit.
- * @param options.field Names what is being typed in. Successive edits of one field form a single undo step, however long
- * the pauses between them are.
+ * @param options.field Names what is being typed in. Successive edits of one field are undone together,
+ * however long the pauses between them are.
+ * @param options.included Checksums of the built-in steps that `text` includes, if the caller has parsed it.
  */
 export function updateLesson(
   id: string,
@@ -144,21 +159,29 @@ export function updateLesson(
   if (entry === undefined) return
   if (text === entry.text) return void saveVersion({ ...entry, included })
   const isTyping = field !== undefined && dequal(lastEdit, { id, text: entry.text, field })
-  const joined = isTyping ? entry.undo.at(-1) : undefined
-  const undo = joined
-    ? entry.undo.with(-1, diffText(text, applyTextPatch(entry.text, joined)))
+  const patchToExtend = isTyping ? entry.undo.at(-1) : undefined
+  // While typing continues, replace the last patch with one that leads back to the text before the typing
+  // began.
+  const undo = patchToExtend
+    ? entry.undo.with(-1, diffText(text, applyTextPatch(entry.text, patchToExtend)))
     : limitUndoStack([...entry.undo, diffText(text, entry.text)])
   lastEdit = { id, text, field }
   saveVersion({ ...entry, text, included, undo, redo: [] })
 }
 
+/**
+ * Drops the oldest patches until the stack is within both limits. The newest patch is kept however long it
+ * is.
+ */
 function limitUndoStack(stack: readonly TextPatch[]): readonly TextPatch[] {
-  let length = 0
-  const lastExcess = stack.findLastIndex(({ text }) => {
-    length += text.length
-    return length > MAX_UNDO_LENGTH
-  })
-  return stack.slice(Math.min(lastExcess + 1, stack.length - 1)).slice(-MAX_UNDO_STEPS)
+  const kept: TextPatch[] = []
+  let totalLength = 0
+  for (const patch of stack.slice(-MAX_UNDO_PATCHES).reverse()) {
+    totalLength += patch.text.length
+    if (totalLength > MAX_UNDO_LENGTH && kept.length > 0) break
+    kept.unshift(patch)
+  }
+  return kept
 }
 
 /** Undoes or redoes one change to a lesson, if there is one. The undo history is saved with the lesson. */
@@ -183,7 +206,7 @@ export function removeLesson({ id }: SavedLesson): void {
   const entry = findSavedLesson(id)
   if (entry === undefined) return
   savedLessonStore.setState(({ all, deleted }) => ({ all: without(all, id), deleted: [...deleted, entry] }))
-  stopTracking(id)
+  clearUnsavedMark(id)
   void warnIfDeletionFails(lessonRepository.remove(id)).then((isDeleted) => {
     if (!isDeleted) void restoreLesson(entry)
   })
@@ -200,10 +223,14 @@ export async function restoreLesson(entry: SavedLesson): Promise<void> {
   await loadSavedLessons()
 }
 
-/** Returns the title in a lesson's front matter, or a placeholder. It does not need the lesson to be valid. */
+/**
+ * Returns the title in a lesson's front matter, or a placeholder. It does not need the lesson to be valid.
+ */
 export function peekLessonTitle(text: string): string {
   const [, quote, title = ''] = /^title: *(["']?)(.*)\1$/m.exec(text.replaceAll('\r', '')) ?? []
-  return (quote === '"' ? title.replace(/\\(["\\])/g, '$1') : title).trim() || t('Untitled lesson')
+  // In YAML, only a double-quoted string has backslash escapes.
+  const unescaped = quote === '"' ? title.replace(/\\(["\\])/g, '$1') : title
+  return unescaped.trim() || t('Untitled lesson')
 }
 
 /** Downloads a lesson as a `.md` file, including the speaker notes and images, and confirms with a toast. */
@@ -223,7 +250,10 @@ function downloadSavedLesson(id: string): void {
 
 const watchSave = createSaveFailureNotifier(lessonRepository, downloadSavedLesson)
 
-/** An image can be too large for the room that is left, even if the text is not. */
+/**
+ * Stores a lesson's images, and warns if that fails. Storage may have space for the text but not for an
+ * image.
+ */
 async function saveImagesOrWarn({ id, text }: SavedLesson): Promise<void> {
   if (await saveImages(text)) return
   showToast(
@@ -250,17 +280,21 @@ function saveVersion(edited: SavedLesson): SavedLesson {
   void watchSave(id, lessonRepository.save(entry, copyId)).then((saved) => {
     // Only the latest of several overlapping saves settles the outcome.
     if (saved.problem !== null || findSavedLesson(id) !== entry) return
-    stopTracking(id)
+    clearUnsavedMark(id)
     if (saved.id !== id) switchToCopy(entry, saved.id)
   })
   return entry
 }
 
-function stopTracking(id: string): void {
+function clearUnsavedMark(id: string): void {
   spareIds.delete(id)
   savedLessonStore.setState({ unsaved: [...spareIds.keys()] })
 }
 
+/**
+ * After a conflict with another tab, adds the copy that holds this tab's edits to the store, and tells the
+ * user.
+ */
 function switchToCopy(entry: SavedLesson, copyId: string): void {
   savedLessonStore.setState(({ all }) => ({
     all: [{ ...entry, id: copyId }, ...without(all, copyId)],

@@ -1,13 +1,18 @@
-// The lessons of the saved web page that is running. They have what their links lack: images, and perhaps speaker notes.
+// A lesson can be exported as a self-contained web page. When the app runs from such a page, it registers the
+// page's lessons here. A link to a lesson lacks the speaker notes, so opening one looks here for the full
+// text.
 
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 
 const lessons: string[] = []
 
-/** Makes a lesson's link open this text. */
+/** Registers the Markdown of a lesson that is embedded in the page. */
 export const addWebPageLesson = (text: string): void => void lessons.push(text)
 
-/** Returns the lesson whose link holds `shared`, if the page has it. */
+/**
+ * Returns the full Markdown of the embedded lesson that equals `shared`, a link's text, apart from its
+ * speaker notes.
+ */
 export const findWebPageLesson = (shared: string): string | undefined =>
   lessons.find((text) => removeSpeakerNotes(text) === shared)
 
