@@ -1,4 +1,6 @@
-// What a follower compared when a request of its repair arrived (§5.3).
+// Reconstructs the consistency check (§5.3) that a follower made when a request arrived during the repair of
+// its log, so that the logs picture can show the two terms that were compared. The inputs are facts, which
+// are the simulator's records of what happened in an event, and a frame, which is the state of the cluster.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -9,39 +11,39 @@ export interface Check {
   readonly server: number
   /** The request's prevLogIndex. */
   readonly index: number
-  /** The term of the leader's entry there, or `null` if the frame does not include it. */
+  /** The term of the leader's entry at `index`, or `null` if the frame does not include that entry. */
   readonly leaderTerm: number | null
-  /** The term of the follower's entry there, or `null` if it has none. */
+  /** The term of the follower's entry at `index`, or `null` if it has none. */
   readonly followerTerm: number | null
   readonly matches: boolean
 }
 
-const ARRIVALS: ReadonlySet<FactRecord['fact']['kind']> = new Set([
+const ARRIVAL_FACT_KINDS: ReadonlySet<FactRecord['fact']['kind']> = new Set([
   'AppendRefused',
   'EntriesAppended',
   'ChunkReceived',
   'SnapshotInstalled',
 ] as const)
 
-/** Finds the last step of a repair in which a request reached the follower. */
-export const findLastArrival = ({ steps }: Repair): FactRecord | undefined =>
-  steps.findLast(({ fact }) => ARRIVALS.has(fact.kind))
+/** Finds the latest fact of a repair that reports a request reaching the follower. */
+export const findLastArrival = ({ facts }: Repair): FactRecord | undefined =>
+  facts.findLast(({ fact }) => ARRIVAL_FACT_KINDS.has(fact.kind))
 
 /** Whether an arrival made the follower erase entries. */
-export const hasErased = ({ steps }: Repair, arrival: FactRecord): boolean =>
-  steps.some(({ event, fact }) => event === arrival.event && fact.kind === 'EntriesErased')
+export const hasErased = ({ facts }: Repair, arrival: FactRecord): boolean =>
+  facts.some(({ event, fact }) => event === arrival.event && fact.kind === 'EntriesErased')
 
-/** Returns the check that an arrival led to, or `null` if it compared no entries. */
+/**
+ * Returns the check that an arrival led to. Returns `null` if no entries were compared, as for a snapshot or
+ * a stale term, or if the frame does not confirm that an accepted request matched.
+ */
 export function readCheck(frame: Frame, { fact }: FactRecord): Check | null {
-  const termAt = (id: number, index: number) => {
-    const server = frame.servers[id - 1]
-    if (server?.snapshot?.lastIncludedIndex === index) return server.snapshot.lastIncludedTerm
-    return server?.entries.find((entry) => entry.index === index)?.term || null
-  }
   if (fact.kind === 'EntriesAppended') {
+    // The request began with `known` entries that the follower already had, so prevLogIndex is before those.
     const index = fact.first - 1 - (fact.known ?? 0)
-    const [leaderTerm, followerTerm] = [termAt(fact.leader, index), termAt(fact.server, index)]
-    // A bug can accept a request whose check fails.
+    const leaderTerm = findTerm(frame, fact.leader, index)
+    const followerTerm = findTerm(frame, fact.server, index)
+    // A server with a deliberate bug can accept a request whose check fails.
     if (leaderTerm === null || leaderTerm !== followerTerm) return null
     return { server: fact.server, index, leaderTerm, followerTerm, matches: true }
   }
@@ -49,6 +51,14 @@ export function readCheck(frame: Frame, { fact }: FactRecord): Check | null {
   const { server, why, leader } = fact
   if (why.kind === 'TermDiffers')
     return { server, index: why.index, leaderTerm: why.theirs, followerTerm: why.mine, matches: false }
+  // The follower's log ends before prevLogIndex.
   const index = why.prevLogIndex
-  return { server, index, leaderTerm: termAt(leader, index), followerTerm: null, matches: false }
+  return { server, index, leaderTerm: findTerm(frame, leader, index), followerTerm: null, matches: false }
+}
+
+/** Returns the term of a server's entry, or `null` if the frame lacks the entry or does not know its term. */
+function findTerm({ servers }: Frame, id: number, index: number): number | null {
+  const server = servers[id - 1]
+  if (server?.snapshot?.lastIncludedIndex === index) return server.snapshot.lastIncludedTerm
+  return server?.entries.find((entry) => entry.index === index)?.term || null
 }

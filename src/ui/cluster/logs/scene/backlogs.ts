@@ -1,5 +1,7 @@
-// Under load, every follower lags and most requests carry several entries. That is ordinary replication. A
-// follower is catching up only if it receives entries that it missed while it was out of touch.
+// Distinguishes a follower that is catching up from one that merely lags. The logs picture highlights
+// catching up as a repair. Under load, however, every follower lags and most requests carry several entries,
+// which is ordinary replication. A follower is catching up only if it receives its *backlog*: the entries
+// that were appended before it came back in touch with a leader.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -19,55 +21,73 @@ export const isLeaderAppend = (fact: FactRecord['fact']) =>
   fact.kind === 'ConfigurationAppended' ||
   fact.kind === 'EntryAdded'
 
-/** Follows a run's facts in order, and tells at any point which entries a follower has missed. */
+/**
+ * Tracks each follower's backlog. Pass it a run's facts (records of what happened) in order, through `note`.
+ */
 export class Backlogs {
   private readonly frame: Frame
-  /** By server, the event that let it start or continue to catch up, until it has done so. */
-  private readonly startedAt = new Map<number, number>()
+  /**
+   * By server, the index of the event in which it came back in touch or last made progress in catching up.
+   * Entries appended before that event are its backlog. A server that has caught up is absent.
+   */
+  private readonly backlogCutoffs = new Map<number, number>()
   /** The servers whose catch-up is known to be under way. */
-  private readonly underWay = new Set<number>()
+  private readonly catchingUp = new Set<number>()
   /** By log index, the last event in which a leader appended an entry there. */
-  private readonly appendedAt = new Map<number, number>()
+  private readonly appendEvents = new Map<number, number>()
 
   constructor(frame: Frame) {
     this.frame = frame
   }
 
-  /** Whether a server's entry at `index` existed before the server came back in touch with a leader. */
+  /** Whether the entry at `index` is part of a server's backlog. */
   hasMissed(server: number, index: number): boolean {
-    return (this.appendedAt.get(index) ?? -1) < (this.startedAt.get(server) ?? -1)
+    const cutoffEvent = this.backlogCutoffs.get(server)
+    if (cutoffEvent === undefined) return false
+    const appendEvent = this.appendEvents.get(index)
+    // An entry whose appending was not seen is older than all the facts that were.
+    return appendEvent === undefined || appendEvent < cutoffEvent
   }
 
-  /** Whether receiving the entries from `first` to `last` would be a step of catching up. */
+  /**
+   * Whether receiving the entries from `first` to `last` would count as catching up. A single missed entry
+   * counts only if a catch-up is already under way.
+   */
   isCatchUp(server: number, first: number, last: number): boolean {
-    return last >= first && this.hasMissed(server, first) && (last > first || this.underWay.has(server))
+    if (last < first || !this.hasMissed(server, first)) return false
+    return last > first || this.catchingUp.has(server)
   }
 
-  /** Takes the next fact into account. `isStep` says whether it is a step of a repair. */
-  note({ fact, event }: FactRecord, isStep: boolean): void {
+  /** Takes the next fact into account. `isRepairProgress` says whether the fact is part of a log repair. */
+  note({ fact, event }: FactRecord, isRepairProgress: boolean): void {
     const { servers, settings } = this.frame
-    if (isLeaderAppend(fact)) this.appendedAt.set(fact.index, event)
+    if (isLeaderAppend(fact)) this.appendEvents.set(fact.index, event)
     else if (isReconnection(fact) || fact.kind === 'BecameLeader' || fact.kind === 'ServerAdded') {
-      for (const { id } of servers) if (concerns(fact, id)) this.startedAt.set(id, event)
+      for (const { id } of servers) if (mayReconnect(fact, id)) this.backlogCutoffs.set(id, event)
     } else if (fact.kind === 'EntriesAppended') {
-      const isFull = fact.last - fact.first + 1 + (fact.known ?? 0) >= settings.maxEntries
-      if (isStep && isFull) this.continueAt(fact.server, event)
-      else this.finish(fact.server)
-    } else if (isStep && (fact.kind === 'AppendRefused' || fact.kind === 'SnapshotInstalled'))
-      this.continueAt(fact.server, event)
+      // After a request with as many entries as one can carry, more of the backlog may follow.
+      const requestEntryCount = fact.last - fact.first + 1 + (fact.known ?? 0)
+      if (isRepairProgress && requestEntryCount >= settings.maxEntries)
+        this.continueCatchUp(fact.server, event)
+      else this.finishCatchUp(fact.server)
+    } else if (isRepairProgress && (fact.kind === 'AppendRefused' || fact.kind === 'SnapshotInstalled'))
+      this.continueCatchUp(fact.server, event)
   }
 
-  private continueAt(server: number, event: number): void {
-    this.startedAt.set(server, event)
-    this.underWay.add(server)
+  private continueCatchUp(server: number, event: number): void {
+    this.backlogCutoffs.set(server, event)
+    this.catchingUp.add(server)
   }
 
-  private finish(server: number): void {
-    this.startedAt.delete(server)
-    this.underWay.delete(server)
+  private finishCatchUp(server: number): void {
+    this.backlogCutoffs.delete(server)
+    this.catchingUp.delete(server)
   }
 }
 
-/** A new leader and a restored link may concern any follower. */
-const concerns = (fact: FactRecord['fact'], server: number): boolean =>
+/**
+ * Whether a fact may put `server` back in touch with a leader. A new leader may do that for any follower, and
+ * so may a fact that names no single server, such as a restored link.
+ */
+const mayReconnect = (fact: FactRecord['fact'], server: number): boolean =>
   fact.kind === 'BecameLeader' || !('server' in fact) || fact.server === server

@@ -1,4 +1,11 @@
-// Divides the width among the server names, the log columns and the state machines, and scrolls the columns.
+// The horizontal layout of the logs picture. It divides the width among the server names, the columns (one
+// for each log index) and the state machines, and decides how far the columns are scrolled.
+//
+//   | margin | S1 ♛ | [x←1] [y←2] [x←3] ...  | gap | x = 3 | margin |
+//            start  left                 right     machines
+//
+// *Pitch* is the distance from one column to the next. A lesson knows how long its logs will get, which is
+// their *planned* length. A *slide* is a layout in which the logs are as large as the space allows.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -10,11 +17,20 @@ import { isSlide, type LogsSceneOptions, omits } from './options.ts'
 import type { Repair } from './repairs.ts'
 import { EASE_MS, type SceneTiming } from './timing.ts'
 
-/** The distance between columns, in ems: at most, and at least for commands and for terms alone. */
-const PITCH_EM = { max: 6, maxOnSlide: 4.6, commands: 3.8, terms: 1.75, roomyTerms: 2.4 } as const
-/** The least distance between columns whose rows are so low that a command is beside its term, in ems of small text. */
+/** The pitch of the columns, in ems. */
+const PITCH_EM = {
+  max: 6,
+  maxOnSlide: 4.6,
+  /** The least at which cells show their commands. */
+  commands: 3.8,
+  /** The least at which cells show their terms. */
+  terms: 1.75,
+  /** Enough for a term, or for the `cfg` that marks a configuration entry. */
+  roomyTerms: 2.4,
+} as const
+/** The least pitch if the rows are so low that a command is beside its term, in ems of small text. */
 export const ONE_LINE_PITCH_EM = 4.3
-/** Commands shrink to small text, as far as it takes to show this many columns. */
+/** Commands shrink toward the smallest font size, but only until this many columns fit. */
 const WANTED_CAPACITY = 12
 /** Cells that are narrower than this, in ems, show only their term. */
 const MIN_LABELED_WIDTH_EM = 3.1
@@ -22,26 +38,34 @@ const MIN_LABELED_WIDTH_EM = 3.1
 const CELL_GAP = { ratio: 0.12, minPx: 3 } as const
 /** The fraction of a column that may stick out of the area while it fades. */
 const MAX_OVERHANG = 0.25
+/** The fewest columns that any pane is considered to fit. */
 const MIN_CAPACITY = 2
-/** With at least this many columns, more of them are spent on the space around what matters. */
+/**
+ * A pane with this many columns can afford one more empty column at the end, and one more before a repair.
+ */
 const MANY_COLUMNS = 8
 
-/** In ems, the margin of the picture and the space after a name, which holds the crown. A narrow pane has less of both. */
+/**
+ * The margin of the picture, and the space after a name for the leader's crown, in a wide and a narrow pane.
+ */
 const SPACING_EM = { wide: { margin: 1.4, afterName: 3.2 }, narrow: { margin: 0.6, afterName: 2.4 } } as const
 const MAX_NARROW_PANE_EM = 40
 /** What a picture that is enlarged to fill its width leaves free beyond each margin, in ems. */
 const SLACK_EM = { pane: 1, slide: 0.3 } as const
 /** The font size of a name, its usual width and its greatest, in ems. */
 const NAME_EM = { fontSize: 1.15, usual: 1.4, max: 6 } as const
-/** Without the ring, the names are discs, and are followed by their roles and terms. These are the widths in ems. */
+/** If a lesson hides the ring of servers, each name is drawn as a disc, followed by its role and term. */
 const DISC_EM = { name: 2.5, afterName: 5 } as const
 /** A slide shows the commands of logs up to this length, and only the terms of longer ones. */
 const MAX_LABELED_LENGTH = 9
-/** The width of the state machines: as a fraction of the pane, and in ems at least, at most and beside short logs. */
+/**
+ * The width of the state machines: `ratio` of the pane, within limits. If the logs leave space, the state
+ * machines grow to `plannedEm`.
+ */
 const MACHINE_WIDTH = { ratio: 0.19, minEm: 4.8, maxEm: 11.5, plannedEm: 7.5 } as const
-/** The space between the logs and the state machines, in ems: at least, and beside short logs, for the apply arrow. */
+/** The space before the state machines. Short logs leave more, for the arrow from an applied entry. */
 const MACHINE_GAP_EM = { min: 0.8, planned: 3 } as const
-/** State machines must leave room for this many commands, and for the initial entries at this pitch. */
+/** State machines must leave space for this many commands, and for the initial logs at this pitch. */
 const BESIDE_MACHINES = { commands: 4, initialPitchEm: 2.6 } as const
 
 /** The horizontal layout, in CSS pixels. */
@@ -73,6 +97,7 @@ export interface LogColumns {
 interface Inputs {
   readonly frame: Frame
   readonly timing: SceneTiming
+  /** The log repairs in progress, which the columns scroll to. */
   readonly repairs: readonly Repair[]
   readonly options: LogsSceneOptions
   readonly fontSize: number
@@ -87,24 +112,23 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const { initialLength = 0, plannedLength, comparison } = options
   const longest = Math.max(measureLongestLog(frame, timing), comparison?.longest ?? 0)
   const planned = plannedLength === undefined ? undefined : Math.max(plannedLength, longest)
-  const panes = divideWidth(inputs, planned ?? Infinity)
-  const width = panes.right - panes.left
+  const areas = divideWidth(inputs, planned ?? Infinity)
+  const width = areas.right - areas.left
   const { capacity: usualCapacity, labelSize } = chooseCapacity(inputs, width, planned)
   const capacity = options.prefersWholeLogs
     ? clamp(longest, usualCapacity, countColumns(width, PITCH_EM.terms * fontSize))
     : usualCapacity
-  // Without a plan, empty columns at the end leave room for the next entries, until the entries need them.
-  const spare = capacity >= Math.max(MANY_COLUMNS, initialLength + 2) ? 2 : 1
-  const visible = Math.min(
-    capacity,
-    planned ?? Math.max(longest + spare, Math.round(width / (PITCH_EM.max * fontSize))),
-  )
+  // Unless the length is planned, a few empty columns follow the logs, until new entries need them.
+  const spareColumns = capacity >= Math.max(MANY_COLUMNS, initialLength + 2) ? 2 : 1
+  const columnsAtMaxPitch = Math.round(width / (PITCH_EM.max * fontSize))
+  const wantedColumns = planned ?? Math.max(longest + spareColumns, columnsAtMaxPitch)
+  const visible = Math.min(capacity, wantedColumns)
   const pitch = width / visible
   const cellWidth = measureCellWidth(pitch)
   const maxOffset = Math.max(0, longest - capacity)
   const offset = clamp(chooseOffset(inputs, { maxOffset, visible }), 0, maxOffset)
   return {
-    ...panes,
+    ...areas,
     pitch,
     cellWidth,
     hasLabels: cellWidth >= MIN_LABELED_WIDTH_EM * labelSize,
@@ -117,37 +141,41 @@ export function layOutColumns(inputs: Inputs): LogColumns {
 }
 
 /**
- * Returns the most columns to show in `width` pixels. That is as many as fit with their commands, or more if showing
- * only terms lets the initial logs and one more entry, or a slide's planned logs, fit without scrolling.
- * `labelSize` is the smallest font size at which commands are worth showing.
+ * Returns the `capacity`, the most columns to show in `width` pixels. Normally, that is as many as fit with
+ * their commands. It is more if showing only terms avoids scrolling the initial logs plus one entry, or a
+ * slide's planned logs. `labelSize` is the smallest font size at which commands are worth showing.
  */
 function chooseCapacity(inputs: Inputs, width: number, plannedLength = 0) {
   const { options, fontSize, minFontSize } = inputs
   const { initialLength = 0 } = options
+  // These lengths leave out the last column, which is added back below.
   const wholeLength = isSlide(options) ? Math.max(initialLength, plannedLength - 1) : initialLength
-  const withTerms = countColumns(width, PITCH_EM.terms * fontSize)
-  const unscrolledLength = [wholeLength, initialLength].find((length) => length < withTerms) ?? 0
-  const withCommands = countCommandColumns(inputs, width)
-  if (unscrolledLength < withCommands) return { capacity: withCommands, labelSize: minFontSize }
-  // A slide's short logs keep their commands even where its text cannot shrink to make room for them.
+  const termColumns = countColumns(width, PITCH_EM.terms * fontSize)
+  const unscrolledLength = [wholeLength, initialLength].find((length) => length < termColumns) ?? 0
+  const commandColumns = countCommandColumns(inputs, width)
+  if (unscrolledLength < commandColumns) return { capacity: commandColumns, labelSize: minFontSize }
+  // On a slide, short logs keep their commands as long as those fit in the smallest font.
   const isShortSlide = isSlide(options) && unscrolledLength < MAX_LABELED_LENGTH
   const labelSize = isShortSlide ? minFontSize : fontSize
-  // Cells that have already lost their commands narrow further, while a configuration's mark still fits.
+  // Cells that lose their commands anyway might as well narrow to `roomyTerms`, so that more columns fit.
   const hasLabels = measureCellWidth(width / (unscrolledLength + 1)) >= MIN_LABELED_WIDTH_EM * labelSize
-  const narrowed = hasLabels ? 0 : countColumns(width, PITCH_EM.roomyTerms * fontSize)
-  return { capacity: Math.max(unscrolledLength + 1, narrowed), labelSize }
+  const narrowedColumns = hasLabels ? 0 : countColumns(width, PITCH_EM.roomyTerms * fontSize)
+  return { capacity: Math.max(unscrolledLength + 1, narrowedColumns), labelSize }
 }
 
 const measureCellWidth = (pitch: number): number => pitch - Math.max(CELL_GAP.minPx, CELL_GAP.ratio * pitch)
 
 /** Returns how many columns fit into `width` pixels with legible commands. */
 function countCommandColumns({ options, fontSize, minFontSize, hasTwoLines }: Inputs, width: number): number {
-  const ordinary = countColumns(width, PITCH_EM.commands * fontSize)
-  if (isSlide(options)) return ordinary
-  const shrunk = countColumns(width, (hasTwoLines ? PITCH_EM.commands : ONE_LINE_PITCH_EM) * minFontSize)
+  const ordinaryColumns = countColumns(width, PITCH_EM.commands * fontSize)
+  if (isSlide(options)) return ordinaryColumns
+  const shrunkColumns = countColumns(
+    width,
+    (hasTwoLines ? PITCH_EM.commands : ONE_LINE_PITCH_EM) * minFontSize,
+  )
   // A lesson's commands are short, so they need no wider columns in low rows.
-  if (options.plannedLength !== undefined && shrunk < ordinary) return ordinary
-  return Math.min(shrunk, Math.max(ordinary, WANTED_CAPACITY))
+  if (options.plannedLength !== undefined && shrunkColumns < ordinaryColumns) return ordinaryColumns
+  return Math.min(shrunkColumns, Math.max(ordinaryColumns, WANTED_CAPACITY))
 }
 
 const countColumns = (width: number, pitch: number): number =>
@@ -182,7 +210,12 @@ export const columnX = ({ left, offset, pitch }: LogColumns, index: number): num
 export const columnOpacity = ({ offset, visible }: LogColumns, index: number): number =>
   1 - smoothstep(Math.max(offset + 1 - index, index - offset - visible) / MAX_OVERHANG)
 
-/** @param length The most columns that the logs need. What they leave goes to the state machines, then to the margins. */
+/**
+ * Divides the pane's width, and returns positions in pixels. The state machines get their minimum, or are
+ * left out if the logs would be too narrow. The logs come next. What they leave goes to the state machines,
+ * and then to the margins.
+ * @param length The most columns that the logs will need, or `Infinity` if that is not known.
+ */
 function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
   const { initialLength = 0, hasStateMachines = true } = options
   const paneEm = options.width / fontSize
@@ -192,28 +225,29 @@ function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
   const { name, afterName } = omits(options, 'ring')
     ? DISC_EM
     : { ...spacing, name: Math.min(NAME_EM.max, Math.max(...names)) }
-  let unused = paneEm - 2 * margin - name - afterName
-  const take = (wanted: number) => {
-    const taken = clamp(wanted, 0, unused)
-    unused -= taken
+  let unusedEm = paneEm - 2 * margin - name - afterName
+  const takeEm = (wanted: number) => {
+    const taken = clamp(wanted, 0, unusedEm)
+    unusedEm -= taken
     return taken
   }
-  const minMachine = clamp(MACHINE_WIDTH.ratio * paneEm, MACHINE_WIDTH.minEm, MACHINE_WIDTH.maxEm)
-  const minLogs = Math.max(
+  const minMachineEm = clamp(MACHINE_WIDTH.ratio * paneEm, MACHINE_WIDTH.minEm, MACHINE_WIDTH.maxEm)
+  const minLogsEm = Math.max(
     Math.min(BESIDE_MACHINES.commands, options.plannedLength ?? Infinity) * PITCH_EM.commands,
     BESIDE_MACHINES.initialPitchEm * (initialLength + 1),
   )
   const hasMachines =
     hasStateMachines &&
     !omits(options, 'stateMachines') &&
-    unused >= minLogs + MACHINE_GAP_EM.min + minMachine
-  let [gap, machine] = hasMachines ? [take(MACHINE_GAP_EM.min), take(minMachine)] : [0, 0]
-  const logs = take(length * (isSlide(options) ? PITCH_EM.maxOnSlide : PITCH_EM.max))
+    unusedEm >= minLogsEm + MACHINE_GAP_EM.min + minMachineEm
+  let gap = hasMachines ? takeEm(MACHINE_GAP_EM.min) : 0
+  let machine = hasMachines ? takeEm(minMachineEm) : 0
+  const logs = takeEm(length * (isSlide(options) ? PITCH_EM.maxOnSlide : PITCH_EM.max))
   if (hasMachines) {
-    machine += take(MACHINE_WIDTH.plannedEm - machine)
-    gap += take(MACHINE_GAP_EM.planned - gap)
+    machine += takeEm(MACHINE_WIDTH.plannedEm - machine)
+    gap += takeEm(MACHINE_GAP_EM.planned - gap)
   }
-  const start = margin + Math.max(0, unused) / 2
+  const start = margin + Math.max(0, unusedEm) / 2
   const left = start + name + afterName
   return {
     margin: margin * fontSize,
@@ -225,7 +259,10 @@ function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
   }
 }
 
-/** Returns the length of the longest log, including erased entries. It follows the real length smoothly. */
+/**
+ * Returns the length of the longest log, including the erased entries that are still shown. The result is
+ * fractional while a column opens or closes, so that the layout does not jump.
+ */
 function measureLongestLog({ servers }: Frame, timing: SceneTiming): number {
   const lengths: number[] = servers.map(({ lastIndex }) => lastIndex)
   const longest = Math.max(...lengths)
@@ -233,27 +270,37 @@ function measureLongestLog({ servers }: Frame, timing: SceneTiming): number {
   for (const record of timing.facts) {
     const { fact } = record
     if ('removed' in fact && fact.removed !== undefined) {
-      const beyond = (fact.removed.at(-1)?.index ?? 0) - longest
-      if (beyond > 0) erasedLength = Math.max(erasedLength, longest + beyond * keepColumns(timing, record))
-    } else if (isLeaderAppend(fact) && fact.index >= longest - 1)
-      lengths[fact.server - 1] = (lengths[fact.server - 1] ?? 0) - 1 + openColumn(timing, record, fact.index)
+      const extraColumns = (fact.removed.at(-1)?.index ?? 0) - longest
+      if (extraColumns > 0)
+        erasedLength = Math.max(erasedLength, longest + extraColumns * measureKeptColumns(timing, record))
+    } else if (isLeaderAppend(fact) && fact.index >= longest - 1) {
+      // A newly appended entry counts only as far as its column has opened.
+      const row = fact.server - 1
+      lengths[row] = (lengths[row] ?? 0) - 1 + measureColumnOpening(timing, record, fact.index)
+    }
   }
   return Math.max(erasedLength, longest - 1, ...lengths)
 }
 
-/** A new entry's column opens gradually. No time passes in a pause, so it does not wait if the entry is the subject. */
-function openColumn(timing: SceneTiming, record: FactRecord, index: number): number {
+/**
+ * Returns how far a new entry's column has opened, from 0 to 1. That takes playback time, and none passes in
+ * a pause. So the column of a highlighted entry opens with the animation of its event, if that is sooner.
+ */
+function measureColumnOpening(timing: SceneTiming, record: FactRecord, index: number): number {
   const isSubject = timing.subject.entries.some((entry) => entry.index === index)
   return Math.max(timing.easeAfter(record), isSubject ? timing.transitionOf(record) : 0)
 }
 
-/** The columns of erased entries close only after the entries have faded. */
-function keepColumns(timing: SceneTiming, record: FactRecord): number {
+/** Returns 1 while the columns of erased entries stay open, and falls to 0 after the entries have faded. */
+function measureKeptColumns(timing: SceneTiming, record: FactRecord): number {
   const topic = findRemoval(record)
   return topic === null ? 0 : timing.evidenceOpacityOf(record, ERASED_LIFETIME_MS + EASE_MS, topic)
 }
 
-/** Shows what the user scrolled to, or else the highlighted entries, the followed repair or the newest entries. */
+/**
+ * Returns how many columns to scroll out on the left. The view shows what the user scrolled to, or else the
+ * highlighted entries, the place of a repair or the newest entries, in that order of preference.
+ */
 function chooseOffset(
   { repairs, options, timing }: Inputs,
   { maxOffset, visible }: Record<'maxOffset' | 'visible', number>,
@@ -263,12 +310,19 @@ function chooseOffset(
   const columnsUpToRepair = visible >= MANY_COLUMNS ? 3 : 2
   const stages = timing.repairStages.map(({ opacity, index }) => ({ focus: opacity, index }))
   let offset = maxOffset
-  for (const { focus, index } of [...repairs, ...stages])
-    offset -= focus * (maxOffset - clamp(index - columnsUpToRepair, 0, maxOffset))
-  const indexes = timing.subject.entries.map(({ index }) => index)
-  // Pausing makes the last event the subject, which should not scroll the logs if some of it is in view.
-  const isPartlyShown = indexes.some((index) => index > offset && index <= offset + visible)
-  if (indexes.length === 0 || (isPartlyShown && !timing.subject.isExclusive)) return offset
-  // If they do not all fit, the first ones are shown.
-  return Math.min(Math.max(offset, Math.max(...indexes) - Math.ceil(visible)), Math.min(...indexes) - 1)
+  // Each repair pulls the view from the end of the logs toward its index, by its share of the focus (0 to 1).
+  for (const { focus, index } of [...repairs, ...stages]) {
+    const repairOffset = clamp(index - columnsUpToRepair, 0, maxOffset)
+    offset -= focus * (maxOffset - repairOffset)
+  }
+  const highlighted = timing.subject.entries.map(({ index }) => index)
+  if (highlighted.length === 0) return offset
+  // Pausing highlights the entries of the last event, which should not scroll the logs if some are in view.
+  // Entries that the author of a lesson chose (an exclusive subject) are always scrolled into view.
+  const isPartlyShown = highlighted.some((index) => index > offset && index <= offset + visible)
+  if (isPartlyShown && !timing.subject.isExclusive) return offset
+  const leastOffsetForLast = Math.max(...highlighted) - Math.ceil(visible)
+  const greatestOffsetForFirst = Math.min(...highlighted) - 1
+  // If the highlighted entries do not all fit, the first ones win.
+  return Math.min(Math.max(offset, leastOffsetForLast), greatestOffsetForFirst)
 }

@@ -1,4 +1,7 @@
-// The comparison that a follower makes when a request of the followed repair arrives (§5.3).
+// Draws the consistency check (§5.3) that a follower makes when a request arrives during the repair of its
+// log. The request waits in a *lane*, a strip beside the follower's row. Its *probe* is a dashed cell in
+// column prevLogIndex that shows prevLogTerm. If the check passes, the matching prefixes of both logs are
+// outlined. If it fails, the probe and the follower's cell are. A *verdict* says the result in words.
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -8,27 +11,28 @@ import { rightOf } from '../../scene/geometry.ts'
 import { type Check, findLastArrival, hasErased, readCheck } from './arrivals.ts'
 import { isInView } from './columns.ts'
 import { cellBox, LANE_FILL, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
-import { measureLastStep, REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
+import { measureProgressOpacity, REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
 import {
   buildGuide,
   buildProbe,
   buildRequestCells,
   describeTermConflict,
-  measureRequest,
+  measureRequestEntrance,
   outlineOf,
 } from './requests.ts'
 import { anchorsBeside, expectedShape, labelShape, rectShape, type Shape } from './shapes.ts'
 import type { Phase } from './timing.ts'
 
-/**
- * The parts of the arrival's transition in which the outcome appears, the request's unused entries fade, a verdict
- * appears that had to wait for their place, and the probe gives way to an erasure.
- */
+/** The parts of the arrival's animation, as fractions of the whole. */
 const PHASES = {
+  /** The outlines and the verdict appear. */
   outcome: [0, 0.2],
+  /** The request's entries that are not stored fade out. */
   fade: [0.3, 0.75],
+  /** A verdict on the right of the probe appears, now that those entries have left its place. */
   lateVerdict: [0.75, 1],
-  giveWay: [0.1, 0.5],
+  /** The probe fades out, if the request erases entries. */
+  hideProbe: [0.1, 0.5],
 } as const satisfies Record<string, Phase>
 
 /** A consistency check, and the shapes that show it. */
@@ -37,82 +41,101 @@ export interface ConsistencyCheck extends Check {
 }
 
 /**
- * Builds the last consistency check of the followed repair. It stays until the next request leaves. If the request
- * erased entries, those are the subject, so the check gets no verdict and its probe fades at once.
+ * Builds the latest consistency check of the repair in focus, or returns `null` if none is visible. The check
+ * fades when the next request leaves, or after a while. If the request erased entries, the user should look
+ * at those, so the check gets no verdict and its probe fades at once.
  */
 export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | null {
   const { timing, repairs } = layout
   const [repair] = repairs
-  const record = repair && findLastArrival(repair)
-  if (repair === undefined || record === undefined) return null
-  const check = readCheck(layout.frame, record)
+  const arrival = repair && findLastArrival(repair)
+  if (repair === undefined || arrival === undefined) return null
+  const check = readCheck(layout.frame, arrival)
   if (check === null) return null
-  const [next] = repair.requests
-  const approach = next === undefined ? 0 : measureRequest(timing, next).length
-  const remaining = hasErased(repair, record) ? 1 - timing.transitionOf(record, PHASES.giveWay) : 1
+  const [nextRequest] = repair.requests
+  const nextRequestProgress =
+    nextRequest === undefined ? 0 : measureRequestEntrance(timing, nextRequest).length
+  const opacityDuringErasure = hasErased(repair, arrival)
+    ? 1 - timing.transitionOf(arrival, PHASES.hideProbe)
+    : 1
   const opacity =
-    remaining * repair.focus * (1 - approach) * measureLastStep(timing, repair, REPAIR_LIFETIME_MS)
+    opacityDuringErasure *
+    repair.focus *
+    (1 - nextRequestProgress) *
+    measureProgressOpacity(timing, repair, REPAIR_LIFETIME_MS)
   if (opacity === 0 || !isInView(layout.columns, check.index)) return null
   const shapes = [
-    ...buildFadingEntries(layout, repair, record),
-    ...buildCheck(layout, repair, check, record, opacity),
+    ...buildFadingEntries(layout, repair, arrival),
+    ...buildCheck(layout, repair, check, arrival, opacity),
   ]
   return { ...check, shapes }
 }
 
-/** The entries of the request that has just arrived fade, except for those that slide into the log. */
-function buildFadingEntries(layout: LogsLayout, repair: Repair, record: FactRecord): Shape[] {
-  const trigger = layout.frame.lastEvent?.what
-  const opacity = 1 - layout.timing.transitionOf(record, PHASES.fade)
-  if (opacity === 0 || trigger?.kind !== 'Arrival' || trigger.flight.message.kind !== 'AppendEntries')
+/** Builds the fading entries of the request that has just arrived, except those that slide into the log. */
+function buildFadingEntries(layout: LogsLayout, repair: Repair, arrival: FactRecord): Shape[] {
+  const lastEvent = layout.frame.lastEvent?.what
+  const opacity = 1 - layout.timing.transitionOf(arrival, PHASES.fade)
+  if (opacity === 0 || lastEvent?.kind !== 'Arrival' || lastEvent.flight.message.kind !== 'AppendEntries')
     return []
-  const firstStored = record.fact.kind === 'EntriesAppended' ? record.fact.first : Infinity
-  return buildRequestCells(layout, trigger.flight.message, laneOf(layout, repair), opacity).filter(
+  const firstStored = arrival.fact.kind === 'EntriesAppended' ? arrival.fact.first : Infinity
+  return buildRequestCells(layout, lastEvent.flight.message, laneOf(layout, repair), opacity).filter(
     ({ look, index }) => look !== 'probe' && index < firstStored,
   )
 }
 
+/** Builds the probe, its dotted line from the leader's row, the verdict and the outlines. */
 function buildCheck(
   layout: LogsLayout,
   repair: Repair,
   check: Check,
-  record: FactRecord,
-  fade: number,
+  arrival: FactRecord,
+  checkOpacity: number,
 ): Shape[] {
   const { index, leaderTerm, followerTerm, matches } = check
   const lane = laneOf(layout, repair)
-  const opacity = hasErased(repair, record) ? 0 : fade * layout.timing.transitionOf(record, PHASES.outcome)
+  const outcomeOpacity = hasErased(repair, arrival)
+    ? 0
+    : checkOpacity * layout.timing.transitionOf(arrival, PHASES.outcome)
+  // After a match, the outlines replace the dotted line.
+  const guideOpacity = matches ? checkOpacity - outcomeOpacity : checkOpacity
   const probe = cellBox(layout, lane, index)
   const shapes = [
-    buildGuide(layout, repair, { index, length: 1, opacity: matches ? fade - opacity : fade }),
-    ...buildVerdict(layout, check, { record, probe, opacity }),
+    buildGuide(layout, repair, { index, length: 1, opacity: guideOpacity }),
+    ...buildVerdict(layout, check, { arrival, probe, opacity: outcomeOpacity }),
   ]
-  if (leaderTerm !== null) shapes.push(buildProbe(layout, lane, { index, term: leaderTerm, opacity: fade }))
+  if (leaderTerm !== null)
+    shapes.push(buildProbe(layout, lane, { index, term: leaderTerm, opacity: checkOpacity }))
   if (matches) {
     // By the Log Matching Property, the two logs are identical up to here (§5.3).
     for (const id of [repair.leader, repair.server]) {
       const box = prefixBox(layout, rowOf(layout, id), index)
-      if (box !== null) shapes.push(rectShape('prefix', outlineOf(layout, box), { opacity }))
+      if (box !== null) shapes.push(rectShape('prefix', outlineOf(layout, box), { opacity: outcomeOpacity }))
     }
     return shapes
   }
   const cell = cellBox(layout, rowOf(layout, repair.server), index)
-  if (followerTerm === null) shapes.push(expectedShape(cell, index, opacity))
-  return [...shapes, rectShape('mismatch', outlineOf(layout, probe, cell), { opacity })]
+  if (followerTerm === null) shapes.push(expectedShape(cell, index, outcomeOpacity))
+  return [...shapes, rectShape('mismatch', outlineOf(layout, probe, cell), { opacity: outcomeOpacity })]
 }
 
-/** The comparison in words, to the left of the probe if there is room. In a very low pane, they would cover the rows. */
+/**
+ * Builds the longest verdict that fits, on the left of the probe or else on its right. If the lane is too
+ * low, there is no verdict, because it would cover the rows.
+ */
 function buildVerdict(
   layout: LogsLayout,
   check: Check,
-  { record, probe, opacity }: { record: FactRecord; probe: Box; opacity: number },
+  { arrival, probe, opacity }: { arrival: FactRecord; probe: Box; opacity: number },
 ): Shape[] {
   const { fontSize, options, timing } = layout
   const style = { fontSize, tone: check.matches ? 'granted' : 'refused', opacity } as const
   const [left, right] = anchorsBeside(probe, fontSize)
   const labels = describeCheck(check).flatMap((text) => [
     labelShape(text, left, style),
-    labelShape(text, right, { ...style, opacity: opacity * timing.transitionOf(record, PHASES.lateVerdict) }),
+    labelShape(text, right, {
+      ...style,
+      opacity: opacity * timing.transitionOf(arrival, PHASES.lateVerdict),
+    }),
   ])
   return labels
     .filter(
@@ -121,7 +144,7 @@ function buildVerdict(
     .slice(0, 1)
 }
 
-/** Returns the ways to say how a check came out, longest first. */
+/** Returns wordings for the result of a check, longest first. */
 export function describeCheck({ index, leaderTerm, followerTerm, matches }: Check): string[] {
   const values = { index: displayIndex(index) }
   if (matches) return [t('same up to entry {index}', values)]

@@ -1,14 +1,22 @@
+// Decides which erased entries the logs picture still shows. Entries that leave the end of a log, through a
+// conflict (§5.3), a snapshot or a crash, stay beside their row for a while, so that the user can see what
+// was lost. They are read from the recent facts, which are the simulator's records of what happened.
+// Durations are in milliseconds of playback.
+
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isDivisibleEvent } from '#engine/client/schedule/event-parts.ts'
 import type { Phase, SceneTiming, Topic } from './timing.ts'
 
-/** How long erased entries stay visible, in milliseconds of viewing time. */
+/** How long erased entries stay visible. */
 export const ERASED_LIFETIME_MS = 12_000
-/** How long they stay if a later repair needs the room. */
+/** How long erased entries stay visible if a later repair needs their space. */
 const CROWDED_LIFETIME_MS = 5000
-/** Erasures that are closer together than this belong to the same story, and stay together. */
-const SAME_STORY_MS = 2000
+/** A repair that follows an erasure within this time is shown together with it, and does not cut it short. */
+const RELATED_REPAIRS_MS = 2000
+
+/** The part of an event's animation in which new entries push the old ones out of the row. */
+export const PUSH_PHASE: Phase = [0.3, 1]
 
 /** Entries that recently left the end of a log. */
 export interface Erasure {
@@ -18,45 +26,59 @@ export interface Erasure {
   readonly entries: readonly LogEntry[]
   readonly record: FactRecord
   readonly opacity: number
-  /** The servers whose erasures had the same cause, but have no room in the picture. Only the latest erasure lists them. */
+  /**
+   * The other servers whose erasures have the same `leader`, but do not fit into the picture. It is empty for
+   * all but the latest erasure.
+   */
   readonly crowdedOut: readonly number[]
 }
 
 /**
  * Lists each server's latest erasure, if it is still visible, oldest first.
- * @param room How many fit into the picture. Beyond that, each new one takes the place of the oldest.
+ * @param capacity How many erasures fit into the picture. Beyond that, each new one replaces the oldest.
  */
-export function listErasures(timing: SceneTiming, room: number): Erasure[] {
-  const latest = new Map<number, Erasure>()
-  for (const record of timing.facts) {
-    const { fact } = record
-    const removal = findRemoval(record)
-    if (removal === null || timing.isLeftOut(removal)) continue
-    if (
-      fact.kind === 'EntriesErased' &&
-      timing.isToldInStages(record.at) &&
-      isDivisibleEvent(timing.facts.filter(({ event }) => event === record.event))
-    )
-      continue
-    const { server, entries } = removal
-    const leader = fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled' ? fact.leader : null
-    const opacity = measureOpacity(timing, record, removal) * timing.untilNextCaption(record)
-    latest.delete(server)
-    latest.set(server, { server, leader, entries, record, opacity, crowdedOut: [] })
-  }
-  return [...latest.values()]
-    .map((erasure, i, all) => {
-      const successor = all[i + room]
-      const replaced = successor === undefined ? 0 : timing.transitionOf(successor.record)
-      const crowdedOut = (i === all.length - 1 ? all.slice(0, -room) : [])
+export function listErasures(timing: SceneTiming, capacity: number): Erasure[] {
+  const erasures = listLatestErasures(timing)
+  return erasures
+    .map((erasure, i) => {
+      const replacement = erasures[i + capacity]
+      const replacedFraction = replacement === undefined ? 0 : timing.transitionOf(replacement.record)
+      const isLatest = i === erasures.length - 1
+      const crowdedOut = (isLatest ? erasures.slice(0, -capacity) : [])
         .filter(({ leader, opacity }) => leader === erasure.leader && opacity > 0)
         .map(({ server }) => server)
-      return { ...erasure, crowdedOut, opacity: erasure.opacity * (1 - replaced) }
+      return { ...erasure, crowdedOut, opacity: erasure.opacity * (1 - replacedFraction) }
     })
     .filter(({ opacity }) => opacity > 0)
 }
 
-/** Returns the entries that a fact removes from the end of a log, with the index of the first, or `null` if it removes none. */
+/** Lists each server's latest erasure, oldest first, even if it has faded or does not fit. */
+function listLatestErasures(timing: SceneTiming): Erasure[] {
+  const byServer = new Map<number, Erasure>()
+  for (const record of timing.facts) {
+    const { fact } = record
+    const removal = findRemoval(record)
+    if (removal === null || timing.isLeftOut(removal) || isShownAsStage(timing, record)) continue
+    const { server, entries } = removal
+    const leader = fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled' ? fact.leader : null
+    const opacity = measureOpacity(timing, record, removal) * timing.opacityUntilNextCaption(record)
+    // Deleting first moves the server to the end of the map's order.
+    byServer.delete(server)
+    byServer.set(server, { server, leader, entries, record, opacity, crowdedOut: [] })
+  }
+  return [...byServer.values()]
+}
+
+/** Whether playback shows a deletion as its own stage of a repair, with the entries struck in place. */
+const isShownAsStage = (timing: SceneTiming, record: FactRecord): boolean =>
+  record.fact.kind === 'EntriesErased' &&
+  timing.isShownInStages(record.at) &&
+  isDivisibleEvent(timing.facts.filter(({ event }) => event === record.event))
+
+/**
+ * Returns the entries that a fact removes from the end of a log, with the server and the index of the first.
+ * Returns `null` if the fact removes none.
+ */
 export function findRemoval({ fact }: FactRecord): (Topic & Pick<Erasure, 'entries'>) | null {
   if (!('removed' in fact) || fact.kind === 'SnapshotTaken') return null
   const { server, removed = [] } = fact
@@ -68,26 +90,34 @@ export function findRemoval({ fact }: FactRecord): (Topic & Pick<Erasure, 'entri
   return entries[0] === undefined ? null : { server, index: entries[0].index, entries }
 }
 
-/** Whether erased entries go above their row. They leave on the side away from the leader, whose entries push them. */
+/**
+ * Whether erased entries go above their row. The leader's entries push them out, so they leave on the side
+ * away from the leader's row. Rows are in the order of server IDs.
+ */
 export const leavesUpward = ({ server, leader }: Pick<Erasure, 'server' | 'leader'>): boolean =>
   leader !== null && leader > server
 
+/**
+ * Returns the opacity of erased entries. A later repair shortens their stay, unless a lesson is about them.
+ */
 function measureOpacity(timing: SceneTiming, record: FactRecord, topic: Topic): number {
   const opacity = timing.evidenceOpacityOf(record, ERASED_LIFETIME_MS, topic)
   if (opacity === 0 || timing.isSubject(topic)) return opacity
-  const later = timing.facts.find(
+  const laterRepair = timing.facts.find(
     (other) =>
-      other.event > record.event && needsRoom(other) && timing.timeBetween(record, other) > SAME_STORY_MS,
+      other.event > record.event &&
+      needsSpace(other) &&
+      timing.timeBetween(record, other) > RELATED_REPAIRS_MS,
   )
-  if (later === undefined) return opacity
-  return Math.min(
-    opacity,
-    Math.max(timing.opacityOf(record, CROWDED_LIFETIME_MS), timing.opacityOf(later, 0)),
+  if (laterRepair === undefined) return opacity
+  // The entries fade once the shorter lifetime is over and the later repair has begun, whichever is last.
+  const crowdedOpacity = Math.max(
+    timing.opacityOf(record, CROWDED_LIFETIME_MS),
+    timing.opacityOf(laterRepair, 0),
   )
+  return Math.min(opacity, crowdedOpacity)
 }
 
-const needsRoom = ({ fact }: FactRecord): boolean =>
+/** Whether a fact reports a deletion or a failed consistency check, which each need space beside a row. */
+const needsSpace = ({ fact }: FactRecord): boolean =>
   fact.kind === 'EntriesErased' || (fact.kind === 'AppendRefused' && fact.why.kind !== 'StaleTerm')
-
-/** The part of a transition in which new entries push the old ones out. */
-export const PUSH_PHASE: Phase = [0.3, 1]

@@ -1,4 +1,6 @@
-// A commitIndex is volatile (Figure 2), so a crash can leave a committed entry that no log shows as committed.
+// A commitIndex is volatile (Figure 2), so crashes can leave a committed entry that no running server knows
+// to be committed. The logs picture then shows the entry as merely stored. This file builds a note below the
+// rows that says that the entry is still committed.
 
 import { t } from '#core/i18n/translate.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -7,7 +9,7 @@ import { isInView } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { omits } from './options.ts'
 import { sumFocus } from './repairs.ts'
-import { keepInside, type Shape, textShape } from './shapes.ts'
+import { EDGE_MARGIN_PX, keepInside, type Shape, textShape } from './shapes.ts'
 import { buildColumnBand, nameByIndex, nameEntry } from './tallies.ts'
 
 /** The last committed entry, while no running server knows that it is committed. */
@@ -18,32 +20,42 @@ export interface ForgottenCommit {
   readonly shapes: readonly Shape[]
 }
 
-/** Builds the note that takes the place of the tallies. Returns `null` if a trace lacks the data for it. */
+/**
+ * Builds the note and shades the entry's column. The note uses the line on which leaders count an entry's
+ * copies. Returns `null` if no commit is forgotten, or if the note is unwanted or does not fit.
+ */
 export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null {
   const { frame, columns, options, timing, fontSize, tallyY: y } = layout
   const { committed: index, servers, violation } = frame
+  // A lesson may be asking about commitment, or may not have introduced it yet.
   if (y === null || options.hasOpenQuestion || omits(options, 'commitment')) return null
   if (violation !== null || !isInView(columns, index)) return null
-  if (servers.every(({ id }) => timing.isLeftOut({ server: id, index }))) return null
-  if (servers.some(({ unknown }) => unknown?.includes('commit') || unknown?.includes('log'))) return null
-  if (servers.some(({ state, commitIndex }) => state !== 'down' && commitIndex >= index)) return null
-  if (servers.every(({ lastIndex }) => lastIndex < index)) return null
+  const isOffTopic = servers.every(({ id }) => timing.isLeftOut({ server: id, index }))
+  if (isOffTopic || !isForgotten(frame, index)) return null
   const entry = findUndisputedEntry(frame, index)
+  // The note fades out while a log repair is in focus.
   const opacity = 1 - sumFocus(layout.repairs)
   const anchor = { x: cellBox(layout, rowOf(layout, 1), index).x, y, align: 'left' } as const
   const note = [nameEntry(layout, index, entry?.command), nameByIndex(index)]
     .map((name) => t('{entry} is committed, but no running server knows it', { entry: name }))
     .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity }))
-    .find(({ box }) => box.width <= options.width - 2)
+    .find(({ box }) => box.width <= options.width - 2 * EDGE_MARGIN_PX)
   if (note === undefined) return null
   return { index, entry, shapes: [buildColumnBand(layout, { index, opacity }), keepInside(note, options)] }
 }
 
-/** Returns the entry at an index if most logs have it and none has another. */
+/** Whether some log reaches the committed `index`, but no running server's commitIndex does. */
+function isForgotten({ servers }: Frame, index: number): boolean {
+  // An imported trace may not record the commit indexes or the logs.
+  if (servers.some(({ unknown }) => unknown?.includes('commit') || unknown?.includes('log'))) return false
+  const isRemembered = servers.some(({ state, commitIndex }) => state !== 'down' && commitIndex >= index)
+  return !isRemembered && servers.some(({ lastIndex }) => lastIndex >= index)
+}
+
+/** Returns the entry at an index if a majority of the logs have it and none has a different one. */
 function findUndisputedEntry({ servers }: Frame, index: number): LogEntry | undefined {
   const copies = servers.flatMap(({ entries }) => entries.filter((entry) => entry.index === index))
   const [first] = copies
-  return 2 * copies.length > servers.length && copies.every(({ term }) => term === first?.term)
-    ? first
-    : undefined
+  const isOnMajority = 2 * copies.length > servers.length
+  return isOnMajority && copies.every(({ term }) => term === first?.term) ? first : undefined
 }

@@ -1,4 +1,7 @@
-// A gutter is the space that opens beside a row, for a repair's request or for the entries that left the log.
+// Decides which gutters are open in the logs picture, and how far. A gutter is a space that opens above or
+// below a server's row. It contains the leader's request during a log repair (such a gutter is also called
+// the *lane*), the entries that were erased from the log, or a nextIndex marker. `row-heights.ts` turns the
+// result into pixels.
 
 import { sum } from 'd3-array'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -11,17 +14,20 @@ import type { SceneTiming } from './timing.ts'
 export interface Gutters {
   readonly above: readonly Gutter[]
   readonly below: readonly Gutter[]
-  /** How much the row is set apart together with them, from 0 to 1. */
+  /** The opacity of the shading that ties the row to its gutters, from 0 to 1. */
   readonly emphasis: number
-  /** How much the row has a part in any gutter, as the follower or as the leader, from 0 to 1. */
+  /**
+   * How much the row takes part in any open gutter, as the follower or as the leader, from 0 to 1. When space
+   * is short, the rows that are involved shrink last.
+   */
   readonly involvement: number
 }
 
 /** One gutter of a server's row. */
 export interface Gutter extends Pick<Erasure, 'server' | 'leader'> {
   readonly isAbove: boolean
-  readonly holds: 'request' | 'erased' | 'marker'
-  /** How far it has opened, from 0 to 1. */
+  readonly content: 'request' | 'erased' | 'marker'
+  /** How far the gutter has opened, from 0 to 1. */
   readonly open: number
 }
 
@@ -38,41 +44,49 @@ export function measureGutters(
     focus: Math.min(repair.focus, measureLaneUse(frame, timing, repair)),
   }))
   for (const { server, leader, focus } of [...lanes, ...listDroppedRepairs(timing, lanes)]) {
-    gutters.push({ server, leader, isAbove: leader < server, holds: 'request', open: focus })
-    // Only a lesson's step labels the nextIndex of its repair.
+    // Rows are in the order of server IDs, so this puts the lane on the side that faces the leader.
+    gutters.push({ server, leader, isAbove: leader < server, content: 'request', open: focus })
+    // In a lesson step about the repair, a labeled nextIndex marker goes on the opposite side.
     if (timing.subject.isExclusive)
-      gutters.push({ server, leader, isAbove: leader > server, holds: 'marker', open: focus })
+      gutters.push({ server, leader, isAbove: leader > server, content: 'marker', open: focus })
   }
   for (const erasure of erasures) {
-    // The gutter closes in the second half of the fade, once its entries are gone.
+    // The erased entries vanish in the first half of the erasure's fade, and the gutter closes in the second.
     const open = Math.min(1, 2 * erasure.opacity) * timing.transitionOf(erasure.record, PUSH_PHASE)
-    gutters.push({ ...erasure, isAbove: leavesUpward(erasure), holds: 'erased', open })
+    gutters.push({ ...erasure, isAbove: leavesUpward(erasure), content: 'erased', open })
   }
   return frame.servers.map(({ id }) => {
-    const own = gutters.filter(({ server }) => server === id)
+    const rowGutters = gutters.filter(({ server }) => server === id)
     return {
-      above: own.filter(({ isAbove }) => isAbove),
-      below: own.filter(({ isAbove }) => !isAbove),
-      emphasis: sumOpenings(own),
+      above: rowGutters.filter(({ isAbove }) => isAbove),
+      below: rowGutters.filter(({ isAbove }) => !isAbove),
+      emphasis: sumOpenings(rowGutters),
       involvement: sumOpenings(gutters.filter(({ server, leader }) => server === id || leader === id)),
     }
   })
 }
 
-/** Adds up how far gutters with entries are open, to at most 1. It stays 1 while one closes as another opens. */
+/**
+ * Adds up how far some gutters are open, ignoring those of markers, to at most 1. A sum, unlike a maximum,
+ * stays at 1 while one gutter closes as another opens.
+ */
 const sumOpenings = (gutters: readonly Gutter[]): number =>
   Math.min(
     1,
-    sum(gutters, ({ holds, open }) => (holds === 'marker' ? 0 : open)),
+    sum(gutters, ({ content, open }) => (content === 'marker' ? 0 : open)),
   )
 
-/** Returns 1 while a repair's lane holds a request, a check or chunks, and falls to 0 once it is empty. */
+/**
+ * Returns 1 while a repair's lane shows a request, a consistency check or the chunks of a snapshot, and falls
+ * to 0 once the lane is empty.
+ */
 function measureLaneUse(frame: Frame, timing: SceneTiming, repair: Repair): number {
   const arrival = findLastArrival(repair)
-  if (frame.servers[repair.server - 1]?.incoming) return 1
-  const byRequests = Math.max(0, ...repair.requests.map((flight) => easeInRequest(timing, flight)))
-  if (arrival === undefined) return byRequests
-  // The lane hands its room to the entries that its request erases.
-  if (hasErased(repair, arrival)) return Math.max(byRequests, 1 - timing.transitionOf(arrival, PUSH_PHASE))
-  return readCheck(frame, arrival) ? 1 : Math.max(byRequests, timing.opacityOf(arrival, 0))
+  const incomingSnapshot = frame.servers[repair.server - 1]?.incoming
+  if (incomingSnapshot) return 1
+  const useByRequests = Math.max(0, ...repair.requests.map((flight) => easeInRequest(timing, flight)))
+  if (arrival === undefined) return useByRequests
+  // If the request erased entries, the lane closes at the pace at which their gutter opens.
+  if (hasErased(repair, arrival)) return Math.max(useByRequests, 1 - timing.transitionOf(arrival, PUSH_PHASE))
+  return readCheck(frame, arrival) ? 1 : Math.max(useByRequests, timing.opacityOf(arrival, 0))
 }

@@ -1,4 +1,9 @@
-// What is drawn above the rows: the title, the legend and the headings of the columns.
+// What is drawn above the rows of the logs picture: the title, the legend and the headings of the columns.
+// Each part shortens or disappears if it does not fit. If a lesson has not introduced terms and indexes yet
+// (`hasNumbers` is false), the columns have no numbers.
+//
+//   Logs      ▢ stored  ■ known committed
+//   « 3 more    4    5    6    2 more »    State machines
 
 import { range } from 'd3-array'
 import { displayIndex } from '#core/base/numbering.ts'
@@ -14,8 +19,16 @@ import type { Anchor, TextShape } from './shapes.ts'
 import { boxAt, fitText, fitTextIn, rectShape, type Shape, textShape } from './shapes.ts'
 
 const TITLE_EM = 1.1
-/** In ems: the legend's greatest font size, the pane that it needs, a marker, and the gaps after a symbol and a label. */
-const LEGEND = { maxFontSize: 0.9, paneWidth: 40, marker: 0.6, symbolGap: 0.2, labelGap: 0.7 } as const
+const LEGEND = {
+  /** The greatest font size, relative to ordinary text. */
+  maxFontSize: 0.9,
+  /** The text shrinks until the pane is this many of its ems wide. */
+  paneWidth: 40,
+  /** The size of an index marker, and the gaps after a symbol and after a label, in the legend's ems. */
+  marker: 0.6,
+  symbolGap: 0.2,
+  labelGap: 0.7,
+} as const
 /** The least space between two indexes. */
 const INDEX_GAP_EM = 0.2
 /** The least space between an index and a count of hidden entries. */
@@ -33,11 +46,12 @@ export function buildIndexes(layout: LogsLayout): IndexHeading[] {
   const { first, last, pitch, cellWidth } = columns
   const widthEm = estimateLabelWidth(String(displayIndex(last)), 1) + INDEX_GAP_EM
   const fontSize = clamp(pitch / widthEm, minFontSize, layout.fontSize)
-  // Long indexes label only every other column.
-  const step = Math.ceil((widthEm * minFontSize) / pitch)
+  // If an index is wider than its column, only every second or third column gets a label.
+  const labelInterval = Math.ceil((widthEm * minFontSize) / pitch)
   return range(first, last + 1).map((index) => {
     const anchor = { x: columnX(columns, index) + cellWidth / 2, y }
-    const opacity = hasNumbers(layout.options) && index % step === 0 ? columnOpacity(columns, index) : 0
+    const opacity =
+      hasNumbers(layout.options) && index % labelInterval === 0 ? columnOpacity(columns, index) : 0
     return {
       index,
       label: textShape(String(displayIndex(index)), anchor, { fontSize, style: 'note', opacity }),
@@ -45,7 +59,7 @@ export function buildIndexes(layout: LogsLayout): IndexHeading[] {
   })
 }
 
-/** Builds the title, the other headings and, as far as there is room, the legend. */
+/** Builds the title, the headings other than the indexes, and as much of the legend as fits. */
 export function buildTitles(layout: LogsLayout, rows: readonly LogRow[]): Shape[] {
   const { columns, titleY: y, fontSize } = layout
   if (y === null) return buildHeadings(layout)
@@ -57,11 +71,14 @@ export function buildTitles(layout: LogsLayout, rows: readonly LogRow[]): Shape[
   return [title, ...buildLegend(layout, rows, { x, y }), ...buildHeadings(layout)]
 }
 
-/** The count of earlier entries takes the place of the heading “index”. */
+/**
+ * Builds the names of the columns and the counts of hidden entries. A count replaces a name that it overlaps.
+ */
 function buildHeadings(layout: LogsLayout): TextShape[] {
   const names = buildColumnNames(layout)
-  const end = names.find(({ box }) => box.x >= layout.columns.right)?.box.x ?? layout.options.width
-  const counts = [...buildEarlierCount(layout), ...buildLaterCount(layout, end)]
+  const machinesHeading = names.find(({ box }) => box.x >= layout.columns.right)
+  const maxX = machinesHeading?.box.x ?? layout.options.width
+  const counts = [...buildEarlierCount(layout), ...buildLaterCount(layout, maxX)]
   return [...names.filter(({ box }) => !counts.some((count) => boxesOverlap(count.box, box))), ...counts]
 }
 
@@ -74,36 +91,46 @@ function buildEarlierCount(layout: LogsLayout): TextShape[] {
   return fitCount(layout, texts, anchorBeforeIndexes(layout), left + measureIndexInset(layout) - start)
 }
 
-/** Says how many entries are scrolled out on the right, apart from a new one that is scrolling in. It stays left of `end`. */
-function buildLaterCount(layout: LogsLayout, end: number): TextShape[] {
+/**
+ * Says how many entries are scrolled out on the right, in text that ends before `maxX`. At the greatest
+ * scroll offset there is no count, even while a new entry's column is still sliding in.
+ */
+function buildLaterCount(layout: LogsLayout, maxX: number): TextShape[] {
   const { columns, frame, headingY: y } = layout
   const { right, last, pitch, cellWidth, offset, maxOffset } = columns
   const count = Math.max(...frame.servers.map(({ lastIndex }) => lastIndex)) - last
   if (count <= 0 || offset === maxOffset) return []
   const texts = [t('{count} more »', { count }), `+${count} »`, `+${count}`, '»']
   const x = right - (pitch - cellWidth) - measureIndexInset(layout)
-  return fitCount(layout, texts, { x, y, align: 'left' }, end - x - 1)
+  return fitCount(layout, texts, { x, y, align: 'left' }, maxX - x - 1)
 }
 
 const fitCount = ({ minFontSize }: LogsLayout, texts: readonly string[], anchor: Anchor, maxWidth: number) =>
   fitText(texts, anchor, { fontSize: minFontSize, minFontSize, maxWidth, style: 'title' })
 
-/** Returns how far a count may reach over a column without crowding its index. */
+/**
+ * Returns how far a count of hidden entries may reach into the outermost column without crowding its index.
+ */
 function measureIndexInset({ columns, fontSize }: LogsLayout): number {
   const indexWidth = estimateLabelWidth(String(displayIndex(columns.last)), fontSize)
   return (columns.cellWidth - indexWidth) / 2 - COUNT_GAP_EM * fontSize
 }
 
-/** Without the ring, the place above the names is taken by the first disc's crown. */
+/**
+ * Returns the place for the text before the indexes, which is normally above the server names. If a lesson
+ * hides the ring of servers, the names are discs and a crown may be there, so the text goes next to the first
+ * column.
+ */
 const anchorBeforeIndexes = ({ columns, options, fontSize, headingY: y }: LogsLayout): Anchor =>
   omits(options, 'ring')
     ? { x: columns.left - fontSize / 2, y, align: 'right' }
     : { x: columns.start, y, align: 'left' }
 
+/** Builds the heading of the logs, such as “index”, and that of the state machines. */
 function buildColumnNames(layout: LogsLayout): TextShape[] {
   const { columns, frame, headingY: y, fontSize, minFontSize } = layout
   const { left, right, machines } = columns
-  const isSingle = frame.servers.length === 1
+  const hasOneServer = frame.servers.length === 1
   const place = (texts: readonly string[], x: number, width: number) =>
     fitTextIn(
       texts,
@@ -113,15 +140,18 @@ function buildColumnNames(layout: LogsLayout): TextShape[] {
   const index = textShape(t('index'), anchorBeforeIndexes(layout), { fontSize: minFontSize, style: 'note' })
   const logHeading = hasNumbers(layout.options)
     ? [index].filter(({ box }) => rightOf(box) <= left)
-    : place([isSingle ? t('Log') : t('Logs')], left, right - left - (columns.pitch - columns.cellWidth))
+    : place([hasOneServer ? t('Log') : t('Logs')], left, right - left - (columns.pitch - columns.cellWidth))
   if (machines === null) return logHeading
-  const names = [isSingle ? t('State machine') : t('State machines'), t('State')]
+  const names = [hasOneServer ? t('State machine') : t('State machines'), t('State')]
   return [...logHeading, ...place(names, machines.x, machines.width)]
 }
 
 /** A label of the legend, and how to build its symbol around a point. */
 type LegendItem = readonly [label: string, buildSymbol: (center: Point) => Shape]
 
+/**
+ * Builds the legend from left to right, starting at a point, and stops at the first group that does not fit.
+ */
 function buildLegend(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }: Point): Shape[] {
   const { frame, columns, options } = layout
   if (omits(options, 'commitment') || frame.servers.every(({ lastIndex }) => lastIndex === 0)) return []
@@ -149,7 +179,10 @@ function buildLegend(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }
   return note === undefined ? items : [...items, note]
 }
 
-/** Lists the legend's items, the most important first. Half a group would mislead, so it is shown whole or not at all. */
+/**
+ * Lists the legend's items in groups, the most important first. Half a group would mislead, so each is shown
+ * whole or not at all. The symbols are `size` pixels wide, in the color of the logs' latest term.
+ */
 function listLegendGroups(layout: LogsLayout, rows: readonly LogRow[], size: number): LegendItem[][] {
   const { frame, markedLeader, options } = layout
   const term = Math.max(...frame.servers.map(({ lastTerm }) => lastTerm))

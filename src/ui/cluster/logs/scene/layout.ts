@@ -1,11 +1,14 @@
-// Sizes the text and divides the height among the header, the rows and the tallies. All sizes are in CSS pixels.
+// The vertical layout of the logs picture. It sizes the text and divides the height among the header, the
+// rows and the tallies, which count an entry's copies. All sizes are in CSS pixels.
 //
 //   Logs  ▢ stored  ■ known committed      the title line
 //   index   1    2    3                    the heading line
 //   S1     [ ]  [ ]  [ ]                   a row
-//                    [ ]                   a gutter, which opens for a repair's request or for erased entries
+//                    [ ]                   a gutter, which opens for a repair's request or erased entries
 //   S2     [ ]  [ ]
 //          ● ● | ○                         the tally line
+//
+// A *slide* is a layout without the title line, in which the logs are as large as the space allows.
 
 import { sum } from 'd3-array'
 import { listLeaders } from '#analysis/queries/cluster.ts'
@@ -24,7 +27,7 @@ import { type Erasure, listErasures } from './erasures.ts'
 import { measureGutters } from './gutters.ts'
 import { hasNumbers, isSlide, type LogsSceneOptions, omits } from './options.ts'
 import { listRepairs, type Repair } from './repairs.ts'
-import { countErasureRoom, MIN_GAP, type RowLayout, stackRows } from './row-heights.ts'
+import { countErasuresThatFit, MIN_GAP, type RowHeights, type RowLayout, stackRows } from './row-heights.ts'
 import type { SceneTiming } from './timing.ts'
 
 /** The layout of the logs and the state that it was derived from, which every part of the scene builds on. */
@@ -41,13 +44,15 @@ export interface LogsLayout {
   readonly columns: LogColumns
   /** Indexed by server ID minus one. */
   readonly rows: readonly RowLayout[]
-  /** The middle of each line of text, or `null` if there is no room for that line. */
+  /** The middle of each line of text, or `null` if there is no space for that line. */
   readonly titleY: number | null
   readonly headingY: number
   readonly tallyY: number | null
 }
 
-/** The limits of the font size: of ordinary text, of the smallest text, and of a picture that is enlarged to its plan. */
+/**
+ * The limits of the font size. `minSmall` is for small text, and `maxEnlarged` for logs that will stay short.
+ */
 const FONT_SIZE_PX = { min: 11, max: 20, minSmall: 10, maxEnlarged: 28 } as const
 /** The size of the smallest text, relative to ordinary text. */
 const SMALL_TEXT_RATIO = 0.8
@@ -61,27 +66,38 @@ const UNTITLED_LINES: LineHeights = { title: 0, heading: 2.1, tally: 2.5 }
 const TIGHT_LINES: LineHeights = { title: 0, heading: 1.4, tally: 1.8 }
 const BARE_LINES: LineHeights = { title: 0, heading: 1.4, tally: 0 }
 
-/** A row's height in ems, with its padding: at most, with room for two lines of text, and with room for one. */
+/** A row's height in ems, with its padding: at most, for two lines of text, and for one. */
 const ROW_EM = { max: 5, twoLines: 2.5, oneLine: 1.4 } as const
-/** The title needs a pane with room for this many rows, so that it does not go when a small cluster grows. */
+/** The title needs a pane with space for this many rows, so that it stays when a small cluster grows. */
 const MIN_TITLED_ROWS = 4
-/** On a slide: a row's least and greatest height in ems, the gap after it in row heights, and the greatest font size. */
-const SLIDE = { rowEm: 2.2, maxRowEm: 3.6, gap: MIN_GAP, maxFontSize: { px: 28, ofMin: 1.6 } } as const
-/** What a row needs besides its two lines of text, to write a command below its term: with ease, and at least. */
+const SLIDE = {
+  /** A row's least and greatest height. */
+  rowEm: 2.2,
+  maxRowEm: 3.6,
+  /** The gap after each row, in row heights. */
+  gap: MIN_GAP,
+  /** The font size is at most `px`, or `ofMin` times the requested minimum if that is more. */
+  maxFontSize: { px: 28, ofMin: 1.6 },
+} as const
+/** The padding of a row that writes a command below its term. */
 const TWO_LINE_PADDING_PX = { comfortable: 11, min: 8 } as const
-/** The gaps between the rows, in row heights: each at most, and in total. Gutters take their space from them. */
+/**
+ * The most that the gaps between rows take, each and in total, in row heights. Gutters use this space first.
+ */
 const GAPS = { each: 0.7, total: 2.2 } as const
 /** How much of the space beside a row a request fills. */
 export const LANE_FILL = 0.72
+/** `prefixBox` leaves out anything narrower than this. */
+const MIN_PREFIX_WIDTH_PX = 2
 
-/** Lays out the logs. The result changes continuously with the moment. */
+/** Lays out the logs for one state of the cluster. The result changes continuously as playback advances. */
 export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsSceneOptions): LogsLayout {
   const repairs = listRepairs(frame, timing, options.selected ?? null)
+  // This is fractional while a new server's row grows.
   const rowCount = sum(frame.servers, ({ id }) => measureRowScale(timing, id))
   const { fontSize, minFontSize } = chooseFontSizes(options, rowCount)
-  const [gapsInRows, maxRowEm] = isSlide(options)
-    ? [SLIDE.gap * rowCount, SLIDE.maxRowEm]
-    : [measureGaps(rowCount), ROW_EM.max]
+  const gapsInRows = isSlide(options) ? SLIDE.gap * rowCount : measureGaps(rowCount)
+  const maxRowEm = isSlide(options) ? SLIDE.maxRowEm : ROW_EM.max
   const lines = chooseLines(options, fontSize, frame.servers.length)
   // A picture that does not need the whole height is centered.
   const height = Math.min(
@@ -93,22 +109,13 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   const rowsTop = headingTop + lines.heading * fontSize
   const tallyTop = top + height - lines.tally * fontSize
   const area = { y: rowsTop, height: Math.max(0, tallyTop - rowsTop) }
-  const twoLineHeight = 2 * minFontSize + TWO_LINE_PADDING_PX.comfortable
-  const hasTwoLines = area.height >= rowCount * twoLineHeight
+  const hasTwoLines = area.height >= rowCount * measureTwoLineHeight(minFontSize)
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize, minFontSize, hasTwoLines })
-  const hasTermAndCommand = columns.hasLabels && hasNumbers(options)
-  const oneLine = ROW_EM.oneLine * fontSize
-  const comfortable = clamp(area.height / rowCount, oneLine, hasTermAndCommand ? twoLineHeight : 2 * fontSize)
-  // As the columns narrow, a command no longer fits beside its term. The row's need grows over one em, so nothing jumps.
-  const narrowness =
-    hasTwoLines && hasTermAndCommand ? clamp(ONE_LINE_PITCH_EM + 1 - columns.pitch / minFontSize, 0, 1) : 0
-  const rowHeights = {
-    preferred: Math.max(comfortable, area.height / (rowCount + gapsInRows)),
-    comfortable,
-    withCommands: lerp(oneLine, 2 * minFontSize + TWO_LINE_PADDING_PX.min, narrowness),
-    oneLine,
-  }
-  const erasures = listErasures(timing, countErasureRoom(area.height, rowCount, rowHeights))
+  const rowHeights = chooseRowHeights(
+    { options, columns, fontSize, minFontSize },
+    { height: area.height, rowCount, gapsInRows, hasTwoLines },
+  )
+  const erasures = listErasures(timing, countErasuresThatFit(area.height, rowCount, rowHeights))
   const rowNeeds = measureGutters(frame, timing, repairs, erasures).map((gutters, i) => ({
     ...gutters,
     scale: measureRowScale(timing, i + 1),
@@ -130,6 +137,45 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   }
 }
 
+/** The space that the rows share. */
+interface RowSpace {
+  readonly height: number
+  readonly rowCount: number
+  /** The total of the preferred gaps between the rows, in row heights. */
+  readonly gapsInRows: number
+  /** Whether every row can be high enough to write a command below its term. */
+  readonly hasTwoLines: boolean
+}
+
+/** Returns the heights that a row can take, from its preferred height down to a single line of text. */
+function chooseRowHeights(
+  {
+    options,
+    columns,
+    fontSize,
+    minFontSize,
+  }: Pick<LogsLayout, 'options' | 'columns' | 'fontSize' | 'minFontSize'>,
+  { height, rowCount, gapsInRows, hasTwoLines }: RowSpace,
+): RowHeights {
+  const hasTermAndCommand = columns.hasLabels && hasNumbers(options)
+  const oneLine = ROW_EM.oneLine * fontSize
+  const maxComfortable = hasTermAndCommand ? measureTwoLineHeight(minFontSize) : 2 * fontSize
+  const comfortable = clamp(height / rowCount, oneLine, maxComfortable)
+  // In a narrow column, a command no longer fits beside its term, and needs a second line. That need rises
+  // from 0 to 1 over the last em of narrowing, so that the row's height does not jump.
+  const secondLineNeed =
+    hasTwoLines && hasTermAndCommand ? clamp(ONE_LINE_PITCH_EM + 1 - columns.pitch / minFontSize, 0, 1) : 0
+  return {
+    preferred: Math.max(comfortable, height / (rowCount + gapsInRows)),
+    comfortable,
+    withCommands: lerp(oneLine, 2 * minFontSize + TWO_LINE_PADDING_PX.min, secondLineNeed),
+    oneLine,
+  }
+}
+
+const measureTwoLineHeight = (minFontSize: number): number =>
+  2 * minFontSize + TWO_LINE_PADDING_PX.comfortable
+
 /** Returns the layout of a server's row. */
 export const rowOf = ({ rows }: LogsLayout, server: number): RowLayout => rows[server - 1] as RowLayout
 
@@ -145,10 +191,12 @@ export const cellBox = ({ columns }: LogsLayout, { y, height }: Band, index: num
 export function prefixBox({ columns }: LogsLayout, { y, height }: Band, last: number): Box | null {
   const right = Math.min(columns.right, columnX(columns, last) + columns.cellWidth)
   const x = Math.max(columns.left, columnX(columns, 1))
-  return right - x < 2 ? null : { x, y, width: right - x, height }
+  return right - x < MIN_PREFIX_WIDTH_PX ? null : { x, y, width: right - x, height }
 }
 
-/** Returns the lane in which a leader's requests wait. It is beside the follower's row, on the side of the leader. */
+/**
+ * Returns the lane: the strip beside a follower's row, on the leader's side, that shows a repair's requests.
+ */
 export function laneOf(layout: LogsLayout, { server, leader }: Pick<Repair, 'server' | 'leader'>): Band {
   const row = rowOf(layout, server)
   const space = leader < server ? row.above : row.below
@@ -156,23 +204,26 @@ export function laneOf(layout: LogsLayout, { server, leader }: Pick<Repair, 'ser
   return { y: space.y + (space.height - height) / 2, height }
 }
 
-/** Text grows with the pane. If the logs will stay short, it grows further, until the picture fills the pane. */
+/**
+ * Returns the sizes of ordinary and small text. Text grows with the pane. On a slide, or if the logs are
+ * known to stay short, it grows further, until the picture fills the pane.
+ */
 function chooseFontSizes(options: LogsSceneOptions, rowCount: number) {
   const { width, height, plannedLength } = options
-  const ordinary = clamp(
+  const ordinarySize = clamp(
     Math.min(width / PANE_EM.width, height / PANE_EM.height),
     options.minFontSize ?? FONT_SIZE_PX.min,
     FONT_SIZE_PX.max,
   )
-  const fill = (widthEm: number, heightEm: number, max: number) =>
-    clamp(Math.min(width / widthEm, height / heightEm), ordinary, max)
+  const sizeToFill = (widthEm: number, heightEm: number, max: number) =>
+    clamp(Math.min(width / widthEm, height / heightEm), ordinarySize, max)
   const fontSize = isSlide(options)
-    ? fill(
+    ? sizeToFill(
         measureSlideWidthEm(options),
         measureHeightEm(TIGHT_LINES, rowCount * SLIDE.rowEm),
         Math.max(SLIDE.maxFontSize.px, SLIDE.maxFontSize.ofMin * (options.minFontSize ?? 0)),
       )
-    : fill(
+    : sizeToFill(
         measurePlannedWidthEm(plannedLength ?? Infinity),
         measureHeightEm(FULL_LINES, (rowCount + measureGaps(rowCount)) * ROW_EM.max),
         FONT_SIZE_PX.maxEnlarged,
@@ -181,30 +232,38 @@ function chooseFontSizes(options: LogsSceneOptions, rowCount: number) {
   return { fontSize, minFontSize: Math.max(options.minFontSize ?? 0, small) }
 }
 
-/** In a low pane, the lines around the rows give way, so that the entries keep their text. */
+/**
+ * Chooses the heights of the lines around the rows. In a low pane, the title and then the tally line are
+ * dropped, so that the entries keep their text.
+ */
 function chooseLines(options: LogsSceneOptions, fontSize: number, rowCount: number): LineHeights {
   const fits = (lines: LineHeights, rowsEm: number) =>
     measureHeightEm(lines, rowsEm) <= options.height / fontSize
-  if (!isSlide(options)) {
+  if (isSlide(options)) {
+    // A slide that does not mention commitment has no tallies.
+    if (omits(options, 'commitment')) return BARE_LINES
+  } else {
     if (fits(FULL_LINES, Math.max(MIN_TITLED_ROWS, rowCount) * ROW_EM.twoLines)) return FULL_LINES
     if (fits(UNTITLED_LINES, rowCount * ROW_EM.twoLines)) return UNTITLED_LINES
-  } else if (omits(options, 'commitment')) return BARE_LINES
+  }
   return fits(TIGHT_LINES, rowCount * ROW_EM.oneLine) ? TIGHT_LINES : BARE_LINES
 }
 
 /** Returns the height of a picture whose rows take `rowsEm` together. */
 const measureHeightEm = (lines: LineHeights, rowsEm: number): number => sum(Object.values(lines)) + rowsEm
 
-/** Returns the total of the gaps that rows like to have between them, in row heights. */
+/** Returns the total of the preferred gaps between the rows, in row heights. */
 const measureGaps = (rowCount: number): number => Math.min(GAPS.total, GAPS.each * rowCount)
 
+/** Returns 1, or less while the row of a newly added server grows from 0. */
 function measureRowScale(timing: SceneTiming, server: number): number {
   const added = timing.facts.findLast(({ fact }) => fact.kind === 'ServerAdded' && fact.server === server)
   return added === undefined ? 1 : timing.transitionOf(added)
 }
 
+/** Returns the selected server if it leads, or else the latest leader if markers were requested. */
 function findMarkedLeader({ servers }: Frame, { selected, hasIndexMarkers }: LogsSceneOptions) {
-  // A trace does not record what a leader knows about its followers.
+  // An imported trace does not record what a leader knows about its followers, so its `peers` are empty.
   const leaders = listLeaders(servers).filter(({ peers }) => peers.length > 0)
   return leaders.find(({ id }) => id === selected) ?? (hasIndexMarkers ? leaders[0] : undefined)
 }

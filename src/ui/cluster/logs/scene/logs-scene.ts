@@ -1,3 +1,7 @@
+// The entry point of the logs picture. It turns one moment of playback (the cluster's state, its recent
+// history and the progress of animations) into a *scene*: plain data that says what `LogsDrawing` draws, and
+// where.
+
 import { dequal } from 'dequal'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -35,28 +39,32 @@ export interface LogsScene extends Size {
   readonly columns: LogColumns
   readonly indexes: readonly IndexHeading[]
   readonly rows: readonly LogRow[]
-  /** The follower whose repair is in focus, if any. */
+  /** The ID of the follower whose log repair the picture is showing, or `null`. */
   readonly followed: number | null
-  /** The request that is on its way to that follower. All other messages are left to the ring. */
+  /** The request in flight to that follower. Other messages appear only on the ring of servers. */
   readonly request: PlacedRequest | null
+  /** For each leader, the count of copies of the entry that it is committing. */
   readonly tallies: readonly PlacedCopyCount[]
+  /** The note about a committed entry that no running server knows to be committed. */
   readonly forgottenCommit: ForgottenCommit | null
+  /** The latest consistency check (§5.3) of the repair that is shown. */
   readonly check: ConsistencyCheck | null
+  /** The entries that were recently erased from each log. */
   readonly erasures: readonly { readonly server: number; readonly shapes: readonly Shape[] }[]
-  /** The marks of a repair that is told in stages. */
+  /** The outlines and notes of a repair that playback shows in stages, one rule at a time. */
   readonly stageMarks: readonly Shape[]
   /** The title, the legend and the headings other than the indexes. */
   readonly titles: readonly Shape[]
   /** The markers, arrows and notes in and beside the rows. */
   readonly marks: readonly Shape[]
-  /** For how many more milliseconds of viewing time the picture stays the same, unless an event comes first. */
+  /** For how many more milliseconds of playback the picture stays the same, unless an event comes first. */
   readonly steadyMs: number
 }
 
 /**
- * Builds the picture of all logs, with a row per server and a column per index as in Figure 7 of the Raft paper.
- * It is a pure function. It draws only the entries that the frame includes, so request the frame with a log
- * window that covers `columns.first` to `columns.last`.
+ * Builds the picture of all logs, with a row per server and a column per index as in Figure 7 of the Raft
+ * paper. It is a pure function. It draws only the entries that `moment.frame` includes, so request the frame
+ * with a log window that covers `columns.first` to `columns.last`.
  */
 export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions): LogsScene {
   const { frame } = moment
@@ -66,6 +74,8 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
   const rows = buildRows(layout, createSkipTest(moment))
   const tallies = buildTallies(layout)
   const check = buildConsistencyCheck(layout)
+  // The note about a forgotten commit shares its line with the tallies and the notes of a repair's stages.
+  const isTallyLineFree = tallies.length === 0 && timing.repairStages.length === 0
   const scene = {
     width: options.width,
     height: options.height,
@@ -78,8 +88,7 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
     followed: timing.repairStages[0]?.follower ?? layout.repairs[0]?.server ?? null,
     request: buildRepairRequest(layout),
     tallies,
-    forgottenCommit:
-      tallies.length === 0 && timing.repairStages.length === 0 ? buildForgottenCommit(layout) : null,
+    forgottenCommit: isTallyLineFree ? buildForgottenCommit(layout) : null,
     check,
     erasures: layout.erasures.map((erasure) => ({
       server: erasure.server,
@@ -101,30 +110,53 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
       ...buildIndexMarkers(layout),
     ],
   }
-  // This is known only once every part has consulted the timing.
+  // Every query of `timing` can lower `steadyMs`, so it is read last.
   return { ...scene, steadyMs: timing.steadyMs }
 }
 
-/** Returns a memoized `buildLogsScene`, which returns the same object for as long as nothing in the picture changes. */
+/**
+ * Returns a memoized `buildLogsScene`, which returns the same object as long as the picture does not change.
+ */
 export function createLogsSceneBuilder(): typeof buildLogsScene {
-  let last: { moment: PlaybackMoment; options: LogsSceneOptions; ageMs: number; scene: LogsScene } | undefined
+  let cached: CachedScene | undefined
   return (moment, options) => {
-    const { frame, transition } = moment
+    const { frame } = moment
     const ageMs = moment.ageOf({ event: frame.eventCount - 1, at: frame.at })
-    if (
-      last?.moment.frame === frame &&
-      last.moment.repairsStagedUntil === moment.repairsStagedUntil &&
-      dequal(last.options, options)
-    ) {
-      const isLater = ageMs >= last.ageMs && transition >= last.moment.transition
-      if (moment === last.moment || (isLater && ageMs - last.ageMs < last.scene.steadyMs)) return last.scene
-    }
-    last = { moment, options, ageMs, scene: buildLogsScene(moment, options) }
-    return last.scene
+    if (cached === undefined || !canReuse(cached, moment, options, ageMs))
+      cached = { moment, options, ageMs, scene: buildLogsScene(moment, options) }
+    return cached.scene
   }
 }
 
-/** Lists a scene's shapes in groups that keep their identity from one moment to the next, bottom first. */
+/** A scene, and the inputs that it was built from. */
+interface CachedScene {
+  readonly moment: PlaybackMoment
+  readonly options: LogsSceneOptions
+  /** How long playback had been past the frame's last event. */
+  readonly ageMs: number
+  readonly scene: LogsScene
+}
+
+/** Whether the inputs are the same, except that playback may have advanced by less than `steadyMs`. */
+function canReuse(
+  cached: CachedScene,
+  moment: PlaybackMoment,
+  options: LogsSceneOptions,
+  ageMs: number,
+): boolean {
+  const hasSameInputs =
+    cached.moment.frame === moment.frame &&
+    cached.moment.repairsStagedUntil === moment.repairsStagedUntil &&
+    dequal(cached.options, options)
+  if (!hasSameInputs) return false
+  if (moment === cached.moment) return true
+  const isLater = ageMs >= cached.ageMs && moment.transition >= cached.moment.transition
+  return isLater && ageMs - cached.ageMs < cached.scene.steadyMs
+}
+
+/**
+ * Lists a scene's shapes in drawing order, in groups whose keys stay the same from one moment to the next.
+ */
 export function listShapeGroups(scene: LogsScene): { key: string; shapes: readonly Shape[] }[] {
   return [
     { key: 'titles', shapes: scene.titles },
@@ -138,7 +170,7 @@ export function listShapeGroups(scene: LogsScene): { key: string; shapes: readon
   ]
 }
 
-/** Says so while all logs are empty, until a command is on its way. */
+/** Builds the note that fills the picture while all logs are empty and no client is waiting for a reply. */
 function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }: LogsLayout): Shape[] {
   const hasEntries = frame.servers.some(({ lastIndex, unknown }) => lastIndex > 0 || unknown?.includes('log'))
   if (options.emptyText === undefined || hasEntries || frame.clients.some(({ open }) => open.length > 0))

@@ -1,3 +1,6 @@
+// The options of the picture that shows all servers' logs, and functions that derive them from a run or a
+// scenario. Many serve lessons, whose steps (pages) can hide details and direct attention to a few entries.
+
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
@@ -5,36 +8,43 @@ import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { PictureSubject } from '../../scene/subject.ts'
 
-/** Everything that the picture of the logs depends on, apart from the playback moment. */
+/** Everything that the picture of the logs depends on, apart from the position of playback. */
 export interface LogsSceneOptions {
   /** The size to fill, in CSS pixels. */
   readonly width: number
   readonly height: number
   /** The smallest font size, in CSS pixels. The default is 10. */
   readonly minFontSize?: number | undefined
-  /** The server that the user selected. Its repair is followed in preference to any other. If it leads, its indexes are marked. */
+  /**
+   * The server that the user selected. The repair of its log is shown in preference to any other. If it is a
+   * leader, its nextIndex and matchIndex are marked in each follower's row.
+   */
   readonly selected?: number | null
   /**
-   * What the picture is about. Its entries are outlined, and the logs scroll to them if necessary. If it is exclusive,
-   * it also decides which tally, repair and notes are shown, and its evidence does not time out.
+   * The servers and entries to emphasize. The entries are outlined, and the logs scroll to them if necessary.
+   * An exclusive subject, which the author of a step chose, also hides the counts of copies, repairs and
+   * notes about anything else, and keeps its own from timing out.
    */
   readonly subject?: PictureSubject
-  /** Whether playback has come to rest at a step. Each mark is then drawn whole or not at all. */
+  /** Whether stepping with ‹ or › has stopped. Nothing is then drawn halfway through a fade. */
   readonly isAtRest?: boolean
   /** Whether to mark the leader's nextIndex and matchIndex in every row, even if it is not selected. */
   readonly hasIndexMarkers?: boolean
   /** False for a recorded trace, which does not show the state machines. */
   readonly hasStateMachines?: boolean
   readonly reducedMotion?: boolean
-  /** Leaves out what no server knows yet, because a lesson may be asking about it. */
+  /**
+   * Whether a lesson is asking a question. What no server knows yet is then left out, as it may be the
+   * answer.
+   */
   readonly hasOpenQuestion?: boolean
-  /** What a lesson has not explained yet. */
+  /** The details to leave out, for instance because a lesson has not explained them yet. */
   readonly omitted?: readonly OmittableDetail[]
   /** The length of the longest log at the start of the scenario. The columns narrow if that makes it fit. */
   readonly initialLength?: number
-  /** How long the logs will get, if that is known, as in a lesson. The picture is then sized for that many entries. */
+  /** How long the logs will get, if that is known, as in a lesson. The picture is sized for that length. */
   readonly plannedLength?: number | undefined
-  /** Whether logs that outgrow the pane give up their commands before they scroll. */
+  /** Whether logs that outgrow the pane first hide their commands and show only terms, before they scroll. */
   readonly prefersWholeLogs?: boolean
   /** How many columns the user has scrolled out on the left, or `null` to follow the action. */
   readonly scrollOffset?: number | null
@@ -52,15 +62,16 @@ export const omits = ({ omitted = [] }: LogsSceneOptions, detail: OmittableDetai
 export const hasNumbers = (options: LogsSceneOptions): boolean => !omits(options, 'terms')
 
 /**
- * Whether the logs are the picture of a slide, or a step's only picture. They then have no title or legend, and are as
- * large as the room allows.
+ * Whether the logs are laid out as a slide: without a title or legend, and as large as the space allows. That
+ * is so if a step omits the ring of servers, or in present mode (which sets `minFontSize`) if the logs'
+ * length is planned.
  */
 export const isSlide = (options: LogsSceneOptions): boolean =>
   omits(options, 'ring') || (options.minFontSize !== undefined && options.plannedLength !== undefined)
 
 /** How the logs of one run relate to those of the run beside it. */
 export interface LogsComparison {
-  /** The entries that the other run does not have. They are outlined in place of the highlights. */
+  /** The entries that the other run does not have. They are outlined instead of the subject's entries. */
   readonly differences: readonly { readonly server: number; readonly index: number }[]
   /** The length of the longest log in either run, which keeps their columns aligned. */
   readonly longest: number
@@ -84,19 +95,24 @@ export const measureInitialLength = ({ initial }: Scenario): number =>
   Math.max(0, ...(initial ?? []).map(({ log }) => log.length))
 
 /**
- * Estimates from its script how long a scenario's logs get, by a step if one is given, without simulating it. The picture adapts if they get
- * longer. Returns `undefined` if a steady workload lets them grow without end.
+ * Estimates how long a scenario's logs get, from its script and without simulating it. Given a step, it
+ * estimates their length at that step. The picture adapts if they get longer. Returns `undefined` if a steady
+ * workload lets them grow without end.
  */
 export function estimateLogLength(scenario: Scenario, step?: ScenarioStep): number | undefined {
   if (scenario.settings.clientRate > 0) return undefined
-  const whole = countEntries(scenario)
-  // The user can play on from a goal or a decision.
-  if (step === undefined || step.question?.kind === 'goal' || step.question?.kind === 'decide') return whole
-  const soFar = countEntries({ ...scenario, script: scenario.script.filter(({ at }) => at <= step.at) })
-  return Math.min(whole, Math.max(STEADY_LENGTH, soFar))
+  const finalLength = countEntries(scenario)
+  // In a step with a goal or a decision, the user can play on beyond the step's own time.
+  if (step === undefined || step.question?.kind === 'goal' || step.question?.kind === 'decide')
+    return finalLength
+  const lengthAtStep = countEntries({
+    ...scenario,
+    script: scenario.script.filter(({ at }) => at <= step.at),
+  })
+  return Math.min(finalLength, Math.max(STEADY_LENGTH, lengthAtStep))
 }
 
-/** Logs up to this length keep their size from step to step. */
+/** Early steps plan for this many entries, so that short logs are not resized from one step to the next. */
 const STEADY_LENGTH = 4
 
 function countEntries(scenario: Scenario): number {

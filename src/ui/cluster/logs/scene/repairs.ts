@@ -1,4 +1,10 @@
-// Finds the followers whose logs a leader is repairing (§5.3) or catching up, and decides which one to follow.
+// Finds the followers whose logs a leader is repairing (§5.3) or catching up, and decides which one the logs
+// picture follows. That follower's row opens a *lane*, a strip beside the row that shows the leader's
+// requests.
+//
+// Nothing is remembered between calls. Repairs are found anew in the messages in flight and in the recent
+// facts, which are the simulator's records of what happened. Each repair gets a share of the *focus*, which
+// changes gradually, so that the picture moves smoothly from one repair to the next.
 
 import { sum } from 'd3-array'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
@@ -10,117 +16,143 @@ import { lerp } from '../../scene/geometry.ts'
 import { Backlogs, isReconnection } from './backlogs.ts'
 import type { EventTime, SceneTiming } from './timing.ts'
 
-/** How long a follower stays in focus after the last step of its repair, in milliseconds of viewing time. */
+/** How long a follower stays in focus after its repair last made progress, in milliseconds of playback. */
 export const REPAIR_LIFETIME_MS = 1800
+
+/** When repairs are ranked, an erased entry counts as this many added ones, because it is the rarer sight. */
+const ERASED_ENTRY_WEIGHT = 2
+
+/** Stands for the term of an entry that is missing, or whose term is not known. Real terms start at 1. */
+const UNKNOWN_TERM = 0
 
 /** The repair of one follower's log. */
 export interface Repair {
   readonly server: number
   readonly leader: number
-  /** The facts that report its steps so far, oldest first. */
-  readonly steps: readonly FactRecord[]
-  /** The leader's requests that are on their way to the follower as part of it. */
+  /** The facts that report the repair's progress so far, oldest first. */
+  readonly facts: readonly FactRecord[]
+  /** The repair's requests that are in flight from the leader to the follower. */
   readonly requests: readonly InFlightMessage[]
-  /** When its last step so far happened or is answered, or `null` before its first step. */
+  /**
+   * When the latest of `facts` happened, or when the follower's reply to it arrives. `null` without facts.
+   */
   readonly end: EventTime | null
-  /** Its share of the focus. The shares of all repairs add up to at most 1. */
+  /** The repair's share of the focus. The shares of all repairs add up to at most 1. */
   readonly focus: number
-  /** The log index that it has reached. It glides from one step to the next. */
+  /**
+   * The log index that the repair has reached. It is fractional while gliding to that of the next request.
+   */
   readonly index: number
 }
 
 type FoundRepair = Omit<Repair, 'focus'>
 
 /**
- * Lists the repairs that are under way or have just ended. The first is the one to follow: that of the selected server,
- * or else the one with the most to do. A lesson's step with a subject has only the repairs that it is about. Of a repair
- * that is told in stages, only the transfer of a snapshot is listed.
+ * Lists the repairs that are under way or have just ended. The first is the one to follow: that of the
+ * selected server, or else the one with the most to do.
+ *
+ * If a lesson step names what it is about, other repairs are left out. A repair that playback shows in
+ * stages, one rule at a time, needs no lane, so it is listed only for the transfer of a snapshot.
  */
 export function listRepairs(frame: Frame, timing: SceneTiming, selected: number | null): Repair[] {
   const backlogs = new Backlogs(frame)
-  const steps = groupRepairSteps(frame, timing, backlogs)
+  const facts = groupRepairFacts(frame, timing, backlogs)
   const ranked = frame.servers
-    .flatMap((server) => findRepair({ frame, timing, backlogs }, server, steps.get(server.id) ?? []) ?? [])
-    .filter((repair) => !timing.subject.isExclusive || isSubject(frame, timing, repair))
-    .filter((repair) => !timing.subject.isOutcome || repair.steps.length > 0)
+    .flatMap((server) => findRepair({ frame, timing, backlogs }, server, facts.get(server.id) ?? []) ?? [])
+    .filter((repair) => !timing.subject.isExclusive || isLessonSubject(frame, timing, repair))
+    // The picture of a goal's outcome leaves out a repair whose first request is still in flight.
+    .filter((repair) => !timing.subject.isOutcome || repair.facts.length > 0)
     .map((repair) => ({ repair, work: measureWork(frame, repair) }))
     .sort((a, b) => b.work - a.work)
     .map(({ repair }) => repair)
-  const isSelected = ({ server }: FoundRepair) => Number(server === selected)
-  return shareFocus(
-    timing,
-    ranked.sort((a, b) => isSelected(b) - isSelected(a)),
-  )
+  const selectedFirst = [
+    ...ranked.filter(({ server }) => server === selected),
+    ...ranked.filter(({ server }) => server !== selected),
+  ]
+  return shareFocus(timing, selectedFirst)
 }
 
-/** Gives each repair as much focus as its activity exceeds that of the ones before it, and drops those that are over. */
+/**
+ * Hands out the focus in order of rank, and drops the repairs that are over. A repair's activity is from 0 to
+ * 1, and it gets whatever part of that the repairs before it have not taken. Activities of 0.3 and 1 give
+ * shares of 0.3 and 0.7.
+ */
 function shareFocus(timing: SceneTiming, ranked: readonly FoundRepair[]): Repair[] {
-  let claimedFocus = 0
+  let takenFocus = 0
   return ranked.flatMap((repair, i) => {
-    const isUnseen = ranked.slice(0, i).some((other) => wasHiddenBy(timing, repair, other))
+    const wasHidden = ranked.slice(0, i).some((other) => wasHiddenBy(timing, repair, other))
     const activity = Math.max(
-      isUnseen ? 0 : measureLastStep(timing, repair, REPAIR_LIFETIME_MS),
+      wasHidden ? 0 : measureProgressOpacity(timing, repair, REPAIR_LIFETIME_MS),
       ...repair.requests.map((flight) => easeInRequest(timing, flight)),
     )
-    const focus = Math.max(0, activity - claimedFocus)
-    claimedFocus += focus
+    const focus = Math.max(0, activity - takenFocus)
+    takenFocus += focus
     return activity === 0 && repair.requests.length === 0 ? [] : [{ ...repair, focus }]
   })
 }
 
-/** Returns the opacity of a repair's last step. A refusal stays in a step about the follower or the refused index. */
-export function measureLastStep(timing: SceneTiming, repair: FoundRepair, lifetimeMs: number): number {
-  const { end, steps } = repair
+/**
+ * Returns the opacity of the marks for a repair's latest progress, which fade after `lifetimeMs`. A refusal
+ * does not time out while a lesson step is about the follower or the refused index.
+ */
+export function measureProgressOpacity(timing: SceneTiming, repair: FoundRepair, lifetimeMs: number): number {
+  const { end, facts } = repair
   if (end === null) return 0
-  const last = steps.findLast(isStepAtFollower)
+  const last = facts.findLast(isFactAtFollower)
   const opacity =
     last?.fact.kind === 'AppendRefused'
       ? timing.evidenceOpacityOf(end, lifetimeMs, repair)
       : timing.opacityOf(end, lifetimeMs)
-  return opacity * timing.untilNextCaption(last ?? end) * timing.easeAfterStages(steps[0])
+  return opacity * timing.opacityUntilNextCaption(last ?? end) * timing.easeAfterStages(facts[0])
 }
 
-const isStepAtFollower = ({ fact }: FactRecord): boolean => !('follower' in fact)
+/** Whether the follower reported a fact. The leader's facts name the follower in a field of that name. */
+const isFactAtFollower = ({ fact }: FactRecord): boolean => !('follower' in fact)
 
-/** Whether a step is about a repair: its follower, its link, its request, or an entry that it still has to put right. */
-function isSubject(
+/** Whether a lesson step is about a repair's follower, link or request, or an entry that still conflicts. */
+function isLessonSubject(
   { servers }: Frame,
   timing: SceneTiming,
   { server, leader, requests }: FoundRepair,
 ): boolean {
   const { entries, links, messages } = timing.subject
-  const [own, theirs] = [servers[server - 1], servers[leader - 1]] as [ServerViewModel, ServerViewModel]
+  const termOn = (id: number, index: number) => findTerm(servers[id - 1] as ServerViewModel, index)
+  const isConflict = (index: number) => termsDiffer(termOn(server, index), termOn(leader, index))
   return (
     timing.isSubject({ server }) ||
     links.some(({ from, to }) => (from === leader && to === server) || (from === server && to === leader)) ||
     requests.some(({ name }) => messages.some((id) => isSameMessageId(id, name))) ||
-    entries.some(
-      (entry) =>
-        entry.server === server && termsDiffer(findTerm(own, entry.index), findTerm(theirs, entry.index)),
-    )
+    entries.some((entry) => entry.server === server && isConflict(entry.index))
   )
 }
 
-/** Lists the repair, if any, whose request was dropped on its way and whose share of the focus is still fading. */
+/**
+ * Lists the repair, if any, whose request has just been dropped in flight. The request is gone from the
+ * frame, so this keeps a fading share of the focus for it, which lets its lane close smoothly.
+ */
 export function listDroppedRepairs(
   timing: SceneTiming,
   repairs: readonly Repair[],
 ): Pick<Repair, 'server' | 'leader' | 'focus'>[] {
   for (const record of timing.facts.toReversed()) {
     if (record.fact.kind !== 'MessageLost' || record.fact.why !== 'Dropped') continue
-    const remaining = timing.opacityOf(record, 0)
-    if (remaining === 0) break
+    const remainingOpacity = timing.opacityOf(record, 0)
+    if (remainingOpacity === 0) break
     const request = timing.findLostMessage(record)
     if (
       request === undefined ||
-      timing.isToldInStages(request.sentAt) ||
+      timing.isShownInStages(request.sentAt) ||
       !wasRepairRequest(request) ||
       timing.isLeftOut({ server: request.to })
     )
       continue
-    const reached = timing.easeBetween({ event: request.event, at: request.sentAt }, record)
+    const openingAtDrop = timing.easeBetween({ event: request.event, at: request.sentAt }, record)
     return [
-      { server: request.to, leader: request.from, focus: (1 - sumFocus(repairs)) * reached * remaining },
+      {
+        server: request.to,
+        leader: request.from,
+        focus: (1 - sumFocus(repairs)) * openingAtDrop * remainingOpacity,
+      },
     ]
   }
   return []
@@ -129,33 +161,52 @@ export function listDroppedRepairs(
 /** How much of the focus the repairs have together, from 0 to 1. */
 export const sumFocus = (repairs: readonly Repair[]): number => sum(repairs, ({ focus }) => focus)
 
-/** Whether a request had a lane. One that brings a single missing entry has none. */
-const wasRepairRequest = ({ tone, repairSize = 0, significantTransitTime }: MessageRecord): boolean =>
-  significantTransitTime !== undefined && repairSize > (tone === 'heartbeat' ? 0 : 1)
-
-/** Whether a repair's last step at its follower came while another had the focus. It is then not shown late. */
-function wasHiddenBy(timing: SceneTiming, repair: FoundRepair, other: FoundRepair): boolean {
-  const own = repair.steps.findLast(isStepAtFollower)
-  const last = other.end
-  return own !== undefined && last !== null && timing.timeBetween(last, own) < REPAIR_LIFETIME_MS
+/** Whether a request had a lane. A request that brings a single missing entry has none. */
+function wasRepairRequest({ tone, repairSize = 0, significantTransitTime }: MessageRecord): boolean {
+  // A request is significant if it brings new information. `repairSize` weighs what the follower had to
+  // add and erase, and is 1 if it lacked one entry.
+  const isSignificant = significantTransitTime !== undefined
+  return isSignificant && repairSize > (tone === 'heartbeat' ? 0 : 1)
 }
 
-/** Collects the steps of each follower's repair, and leaves `backlogs` at the present. */
-function groupRepairSteps(frame: Frame, timing: SceneTiming, backlogs: Backlogs): Map<number, FactRecord[]> {
-  const steps = new Map<number, FactRecord[]>()
+/**
+ * Whether a repair's latest progress at its follower came while a higher-ranked repair had the focus. Such
+ * progress is skipped, and not shown late when the focus becomes free.
+ */
+function wasHiddenBy(timing: SceneTiming, repair: FoundRepair, higherRanked: FoundRepair): boolean {
+  const progress = repair.facts.findLast(isFactAtFollower)
+  if (progress === undefined || higherRanked.end === null) return false
+  return timing.timeBetween(higherRanked.end, progress) < REPAIR_LIFETIME_MS
+}
+
+/** Returns the facts of each repair, by follower ID. It also feeds every recent fact to `backlogs`. */
+function groupRepairFacts(
+  frame: Frame,
+  timing: SceneTiming,
+  backlogs: Backlogs,
+): Map<number | null, FactRecord[]> {
+  const facts = new Map<number | null, FactRecord[]>()
   for (const record of timing.facts) {
     const { fact } = record
-    const server = 'follower' in fact ? fact.follower : 'rule' in fact ? fact.server : 0
-    const earlier = steps.get(server) ?? []
-    const isStep = isRepairStep(frame, backlogs, record, earlier)
-    const hasLane = !timing.isToldInStages(record.at) || 'lastIncludedIndex' in fact
-    if (isStep && hasLane) steps.set(server, [...earlier, record])
-    backlogs.note(record, isStep)
+    const follower = followerOf(record)
+    const earlier = facts.get(follower) ?? []
+    const isProgress = isRepairProgress(frame, backlogs, record, earlier)
+    const isAboutSnapshot = 'lastIncludedIndex' in fact
+    const hasLane = !timing.isShownInStages(record.at) || isAboutSnapshot
+    if (isProgress && hasLane) facts.set(follower, [...earlier, record])
+    backlogs.note(record, isProgress)
   }
-  return steps
+  return facts
 }
 
-function isRepairStep(
+/** Returns the server whose repair a fact could be part of, or `null` if no Raft rule reported the fact. */
+function followerOf({ fact }: FactRecord): number | null {
+  if ('follower' in fact) return fact.follower
+  return 'rule' in fact ? fact.server : null
+}
+
+/** Whether a fact is part of a follower's repair, given the `earlier` facts of that repair. */
+function isRepairProgress(
   frame: Frame,
   backlogs: Backlogs,
   { fact, event, cause }: FactRecord,
@@ -172,8 +223,9 @@ function isRepairStep(
     case 'SnapshotInstalled':
     case 'SnapshotAcknowledged':
       return true
+    // The leader's handling of a reply counts if the event that sent the reply, its `cause`, was progress.
     case 'NextBackedUp':
-      return earlier.some((step) => step.event === cause)
+      return earlier.some((record) => record.event === cause)
     case 'MatchAdvanced':
       return cause === previous?.event
     case 'EntriesAppended':
@@ -183,32 +235,44 @@ function isRepairStep(
   }
 }
 
-/** In a pipeline, a log is also too short for a request that has merely overtaken another (Thesis §10.2.2). */
+/**
+ * Whether a log that is too short for a request needs repair. With pipelining, the request may merely have
+ * overtaken another (Thesis §10.2.2), so the gap counts only if the follower missed entries while out of
+ * touch.
+ */
 const isRealGap = ({ settings }: Frame, backlogs: Backlogs, server: number, lastIndex: number): boolean =>
   settings.pipeline === 0 || backlogs.hasMissed(server, lastIndex + 1)
 
+/**
+ * Returns the repair of a server's log, or `null` if it has neither facts nor requests from a known leader.
+ */
 function findRepair(
   { frame, timing, backlogs }: { frame: Frame; timing: SceneTiming; backlogs: Backlogs },
   server: ServerViewModel,
-  steps: readonly FactRecord[],
+  facts: readonly FactRecord[],
 ): FoundRepair | null {
+  const hasLane = ({ sentAt, message }: InFlightMessage) =>
+    !timing.isShownInStages(sentAt) || message.kind === 'InstallSnapshot'
+  const isDrawn = (flight: InFlightMessage) => timing.subject.isExclusive || !timing.hasJustLeftAtRest(flight)
   const requests = frame.inFlightMessages.filter(
-    (flight) =>
-      isRepairRequest(frame, backlogs, server, flight) &&
-      (!timing.isToldInStages(flight.sentAt) || flight.message.kind === 'InstallSnapshot') &&
-      (timing.subject.isExclusive || !timing.restsBefore(flight)),
+    (flight) => isRepairRequest(frame, backlogs, server, flight) && hasLane(flight) && isDrawn(flight),
   )
-  const last = steps.at(-1)
+  const last = facts.at(-1)
   const leader = requests[0]?.message.from ?? (last && leaderOf(last))
   if (leader === undefined || frame.servers[leader - 1] === undefined) return null
   const end = last === undefined ? null : timing.findReplyTime(last, server.id)
-  return { server: server.id, leader, steps, requests, end, index: findReachedIndex(timing, steps, requests) }
+  return { server: server.id, leader, facts, requests, end, index: findReachedIndex(timing, facts, requests) }
 }
 
-const leaderOf = ({ fact }: FactRecord): number | undefined =>
-  'follower' in fact ? fact.server : 'leader' in fact ? (fact.leader ?? undefined) : undefined
+function leaderOf({ fact }: FactRecord): number | undefined {
+  if ('follower' in fact) return fact.server
+  return 'leader' in fact ? (fact.leader ?? undefined) : undefined
+}
 
-/** Rises from 0 to 1 once a request is known to be on its way, which a healed link can change in mid-flight. */
+/**
+ * Rises from 0 to 1 after a request is sent. A reconnection in mid-flight, such as a healed link, can turn a
+ * doomed message into a repair's request, so the rise starts over at the reconnection.
+ */
 export function easeInRequest(timing: SceneTiming, flight: InFlightMessage): number {
   const reconnection = timing.facts.findLast(
     ({ event, fact }) => event > flight.cause && isReconnection(fact),
@@ -216,6 +280,9 @@ export function easeInRequest(timing: SceneTiming, flight: InFlightMessage): num
   return timing.easeDuring(flight) * (reconnection === undefined ? 1 : timing.easeAfter(reconnection))
 }
 
+/**
+ * Whether a message will reach `server` and reveal a conflict or a gap, or bring it a backlog or a snapshot.
+ */
 function isRepairRequest(
   frame: Frame,
   backlogs: Backlogs,
@@ -246,45 +313,56 @@ const conflictsWith = (server: ServerViewModel, { prevLogIndex, prevLogTerm, ent
   termsDiffer(findTerm(server, prevLogIndex), prevLogTerm) ||
   entries.some(({ index, term }) => termsDiffer(findTerm(server, index), term))
 
-/** Term 0 stands for a term that is not known. */
-const termsDiffer = (a: number, b: number): boolean => a !== b && a > 0 && b > 0
+/** Whether two terms are both known, and different. */
+const termsDiffer = (a: number, b: number): boolean => a !== b && a > UNKNOWN_TERM && b > UNKNOWN_TERM
 
-/** Returns the term of a server's entry, or 0 if there is none or the frame does not include it. */
+/**
+ * Returns the term of a server's entry, or `UNKNOWN_TERM`. A frame has only a window of each log in
+ * `entries`, and the terms of the last few entries in `tail`.
+ */
 function findTerm({ entries, tail, lastIndex }: ServerViewModel, index: number): number {
-  return entries[index - (entries[0]?.index ?? 0)]?.term ?? tail[tail.length - 1 - (lastIndex - index)] ?? 0
+  const windowStart = entries[0]?.index ?? 0
+  const tailStart = lastIndex - tail.length + 1
+  return entries[index - windowStart]?.term ?? tail[index - tailStart] ?? UNKNOWN_TERM
 }
 
 /**
- * Counts the entries that a repair erases and adds, from its start to its end, so that the count does not
- * change as it proceeds. An erased entry counts double, because it is the rarer sight.
+ * Measures a repair by the entries that it erases and adds. Work that is already done is included, so that
+ * the ranking of the repairs does not change as they proceed.
  */
 function measureWork({ servers }: Frame, repair: FoundRepair): number {
   const [follower, leader] = [servers[repair.server - 1], servers[repair.leader - 1]]
   if (follower === undefined || leader === undefined) return 0
+  // The work that remains follows from where the two logs diverge now.
   let lastMatchingIndex: number = Math.min(follower.lastIndex, leader.lastIndex)
   while (termsDiffer(findTerm(follower, lastMatchingIndex), findTerm(leader, lastMatchingIndex)))
     lastMatchingIndex--
   let erasedCount = lastMatchingIndex < leader.lastIndex ? follower.lastIndex - lastMatchingIndex : 0
-  for (const { fact } of listCurrentSteps(repair.steps, leader)) {
+  // Add the work that is done, by winding `lastMatchingIndex` back to where the repair began.
+  for (const { fact } of listFactsUnderLeader(repair.facts, leader)) {
     if (fact.kind === 'EntriesErased') erasedCount += fact.last - fact.first + 1
     if (fact.kind === 'EntriesAppended') lastMatchingIndex = Math.min(lastMatchingIndex, fact.first - 1)
     if (fact.kind === 'SnapshotInstalled')
       lastMatchingIndex = Math.min(lastMatchingIndex, fact.removed?.at(-1)?.index ?? 0)
   }
-  return 2 * erasedCount + leader.lastIndex - lastMatchingIndex
+  return ERASED_ENTRY_WEIGHT * erasedCount + leader.lastIndex - lastMatchingIndex
 }
 
-const listCurrentSteps = (steps: readonly FactRecord[], leader: ServerViewModel) =>
-  steps.filter((step) => leaderOf(step) === leader.id)
+const listFactsUnderLeader = (facts: readonly FactRecord[], leader: ServerViewModel) =>
+  facts.filter((record) => leaderOf(record) === leader.id)
 
-/** Starts at the index of the last step, and glides toward those of the requests. Returns `Infinity` if there is none. */
+/**
+ * Returns the log index that a repair has reached. It starts at the index of the latest arrival, and glides
+ * toward the index of each request in flight. Without either, it is `Infinity`, so the logs scroll to their
+ * end.
+ */
 function findReachedIndex(
   timing: SceneTiming,
-  steps: readonly FactRecord[],
+  facts: readonly FactRecord[],
   requests: readonly InFlightMessage[],
 ) {
   let index: number | null = null
-  for (const { fact } of steps) {
+  for (const { fact } of facts) {
     if (fact.kind === 'AppendRefused' && fact.why.kind === 'TermDiffers') index = fact.why.index
     if (fact.kind === 'AppendRefused' && fact.why.kind === 'LogTooShort') index = fact.why.prevLogIndex
     if (fact.kind === 'EntriesAppended') index = fact.first - 1

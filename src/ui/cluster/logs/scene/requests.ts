@@ -1,4 +1,6 @@
-// The request of the followed repair. It waits in a lane beside the follower's row, in the columns that it concerns (§5.3).
+// Draws the leader's request during the log repair that the logs picture is following (§5.3). The request
+// waits in a *lane*, a strip beside the follower's row, with each entry in the column of its index. It begins
+// with a *probe*: a dashed cell in column prevLogIndex that shows prevLogTerm.
 
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -23,10 +25,14 @@ export interface PlacedRequest {
   readonly shapes: readonly Shape[]
 }
 
-/** While its lane opens, a line grows from the leader to the lane, and then the request appears there. Both are from 0 to 1. */
-export function measureRequest(timing: SceneTiming, flight: InFlightMessage) {
-  const open = easeInRequest(timing, flight)
-  return { length: Math.min(1, 2 * open), opacity: Math.max(0, 2 * open - 1) }
+/**
+ * Returns how far a request has appeared. In the first half of its entrance, a dotted line grows from the
+ * leader's row to the lane (`length`). In the second, the request fades in there (`opacity`). Both are from 0
+ * to 1.
+ */
+export function measureRequestEntrance(timing: SceneTiming, flight: InFlightMessage) {
+  const progress = easeInRequest(timing, flight)
+  return { length: Math.min(1, 2 * progress), opacity: Math.max(0, 2 * progress - 1) }
 }
 
 /** Builds the next request of the followed repair, or returns `null` if none is on its way. */
@@ -39,8 +45,8 @@ export function buildRepairRequest(layout: LogsLayout): PlacedRequest | null {
   if (message.kind === 'InstallSnapshot')
     return { flight, shapes: buildSnapshotCopy(layout, repair, flight, message) }
   if (message.kind !== 'AppendEntries') return null
-  // It does not cross the other rows, because its entries could be taken for theirs.
-  const { length, opacity } = measureRequest(timing, flight)
+  // The request appears in place. If it moved across the other rows, its entries could be taken for theirs.
+  const { length, opacity } = measureRequestEntrance(timing, flight)
   const cells = buildRequestCells(layout, message, laneOf(layout, repair), opacity)
   const shapes = [
     buildGuide(layout, repair, { index: Math.max(1, message.prevLogIndex), length, opacity: 1 }),
@@ -51,7 +57,7 @@ export function buildRepairRequest(layout: LogsLayout): PlacedRequest | null {
   return { flight, shapes }
 }
 
-/** Builds the visible cells of a request: a dashed probe in column prevLogIndex, and the entries behind it. */
+/** Builds the cells of a request that are in view, within the strip `band`: the probe, then the entries. */
 export function buildRequestCells(
   layout: LogsLayout,
   request: AppendEntries,
@@ -71,6 +77,7 @@ export function buildRequestCells(
   return [probe, ...copies].filter(({ index }) => isInView(columns, index))
 }
 
+/** Builds the outline around a request's cells, in the color of the request's term. */
 function buildEnvelope(
   layout: LogsLayout,
   cells: readonly EntryShape[],
@@ -80,7 +87,10 @@ function buildEnvelope(
   return [rectShape('envelope', outlineOf(layout, ...cells.map(({ box }) => box)), look)]
 }
 
-/** Compares the terms of the first entry that a request will replace. Returns `null` if it shows no such entry. */
+/**
+ * Outlines the first entry that a request will replace together with its replacement, and compares their
+ * terms. Returns `null` if there is no such entry in view, or if a lesson's open question could be about it.
+ */
 function buildConflict(
   layout: LogsLayout,
   repair: Repair,
@@ -89,18 +99,22 @@ function buildConflict(
 ): Shape[] | null {
   const { frame, options, fontSize } = layout
   const follower = frame.servers[repair.server - 1]
-  const theirs = cells.find(
+  const leaderCell = cells.find(
     ({ index, look }) => index === follower?.pendingTruncationIndex && look !== 'probe',
   )
-  const own = follower?.entries.find(({ index }) => index === theirs?.index)
-  if (theirs === undefined || own === undefined || own.term === theirs.term || options.hasOpenQuestion)
-    return null
-  const box = outlineOf(layout, theirs.box, cellBox(layout, rowOf(layout, repair.server), own.index))
+  const followerEntry = follower?.entries.find(({ index }) => index === leaderCell?.index)
+  if (leaderCell === undefined || followerEntry === undefined) return null
+  if (followerEntry.term === leaderCell.term || options.hasOpenQuestion) return null
+  const box = outlineOf(
+    layout,
+    leaderCell.box,
+    cellBox(layout, rowOf(layout, repair.server), followerEntry.index),
+  )
   const request = enclose(cells.map((cell) => cell.box))
   return [
-    // Red would be read as a refusal, but this request will be accepted.
+    // The red `mismatch` style would suggest a refusal, but this request will be accepted.
     rectShape('conflict', box, { opacity }),
-    ...textBeside(describeTermConflict(theirs.term, own.term), request, options, {
+    ...textBeside(describeTermConflict(leaderCell.term, followerEntry.term), request, options, {
       fontSize,
       style: 'warning',
       opacity,
@@ -108,7 +122,7 @@ function buildConflict(
   ]
 }
 
-/** Returns the ways to say that the leader's and the follower's entries at one index conflict, longest first. */
+/** Returns wordings for a conflict between the leader's and the follower's entries, longest first. */
 export function describeTermConflict(leaderTerm: number, followerTerm: number): string[] {
   const values = { leaderTerm: displayTerm(leaderTerm), followerTerm: displayTerm(followerTerm) }
   return [
@@ -117,7 +131,7 @@ export function describeTermConflict(leaderTerm: number, followerTerm: number): 
   ]
 }
 
-/** Spells out the probe beside the request, if there is room. */
+/** Builds the question that the probe asks, in words beside the request, if there is space. */
 function buildQuestion(
   layout: LogsLayout,
   request: AppendEntries,
@@ -145,7 +159,9 @@ export function outlineOf({ columns }: LogsLayout, ...cells: readonly Box[]): Bo
   return inflate(enclose(cells), clamp(ratio * columns.pitch, minPx, maxPx))
 }
 
-/** Builds the term that a request expects the follower to have at `index`. */
+/**
+ * Builds the probe: the term that a request expects the follower to have at `index`. Term 0 gets no label.
+ */
 export const buildProbe = (
   layout: LogsLayout,
   band: Band,
@@ -160,7 +176,10 @@ export const buildProbe = (
   opacity: opacity * columnOpacity(layout.columns, index),
 })
 
-/** Builds a dotted line from the leader's entry at `index` toward its copy in the lane. `length` is from 0 to 1. */
+/**
+ * Builds a dotted line from the leader's entry at `index` toward its copy in the lane. `length` is the
+ * fraction of that distance to draw.
+ */
 export function buildGuide(
   layout: LogsLayout,
   repair: Repair,

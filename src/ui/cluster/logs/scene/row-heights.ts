@@ -1,4 +1,6 @@
-// Divides the height among the rows and their gutters. All sizes are in CSS pixels.
+// Divides the height of the logs picture among the servers' rows and their gutters. A gutter is a space that
+// opens above or below a row during a log repair, for the leader's request or for erased entries. The total
+// height is fixed, so the rows shrink as gutters open. All sizes are in CSS pixels.
 
 import { sum } from 'd3-array'
 import { type Band, clamp, lerp } from '../../scene/geometry.ts'
@@ -8,7 +10,7 @@ import type { Gutter, Gutters } from './gutters.ts'
 export interface RowLayout extends Band, Pick<Gutters, 'emphasis'> {
   /** Grows from 0 to 1 while a new server's row appears. */
   readonly scale: number
-  /** Its height with its padding. Erased entries rest this far from it. */
+  /** The row's height with its padding. Erased entries come to a stop this far from their row. */
   readonly pitch: number
   /** The space on each side of the row: its half of the gap to the next row, and any gutter. */
   readonly above: Band
@@ -17,62 +19,71 @@ export interface RowLayout extends Band, Pick<Gutters, 'emphasis'> {
 
 /** The heights that a row can have, with its padding. */
 export interface RowHeights {
+  /** The height when there is enough space. */
   readonly preferred: number
   /** All rows shrink alike down to this height. */
   readonly comfortable: number
   /** The least height at which entries keep their commands, which may need a second line. */
   readonly withCommands: number
+  /** The height for a single line of text. */
   readonly oneLine: number
 }
 
-/** The space between two cells of a column that are as close as they get: as a fraction of a row, and its limits. */
+/** The least space between two cells of a column: as a fraction of a row, and its limits. */
 const ROW_PADDING = { ratio: 0.09, minPx: 2, maxPx: 8 } as const
 /** The gap that rows of the preferred height keep besides their padding, in row heights. */
 export const MIN_GAP = 0.12
-/** The height of a fully open gutter, in heights of its row, by what it holds. */
+/** The height of a fully open gutter, in heights of its row, by its content. */
 const GUTTER_HEIGHTS = { request: 1.2, erased: 1, marker: 0.45 } as const
-/** A row that has given way shows only its terms, or at last only their colors. These are fractions of `oneLine`. */
-const LOW_ROW = { terms: 0.75, colors: 0.3 } as const
+/**
+ * The heights of a row that is squeezed to make space for a repair, as fractions of `oneLine`. The row first
+ * shows only the terms of its entries, and finally only their colors.
+ */
+const SQUEEZED_ROW = { terms: 0.75, colors: 0.3 } as const
 
-/** Returns how many rows have room for their erased entries at once, while every row stays readable. It is at least 1. */
-export function countErasureRoom(
+/** Returns how many rows can show their erased entries at once while every row stays readable: at least 1. */
+export function countErasuresThatFit(
   height: number,
   rowCount: number,
   { withCommands, oneLine }: RowHeights,
 ): number {
-  const leaderAndFollowers = withCommands + (rowCount - 1) * oneLine
-  const eachErasure = 2 * withCommands - oneLine
-  return Math.max(1, Math.floor((height - leaderAndFollowers) / eachErasure))
+  // The leader's row shows its commands, and the other rows need one line each.
+  const heightWithoutErasures = withCommands + (rowCount - 1) * oneLine
+  // An erasure makes a one-line row show its commands too, and adds a gutter of the same height.
+  const heightPerErasure = 2 * withCommands - oneLine
+  return Math.max(1, Math.floor((height - heightWithoutErasures) / heightPerErasure))
 }
 
 /**
- * Fills an area with rows. Gutters take their space from the gaps first, then from all rows alike, and then from the
- * rows that have no part in a repair. Erased entries are always as high as the row that they left.
+ * Fills an area with one row for each of `rowNeeds`, from the top. Gutters take their space from the gaps
+ * first, then from all rows alike, and then from the rows that have no part in a repair. Erased entries are
+ * always as high as the row that they left.
  */
 export function stackRows(
   rowNeeds: readonly (Gutters & Pick<RowLayout, 'scale'>)[],
   area: Band,
   { preferred, comfortable, withCommands, oneLine }: RowHeights,
 ): RowLayout[] {
+  // From the most spacious to the tightest. The last plan always fits.
   const plans: Plan[] = [
-    { involved: preferred, other: preferred, gap: MIN_GAP * preferred },
-    { involved: comfortable, other: comfortable },
-    { involved: comfortable, other: oneLine },
-    { involved: withCommands, other: oneLine },
-    { involved: withCommands, other: LOW_ROW.terms * oneLine },
-    { involved: oneLine, other: LOW_ROW.terms * oneLine },
-    { involved: oneLine, other: LOW_ROW.colors * oneLine },
-    { involved: 0, other: 0 },
+    { involved: preferred, uninvolved: preferred, gap: MIN_GAP * preferred },
+    { involved: comfortable, uninvolved: comfortable },
+    { involved: comfortable, uninvolved: oneLine },
+    { involved: withCommands, uninvolved: oneLine },
+    { involved: withCommands, uninvolved: SQUEEZED_ROW.terms * oneLine },
+    { involved: oneLine, uninvolved: SQUEEZED_ROW.terms * oneLine },
+    { involved: oneLine, uninvolved: SQUEEZED_ROW.colors * oneLine },
+    { involved: 0, uninvolved: 0 },
   ]
   const measurePlan = (plan: Plan) =>
     sum(rowNeeds, (row) => {
-      const inRows = 1 + measureSide(row.above) + measureSide(row.below)
-      return row.scale * (inRows * measurePitch(plan, row) + (plan.gap ?? 0))
+      const heightInRows = 1 + measureSide(row.above) + measureSide(row.below)
+      return row.scale * (heightInRows * measurePitch(plan, row) + (plan.gap ?? 0))
     })
   const plan = fitPlan(plans, measurePlan, area.height)
   const gap = (area.height - measurePlan(plan)) / sum(rowNeeds, ({ scale }) => scale)
   let y = area.y
-  const take = (height: number): Band => {
+  const takeBand = (height: number): Band => {
     y += height
     return { y: y - height, height }
   }
@@ -81,28 +92,34 @@ export function stackRows(
     const pitch = measurePitch(plan, row)
     const padding = Math.min(pitch, clamp(ROW_PADDING.ratio * pitch, ROW_PADDING.minPx, ROW_PADDING.maxPx))
     const margin = (gap + padding) / 2
-    const above = take(scale * (margin + measureSide(row.above) * pitch))
-    const cells = take(scale * (pitch - padding))
-    const below = take(scale * (margin + measureSide(row.below) * pitch))
+    const above = takeBand(scale * (margin + measureSide(row.above) * pitch))
+    const cells = takeBand(scale * (pitch - padding))
+    const below = takeBand(scale * (margin + measureSide(row.below) * pitch))
     return { ...cells, emphasis, scale, pitch, above, below }
   })
 }
 
-/** The heights of the rows that have a part in a repair and of the others, and the gap to reserve after each. */
+/**
+ * A candidate set of heights: for the rows involved in a repair, for the others, and for the gap after each.
+ */
 interface Plan {
   readonly involved: number
-  readonly other: number
+  readonly uninvolved: number
   readonly gap?: number
 }
 
-const measurePitch = ({ involved, other }: Plan, { involvement }: Gutters): number =>
-  lerp(other, involved, involvement)
+const measurePitch = ({ involved, uninvolved }: Plan, { involvement }: Gutters): number =>
+  lerp(uninvolved, involved, involvement)
 
 /** Returns the height of the gutters on one side of a row, in heights of that row. */
 const measureSide = (gutters: readonly Gutter[]): number =>
-  Math.max(0, ...gutters.map(({ holds, open }) => GUTTER_HEIGHTS[holds] * open))
+  Math.max(0, ...gutters.map(({ content, open }) => GUTTER_HEIGHTS[content] * open))
 
-/** Blends the first plan that fits a height with the one before it, so that the rows change continuously. */
+/**
+ * Returns the heights that fill `height`, by blending the first plan that fits with the larger plan before
+ * it. The rows thus change continuously as gutters open. If the very first plan fits, its heights are used as
+ * they are.
+ */
 function fitPlan(plans: readonly Plan[], measure: (plan: Plan) => number, height: number): Plan {
   const index = plans.findIndex((plan) => measure(plan) <= height)
   const fitting = plans[index] as Plan
@@ -110,6 +127,6 @@ function fitPlan(plans: readonly Plan[], measure: (plan: Plan) => number, height
   const blend = index === 0 ? 0 : (height - measure(fitting)) / (measure(larger) - measure(fitting))
   return {
     involved: lerp(fitting.involved, larger.involved, blend),
-    other: lerp(fitting.other, larger.other, blend),
+    uninvolved: lerp(fitting.uninvolved, larger.uninvolved, blend),
   }
 }

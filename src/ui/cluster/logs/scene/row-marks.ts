@@ -1,10 +1,12 @@
-// What is drawn in and around a row: its shading, the leader's markers, and notes.
+// What the logs picture draws in and around a server's row, apart from its entries: shading, outlines of
+// entries in flight, the leader's nextIndex and matchIndex markers, and short notes. A note or outline is
+// left out (`timing.isLeftOut`) if a lesson step is about something else.
 
 import { sum } from 'd3-array'
 import { dequal } from 'dequal'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Frame, PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
 import { centerOf, clamp, inflate, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
 import { columnOpacity, columnX, isInView } from './columns.ts'
@@ -31,58 +33,70 @@ import { nameEntry } from './tallies.ts'
 const MARKER_EM = { min: 0.45, max: 0.8 } as const
 /** The width of a triangle relative to its height. */
 const TRIANGLE_ASPECT = 1.5
-/** The space that the trays of two logs leave between them, if their entries do. */
+/** The space between the trays (backgrounds) of two logs, if the rows are at least that far apart. */
 const TRAY_GAP_PX = 4
 
-/** Builds the shading that ties a row to the request and the erased entries beside it, or marks it as a stage's. */
+/**
+ * Builds the shading behind a row whose log is being repaired or has lost entries. It also covers the request
+ * and the erased entries beside the row, to show whose they are.
+ */
 export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
   const { columns, options } = layout
-  const { above, below, emphasis: ofGutters } = rowOf(layout, server)
-  const ofStages = sum(layout.timing.repairStages, ({ follower, opacity }) =>
+  const { above, below, emphasis: gutterEmphasis } = rowOf(layout, server)
+  const stageEmphasis = sum(layout.timing.repairStages, ({ follower, opacity }) =>
     follower === server ? opacity : 0,
   )
-  const emphasis = Math.max(ofGutters, ofStages)
+  const emphasis = Math.max(gutterEmphasis, stageEmphasis)
   if (emphasis === 0) return []
-  const [x, y] = [columns.margin / 2, above.y + 1]
+  const x = columns.margin / 2
+  const y = above.y + 1
   const box = { x, y, width: options.width - 2 * x, height: Math.max(0, below.y + below.height - 1 - y) }
   return [rectShape('card', box, { opacity: emphasis })]
 }
 
-/** Builds the tray that holds a log, if there are no numbered columns to show where it is. */
+/** Builds the tray, a background that shows where a log is while a lesson hides the numbered columns. */
 export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
   const row = rowOf(layout, server)
   const box = hasNumbers(layout.options) ? null : prefixBox(layout, row, layout.columns.last)
   if (box === null) return []
   // In a low pane, the margin around the entries shrinks, so that the trays stay apart.
-  const room = Math.min(row.above.height, row.below.height) - TRAY_GAP_PX / 2
-  return [rectShape('card', inflate(box, clamp(room, 0, box.y - outlineOf(layout, box).y)))]
+  const maxMargin = Math.min(row.above.height, row.below.height) - TRAY_GAP_PX / 2
+  const usualMargin = box.y - outlineOf(layout, box).y
+  return [rectShape('card', inflate(box, clamp(maxMargin, 0, usualMargin)))]
 }
 
-/** Outlines the empty places at the end of a log that entries are on their way to. The ring shows the messages. */
+/**
+ * Outlines the empty places at the end of a log that entries in flight will fill. The follower whose repair
+ * is in focus gets none, because the request itself is drawn beside its row.
+ */
 export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel): Shape[] {
   const { frame, columns, timing, repairs } = layout
   const { id, state, currentTerm, lastIndex, lastTerm, unknown } = server
   if (state !== 'up' || unknown?.includes('log') || repairs[0]?.server === id) return []
-  const places = new Map<number, Shape>()
+  const outlines = new Map<number, Shape>()
   for (const { message, lost, cause, sentAt } of frame.inFlightMessages) {
-    if (message.kind !== 'AppendEntries' || message.to !== id || lost !== null || message.term < currentTerm)
-      continue
-    if (message.prevLogIndex !== lastIndex || message.prevLogTerm !== lastTerm) continue
+    if (message.kind !== 'AppendEntries' || message.to !== id || lost !== null) continue
+    const continuesLog = message.prevLogIndex === lastIndex && message.prevLogTerm === lastTerm
+    if (message.term < currentTerm || !continuesLog) continue
     for (const { index, term } of message.entries) {
-      if (places.has(index) || !isInView(columns, index) || timing.isLeftOut({ server: id, index })) continue
+      if (outlines.has(index) || !isInView(columns, index) || timing.isLeftOut({ server: id, index }))
+        continue
       const opacity =
         timing.easeAfter({ event: cause, at: sentAt }) *
         columnOpacity(columns, index) *
         (1 - timing.repairStageOpacity)
-      places.set(index, { ...expectedShape(cellBox(layout, rowOf(layout, id), index), index, opacity), term })
+      outlines.set(index, {
+        ...expectedShape(cellBox(layout, rowOf(layout, id), index), index, opacity),
+        term,
+      })
     }
   }
-  return [...places.values()]
+  return [...outlines.values()]
 }
 
 /**
- * Says that a crashed server keeps its log (Figure 2). It forgets its commitIndex, so its entries turn pale, which must
- * not look as if a commit had been undone.
+ * Builds the note that a crashed server keeps its log (Figure 2). The server forgets its commitIndex, so its
+ * entries turn pale. Without the note, that could look as if a commit had been undone.
  */
 export function buildSurvivalNote(
   layout: LogsLayout,
@@ -91,18 +105,16 @@ export function buildSurvivalNote(
   const { frame, options, timing, columns, fontSize } = layout
   if (state !== 'down' || !isInView(columns, lastIndex) || timing.isLeftOut({ server: id })) return []
   const crash = timing.facts.findLast(({ fact }) => fact.kind === 'ServerCrashed' && fact.server === id)
-  // A trace does not record what is on a disk.
+  // `unwritten` is `null` in an imported trace, which does not record what is on a disk.
   if (crash?.fact.kind !== 'ServerCrashed' || crash.fact.unwritten === null) return []
-  const { hasHadUnsafeSetting, hasUnsafeEdit, brokenAssumption } = frame.safety
-  const mayBeLost =
-    hasHadUnsafeSetting || hasUnsafeEdit || brokenAssumption !== null || frame.program !== undefined
-  const committed =
-    mayBeLost || options.hasOpenQuestion || omits(options, 'commitment')
-      ? undefined
-      : entries.findLast((entry) => dequal(entry, findCommittedEntry(frame, entry.index)))
+  const canMentionCommit =
+    !mayLoseCommittedEntries(frame) && !options.hasOpenQuestion && !omits(options, 'commitment')
+  const committed = canMentionCommit
+    ? entries.findLast((entry) => dequal(entry, findCommittedEntry(frame, entry.index)))
+    : undefined
   const entry = committed && nameEntry(layout, committed.index, committed.command)
   const texts = [...(entry ? [t('Still on disk. {entry} is committed.', { entry })] : []), t('still on disk')]
-  // In a column that other logs fill, the words would be taken for an entry.
+  // The note goes after the longest log. In a column that other logs fill, it would be taken for an entry.
   const longest = Math.max(...frame.servers.map((server) => server.lastIndex))
   const cell = cellBox(layout, rowOf(layout, id), longest)
   const [, anchor] = anchorsBeside(cell, fontSize)
@@ -112,10 +124,20 @@ export function buildSurvivalNote(
     .slice(0, 1)
 }
 
-/** Builds the marked leader's nextIndex and matchIndex in every row, or else the nextIndex of a step's repair. */
+/** Whether Raft's guarantees may not hold, because the run was made unsafe or uses a learner's program. */
+function mayLoseCommittedEntries({ safety, program }: Frame): boolean {
+  const { hasHadUnsafeSetting, hasUnsafeEdit, brokenAssumption } = safety
+  return hasHadUnsafeSetting || hasUnsafeEdit || brokenAssumption !== null || program !== undefined
+}
+
+/**
+ * Builds the nextIndex and matchIndex markers of `layout.markedLeader` in every follower's row. Without such
+ * a leader, a lesson step about a repair gets that follower's nextIndex alone.
+ */
 export function buildIndexMarkers(layout: LogsLayout): Shape[] {
   const { markedLeader, repairs, options, timing } = layout
   const [followed] = repairs
+  // A lesson may not have introduced the variable names of Figure 2 yet.
   if (omits(options, 'names')) return []
   if (markedLeader !== undefined) return markedLeader.peers.flatMap((peer) => buildPeerMarkers(layout, peer))
   return followed !== undefined && timing.subject.isExclusive ? buildLabeledNextIndex(layout, followed) : []
@@ -129,28 +151,35 @@ export const trianglePath = (x: number, y: number, size: number): string =>
 export const nextIndexMarker = ({ x, y }: Point, height: number, style: 'next' | 'probing' = 'next'): Shape =>
   pathShape(style, trianglePath(x, y - height / 2, height))
 
-/** Builds the dot that marks a matchIndex. */
+/**
+ * Builds the dot that marks a matchIndex, as two half circles. SVG scales their radius up to fit `height`.
+ */
 export const matchIndexMarker = ({ x, y }: Point, height: number): Shape =>
   pathShape('matched', `M${x} ${y - height / 2}a1 1 0 0 0 0 ${height}a1 1 0 0 0 0 ${-height}`)
 
-/** The marker is on the side of the row away from the lane, and gives way to erased entries. */
+/**
+ * Builds a repair's nextIndex marker with its name, on the side of the row away from the leader. Erased
+ * entries use that side too, so the marker is left out while there are any.
+ */
 function buildLabeledNextIndex(layout: LogsLayout, { server, leader }: Repair): Shape[] {
   const { frame, columns, erasures, options, minFontSize: fontSize } = layout
   const peer = frame.servers[leader - 1]?.peers.find(({ id }) => id === server)
   if (peer === undefined || erasures.some((erasure) => erasure.server === server)) return []
   const row = rowOf(layout, server)
-  const space = leader > server ? row.above : row.below
+  const isAbove = leader > server
+  const space = isAbove ? row.above : row.below
   const index = findNextIndexPosition(layout, peer)
   const center = centerOf(cellBox(layout, space, index))
   const opacity = row.emphasis * columnOpacity(columns, index)
   const height = Math.min(MARKER_EM.max * fontSize, space.height)
   const place = boxAt(center, { width: 0, height: space.height })
   return [
-    { ...nextIndexMarker(center, leader > server ? -height : height), opacity },
+    { ...nextIndexMarker(center, isAbove ? -height : height), opacity },
     ...textBeside(['nextIndex'], place, options, { fontSize, style: 'note', opacity }),
   ]
 }
 
+/** Builds one follower's nextIndex and matchIndex markers, below its row. */
 function buildPeerMarkers(layout: LogsLayout, peer: PeerViewModel): Shape[] {
   const { columns, frame, fontSize } = layout
   const { below } = rowOf(layout, peer.id)
@@ -158,6 +187,8 @@ function buildPeerMarkers(layout: LogsLayout, peer: PeerViewModel): Shape[] {
   const height = clamp(2 * below.height - 2, MARKER_EM.min * fontSize, MARKER_EM.max * fontSize)
   const centerAt = (index: number) => centerOf(cellBox(layout, { y: below.y + 1, height }, index))
   const next = findNextIndexPosition(layout, peer)
+  // With pipelining, the triangle is hollow while the leader is still probing for the place where the logs
+  // match.
   const style = frame.settings.pipeline > 0 && peer.mode === 'probe' ? 'probing' : 'next'
   // When the logs fill every column, the index after the last one is marked at the edge.
   const { x, y } = centerAt(next)
@@ -173,7 +204,11 @@ function buildPeerMarkers(layout: LogsLayout, peer: PeerViewModel): Shape[] {
   ]
 }
 
-/** Builds a note in a row that has no visible entries to speak for it, or the gap that a snapshot will fill. */
+/**
+ * Builds the outline of the entries that a snapshot will supply, or else a note for a row that looks empty
+ * because its log is unknown or scrolled out of view. The note is left out if the consistency `check` would
+ * cover it.
+ */
 export function buildRowNote(
   layout: LogsLayout,
   server: ServerViewModel,
@@ -197,7 +232,7 @@ export function buildRowNote(
 
 /** Returns where a follower's nextIndex marker is, as a log index. It glides when a reply moves it. */
 function findNextIndexPosition({ timing, frame }: LogsLayout, { id, nextIndex }: PeerViewModel): number {
-  const change = frame.changes.find((one) => one.name === 'nextIndex' && one.peer === id)
+  const change = frame.changes.find((variable) => variable.name === 'nextIndex' && variable.peer === id)
   const before = typeof change?.before === 'number' ? change.before : nextIndex
   return before === nextIndex
     ? before

@@ -1,3 +1,7 @@
+// Builds the rows of the logs picture, which `RowDrawing` renders. A row has a server's name, its snapshot, a
+// cell for each entry in view, and its state machine. While the latest event is being animated (its
+// *transition*), the facts that it recorded decide which cells fade in, slide in or change their look.
+
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -19,20 +23,27 @@ import { addsEntry } from './stages.ts'
 import { buildStateMachine, type StateMachineBox } from './state-machines.ts'
 import type { Phase } from './timing.ts'
 
-/** The parts of a transition in which an entry appears and turns solid. One that slides in turns solid once it is in place. */
+/**
+ * The parts of a transition in which an entry appears, and in which it turns solid to show that it is
+ * committed. If the same event appends entries, `lateCommit` lets them reach their place first.
+ */
 const PHASES = { appear: [0, 0.5], commit: [0, 0.5], lateCommit: [0.7, 1] } as const satisfies Record<
   string,
   Phase
 >
 /** The space between a name's button and the first entry, in CSS pixels. */
 const NAME_GAP_PX = 6
-/** In ems of small text: the least distance between rows whose names do not touch, and the width of an outline. */
+/** The least distance between rows whose names do not touch, in ems of small text. */
 const MIN_TEXT_PITCH_EM = 0.95
+/** The width of the outline around an entry, in ems of small text. */
 const OUTLINE_WIDTH_EM = 0.2
-/** Any closer, and the entries' own borders would cover the outline. */
+/** The least distance from an outline to its entries. Any closer, and their borders would cover it. */
 const MIN_OUTLINE_GAP_PX = 1
 
-/** Why an entry is outlined: the text points to it, the other run lacks it, or it is part of a violation. */
+/**
+ * Why an entry is outlined: a caption or lesson points to it, the run that is shown alongside lacks it, or it
+ * is part of a safety violation.
+ */
 export type CellOutline = 'highlighted' | 'different' | 'violation' | null
 
 /** An entry in a server's log. */
@@ -43,8 +54,12 @@ export interface LogCell {
   readonly look: EntryLook
   /** How the entry looked before the last event, while that look fades. */
   readonly previous: { readonly look: EntryLook; readonly opacity: number } | null
-  /** `doomed` means that a message in flight will erase it, and `unknown` that a trace lacks the commitIndex. */
+  /**
+   * `open` means not known to be committed, `doomed` that a message in flight will erase the entry, and
+   * `unknown` that an imported trace lacks the commitIndex.
+   */
   readonly status: 'committed' | 'open' | 'unknown' | 'doomed'
+  /** Whether the entry is on disk. */
   readonly isWritten: boolean
   /** Whether the server's snapshot also covers the entry. */
   readonly isRetained: boolean
@@ -59,9 +74,9 @@ export interface SnapshotCell {
   readonly box: Box
   readonly opacity: number
   readonly outline: CellOutline
-  /** False while its state is still on its way from the state machine. */
+  /** False while the copy of the state is still moving from the state machine into a new snapshot. */
   readonly hasState: boolean
-  /** From 0 to 1. It is 1 just after its state was saved or loaded. */
+  /** How strongly the state is highlighted, from 0 to 1. It is 1 just after the state was saved or loaded. */
   readonly highlight: number
 }
 
@@ -69,28 +84,30 @@ export interface SnapshotCell {
 export interface LogRow {
   readonly server: ServerViewModel
   readonly membership: MembershipStatus
-  /** Whether it wears a crown. */
+  /** Whether the name has a leader's crown. */
   readonly isLeader: boolean
   readonly isSelected: boolean
   readonly isInViolation: boolean
   /** What a leader tracks about this server, if the markers for that are shown. */
   readonly peer: PeerViewModel | null
   readonly nameBox: Box
-  /** Set if the name stands in for a ring that is omitted: whether it tells the server's role, and its term. */
+  /** Set if a lesson hides the ring of servers. The name is then a disc, which can show the role and term. */
   readonly disc: { readonly hasRole: boolean; readonly hasTerm: boolean } | null
   readonly opacity: number
-  /** False if the row has given so much room to a repair that only the colors of its entries are drawn. */
+  /** False if a repair has squeezed the row so much that only the colors of its entries are drawn. */
   readonly hasText: boolean
   /** How far an outline can be from its entries without touching one in the next row, in CSS pixels. */
   readonly maxOutlineGap: number
   readonly snapshot: SnapshotCell | null
   readonly cells: readonly LogCell[]
-  /** The places of the entries that the log is too short to have, if they are highlighted or part of a violation. */
+  /** The places beyond the end of the log that are highlighted or part of a violation. */
   readonly missing: readonly { readonly box: Box; readonly isViolation: boolean }[]
   readonly machine: StateMachineBox | null
 }
 
-/** Builds the row of every server. */
+/**
+ * Builds the row of every server. `isSkipped` says which entries a state machine skipped instead of applying.
+ */
 export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
   const { frame, options, columns, timing, minFontSize } = layout
   const leaders = listLeaders(frame.servers)
@@ -138,7 +155,7 @@ function listMissingEntries(layout: LogsLayout, { id, lastIndex }: ServerViewMod
     }))
 }
 
-/** @param context.changes What the server reported in the last event. */
+/** @param context.changes The facts that the server reported in the last event. */
 function buildCell(
   layout: LogsLayout,
   server: ServerViewModel,
@@ -154,7 +171,9 @@ function buildCell(
       (isLeaderAppend(fact) && fact.index === index),
   )
   const { band, opacity } = placeArrival(layout, server.id, addition)
-  // In a comparison, an outline means that the other run lacks the entry.
+  // When playback shows a command or a repair in stages, the entries that the current stage adds are
+  // outlined. That is left out when two runs are compared, where an outline means that the other run lacks
+  // the entry.
   const isNewInStage =
     layout.options.comparison === undefined &&
     layout.timing.stages.some((stage) => stage.opacity > 1 / 2 && addsEntry(stage, server.id, index))
@@ -174,7 +193,7 @@ function buildCell(
   }
 }
 
-/** Returns how an entry of a server's log is drawn: hollow until it is on disk, and solid once known to be committed. */
+/** Returns how an entry is drawn: hollow until it is on disk, and solid once known to be committed. */
 export function getEntryLook(server: ServerViewModel, index: number): EntryLook {
   if (index > getLastIndexOnDisk(server)) return 'unwritten'
   return index <= server.commitIndex ? 'committed' : 'stored'
@@ -182,13 +201,14 @@ export function getEntryLook(server: ServerViewModel, index: number): EntryLook 
 
 function getStatus({ commitIndex, pendingTruncationIndex, unknown }: ServerViewModel, index: number) {
   if (index <= commitIndex) return 'committed'
-  if (index >= (pendingTruncationIndex ?? Infinity)) return 'doomed'
+  if (pendingTruncationIndex !== null && index >= pendingTruncationIndex) return 'doomed'
   return unknown?.includes('commit') ? 'unknown' : 'open'
 }
 
 /**
- * Returns where to draw what a fact adds to a log, and how opaque. What the followed repair brings slides from its lane
- * into the row. Anything else fades in where it belongs.
+ * Returns the strip in which to draw the entries or snapshot that `record` adds to a log, and their opacity.
+ * During the repair in focus, they slide into the row from the lane beside it, where the request waited.
+ * Otherwise, they fade in. Without a `record`, they are simply in the row.
  */
 function placeArrival(
   layout: LogsLayout,
@@ -199,41 +219,53 @@ function placeArrival(
   const [followed] = repairs
   const row = rowOf(layout, server)
   if (record === undefined) return { band: row, opacity: 1 }
-  const push = timing.transitionOf(record, PUSH_PHASE)
+  const pushProgress = timing.transitionOf(record, PUSH_PHASE)
   const isReplacing = layout.erasures.some((erasure) => erasure.record.event === record.event)
-  if (followed?.server === server && followed.steps.includes(record)) {
+  if (followed?.server === server && followed.facts.includes(record)) {
     const lane = laneOf(layout, followed)
-    // The lane closes behind entries that replace others, and they must not shrink with it.
-    const height = isReplacing && push < 1 ? Math.min(row.height, lane.height / (1 - push)) : lane.height
-    return { band: lerpBand({ y: lane.y + (lane.height - height) / 2, height }, row, push), opacity: 1 }
+    // If the entries replace others, the lane closes as they leave it. Dividing undoes that shrinking.
+    const height =
+      isReplacing && pushProgress < 1 ? Math.min(row.height, lane.height / (1 - pushProgress)) : lane.height
+    return {
+      band: lerpBand({ y: lane.y + (lane.height - height) / 2, height }, row, pushProgress),
+      opacity: 1,
+    }
   }
-  return { band: row, opacity: isReplacing ? push : timing.transitionOf(record, PHASES.appear) }
+  return { band: row, opacity: isReplacing ? pushProgress : timing.transitionOf(record, PHASES.appear) }
 }
 
+/**
+ * Returns the look that is fading from an entry which the last event committed, or whose commitment a crash
+ * made the server forget. Returns `null` for any other entry.
+ */
 function findPreviousLook({ timing, frame }: LogsLayout, index: number, changes: readonly FactRecord[]) {
   const fading = (look: EntryLook, progress: number) =>
     progress < 1 ? { look, opacity: 1 - progress } : null
+  // In a repair's separate `apply` stage, the appended entries are already in place.
   const hasAppended =
     timing.stages[0]?.kind !== 'apply' && changes.some(({ fact }) => fact.kind === 'EntriesAppended')
   for (const record of changes) {
     const { fact } = record
     if (fact.kind === 'ServerCrashed' && index <= findForgottenCommitIndex(frame, fact.server))
       return fading('committed', timing.transitionOf(record))
-    if (
-      (fact.kind === 'Committed' || fact.kind === 'CommitLearned') &&
-      index >= fact.first &&
-      index <= fact.last
-    )
+    const isCommit = fact.kind === 'Committed' || fact.kind === 'CommitLearned'
+    if (isCommit && index >= fact.first && index <= fact.last)
       return fading('stored', timing.transitionOf(record, hasAppended ? PHASES.lateCommit : PHASES.commit))
   }
   return null
 }
 
+/**
+ * Returns the commitIndex that a server had before it crashed in the last event, or 0 if that did not change.
+ */
 function findForgottenCommitIndex({ changes }: Frame, id: number): number {
   const change = changes.find(({ server, name }) => server === id && name === 'commitIndex')
   return typeof change?.before === 'number' ? change.before : 0
 }
 
+/**
+ * Returns the outline of a cell or snapshot in a server's row. `covers` says which log indexes it stands for.
+ */
 function findOutline(
   { frame, options, timing: { subject } }: LogsLayout,
   id: number,
@@ -257,16 +289,17 @@ function buildSnapshotCell(
   if (snapshot === null) return null
   const last = snapshot.lastCompactedIndex
   const change = findSnapshotChange(layout, id)
-  const record = changes.find((one) => one === change)
+  // Only a snapshot that the last event took or installed is still moving.
+  const record = changes.find((candidate) => candidate === change)
   const { band, opacity } = placeArrival(
     layout,
     id,
     record?.fact.kind === 'SnapshotInstalled' ? record : undefined,
   )
   // A new snapshot grows over the entries that it replaces.
-  const folded = record?.fact.kind === 'SnapshotTaken' ? (record.fact.removed?.length ?? 0) : 0
+  const compactedCount = record?.fact.kind === 'SnapshotTaken' ? (record.fact.removed?.length ?? 0) : 0
   const growth = record === undefined ? 1 : layout.timing.transitionOf(record, FOLD_PHASE)
-  const box = prefixBox(layout, band, last - folded * (1 - growth))
+  const box = prefixBox(layout, band, last - compactedCount * (1 - growth))
   const outline = findOutline(layout, id, (index) => index <= last)
   if (box === null) return null
   return { snapshot, box, opacity, outline, ...measureSnapshotState(layout, change) }

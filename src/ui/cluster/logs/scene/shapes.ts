@@ -1,4 +1,6 @@
-// The shapes that the logs are drawn with, apart from the rows themselves. All sizes are in CSS pixels.
+// The drawing primitives of the logs picture, such as entries, text, rectangles and paths, with functions
+// that build and place them. A shape is plain data, which `ShapeDrawing` renders as SVG. The close-ups in
+// lessons use the same shapes. All sizes are in CSS pixels.
 
 import type { EntryPayload } from '#core/raft/model/commands.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
@@ -24,20 +26,20 @@ export interface EntryShape extends Placed {
   readonly index: number
   readonly term: number
   readonly label: string
-  /** False leaves out the term, if there is a command to show instead. */
+  /** If false, an entry that has a label shows the label without its term. */
   readonly hasTerm?: boolean
   /** Raises the picture's smallest font size for this shape. */
   readonly minFontSize?: number
 }
 
-/** One line of text. Its box is an estimate, so `align` says which edge it keeps to. */
+/** One line of text. The width of its box is an estimate, so `align` says which edge or middle is exact. */
 export interface TextShape extends Placed {
   readonly kind: 'text'
   readonly text: string
   readonly fontSize: number
   readonly align: keyof typeof ALIGNMENTS
   readonly style: 'title' | 'note' | 'strong' | 'granted' | 'warning' | 'loss' | 'inverse' | 'focus'
-  /** The term whose color it has. Otherwise, its style decides. */
+  /** The term whose color the text takes. Without one, `style` decides the color. */
   readonly term?: number | undefined
   /** Draws the name of a configuration, such as `C_old`, with a subscript. */
   readonly hasSubscript?: boolean
@@ -51,7 +53,7 @@ export interface LabelShape extends Placed {
   readonly fontSize: number
 }
 
-/** The name at the start of a log. A leader's crown follows its box. */
+/** The server's name at the start of a log. A leader's crown is drawn after the box. */
 export interface NameShape extends Placed {
   readonly kind: 'name'
   readonly text: string
@@ -62,11 +64,14 @@ export interface NameShape extends Placed {
   readonly fontSize: number
   readonly noteFontSize: number
   readonly style?: 'down' | 'violation' | undefined
-  /** Puts the text in a disc as on the ring, which is as wide as the box. The crown is then above it, and the notes follow it. */
+  /**
+   * Draws the name in a disc as wide as the box, as on the ring of servers. The crown is then above the disc,
+   * and the notes come after it.
+   */
   readonly disc?: NameDisc | undefined
 }
 
-/** A server as its disc shows it: the role is its shape, and the term its color. */
+/** How a server's disc looks: the role decides its shape, and the term its color. */
 export interface NameDisc {
   readonly role: ServerViewModel['role'] | 'down'
   readonly term: number
@@ -78,7 +83,7 @@ export const discOf = ({ role, state, currentTerm }: ServerViewModel): NameDisc 
   term: currentTerm,
 })
 
-/** A rounded rectangle. */
+/** A rounded rectangle. Its `style` is a CSS class, and `term` gives it the color of that term. */
 interface RectShape extends Placed {
   readonly kind: 'rect'
   readonly style:
@@ -101,7 +106,7 @@ interface RectShape extends Placed {
   readonly term?: number | undefined
 }
 
-/** A line or a small marker, given as SVG path data. */
+/** A line or a small marker, given as SVG path data. Its `style` is a CSS class. */
 interface PathShape {
   readonly kind: 'path'
   readonly style: 'route' | 'guide' | 'arrow' | 'next' | 'probing' | 'matched' | 'tie' | 'pointer' | 'disk'
@@ -121,6 +126,7 @@ export interface SnapshotShape extends Placed, Pick<SnapshotViewModel, 'lastIncl
 interface TallyShape extends Placed {
   readonly kind: 'tally'
   readonly tally: Tally
+  /** The distance from one dot to the next. */
   readonly pitch: number
 }
 
@@ -128,18 +134,24 @@ interface TallyShape extends Placed {
 export type Shape =
   EntryShape | TextShape | LabelShape | NameShape | RectShape | PathShape | SnapshotShape | TallyShape
 
-/** Returns the text of a log entry, such as `x←3` or `S1–5`. Without room for that, only a configuration is marked. */
-export function formatEntryLabel(payload: EntryPayload, hasRoom = true): string {
-  if (payload.kind !== 'Configuration') return hasRoom ? formatEntryPayload(payload) : ''
-  return hasRoom ? formatConfigurationLabel(payload.configuration) : 'cfg'
+/**
+ * Returns the text of a log entry, such as `x←3` or `S1–5`. Without `hasSpace`, a configuration entry gets
+ * `cfg` and any other entry an empty string.
+ */
+export function formatEntryLabel(payload: EntryPayload, hasSpace = true): string {
+  if (payload.kind !== 'Configuration') return hasSpace ? formatEntryPayload(payload) : ''
+  return hasSpace ? formatConfigurationLabel(payload.configuration) : 'cfg'
 }
 
 /** Builds the shape of a log entry. */
 export function entryShape(
   { index, term, command }: LogEntry,
-  { hasLabel = true, ...rest }: Pick<EntryShape, 'box' | 'look'> & { opacity?: number; hasLabel?: boolean },
+  {
+    hasLabel = true,
+    ...placement
+  }: Pick<EntryShape, 'box' | 'look'> & { opacity?: number; hasLabel?: boolean },
 ): EntryShape {
-  return { kind: 'entry', index, term, label: formatEntryLabel(command, hasLabel), opacity: 1, ...rest }
+  return { kind: 'entry', index, term, label: formatEntryLabel(command, hasLabel), opacity: 1, ...placement }
 }
 
 /** Builds the shape of a server's snapshot. */
@@ -153,7 +165,7 @@ export function tallyShape(tally: Tally, anchor: Anchor, pitch: number, opacity 
   return { kind: 'tally', tally, pitch, box: boxAt(anchor, measureTally(tally, pitch)), opacity }
 }
 
-/** Builds the dotted outline of a place in a log that holds no entry. */
+/** Builds the dotted outline of a place in a log that has no entry. Term 0 stands for no term. */
 export const expectedShape = (box: Box, index: number, opacity: number): EntryShape => ({
   kind: 'entry',
   look: 'expected',
@@ -185,7 +197,7 @@ export const pathShape = (style: PathShape['style'], d: string, paint?: Paint): 
   ...paint,
 })
 
-/** Where to put something: `y` is its middle, and so is `x`, unless `align` makes that its left or right edge. */
+/** Where to put something. The point is its middle, unless `align` makes `x` its left or right edge. */
 export interface Anchor extends Point {
   readonly align?: 'left' | 'right'
 }
@@ -227,7 +239,10 @@ export function labelShape(text: string, anchor: Anchor, style: LabelStyle): Lab
 
 type LabelStyle = Pick<LabelShape, 'fontSize' | 'tone'> & { readonly opacity?: number }
 
-/** Builds the first of `texts` that is at most `maxWidth` wide, at the style's size or as little as `minFontSize`. */
+/**
+ * Builds the first of `texts` that fits into `maxWidth`, shrinking its font as far as `minFontSize`. Returns
+ * a list with that one shape, or an empty list if no text fits.
+ */
 export function fitText(
   texts: readonly string[],
   anchor: Anchor,
@@ -264,7 +279,10 @@ export function anchorsBeside(box: Box, fontSize: number): [left: Anchor, right:
   ]
 }
 
-/** Places the first of `texts` that fits in the scene, on the left of a box or else on its right. None may fit. */
+/**
+ * Places the first of `texts` that fits in the picture, on the left of a box or else on its right. Returns a
+ * list with that one shape, or an empty list if no text fits or the box is lower than the text.
+ */
 export function textBeside(
   texts: readonly string[],
   box: Box,
@@ -278,9 +296,13 @@ export function textBeside(
     .slice(0, 1)
 }
 
-/** Moves a shape as little as possible so that it lies within a scene of the given size. */
+/** The space that `keepInside` leaves at each edge of the picture. */
+export const EDGE_MARGIN_PX = 1
+
+/** Moves a shape as little as possible so that it lies within a picture of the given size. */
 export function keepInside<S extends Placed>(shape: S, { width, height }: Size): S {
   const { box } = shape
-  const x = clamp(box.x, 1, width - box.width - 1)
-  return { ...shape, box: { ...box, x, y: clamp(box.y, 1, height - box.height - 1) } }
+  const x = clamp(box.x, EDGE_MARGIN_PX, width - box.width - EDGE_MARGIN_PX)
+  const y = clamp(box.y, EDGE_MARGIN_PX, height - box.height - EDGE_MARGIN_PX)
+  return { ...shape, box: { ...box, x, y } }
 }

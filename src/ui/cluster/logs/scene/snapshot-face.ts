@@ -1,3 +1,6 @@
+// Lays out the text on a snapshot's block in the logs picture: a title such as “snapshot of entries 1–8”, and
+// a small copy of the state that those entries produced (§7). Both shorten or disappear as the block shrinks.
+
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'
@@ -7,10 +10,11 @@ import type { TextShape } from './shapes.ts'
 import { boxAt, textShape } from './shapes.ts'
 import { listStoreAbbreviations } from './state-machines.ts'
 
-/** What a snapshot's block says: which entries it replaces, and the state that they produced (§7). */
+/** The contents of a snapshot's block, in coordinates relative to its top left corner. */
 export interface SnapshotFace {
+  /** `null` if not even the shortest title fits. */
   readonly title: TextShape | null
-  /** A small copy of the state machine, or `null` if it is empty or there is no room. */
+  /** A small copy of the state machine, or `null` if it is empty or does not fit. */
   readonly state: { readonly box: Box; readonly text: TextShape } | null
 }
 
@@ -24,10 +28,12 @@ const BLOCK_EM = { width: 14, height: 4.2 } as const
 const MIN_HEIGHT_EM = { oneLine: 0.9, twoLines: 2.3 } as const
 /** The title's share of the height if the state is below it, and its least share of the width otherwise. */
 const TITLE_SHARE = { height: 0.44, width: 0.4 } as const
-/** The space between a block's edge and its contents, in CSS pixels. */
-const PADDING = 4
+/** The space between a block's edge and its contents. */
+const PADDING_PX = 4
 
-/** Lays out the face of a block whose top left corner is at the origin. The state is below or beside the title. */
+/**
+ * Lays out a block of the given size. If the title and the state do not both fit, the title is shown alone.
+ */
 export function layOutSnapshotFace(
   { lastIncludedIndex: index, store }: Contents,
   { width, height }: Size,
@@ -46,41 +52,46 @@ export function layOutSnapshotFace(
     t('snapshot'),
   ]
   const placeTitle = (area: Box, texts: readonly string[]) => {
-    const text = texts.find((one) => estimateLabelWidth(one, fontSize) <= area.width)
+    const text = texts.find((candidate) => estimateLabelWidth(candidate, fontSize) <= area.width)
     return text === undefined ? null : textShape(text, centerOf(area), { fontSize, style: 'inverse' })
   }
-  const whole = { x: PADDING, y: 0, width: width - 2 * PADDING, height }
-  const titleWidth = Math.max(
-    TITLE_SHARE.width * whole.width,
-    estimateLabelWidth(t('snapshot'), fontSize) + PADDING,
-  )
-  const titleHeight = TITLE_SHARE.height * height
-  const [titleArea, stateArea] =
-    height >= MIN_HEIGHT_EM.twoLines * fontSize + PADDING
-      ? [
-          { ...whole, y: 1, height: titleHeight },
-          { ...whole, y: titleHeight, height: height - titleHeight - PADDING },
-        ]
-      : [
-          { ...whole, width: titleWidth },
-          {
-            x: PADDING + titleWidth,
-            y: PADDING / 2,
-            width: whole.width - titleWidth,
-            height: height - PADDING,
-          },
-        ]
-  const [title, state] = [placeTitle(titleArea, titles), placeState(store, stateArea, fontSize)]
-  return title !== null && state !== null
-    ? { title, state }
-    : { title: placeTitle(whole, [...titles, `…${range.index}`]), state: null }
+  const fullArea = { x: PADDING_PX, y: 0, width: width - 2 * PADDING_PX, height }
+  const { titleArea, stateArea } = divideBlock(fullArea, fontSize)
+  const title = placeTitle(titleArea, titles)
+  const state = placeState(store, stateArea, fontSize)
+  if (title !== null && state !== null) return { title, state }
+  return { title: placeTitle(fullArea, [...titles, `…${range.index}`]), state: null }
 }
 
+/** Puts the state below the title if the block is high enough, and otherwise beside it. */
+function divideBlock(area: Box, fontSize: number): { titleArea: Box; stateArea: Box } {
+  const { x, width, height } = area
+  if (height >= MIN_HEIGHT_EM.twoLines * fontSize + PADDING_PX) {
+    const titleHeight = TITLE_SHARE.height * height
+    return {
+      titleArea: { ...area, y: 1, height: titleHeight },
+      stateArea: { ...area, y: titleHeight, height: height - titleHeight - PADDING_PX },
+    }
+  }
+  const shortTitleWidth = estimateLabelWidth(t('snapshot'), fontSize) + PADDING_PX
+  const titleWidth = Math.max(TITLE_SHARE.width * width, shortTitleWidth)
+  return {
+    titleArea: { ...area, width: titleWidth },
+    stateArea: {
+      x: x + titleWidth,
+      y: PADDING_PX / 2,
+      width: width - titleWidth,
+      height: height - PADDING_PX,
+    },
+  }
+}
+
+/** Centers as much of the key-value store as fits on one line in `area`. Returns `null` if nothing fits. */
 function placeState(store: Contents['store'], area: Box, fontSize: number): SnapshotFace['state'] {
   if (area.height < fontSize) return null
   const text = listStoreAbbreviations(store)
     .map((items) => items.join(', '))
-    .find((one) => estimateLabelWidth(one, fontSize) + PADDING <= area.width)
+    .find((candidate) => estimateLabelWidth(candidate, fontSize) + PADDING_PX <= area.width)
   if (text === undefined) return null
   const anchor = centerOf(area)
   const width = Math.min(area.width, estimateLabelWidth(text, fontSize) + fontSize)

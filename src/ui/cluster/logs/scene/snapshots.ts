@@ -1,5 +1,7 @@
-// Snapshots (§7). A server folds the start of its log into one block that holds the state which those entries
-// produced. A follower that needs entries which the leader has discarded receives a copy of that block instead.
+// Animates snapshots (§7) in the logs picture. A server folds the start of its log into one block, which
+// shows the state that those entries produced. A follower that needs entries which the leader has discarded
+// receives a copy of that block instead. The copy moves into the *lane*, a strip beside the row of the
+// follower whose log repair is in focus. A *transition* is the short animation that shows an event's change.
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -38,21 +40,26 @@ import type { Phase } from './timing.ts'
 export const FOLD_PHASE: Phase = [0, 0.7]
 /** The part of that transition in which the copy of the state appears. */
 const STATE_APPEAR_PHASE: Phase = [0, 0.2]
-/** The parts of its flight in which a snapshot appears over the leader's, and moves to the follower's lane. */
+/**
+ * The parts of its flight in which a snapshot's copy appears over the leader's row, and moves to the lane.
+ */
 const COPY_PHASES = { appear: [0, 0.1], move: [0, 0.85] } as const satisfies Record<string, Phase>
-/** The height of the bar that shows the chunks of a transfer that is not followed, in CSS pixels. */
+/** The height of the progress bar for a transfer to a follower that is not in focus, and so has no lane. */
 const THIN_BAR_PX = 3
 /** The distance between two lines of notes, in ems. */
 const LINE_HEIGHT_EM = 1.2
 
-/** Finds the latest fact in which a server took or installed a snapshot. */
+/** Finds the latest record of a server taking or installing a snapshot. */
 export const findSnapshotChange = ({ timing }: LogsLayout, server: number): FactRecord | undefined =>
   timing.facts.findLast(
     ({ fact }) =>
       (fact.kind === 'SnapshotTaken' || fact.kind === 'SnapshotInstalled') && fact.server === server,
   )
 
-/** How the state in a snapshot is shown. It is highlighted like the state machine that it came from or goes to. */
+/**
+ * Returns whether a snapshot's block shows its state yet, and how strongly that is highlighted, from 0 to 1.
+ * The highlight lasts as long as that of a changed state machine. `change` comes from `findSnapshotChange`.
+ */
 export function measureSnapshotState({ timing }: LogsLayout, change: FactRecord | undefined) {
   if (change === undefined) return { hasState: true, highlight: 0 }
   const isTaken = change.fact.kind === 'SnapshotTaken'
@@ -60,32 +67,32 @@ export function measureSnapshotState({ timing }: LogsLayout, change: FactRecord 
   return { hasState: !isTaken || timing.transitionOf(change) === 1, highlight }
 }
 
-/** Builds what moves while a server takes or installs a snapshot: the entries that it replaces, and its state. */
+/** Builds what moves while a server takes or installs a snapshot: the replaced entries and the state. */
 export function buildCompaction(layout: LogsLayout, { id, snapshot }: ServerViewModel): Shape[] {
   const { columns, timing } = layout
   if (snapshot === null) return []
   const record = findSnapshotChange(layout, id)
   if (record === undefined || timing.transitionOf(record) === 1) return []
-  const removed = (('removed' in record.fact && record.fact.removed) || []).filter(
-    ({ index }) => index <= snapshot.lastIncludedIndex,
-  )
+  const removedEntries = 'removed' in record.fact ? (record.fact.removed ?? []) : []
+  const replaced = removedEntries.filter(({ index }) => index <= snapshot.lastIncludedIndex)
   const isTaken = record.fact.kind === 'SnapshotTaken'
   const progress = timing.transitionOf(record, isTaken ? FOLD_PHASE : PUSH_PHASE)
-  const entries = removed.map((entry, i) => {
-    // The block grows from the left, and each entry folds up as the block reaches it.
-    const folded = isTaken ? clamp(progress * removed.length - i, 0, 1) : 0
+  const entries = replaced.map((entry, i) => {
+    // A new snapshot grows from the left, and each entry folds up as the block reaches it. Under an installed
+    // snapshot, the entries only fade.
+    const foldedFraction = isTaken ? clamp(progress * replaced.length - i, 0, 1) : 0
     const cell = cellBox(layout, rowOf(layout, id), entry.index)
     return entryShape(entry, {
       look: isTaken ? 'committed' : 'stored',
-      box: { ...cell, x: cell.x + folded * cell.width, width: (1 - folded) * cell.width },
-      opacity: columnOpacity(columns, entry.index) * (1 - (isTaken ? folded : progress)),
+      box: { ...cell, x: cell.x + foldedFraction * cell.width, width: (1 - foldedFraction) * cell.width },
+      opacity: columnOpacity(columns, entry.index) * (1 - (isTaken ? foldedFraction : progress)),
       hasLabel: columns.hasLabels,
     })
   })
   return isTaken ? [...entries, ...buildSavedState(layout, id, snapshot, record)] : entries
 }
 
-/** A copy of the state machine, on its way into the new snapshot. */
+/** Builds the copy of the state that moves from the state machine into a new snapshot. */
 function buildSavedState(
   layout: LogsLayout,
   id: number,
@@ -103,7 +110,9 @@ function buildSavedState(
   return [rectShape('changed', box, { opacity }), ...(label.box.width <= box.width ? [label] : [])]
 }
 
-/** Builds a copy of the leader's snapshot, or one chunk of it, on its way from the leader's row to the lane. */
+/**
+ * Builds a copy of the leader's snapshot, or one chunk of it, as it moves from the leader's row to the lane.
+ */
 export function buildSnapshotCopy(
   layout: LogsLayout,
   repair: Repair,
@@ -114,12 +123,14 @@ export function buildSnapshotCopy(
     prefixBox(layout, band, lastIncludedIndex),
   )
   if (!from || !to) return []
-  const whole = lerpBox(from, to, layout.timing.flightOf(flight, COPY_PHASES.move))
+  const snapshotBox = lerpBox(from, to, layout.timing.flightOf(flight, COPY_PHASES.move))
   const opacity = layout.timing.flightOf(flight, COPY_PHASES.appear)
-  const isWhole = offset === 0 && done
-  const box = isWhole ? whole : sliceBox(whole, offset / snapshot.bytes, (offset + bytes) / snapshot.bytes)
+  const isSingleChunk = offset === 0 && done
+  const box = isSingleChunk
+    ? snapshotBox
+    : sliceBox(snapshotBox, offset / snapshot.bytes, (offset + bytes) / snapshot.bytes)
   const halo: Shape = rectShape('halo', inflate(box, 2), { opacity })
-  if (!isWhole) return [halo, rectShape('committed', box, { term, opacity })]
+  if (!isSingleChunk) return [halo, rectShape('committed', box, { term, opacity })]
   return [halo, { kind: 'snapshot', box, lastIncludedIndex, store: [...snapshot.store], term, opacity }]
 }
 
@@ -141,6 +152,10 @@ interface Transfer {
   readonly opacity: number
 }
 
+/**
+ * Returns the transfer that a server is receiving in chunks, or else the one whose first message is in
+ * flight.
+ */
 function findTransfer(
   { timing }: LogsLayout,
   { incoming }: ServerViewModel,
@@ -155,8 +170,9 @@ function findTransfer(
 }
 
 /**
- * Builds what explains a transfer: the chunks received so far and, for the followed server, the reason for it. The
- * reason shares its lane with the consistency check, so it appears as the verdict in `checkShapes` fades.
+ * Builds a progress bar for a transfer in chunks and, for the follower in focus, notes that explain the
+ * transfer. The notes share the lane with the failed consistency check, so they appear as the label in
+ * `checkShapes` fades.
  */
 export function buildSnapshotTransfer(
   layout: LogsLayout,
@@ -174,6 +190,8 @@ export function buildSnapshotTransfer(
   const box = prefixBox(layout, band, lastIncludedIndex) ?? { ...cellBox(layout, band, 1), x: columns.left }
   const source = frame.servers.find(({ snapshot }) => snapshot?.lastIncludedIndex === lastIncludedIndex)
   const paint = { opacity, term: source?.snapshot?.lastIncludedTerm }
+  // The progress bar borrows the looks of entries: pale for the whole snapshot, and solid for what has
+  // arrived.
   const chunks: Shape[] = [
     rectShape('stored', box, paint),
     rectShape('committed', sliceBox(box, 0, received / Math.max(1, bytes)), paint),
@@ -186,7 +204,9 @@ export function buildSnapshotTransfer(
   return [...(isChunked ? chunks : []), ...notes]
 }
 
-/** Says beside the lane why the leader sends a snapshot and how much has arrived, as far as there is room. */
+/**
+ * Says beside the lane why the leader sends a snapshot and how much has arrived, as far as there is space.
+ */
 function describeTransfer(
   layout: LogsLayout,
   repair: Repair,
@@ -202,13 +222,14 @@ function describeTransfer(
     .filter((text) => text !== undefined)
     .slice(0, Math.floor(box.height / (LINE_HEIGHT_EM * fontSize)))
   return lines.map((text, i) => {
-    const y = centerOf(box).y + (i - (lines.length - 1) / 2) * LINE_HEIGHT_EM * fontSize
+    const linesFromMiddle = i - (lines.length - 1) / 2
+    const y = centerOf(box).y + linesFromMiddle * LINE_HEIGHT_EM * fontSize
     const style = text === reason ? 'strong' : 'note'
     return textShape(text, { x, y, align: 'left' }, { fontSize, style, opacity })
   })
 }
 
-/** Returns the ways to say which of the entries that a follower lacks its leader has discarded, longest first. */
+/** Returns wordings for which entries the follower lacks and the leader has discarded, longest first. */
 function listReasons({ frame }: LogsLayout, repair: Repair): string[] {
   const first = (frame.servers[repair.server - 1]?.lastIndex ?? 0) + 1
   const last = frame.servers[repair.leader - 1]?.snapshot?.lastCompactedIndex ?? 0
@@ -228,7 +249,7 @@ function listReasons({ frame }: LogsLayout, repair: Repair): string[] {
   ]
 }
 
-/** Outlines the entries that the followed server lacks and that a snapshot is about to stand in for. */
+/** Outlines the entries that the follower in focus lacks, and that the snapshot being sent to it covers. */
 export function buildSnapshotGap(layout: LogsLayout, server: ServerViewModel): Shape[] {
   const { columns, repairs, fontSize, minFontSize } = layout
   const [repair] = repairs

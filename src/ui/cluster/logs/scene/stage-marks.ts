@@ -1,5 +1,7 @@
-// The marks of a repair that is told in stages (§5.3). Each stage has one, and it is drawn within the rows, so that the
-// rows keep their places and their size from the first stage to the last.
+// Draws a log repair (§5.3) that playback shows in stages. A stage is one rule's share of the repair, with
+// its own caption: the rejection, backing up nextIndex, the match, the deletion, the copying or the applying.
+// Each gets some shapes and a short note. The shapes lie within the rows, so that the rows keep their places
+// and their size from the first stage to the last.
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'
@@ -36,24 +38,29 @@ import type { RepairStageInView } from './stages.ts'
 
 /** The height of the nextIndex marker in ems, and the most of its row's height that it may cover. */
 const MARKER = { em: 0.9, maxOverlap: 0.2 } as const
+/** The arrow to a state machine is assumed to fit if this many columns follow the applied entry. */
+const APPLY_ARROW_COLUMNS = 2
 
-/** What a stage draws, and the ways to say it in a few words, longest first. */
+/** What a stage draws, and the wordings of its note, longest first. */
 interface StageMark {
   readonly shapes: readonly Shape[]
   readonly texts: readonly string[]
+  /** If set, the note is a pill with a check mark or a cross, instead of plain text. */
   readonly tone?: LabelTone
 }
 
-/** Builds the marks of the repair stage that the caption tells, and of the one before while that fades. */
+/** Builds the shapes and note of the current stage, and the shapes of the previous stage while they fade. */
 export function buildStageMarks(layout: LogsLayout): Shape[] {
   return layout.timing.repairStages.flatMap((stage, i) => {
     const { shapes, texts, tone } = buildMark(layout, stage)
     const { opacity } = stage
-    // The words of the stage before would lie where this one changes the log.
-    if (i > 0) return shapes
-    // The words come in the second half of the fade, once a tally has made room.
-    const wordsOpacity = Math.max(0, 2 * opacity - 1)
-    return [...shapes, ...placeWords(layout, stage, texts, { tone, opacity: wordsOpacity })]
+    // The previous stage gets no note, which would lie where the current stage changes the log.
+    const isCurrent = i === 0
+    if (!isCurrent) return shapes
+    // The note may use the line below the rows, so it waits for the first half of the fade, in which the
+    // count of copies on that line fades out.
+    const noteOpacity = Math.max(0, 2 * opacity - 1)
+    return [...shapes, ...placeNote(layout, stage, texts, { tone, opacity: noteOpacity })]
   })
 }
 
@@ -75,7 +82,9 @@ function buildMark(layout: LogsLayout, stage: RepairStageInView): StageMark {
       if (kind === 'match') return buildCommonPrefix(layout, stage)
       return { shapes: [], texts: [t('copied from {leader}', { leader: formatServerName(fact.leader) })] }
     default: {
-      const hasArrow = layout.columns.machines !== null && stage.index + 2 <= layout.columns.last
+      // In the `apply` stage, the arrow to the state machine makes a note unnecessary.
+      const { machines, last } = layout.columns
+      const hasArrow = machines !== null && stage.index + APPLY_ARROW_COLUMNS <= last
       return { shapes: [], texts: hasArrow ? [] : [t('committed and applied')] }
     }
   }
@@ -97,7 +106,9 @@ function buildMismatch(layout: LogsLayout, stage: RepairStageInView): StageMark 
   return { shapes, texts: describeCheck(check), tone: 'refused' }
 }
 
-/** By the Log Matching Property, two logs that share an entry are identical up to it. */
+/**
+ * Outlines both logs up to the entry that matched. By the Log Matching Property, they are identical so far.
+ */
 function buildCommonPrefix(layout: LogsLayout, stage: RepairStageInView): StageMark {
   const { leader, follower, index, opacity } = stage
   const prefixes = [leader, follower].flatMap(
@@ -116,7 +127,7 @@ function buildConnector(layout: LogsLayout, { leader, follower, index, opacity }
   return pathShape('guide', d, { opacity: opacity * columnOpacity(layout.columns, index) })
 }
 
-/** Moves the nextIndex marker along the follower's row. It leaves a trail, and a hollow marker where it was. */
+/** Moves the nextIndex marker along the follower's row, leaving a trail and a hollow marker where it was. */
 function buildBackingUp(
   layout: LogsLayout,
   { record, follower, opacity }: RepairStageInView,
@@ -140,36 +151,53 @@ function buildBackingUp(
   return { shapes, texts: [t('nextIndex back from {from} to {to}', { from, to })] }
 }
 
-/** Strikes deleted entries through where they stood. */
+/**
+ * Builds the entries that a fact deletes, struck through in their old places. Their former look fades on top.
+ */
 function buildStruckEntries(layout: LogsLayout, record: FactRecord, opacity: number): EntryShape[] {
   const { columns, timing } = layout
-  const { server = 0, entries = [] } = findRemoval(record) ?? {}
-  const struck = timing.transitionOf(record)
+  const strikeProgress = timing.transitionOf(record)
+  const removal = findRemoval(record)
+  if (removal === null) return []
+  const { server, entries } = removal
   return entries
     .filter(({ index }) => isInView(columns, index))
     .flatMap((entry) => {
-      const placed = { box: cellBox(layout, rowOf(layout, server), entry.index), hasLabel: columns.hasLabels }
+      const placement = {
+        box: cellBox(layout, rowOf(layout, server), entry.index),
+        hasLabel: columns.hasLabels,
+      }
       const visibility = columnOpacity(columns, entry.index)
-      const erased = entryShape(entry, { ...placed, look: 'erased', opacity: visibility * opacity })
-      const before = entryShape(entry, { ...placed, look: 'stored', opacity: visibility * (1 - struck) })
-      return struck === 1 ? [erased] : [erased, before]
+      const erased = entryShape(entry, { ...placement, look: 'erased', opacity: visibility * opacity })
+      const before = entryShape(entry, {
+        ...placement,
+        look: 'stored',
+        opacity: visibility * (1 - strikeProgress),
+      })
+      return strikeProgress === 1 ? [erased] : [erased, before]
     })
 }
 
-/** In the logs of the other followers, the new entries replace the deleted ones in one transition. */
+/**
+ * Builds the single stage that sums up the repair of another follower than the one being shown in detail. The
+ * new entries replace the deleted ones in one animation.
+ */
 function buildOtherRepair(
   layout: LogsLayout,
   { facts, leader, record, opacity }: RepairStageInView,
 ): StageMark {
-  const shapes = facts.flatMap((one) => {
-    const { lastIndex = 0 } = layout.frame.servers[(findRemoval(one)?.server ?? 0) - 1] ?? {}
-    return buildStruckEntries(layout, one, opacity).filter(
+  const shapes = facts.flatMap((change) => {
+    const removal = findRemoval(change)
+    const follower = removal === null ? undefined : layout.frame.servers[removal.server - 1]
+    const lastIndex = follower?.lastIndex ?? 0
+    // Where a new entry has taken a deleted one's place, only the fading former look is drawn.
+    return buildStruckEntries(layout, change, opacity).filter(
       ({ index, look }) => index > lastIndex || look === 'stored',
     )
   })
   const values = { leader: formatServerName(leader) }
   if (record.fact.kind !== 'EntriesErased') return { shapes, texts: [t('copied from {leader}', values)] }
-  // The new entries cover the deleted ones, so the words name those, if the record has them all.
+  // The new entries cover the deleted ones, so the note lists the deleted commands, if all were recorded.
   const { entries = [] } = findRemoval(record) ?? {}
   const commands = formatList(entries.map(({ command }) => formatEntryLabel(command)))
   const hasAll = entries.length === record.fact.last - record.fact.first + 1
@@ -180,8 +208,11 @@ function buildOtherRepair(
   return { shapes, texts: [...(hasAll ? named : []), t('replaced by {leader}’s', values)] }
 }
 
-/** Puts a stage's words after the follower's entries or, if there is no room there, below the rows in the tally's place. */
-function placeWords(
+/**
+ * Places the longest of a stage's `texts` that fits after the follower's entries, or else on the line below
+ * the rows. Returns an empty list if none fits in either place.
+ */
+function placeNote(
   layout: LogsLayout,
   { kind, follower, index, record }: RepairStageInView,
   texts: readonly string[],
@@ -205,7 +236,7 @@ function placeWords(
     box.height <= row.height + row.above.height + row.below.height
   const inRow = texts.map((text) => build(text, afterEntries)).filter(fitsInRow)
   const x = centerOf(cellBox(layout, row, index)).x
-  // The words for a deletion already name the server.
+  // Below the rows, a note must name its server. The note for a deletion already does.
   const named =
     kind === 'delete'
       ? texts
@@ -213,7 +244,7 @@ function placeWords(
   const belowRows = (tallyY === null ? [] : named.map((text) => build(text, { x, y: tallyY })))
     .filter(({ box }) => box.width < options.width)
     .map((shape) => keepInside(shape, options))
-  // The shortest words for a deletion give no reason, so longer ones below the rows are better.
+  // If only the shortest note for a deletion fits in the row, it gives no reason. Prefer one below the rows.
   const lacksReason = kind === 'delete' && inRow.length === 1
   return (lacksReason ? [...belowRows, ...inRow] : [...inRow, ...belowRows]).slice(0, 1)
 }

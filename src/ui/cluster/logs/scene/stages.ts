@@ -1,4 +1,7 @@
-// What the stages of a command or a repair are about in the logs. See `engine/client/schedule/stages.ts`.
+// Playback can show a command or a log repair (§5.3) one stage at a time. A stage is one rule's share of the
+// work, such as the rejection, the deletion or the copying, and has its own caption. This file works out
+// which servers and entries the logs picture should mark for a stage. `engine/client/schedule/stages.ts`
+// lists the stages.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { ShownStage } from '#engine/client/run/moment.ts'
@@ -11,54 +14,51 @@ export interface StageInView extends Pick<ShownStage, 'kind' | 'facts'> {
 
 /** A stage of a repair whose marks are visible. */
 export interface RepairStageInView extends StageInView {
-  /** The fact that makes it this stage. */
+  /** The stage's main fact, such as `EntriesErased` for the deletion. */
   readonly record: FactRecord
   readonly leader: number
   readonly follower: number
-  /** The log index to look at. */
+  /** The log index that the stage concerns, which the columns scroll to. */
   readonly index: number
 }
 
-/** Adds the servers and the index to a stage of a repair. Returns `null` for a stage of a command. */
+/**
+ * Adds the leader, the follower and the log index to a repair's stage. Returns `null` for any other stage.
+ */
 export function toRepairStage(stage: StageInView): RepairStageInView | null {
   const [record] = stage.facts
   if (record === undefined || !isRepairStage(stage.kind)) return null
   const { fact } = record
-  const at = (leader: number, follower: number, index: number) => ({
-    ...stage,
-    record,
-    leader,
-    follower,
-    index,
-  })
+  const base = { ...stage, record }
   switch (fact.kind) {
-    case 'AppendRefused':
-      if (fact.why.kind === 'StaleTerm') return null
-      return at(
-        fact.leader,
-        fact.server,
-        fact.why.kind === 'TermDiffers' ? fact.why.index : fact.why.prevLogIndex,
-      )
+    case 'AppendRefused': {
+      const { why } = fact
+      if (why.kind === 'StaleTerm') return null
+      const index = why.kind === 'TermDiffers' ? why.index : why.prevLogIndex
+      return { ...base, leader: fact.leader, follower: fact.server, index }
+    }
     case 'NextBackedUp':
-      return at(fact.server, fact.follower, fact.to)
+      return { ...base, leader: fact.server, follower: fact.follower, index: fact.to }
     case 'EntriesErased':
-    case 'EntriesAppended':
-      return at(fact.leader, fact.server, stage.kind === 'match' ? fact.first - 1 : fact.first)
+    case 'EntriesAppended': {
+      // The `match` stage shows the successful consistency check, so it points just before the new entries.
+      const index = stage.kind === 'match' ? fact.first - 1 : fact.first
+      return { ...base, leader: fact.leader, follower: fact.server, index }
+    }
     case 'CommitLearned':
-      return at(fact.leader, fact.server, fact.last)
+      return { ...base, leader: fact.leader, follower: fact.server, index: fact.last }
     default:
       return null
   }
 }
 
-/** Whether a stage is about an entry that it has just added to a server's log. */
-export const addsEntry = ({ kind, facts }: StageInView, server: number, index: number): boolean =>
-  kind !== 'match' &&
-  facts.some(
-    ({ fact }) =>
-      (fact.kind === 'CommandAppended' && fact.server === server && fact.index === index) ||
-      (fact.kind === 'EntriesAppended' &&
-        fact.server === server &&
-        index >= fact.first &&
-        index <= fact.last),
-  )
+/** Whether a stage has just added the entry at `index` to a server's log. */
+export function addsEntry({ kind, facts }: StageInView, server: number, index: number): boolean {
+  // The `match` stage has the same `EntriesAppended` fact as the copying, but is shown before it.
+  if (kind === 'match') return false
+  return facts.some(({ fact }) => {
+    if (fact.kind === 'CommandAppended') return fact.server === server && fact.index === index
+    if (fact.kind !== 'EntriesAppended') return false
+    return fact.server === server && index >= fact.first && index <= fact.last
+  })
+}

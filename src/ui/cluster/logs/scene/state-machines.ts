@@ -1,3 +1,6 @@
+// Draws the state machines in the logs picture: a box at the end of each server's row with its keys and
+// values, and the arrow that runs into the box from an entry as it is applied.
+
 import { greatest, range, sum } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import { isKeyValueWrite } from '#core/raft/model/commands.ts'
@@ -12,9 +15,11 @@ import type { TextShape } from './shapes.ts'
 import { fitTextIn, pathShape, type Shape, textShape } from './shapes.ts'
 import type { Phase } from './timing.ts'
 
-/** How long a state machine stays highlighted after a change, in milliseconds of viewing time. */
+/** How long a state machine stays highlighted after a change, in milliseconds of playback. */
 export const CHANGE_LIFETIME_MS = 1800
-/** The parts of a transition in which the apply arrow appears and grows, and the state machine lights up. */
+/**
+ * The parts of an event's animation in which the arrow appears and grows, and the state machine lights up.
+ */
 const PHASES = {
   appear: [0.3, 0.45],
   /** The value changes when the arrow arrives. */
@@ -38,7 +43,7 @@ export interface StateMachineBox {
   readonly store: Store | null
   /** The lines that are drawn. If they leave out a key or a part of a value, they end with an ellipsis. */
   readonly texts: readonly TextShape[]
-  /** From 0 to 1. It is 1 just after a change. */
+  /** How strongly the box is highlighted, from 0 to 1. It is 1 just after a change. */
   readonly highlight: number
 }
 
@@ -63,33 +68,42 @@ export function buildStateMachine(layout: LogsLayout, server: ServerViewModel): 
   return { box, store, texts: placeValues(layout, box, sortByLastWrite(store, server)), highlight }
 }
 
-/** Builds the arrow from the entry that is being applied to the state machine, unless other entries are in its way. */
+/**
+ * Builds the arrow from the entry being applied to the state machine, unless later entries are in its path.
+ */
 export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Shape[] {
   const { columns, timing, fontSize, minFontSize } = layout
   const change = findLastChange(layout, server)
   if (columns.machines === null || change === undefined || server.state === 'down') return []
   const { record, index } = change
-  // In an event that also erases entries, those are the subject.
+  // If the same event also erases entries, the user should look at those instead.
   if (layout.erasures.some((erasure) => erasure.record.event === record.event)) return []
   const appearance = timing.transitionOf(record, PHASES.appear)
-  // The words and the struck entries of a repair's other stages may lie in the arrow's way.
-  const hidden = sum(timing.repairStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
+  // When a repair is shown in stages, the notes and struck entries of the stages before `apply` may lie in
+  // the arrow's path. The arrow is visible only while those stages are less than half opaque.
+  const otherStagesOpacity = sum(timing.repairStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
   const opacity =
-    change.opacity * appearance * Math.max(0, 1 - 2 * hidden) * measureClearance(layout, server, change)
+    change.opacity *
+    appearance *
+    Math.max(0, 1 - 2 * otherStagesOpacity) *
+    measureClearance(layout, server, change)
   const cell = cellBox(layout, rowOf(layout, server.id), index)
-  const [start, end] = [rightOf(cell) + PADDING_PX, columns.machines.x - PADDING_PX]
+  const start = rightOf(cell) + PADDING_PX
+  const end = columns.machines.x - PADDING_PX
   if (opacity === 0 || !isInView(columns, index) || end - start < fontSize) return []
   const growth = timing.transitionOf(record, PHASES.grow)
   const { y } = centerOf(cell)
   const head = ARROWHEAD_EM * fontSize
-  const d = `M${start} ${y}H${lerp(start + head, end, growth)}m${-head} ${-head}l${head} ${head}l${-head} ${head}`
-  const arrow: Shape = pathShape('arrow', d, { opacity })
-  const isLoad = record.fact.kind === 'SnapshotInstalled'
-  if (!isLoad && server.role !== 'leader' && timing.stages.length === 0) return [arrow]
+  const shaft = `M${start} ${y}H${lerp(start + head, end, growth)}`
+  const arrowhead = `m${-head} ${-head}l${head} ${head}l${-head} ${head}`
+  const arrow: Shape = pathShape('arrow', shaft + arrowhead, { opacity })
+  const isSnapshotLoad = record.fact.kind === 'SnapshotInstalled'
+  const hasLabel = isSnapshotLoad || server.role === 'leader' || timing.stages.length > 0
+  if (!hasLabel) return [arrow]
   const height = Math.min(fontSize, cell.height / 2 - PADDING_PX)
   const above = { x: start, y: y - PADDING_PX - height, width: end - start - head, height }
   const style = { fontSize, minFontSize, style: 'note', opacity: opacity * growth } as const
-  return [arrow, ...fitTextIn([isLoad ? t('load its state') : t('apply')], above, style)]
+  return [arrow, ...fitTextIn([isSnapshotLoad ? t('load its state') : t('apply')], above, style)]
 }
 
 /** A change to a state machine. */
@@ -97,10 +111,11 @@ interface StateChange {
   readonly record: FactRecord
   /** The index of the last write that was applied, or the last index of the snapshot that was loaded. */
   readonly index: number
-  /** The opacity of the marks that show it. */
+  /** The opacity of the arrow and the highlight that show the change. */
   readonly opacity: number
 }
 
+/** Finds the latest change to a server's state machine among the recent facts (records of what happened). */
 function findLastChange({ timing }: LogsLayout, server: ServerViewModel): StateChange | undefined {
   for (const record of timing.facts.toReversed()) {
     const index = findAppliedIndex(record, server)
@@ -111,14 +126,16 @@ function findLastChange({ timing }: LogsLayout, server: ServerViewModel): StateC
       index,
       opacity: isLeftOut
         ? 0
-        : timing.stageOpacityOf(record, CHANGE_LIFETIME_MS) * timing.untilNextCaption(record),
+        : timing.stageOpacityOf(record, CHANGE_LIFETIME_MS) * timing.opacityUntilNextCaption(record),
     }
   }
   return undefined
 }
 
+/** Returns the last index that a fact applies to a server's store, or `undefined` if it applies no write. */
 function findAppliedIndex({ fact }: FactRecord, { id, entries }: ServerViewModel): number | undefined {
   if (!('server' in fact) || fact.server !== id) return undefined
+  // `partial` marks a deliberate bug, in which the server does not load all of the snapshot's state.
   if (fact.kind === 'SnapshotInstalled')
     return fact.partial === undefined ? fact.lastIncludedIndex : undefined
   if (fact.kind !== 'Committed' && fact.kind !== 'CommitLearned') return undefined
@@ -127,21 +144,22 @@ function findAppliedIndex({ fact }: FactRecord, { id, entries }: ServerViewModel
   )?.index
 }
 
-/** Returns 1 while nothing follows the applied entry in its log, and falls to 0 once something does. */
+/** Returns 1 while the arrow's path is clear, and falls to 0 once another entry follows the applied one. */
 function measureClearance(
   { timing }: LogsLayout,
   { id, lastIndex }: ServerViewModel,
   { record, index }: StateChange,
 ): number {
   if (index === lastIndex) return 1
-  const growth = timing.facts.find(
-    ({ fact, event }) =>
-      event > record.event &&
-      (fact.kind === 'EntriesAppended' || isLeaderAppend(fact)) &&
-      fact.server === id &&
-      (fact.kind === 'EntriesAppended' ? fact.first : fact.index) === index + 1,
-  )
-  return growth === undefined ? 0 : 1 - timing.transitionOf(growth, [0, PHASES.appear[0]])
+  const nextAppend = timing.facts.find(({ fact, event }) => {
+    if (event <= record.event) return false
+    if (fact.kind === 'EntriesAppended') return fact.server === id && fact.first === index + 1
+    return isLeaderAppend(fact) && fact.server === id && fact.index === index + 1
+  })
+  if (nextAppend === undefined) return 0
+  // The old arrow is gone by the time that a new one could appear.
+  const [newArrowStart] = PHASES.appear
+  return 1 - timing.transitionOf(nextAppend, [0, newArrowStart])
 }
 
 /** Puts the most recently written keys first, because only a few may fit. */
@@ -154,25 +172,31 @@ function sortByLastWrite(store: Store, { entries, lastApplied }: ServerViewModel
 }
 
 /**
- * Lists the ways to write a store as a list of items, longest first. Each keeps the first keys, in alphabetical order,
- * and ends with an ellipsis if it leaves any out.
+ * Lists the ways to write a store as a list of items, longest first. Each keeps the store's first few keys,
+ * sorts those alphabetically, and ends with an ellipsis if it leaves any out. For two keys, the items are `x
+ * = 1, y = 2`, then `x=1, y=2`, then `x = 1, …`, and then `x=1, …`.
  */
 export function listStoreAbbreviations(store: Store): string[][] {
-  const longest = Math.min(store.length, MAX_KEYS)
-  return Array.from({ length: longest }, (_, i) => store.slice(0, longest - i)).flatMap((pairs) => {
+  const maxKeyCount = Math.min(store.length, MAX_KEYS)
+  return range(maxKeyCount, 0, -1).flatMap((keyCount) => {
+    const pairs = store.slice(0, keyCount)
     const sorted = pairs.toSorted(([a], [b]) => (a < b ? -1 : 1))
     const more = pairs.length < store.length ? ['…'] : []
     return [' = ', '='].map((sign) => [...sorted.map((pair) => pair.join(sign)), ...more])
   })
 }
 
-/** Writes as much of a store as fits, on as many lines as make it largest. */
-function placeValues({ fontSize: ordinary, minFontSize }: LogsLayout, box: Box, store: Store): TextShape[] {
+/** Writes as much of a store as fits into `box`, on the number of lines that allows the largest font. */
+function placeValues(
+  { fontSize: ordinarySize, minFontSize }: LogsLayout,
+  box: Box,
+  store: Store,
+): TextShape[] {
   const width = box.width - 2 * PADDING_PX
   const maxLines = Math.max(1, Math.floor((box.height - 2) / (VALUE_EM.lineHeight * minFontSize)))
   const measureSize = (lines: readonly string[]) =>
     Math.min(
-      VALUE_EM.fontSize * ordinary,
+      VALUE_EM.fontSize * ordinarySize,
       Math.max(minFontSize, (box.height - PADDING_PX) / (VALUE_EM.lineHeight * lines.length)),
       ...lines.map((line) => width / estimateLabelWidth(line, 1)),
     )

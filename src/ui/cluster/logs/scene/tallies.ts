@@ -1,4 +1,6 @@
-// The count of copies under the column that a leader is waiting to commit (§5.3, §5.4.2).
+// Draws the tallies below the rows of the logs picture. A tally has a dot for each voter, and shows how many
+// copies of an entry a leader knows of and how many it needs to commit the entry (§5.3, §5.4.2). It sits
+// under the entry's column, with a label. `copy-counts.ts` decides which entries are counted.
 
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -21,27 +23,35 @@ export interface PlacedCopyCount extends CopyCount {
   readonly shapes: readonly Shape[]
 }
 
-/** Side by side, a label that does not name its entry could belong to either tally. */
-const DETAILS_THAT_NAME_ENTRIES = [0, 2]
+/** Which of the three wordings of a label is used. The values are indexes into the list from `listLabels`. */
+const WORDING = { long: 0, medium: 1, short: 2 } as const
+const ALL_WORDINGS = [WORDING.long, WORDING.medium, WORDING.short]
+/** A medium label may not name its entry, so between two tallies it could belong to either. */
+const SIDE_BY_SIDE_WORDINGS = [WORDING.long, WORDING.short]
 
-/** Builds the tallies of all leaders, side by side. Their labels shorten, and the oldest leaders' go, to fit. */
+/**
+ * Builds the tallies of all leaders, side by side. If they do not fit, their labels shorten, and then the
+ * tallies of the oldest leaders are dropped.
+ */
 export function buildTallies(layout: LogsLayout): PlacedCopyCount[] {
   const { columns, options, tallyY } = layout
   if (tallyY === null || omits(options, 'commitment')) return []
   const counts = listCopyCounts(layout)
-  const room = options.width - 2 * columns.margin
-  for (let shown = counts; shown.length > 0; shown = shown.slice(0, -1))
-    for (const detail of shown.length > 1 ? DETAILS_THAT_NAME_ENTRIES : [0, 1, 2]) {
-      const groups = shown.map((count) => measureGroup(layout, count, detail))
-      if (measureGroups(layout, groups) <= room) return placeGroups(layout, groups, tallyY)
+  const availableWidth = options.width - 2 * columns.margin
+  for (let keptCounts = counts; keptCounts.length > 0; keptCounts = keptCounts.slice(0, -1))
+    for (const wording of keptCounts.length > 1 ? SIDE_BY_SIDE_WORDINGS : ALL_WORDINGS) {
+      const groups = keptCounts.map((count) => measureGroup(layout, count, wording))
+      if (measureTotalWidth(layout, groups) <= availableWidth) return placeGroups(layout, groups, tallyY)
     }
   return []
 }
 
-const measureGroups = ({ fontSize }: LogsLayout, groups: readonly TallyGroup[]): number =>
+const measureTotalWidth = ({ fontSize }: LogsLayout, groups: readonly TallyGroup[]): number =>
   groups.reduce((total, { width }) => total + width, (groups.length - 1) * GROUP_GAP_EM * fontSize)
 
-/** Names an entry at the start of a sentence: as its cell does, or else by its index. */
+/**
+ * Names an entry at the start of a sentence: by its command if the cells show commands, or else by its index.
+ */
 export function nameEntry(
   { columns, fontSize }: LogsLayout,
   index: number,
@@ -56,24 +66,27 @@ export function nameEntry(
 /** Names an entry by its index, at the start of a sentence. */
 export const nameByIndex = (index: number): string => t('Entry {index}', { index: displayIndex(index) })
 
-/** Returns an index with a pointer toward its column if that is scrolled out of view, and otherwise `null`. */
+/** Returns a name such as “« Entry 3” for an entry that is scrolled out of view, and `null` for any other. */
 function pointToHiddenColumn({ columns }: LogsLayout, index: number): string | null {
   if (index < columns.first) return `« ${nameByIndex(index)}`
   return index > columns.last ? `${nameByIndex(index)} »` : null
 }
 
-/** Returns the possible labels of a tally, longest first. Each says where the entry is if it is out of view. */
+/**
+ * Returns the wordings of a tally's label, longest first. Each says where the entry is if it is out of view.
+ */
 function listLabels(
   layout: LogsLayout,
   { leader, index, status, tallies, commitsEarlier }: CopyCount,
 ): string[] {
   const { servers } = layout.frame
   const server = formatServerName(leader)
-  const payload = servers[leader - 1]?.entries.find((one) => one.index === index)?.command
+  const payload = servers[leader - 1]?.entries.find((candidate) => candidate.index === index)?.command
   const pointer = pointToHiddenColumn(layout, index)
   const entry = pointer ?? nameEntry(layout, index, payload)
   const short = pointer ?? (payload?.kind === 'Configuration' ? nameByIndex(index) : entry)
   const locate = (label: string) => (pointer === null ? label : `${pointer} · ${label}`)
+  // A majority has the entry, but counting copies commits only entries of the current term (§5.4.2).
   if (status === 'held')
     return [
       t('{entry} is not committed yet: it is not from the current term, {term}', {
@@ -83,7 +96,7 @@ function listLabels(
       locate(t('earlier term: not committed')),
       locate(t('not committed')),
     ]
-  // A learner's program may be wrong about it.
+  // In Build Raft, the servers run a learner's program, which may be wrong that the entry is committed.
   if (status === 'committed' && layout.frame.program !== undefined)
     return [t('{server} treats {entry} as committed', { server, entry }), short]
   if (status === 'committed') {
@@ -92,22 +105,23 @@ function listLabels(
       ? [t('{entry} and all before it are committed', { entry }), alone, short]
       : [alone, locate(t('committed')), short]
   }
-  const winner = findCommittedEntry(layout.frame, index)
-  if (winner !== undefined && winner.term !== tallies[0]?.term)
+  const committedEntry = findCommittedEntry(layout.frame, index)
+  if (committedEntry !== undefined && committedEntry.term !== tallies[0]?.term)
     return [
       t('{entry} is too late: another entry is committed there', { entry }),
       t('{entry} is too late', { entry }),
       t('{entry} is too late', { entry: short }),
     ]
-  const [tally, second] = tallies
-  if (tally === undefined || second !== undefined)
+  const [tally] = tallies
+  const isJointConsensus = tallies.length > 1
+  if (tally === undefined || isJointConsensus)
     return [
       t('{entry} needs both majorities', { entry }),
       t('{entry} needs both majorities', { entry: short }),
       short,
     ]
   const values = { entry, server, count: tally.granted, needed: tally.needed }
-  const isWriting = servers.some((one) => index <= one.lastIndex && index > getLastIndexOnDisk(one))
+  const isWriting = servers.some((holder) => index <= holder.lastIndex && index > getLastIndexOnDisk(holder))
   return [
     isWriting
       ? t(
@@ -127,9 +141,10 @@ function listLabels(
 interface TallyGroup {
   readonly count: CopyCount
   readonly label: string
-  /** The text before each tally, if there are two. */
+  /** The text before each of the two tallies of joint consensus (§6). It is empty for a single tally. */
   readonly names: readonly string[]
   readonly labelWidth: number
+  /** The distance from one dot to the next. */
   readonly pitch: number
   readonly width: number
 }
@@ -138,8 +153,8 @@ interface TallyGroup {
 const GAP_EM = 0.6
 /** The further space between two groups, in ems. */
 const GROUP_GAP_EM = 1.5
-/** The room that a long label needs, in ems. */
-const LABEL_ROOM_EM = 20
+/** The width to allow for a long label, in ems. */
+const LONG_LABEL_WIDTH_EM = 20
 /** The longest command that a label repeats, in ems. */
 const MAX_NAME_EM = 8
 /** The distance between the dots of a single tally and of each of a pair, in ems. */
@@ -147,11 +162,14 @@ const DOT_PITCH_EM = { single: 1.3, pair: 1 } as const
 /** How far the shading of a column reaches above the middle of its index, in ems. */
 const BAND_HEADROOM_EM = 0.7
 
-/** @param detail From 0 for the longest texts to 2 for the shortest. */
-function measureGroup(layout: LogsLayout, count: CopyCount, detail: number): TallyGroup {
+/**
+ * Chooses the texts of a count in one `WORDING`, and measures the group. It has no label if none is that
+ * short.
+ */
+function measureGroup(layout: LogsLayout, count: CopyCount, wording: number): TallyGroup {
   const { fontSize } = layout
-  const label = listLabels(layout, count)[detail] ?? ''
-  const names = listNames(layout, count)[detail] ?? []
+  const label = listLabels(layout, count)[wording] ?? ''
+  const names = listNames(layout, count)[wording] ?? []
   const pitch = (count.tallies.length > 1 ? DOT_PITCH_EM.pair : DOT_PITCH_EM.single) * fontSize
   const gap = GAP_EM * fontSize
   const labelWidth = label === '' ? 0 : estimateLabelWidth(label, fontSize) + gap
@@ -181,7 +199,7 @@ function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[], y: numbe
   const { columns, options, fontSize } = layout
   const end = options.width - columns.margin
   let start = columns.margin
-  let remaining = measureGroups(layout, groups)
+  let remainingWidth = measureTotalWidth(layout, groups)
   return groups
     .toSorted((a, b) => a.count.index - b.count.index || a.count.leader - b.count.leader)
     .map((group) => {
@@ -189,23 +207,26 @@ function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[], y: numbe
       const middle = centerOf(cellBox(layout, rowOf(layout, count.leader), count.index)).x
       const tallyStart = middle - (width - labelWidth - GAP_EM * fontSize) / 2
       // Near the left edge, a single label follows its tallies, so that they can stay under their column.
-      const isLabelFirst =
-        groups.length > 1 || tallyStart - LABEL_ROOM_EM * fontSize >= start || remaining > end - tallyStart
-      const x = clamp(isLabelFirst ? tallyStart - labelWidth : tallyStart, start, end - remaining)
+      const fitsLabelBefore = tallyStart - LONG_LABEL_WIDTH_EM * fontSize >= start
+      const fitsLabelAfter = remainingWidth <= end - tallyStart
+      const isLabelFirst = groups.length > 1 || fitsLabelBefore || !fitsLabelAfter
+      const x = clamp(isLabelFirst ? tallyStart - labelWidth : tallyStart, start, end - remainingWidth)
       start = x + width + GROUP_GAP_EM * fontSize
-      remaining -= width + GROUP_GAP_EM * fontSize
+      remainingWidth -= width + GROUP_GAP_EM * fontSize
       return {
         ...count,
-        shapes: [buildColumnBand(layout, count), ...buildGroup(layout, group, { x, y }, isLabelFirst)],
+        shapes: [buildColumnBand(layout, count), ...buildGroup(layout, group, { x, y, isLabelFirst })],
       }
     })
 }
 
+const LABEL_STYLES = { waiting: 'note', held: 'warning', committed: 'strong' } as const
+
+/** Builds a group's label and tallies, from its left edge. */
 function buildGroup(
   layout: LogsLayout,
   { count, label, names, labelWidth, pitch }: TallyGroup,
-  { x: left, y }: Point,
-  isLabelFirst: boolean,
+  { x: left, y, isLabelFirst }: Point & { readonly isLabelFirst: boolean },
 ): Shape[] {
   const { fontSize } = layout
   const { status, opacity } = count
@@ -219,26 +240,26 @@ function buildGroup(
     return name === undefined ? [dots] : [heading, dots]
   })
   if (label === '') return tallies
-  const style = status === 'waiting' ? 'note' : status === 'held' ? 'warning' : 'strong'
+  const style = LABEL_STYLES[status]
   const anchor: Anchor = isLabelFirst
     ? { x: left + labelWidth - GAP_EM * fontSize, y, align: 'right' }
     : { x, y, align: 'left' }
   return [textShape(label, anchor, { fontSize, style, opacity }), ...tallies]
 }
 
-/** Shades the numbered column that a tally counts, except during a repair. */
+/** Shades the column that a tally counts. The shading is invisible during a log repair or without indexes. */
 export function buildColumnBand(
   layout: LogsLayout,
   { index, opacity }: Pick<CopyCount, 'index' | 'opacity'>,
 ): Shape {
   const { columns, rows, repairs, headingY, fontSize } = layout
-  const isShown = hasNumbers(layout.options)
+  const baseOpacity = hasNumbers(layout.options) ? opacity : 0
   const y = headingY - BAND_HEADROOM_EM * fontSize
   const bottom = Math.max(...rows.map(({ below }) => below.y + below.height))
   const cell = cellBox(layout, { y, height: bottom - y }, index)
   const margin = (columns.pitch - columns.cellWidth) / 2
   const box = { ...cell, x: cell.x - margin, width: columns.pitch }
   return rectShape('column', box, {
-    opacity: Number(isShown) * opacity * (1 - sumFocus(repairs)) * columnOpacity(columns, index),
+    opacity: baseOpacity * (1 - sumFocus(repairs)) * columnOpacity(columns, index),
   })
 }

@@ -1,3 +1,10 @@
+// The clock of the logs picture: every fade and movement in it takes its progress from `SceneTiming`.
+//
+// Durations are in viewing time, the milliseconds that playback takes at Auto speed. A *mark* is anything
+// drawn to point out an event, such as an arrow or a note. A *transition* is the short animation with which
+// playback shows an event's change. The *subject* is what the picture emphasizes. If the author of a lesson
+// step chose the subject, it is *exclusive*: marks about anything else are left out.
+
 import { sum } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -12,10 +19,10 @@ import { type RepairStageInView, type StageInView, toRepairStage } from './stage
 
 /** How long rows and columns take to move, and marks to fade, in milliseconds of viewing time. */
 export const EASE_MS = 450
-/** How many of the latest facts the logs look at, which bounds the work for each frame under heavy load. */
+/** How many of the latest facts (records of what happened) are read. It bounds the work under heavy load. */
 const MAX_RECENT_FACTS = 300
 
-/** A message that has come less than this fraction of its way has only just left. */
+/** A message that has traveled less than this fraction of its path has only just left. */
 export const JUST_LEFT = 0.2
 
 /** When something happened: the event's index, and the simulated time in µs. */
@@ -31,22 +38,28 @@ export interface Topic {
 }
 
 /**
- * Decides when the marks of the logs are visible, by turning a playback moment into fractions from 0 to 1. With reduced
- * motion or at rest, every change is complete at once, so each fraction is 0 or 1.
+ * Turns one moment of playback into opacities and progress fractions, each from 0 to 1. With reduced motion,
+ * or once stepping with ‹ or › has stopped (`isAtRest`), animations skip to their end, so each is 0 or 1.
  */
 export class SceneTiming {
   /** The latest facts, oldest first. */
   readonly facts: readonly FactRecord[]
   readonly subject: PictureSubject
-  /** The stage that the caption tells, and the one before while it fades. The latest is first. */
+  /**
+   * The stage that the caption describes, followed by the previous stage while that fades out. A stage is one
+   * rule's share of a command or a log repair, such as the deletion of conflicting entries.
+   */
   readonly stages: readonly StageInView[]
-  /** Those of them that belong to a repair. */
+  /** The `stages` that belong to a log repair. */
   readonly repairStages: readonly RepairStageInView[]
-  /** For how many more milliseconds of viewing time all fractions returned so far hold, unless an event comes first. */
+  /**
+   * For how many more milliseconds all fractions returned so far stay the same, unless an event comes first.
+   * The methods lower it as they are called, so read it after the whole picture has been built.
+   */
   steadyMs = Infinity
   private readonly moment: PlaybackMoment
   private readonly isAtRest: boolean
-  private readonly isStill: boolean
+  private readonly skipsAnimations: boolean
 
   constructor(
     moment: PlaybackMoment,
@@ -56,7 +69,7 @@ export class SceneTiming {
     this.moment = moment
     this.subject = subject
     this.isAtRest = isAtRest
-    this.isStill = reducedMotion || isAtRest
+    this.skipsAnimations = reducedMotion || isAtRest
     this.facts = moment.facts.slice(Math.max(0, moment.factCount - MAX_RECENT_FACTS), moment.factCount)
     this.stages = moment.stages
       .map(({ kind, facts, ageMs, lifetimeMs }) => ({
@@ -64,11 +77,12 @@ export class SceneTiming {
         facts,
         opacity: this.rise(ageMs) - this.rise(ageMs - lifetimeMs),
       }))
+      // A stage that begins at this very moment is kept, although it has not faded in yet.
       .filter(({ opacity }, i) => opacity > 0 || moment.stages[i]?.ageMs === 0)
     this.repairStages = this.stages.flatMap((stage) => toRepairStage(stage) ?? [])
   }
 
-  /** How much a repair's stages are the subject, from 0 to 1. Other marks give way to them. */
+  /** The combined opacity of the repair stages, from 0 to 1. Competing marks fade out as it rises. */
   get repairStageOpacity(): number {
     return Math.min(
       1,
@@ -76,27 +90,34 @@ export class SceneTiming {
     )
   }
 
-  /** Whether a repair at a simulated time (µs) is told in stages. It then gets no lane, and erased entries stay in their row. */
-  isToldInStages(at: number): boolean {
+  /**
+   * Whether a repair at a simulated time (µs) is shown one stage at a time, within the rows. Other repairs
+   * show a whole event at once, and open a lane beside the follower's row for the leader's request.
+   */
+  isShownInStages(at: number): boolean {
     return at < this.moment.repairsStagedUntil
   }
 
-  /** Like `easeAfter` if a fact's request was sent while repairs had stages, so that no lane opened for it. Otherwise 1. */
+  /**
+   * Fades in a repair whose request was sent while repairs were shown in stages, but arrived after that
+   * period, since no lane opened during the flight. `record` is the repair's first fact. Returns 1 for any
+   * other repair.
+   */
   easeAfterStages(record: FactRecord | undefined): number {
-    if (record === undefined || this.isToldInStages(record.at)) return 1
+    if (record === undefined || this.isShownInStages(record.at)) return 1
     const { messages } = this.moment
     const request = messages[countLeadingMatches(messages, ({ event }) => event < record.cause)]
-    return request !== undefined && this.isToldInStages(request.sentAt) ? this.easeAfter(record) : 1
+    return request !== undefined && this.isShownInStages(request.sentAt) ? this.easeAfter(record) : 1
   }
 
-  /** How far the change that an event made has been shown. It runs during one phase of the transition. */
+  /** The progress of an event's transition, or of one phase of it. It is 1 for all but the latest event. */
   transitionOf(record: EventTime, phase: Phase = [0, 1]): number {
-    return this.isStill ? 1 : this.ease(getTransitionOf(this.moment, record), phase)
+    return this.skipsAnimations ? 1 : this.ease(getTransitionOf(this.moment, record), phase)
   }
 
-  /** How far a message has come through one phase of its flight. */
+  /** The progress of a message through one phase of its flight. */
   flightOf(flight: InFlightMessage, phase: Phase): number {
-    return this.isStill ? 1 : this.ease(messageProgressFraction(flight, this.moment.now), phase)
+    return this.skipsAnimations ? 1 : this.ease(messageProgressFraction(flight, this.moment.now), phase)
   }
 
   /** Rises from 0 to 1 shortly after an event, or `delayMs` later. */
@@ -104,10 +125,10 @@ export class SceneTiming {
     return this.rise(this.moment.ageOf(record) - delayMs)
   }
 
-  /** Rises from 0 to 1 once `elapsed`, a viewing time in milliseconds, is no longer negative. */
-  private rise(elapsed: number): number {
-    if (elapsed >= 0) return this.isStill ? 1 : this.ease(elapsed, [0, EASE_MS])
-    this.steadyMs = Math.min(this.steadyMs, -elapsed)
+  /** Eases from 0 to 1 over `EASE_MS`. A negative `elapsedMs` means that the rise has yet to begin. */
+  private rise(elapsedMs: number): number {
+    if (elapsedMs >= 0) return this.skipsAnimations ? 1 : this.ease(elapsedMs, [0, EASE_MS])
+    this.steadyMs = Math.min(this.steadyMs, -elapsedMs)
     return 0
   }
 
@@ -129,49 +150,62 @@ export class SceneTiming {
     return this.moment.ageOf(earlier) - this.moment.ageOf(later)
   }
 
-  /** The opacity of a mark that an event leaves for `lifetimeMs`. */
+  /** The opacity of an event's mark: 1 for `lifetimeMs` after the event, and then fading to 0. */
   opacityOf(record: EventTime, lifetimeMs: number): number {
     return 1 - this.easeAfter(record, lifetimeMs)
   }
 
-  /** Like `opacityOf`, but the mark of a stage stays for as long as its caption. */
+  /** Like `opacityOf`, but if the fact belongs to a stage, its mark stays at least as long as that stage. */
   stageOpacityOf(record: FactRecord, lifetimeMs: number): number {
     const stage = this.stages.find(({ facts }) => facts.some(({ fact }) => fact === record.fact))
     return Math.max(stage?.opacity ?? 0, this.opacityOf(record, lifetimeMs))
   }
 
-  /** Like `opacityOf`, but in a step about its topic, the mark stays until another leader is elected. */
+  /**
+   * Like `opacityOf`, but if a lesson step is about `topic`, the mark is evidence for the step's text. It
+   * then does not time out until another leader has been elected.
+   */
   evidenceOpacityOf(record: EventTime, lifetimeMs: number, topic: Topic): number {
     const isOutdated = () =>
       this.facts.some(({ event, fact }) => event > record.event && fact.kind === 'BecameLeader')
     return this.isSubject(topic) && !isOutdated() ? 1 : this.opacityOf(record, lifetimeMs)
   }
 
-  /** While the user is stepping, the mark of an event fades when the next caption comes. Otherwise, this is 1. */
-  untilNextCaption({ event }: EventTime): number {
+  /**
+   * While the user is stepping, only the current caption's events keep their marks. Returns 1 for those, a
+   * fading opacity for the events of the previous caption, and 0 for older ones. Without stepping, it is
+   * always 1.
+   */
+  opacityUntilNextCaption({ event }: EventTime): number {
     const { caption } = this.subject
     if (caption === null || event >= caption.start.event) return 1
-    return event >= (caption.before[0]?.event ?? 0) ? 1 - this.easeAfter(caption.start) : 0
+    const isOfPreviousCaption = event >= (caption.before[0]?.event ?? 0)
+    return isOfPreviousCaption ? 1 - this.easeAfter(caption.start) : 0
   }
 
-  /** Whether a step is about a topic's server or entry. */
+  /** Whether the subject is exclusive and includes a topic's server or entry. */
   isSubject({ server, index }: Topic): boolean {
     const { isExclusive, servers, entries } = this.subject
     const isEntry = entries.some((entry) => (entry.server ?? server) === server && entry.index === index)
     return isExclusive && (isEntry || servers.some((id) => id === server))
   }
 
-  /** Whether marks about a topic are left out, because a step is about something else. */
+  /** Whether marks about a topic are left out, because a lesson step is about something else. */
   isLeftOut(topic: Topic): boolean {
     return this.subject.isExclusive && !this.isSubject(topic)
   }
 
-  /** Whether playback came to rest before anything of a message was to be seen. It then stays out of the picture. */
-  restsBefore(flight: InFlightMessage): boolean {
+  /**
+   * Whether stepping has stopped with a message barely out of its sender. Callers leave such a message out.
+   */
+  hasJustLeftAtRest(flight: InFlightMessage): boolean {
     return this.isAtRest && this.ease(messageProgressFraction(flight, this.moment.now), [0, JUST_LEFT]) < 1
   }
 
-  /** Returns when the message that a server sent in an event arrives, or the event's own time if none does. */
+  /**
+   * Returns the given event with the time at which the reply that `server` sent in it arrives. If no reply
+   * arrives, the time stays that of the event.
+   */
   findReplyTime({ event, at }: EventTime, server: number): EventTime {
     const { messages } = this.moment
     const reply = messages[countLeadingMatches(messages, (message) => message.event < event)]
@@ -188,7 +222,10 @@ export class SceneTiming {
     )
   }
 
-  /** Eases a value that grows with time. Until it has passed its range, the picture is in motion. */
+  /**
+   * Maps a value that grows with time from the range `from`–`to` onto 0–1, smoothly. Until the value has
+   * passed that range, the picture counts as moving, so `steadyMs` drops to 0.
+   */
   private ease(value: number, [from, to]: Phase): number {
     if (value < to) this.steadyMs = 0
     return smoothstep((value - from) / (to - from))
