@@ -1,4 +1,9 @@
-// Divides the events of a run into the parts that playback tells one after another. See `stages.ts`.
+// Divides the events of a run into "parts", which playback shows one after another, each under a caption.
+// Most events have one part, or none if they are routine. An event of a command or a log repair (§5.3) can
+// have a part for each "stage", the share of one rule. Handling one AppendEntries can become `match`,
+// `delete`, `copy` and `apply`, for example.
+//
+// An event is known by its "facts", the records of what happened in it.
 
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -17,36 +22,43 @@ import { INNER_STAGES, type InnerStage, type Stage } from './stages.ts'
 
 /** What playback shows of an event under one caption. */
 export interface EventPart {
-  readonly subject: KeyEventSubject
-  /** The facts that it tells. Never empty. */
+  /** Decides which other parts can share the caption, and how long playback pauses. */
+  readonly category: KeyEventSubject
+  /** The facts that the caption describes. Never empty. */
   readonly facts: readonly FactRecord[]
-  /** Where in the event it ends. Absent if nothing of the event is left to show. */
+  /**
+   * The stage after which playback stops inside the event. Absent if nothing of the event is left to show.
+   */
   readonly endsAfter?: InnerStage | undefined
 }
 
-/** Which commands and repairs are told in stages. */
+/** Which commands and repairs are shown in stages: all, only the first of each in a run, or none. */
 export type StagedEvents = 'all' | 'first' | 'none'
 
 interface Options {
   readonly staged: StagedEvents
-  /** The server that the user has selected. Each of its stages is told. */
+  /** The server that the user has selected. All of its stages are shown. */
   readonly selected: number | null
 }
 
-/** A command that a leader has appended, and whose stages are told. */
+/** A command that a leader has appended, and that is being shown in stages. */
 interface TrackedCommand {
   readonly leader: number
   readonly index: number
-  /** False if only its appending and its sending are told apart, so that the user can act between them. */
+  /** False if only `append` and `send` are shown as stages, so that the user can act between the two. */
   readonly hasAllStages: boolean
+  /** Whether the `send` stage has been shown, or is no longer needed. */
   isSent: boolean
 }
 
-/** What the caption of a commit tells. */
+/** The facts that the caption of a commit describes. */
 const COMMIT_FACTS: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
 
 /** Bounds the work for each event under load. */
 const MAX_TRACKED_COMMANDS = 200
+
+/** The `cause` of a fact record that no earlier event led to. */
+const NO_CAUSE = -1
 
 /** Reads a run's events in order, and divides each into parts. The result depends on no later event. */
 export class EventSplitter {
@@ -54,11 +66,17 @@ export class EventSplitter {
   private readonly script: readonly ScriptItem[]
   private readonly options: Options
   private commands: TrackedCommand[] = []
-  /** By leader, the index of the first entry of its term. From there on, its log holds no other leader's commands. */
-  private readonly firstOwnIndexes = new Map<number, number>()
+  /**
+   * By leader, the index of the first entry of its term. From there on, its log holds no other leader's
+   * commands.
+   */
+  private readonly firstIndexOfOwnTerm = new Map<number, number>()
   private hasSeenCommand = false
-  /** The latest append whose leader crashes before it sends the entry. */
-  private unsent: { readonly leader: number; readonly at: number } | null = null
+  /**
+   * Set if the latest append is followed by its leader's crash before the entry is sent. See
+   * `crashesBeforeSending`.
+   */
+  private appendBeforeCrash: { readonly leader: number; readonly at: number } | null = null
 
   constructor({ script, settings }: Pick<Scenario, 'script' | 'settings'>, options: Options) {
     this.script = script
@@ -66,35 +84,48 @@ export class EventSplitter {
     this.repairs = new RepairTracker(settings, options.selected)
   }
 
-  /** The simulated time before which repairs are told in stages, in µs. */
+  /** The simulated time before which repairs are shown in stages, in µs. */
   get repairsStagedUntil(): number {
     return { all: Infinity, first: this.repairs.firstEndsAt, none: 0 }[this.options.staged]
   }
 
-  /** Returns the parts of an event, given its recorded facts and the messages that it sent. A routine event has none. */
+  /**
+   * Returns the parts of an event, given its recorded facts and the messages that it sent. A routine event
+   * has none.
+   */
   split(facts: readonly FactRecord[], messages: readonly MessageRecord[]): EventPart[] {
     if (facts.length === 0) return this.listSending(facts, messages)
-    const subject = findKeyEventSubject(facts)
+    const category = findKeyEventSubject(facts)
     const repair = this.repairs.readEvent(facts)
-    // While one follower is followed, the rejections of the others would only interrupt it.
-    if (subject?.topic === 'appendRefused' && repair?.isFollowed === false)
+    // Of several repairs at once, only one is featured. The rejections of the others would interrupt it, so
+    // all that is shown of such an event is a change of role.
+    if (category?.topic === 'appendRefused' && repair?.isFeatured === false)
       return listRoleChange(facts).map((part) => ({ ...part, endsAfter: undefined }))
     if (this.dropsUnsentEntry(facts)) return []
-    if (subject !== null && isFaultTopic(subject.topic) && this.options.staged === 'first') this.commands = []
+    // If only the first command is shown in stages, a crash or another fault ends its stages.
+    if (category !== null && isFaultTopic(category.topic) && this.options.staged === 'first')
+      this.commands = []
     for (const { fact } of facts) this.readLeadership(fact)
 
-    const stages =
-      this.options.staged !== 'none' && isDivisibleEvent(facts)
-        ? this.listStages(facts, messages, repair)
-        : []
-    if (stages.length === 0) return subject === null ? [] : [{ subject, facts }]
-    const parts = [...listRoleChange(facts), ...stages]
-    const last = parts.pop() as EventPart
-    if (last.endsAfter === 'append' && this.unsent?.at === facts[0]?.at) return [last]
-    const others = facts.filter((record) => !parts.some((part) => part.facts.includes(record)))
-    return [...parts, { subject: last.subject, facts: [...new Set([...last.facts, ...others])] }]
+    const canHaveStages = this.options.staged !== 'none' && isDivisibleEvent(facts)
+    const stages = canHaveStages ? this.listStages(facts, messages, repair) : []
+    if (stages.length === 0) return category === null ? [] : [{ category, facts }]
+    return this.coverWholeEvent([...listRoleChange(facts), ...stages], facts)
   }
 
+  /**
+   * Extends the last of an event's parts to the end of the event, with all the facts that no other part has.
+   */
+  private coverWholeEvent(parts: readonly EventPart[], facts: readonly FactRecord[]): EventPart[] {
+    const earlier = parts.slice(0, -1)
+    const last = parts.at(-1) as EventPart
+    // If the leader crashes right after appending, the sending is never shown.
+    if (last.endsAfter === 'append' && this.appendBeforeCrash?.at === facts[0]?.at) return [last]
+    const remaining = facts.filter((record) => !earlier.some((part) => part.facts.includes(record)))
+    return [...earlier, { category: last.category, facts: [...new Set([...last.facts, ...remaining])] }]
+  }
+
+  /** Lists an event's stages in a repair if it has any, and otherwise its stages in a command or a vote. */
   private listStages(
     facts: readonly FactRecord[],
     messages: readonly MessageRecord[],
@@ -102,7 +133,7 @@ export class EventSplitter {
   ): EventPart[] {
     if (repair !== null) {
       if ((facts[0] as FactRecord).at >= this.repairsStagedUntil) return []
-      const stages = repair.isFollowed ? listRepairStages(facts, repair) : sumUpRepair(facts)
+      const stages = repair.isFeatured ? listRepairStages(facts, repair) : sumUpRepair(facts)
       if (stages.length > 0) {
         // A retry can be the first request with a command, which then needs no stage for its sending.
         this.noteFirstSending(messages)
@@ -116,18 +147,19 @@ export class EventSplitter {
     ]
   }
 
+  /** Lists the stages in which a leader appends, commits or first sends a tracked command. */
   private listLeaderStages(facts: readonly FactRecord[], messages: readonly MessageRecord[]): EventPart[] {
     const parts: EventPart[] = []
     const append = findRecord(facts, 'CommandAppended')
     if (append !== undefined && this.track(append, facts)) {
       const { server, index } = append.fact
       parts.push(toPart('append', append, { topic: 'append', reason: `${server}:${index}` }))
-      if (this.unsent?.at === append.at) return parts
+      if (this.appendBeforeCrash?.at === append.at) return parts
     }
     const commit = findRecord(facts, 'Committed')
     if (commit !== undefined && this.hasCommandIn(commit.fact, commit.fact.server))
       parts.push({
-        ...toPart('commit', commit, { topic: 'commit', reason: nameEntries(commit.fact) }),
+        ...toPart('commit', commit, { topic: 'commit', reason: toEntriesKey(commit.fact) }),
         facts: facts.filter(({ fact }) => COMMIT_FACTS.includes(fact.kind)),
       })
     return [...parts, ...this.listSending(facts, messages)]
@@ -137,19 +169,19 @@ export class EventSplitter {
   private listSending(facts: readonly FactRecord[], messages: readonly MessageRecord[]): EventPart[] {
     const request = this.noteFirstSending(messages)
     if (request?.entries === undefined) return []
-    // A heartbeat or a finished disk write can send the command too, and neither records that as a fact.
+    // A fact with `heldFor` does not count: its messages are still waiting for the disk.
+    const recorded = facts.find(({ fact }) => fact.kind === 'EntriesSent' && !('heldFor' in fact))
+    // A heartbeat or a finished disk write can send the command too. Neither records a fact, so make one up.
     const { event, sentAt: at, from: server, to, entries } = request
     const fact = { kind: 'EntriesSent', rule: '§5.3', why: 'NewCommand', server, to, ...entries } as Fact
-    const record = facts.find((one) => one.fact.kind === fact.kind && !('heldFor' in one.fact)) ?? {
-      event,
-      at,
-      cause: -1,
-      fact,
-    }
+    const record = recorded ?? { event, at, cause: NO_CAUSE, fact }
     return [toPart('send', record, { topic: 'send', joins: 'never' })]
   }
 
-  /** The followers that store or learn of the same entries share a caption. */
+  /**
+   * Lists the stages in which a follower stores a tracked command or learns that it is committed. Followers
+   * that do so for the same entries share a caption.
+   */
   private listFollowerStages(facts: readonly FactRecord[]): EventPart[] {
     return facts.flatMap((record) => {
       const { fact } = record
@@ -157,33 +189,34 @@ export class EventSplitter {
       const isLearn = fact.kind === 'CommitLearned' && this.hasCommandIn(fact, fact.leader)
       if (!isStore && !isLearn) return []
       return toPart(isStore ? 'store' : 'learn', record, {
-        reason: nameEntries({ ...fact, server: fact.leader }),
+        reason: toEntriesKey({ ...fact, server: fact.leader }),
         topic: 'followers',
         joins: fact.server === this.options.selected ? 'latest' : 'uninterrupted',
       })
     })
   }
 
-  /** Starts to track an appended command if its stages are to be told, and returns whether they are. */
+  /** Starts to track an appended command if it is to be shown in stages, and returns whether it is. */
   private track({ fact, at }: RecordOf<'CommandAppended'>, facts: readonly FactRecord[]): boolean {
     const { server: leader, index, client, command } = fact
     const isUsersCommand = client === MANUAL_CLIENT_ID && isKeyValueCommand(command)
     const isFirst = isUsersCommand && !this.hasSeenCommand
     this.hasSeenCommand ||= isUsersCommand
-    this.unsent = isUsersCommand && this.crashesBeforeSending(leader, at, facts) ? { leader, at } : null
+    this.appendBeforeCrash =
+      isUsersCommand && this.crashesBeforeSending(leader, at, facts) ? { leader, at } : null
     const hasAllStages = isFirst || this.options.staged === 'all'
+    // A command that the user sends while playback is paused is delivered to the leader at once.
     const wasSentInPause = isUsersCommand && findRecord(facts, 'MessageExpedited') !== undefined
-    if (!hasAllStages && !wasSentInPause && this.unsent === null) return false
-    this.commands = [
-      ...this.commands.slice(1 - MAX_TRACKED_COMMANDS),
-      { leader, index, hasAllStages, isSent: false },
-    ]
+    if (!hasAllStages && !wasSentInPause && this.appendBeforeCrash === null) return false
+    const tracked = { leader, index, hasAllStages, isSent: false }
+    this.commands = [...this.commands, tracked].slice(-MAX_TRACKED_COMMANDS)
     return true
   }
 
   /**
-   * The simulation appends and sends in one event. A script crashes the leader between the two by dropping the messages
-   * and crashing it at that same instant. Playback then shows neither the messages nor their loss.
+   * Whether the script crashes a leader between appending an entry and sending it. The simulation does both
+   * in one event, so a script imitates such a crash by dropping the messages and crashing the leader at that
+   * same instant. Playback then shows neither the messages nor their loss.
    */
   private crashesBeforeSending(leader: number, at: number, facts: readonly FactRecord[]): boolean {
     const acts = this.script.filter((item) => item.at === at).map(({ act }) => act)
@@ -194,11 +227,13 @@ export class EventSplitter {
     return crashes && recipients.length > 0 && recipients.every(isDropped)
   }
 
+  /** Notes where each leader's own entries begin, and which commands no longer need a `send` stage. */
   private readLeadership(fact: Fact): void {
-    if (fact.kind === 'BecameLeader') this.firstOwnIndexes.delete(fact.server)
+    if (fact.kind === 'BecameLeader') this.firstIndexOfOwnTerm.delete(fact.server)
     const isAppend = fact.kind === 'NoOpAppended' || fact.kind === 'CommandAppended'
-    if (isAppend && !this.firstOwnIndexes.has(fact.server)) this.firstOwnIndexes.set(fact.server, fact.index)
-    // The only voter commits a command without sending it.
+    if (isAppend && !this.firstIndexOfOwnTerm.has(fact.server))
+      this.firstIndexOfOwnTerm.set(fact.server, fact.index)
+    // A leader that is the only voter commits a command without sending it.
     if (fact.kind === 'Committed')
       for (const command of this.commands)
         command.isSent ||= command.leader === fact.server && command.index <= fact.last
@@ -207,12 +242,20 @@ export class EventSplitter {
       for (const command of this.commands) command.isSent ||= command.leader === fact.server
   }
 
+  /** Whether an event is one of the dropped messages that `crashesBeforeSending` describes. */
   private dropsUnsentEntry([first]: readonly FactRecord[]): boolean {
-    const { unsent } = this
-    return first?.fact.kind === 'MessageLost' && first.at === unsent?.at && first.fact.from === unsent.leader
+    const { appendBeforeCrash } = this
+    return (
+      first?.fact.kind === 'MessageLost' &&
+      first.at === appendBeforeCrash?.at &&
+      first.fact.from === appendBeforeCrash.leader
+    )
   }
 
-  /** Marks the commands that some messages carry as sent. Returns a message that is the first to carry one, if any. */
+  /**
+   * Marks the commands that some messages carry as sent. Returns a message that is the first to carry one,
+   * if any.
+   */
   private noteFirstSending(messages: readonly MessageRecord[]): MessageRecord | undefined {
     let first: MessageRecord | undefined
     for (const command of this.commands.filter(({ isSent }) => !isSent)) {
@@ -226,9 +269,12 @@ export class EventSplitter {
     return first
   }
 
-  /** Whether some entries of a leader's log include a command that is tracked to its end. */
+  /**
+   * Whether some entries of `owner`'s log include a command that is shown in all its stages. Either `owner`
+   * appended the command, or it can have inherited the command from an earlier leader.
+   */
   private hasCommandIn(entries: EntryRange, owner: number): boolean {
-    const inheritedBefore = this.firstOwnIndexes.get(owner) ?? Infinity
+    const inheritedBefore = this.firstIndexOfOwnTerm.get(owner) ?? Infinity
     return this.commands.some(
       ({ leader, index, hasAllStages }) =>
         hasAllStages && isInRange(index, entries) && (leader === owner || index < inheritedBefore),
@@ -243,17 +289,18 @@ interface EntryRange {
 
 const isInRange = (index: number, { first, last }: EntryRange): boolean => index >= first && index <= last
 
-const nameEntries = ({ server, first, last }: EntryRange & { readonly server: number }): string =>
+/** Identifies some entries of one server's log, so that the parts that concern them can be grouped. */
+const toEntriesKey = ({ server, first, last }: EntryRange & { readonly server: number }): string =>
   `${server}:${first}-${last}`
 
-/** Whether an event can have stages. One that is a fault, triggers a bug or stops the run is told whole. */
+/** Whether an event can have stages. One that is a fault, triggers a bug or stops the run is shown whole. */
 export const isDivisibleEvent = (facts: readonly FactRecord[]): boolean =>
   facts.every((record) => {
     const topic = findKeyEventSubject([record])?.topic
     return topic === undefined || !(isFaultTopic(topic) || topic === 'bug' || topic === 'violation')
   })
 
-/** Lists the stages that one event has in the repair of the followed server. */
+/** Lists the stages that one event has in the repair of the featured follower. */
 function listRepairStages(facts: readonly FactRecord[], { isFirstBatch }: RepairEvent): EventPart[] {
   const stage = (kind: Stage, record: FactRecord | undefined, topic: KeyEventTopic = 'stage') =>
     record === undefined ? [] : [toPart(kind, record, { topic, joins: 'never' })]
@@ -273,11 +320,14 @@ function listRepairStages(facts: readonly FactRecord[], { isFirstBatch }: Repair
   ]
 }
 
-/** Returns the one part in which an event deletes or completes the log of a follower that is not followed, if it does. */
+/**
+ * Returns the one part in which an event deletes or completes the log of a follower that is not featured, if
+ * it does.
+ */
 function sumUpRepair(facts: readonly FactRecord[]): EventPart[] {
   const changes = facts.filter(({ fact }) => fact.kind === 'EntriesErased' || fact.kind === 'EntriesAppended')
-  const subject = findKeyEventSubject(changes)
-  return subject === null ? [] : [{ subject: { ...subject, stage: 'otherRepair' }, facts: changes }]
+  const category = findKeyEventSubject(changes)
+  return category === null ? [] : [{ category: { ...category, stage: 'otherRepair' }, facts: changes }]
 }
 
 /** Returns the part in which a server changes its role before the rest of the event, if one does. */
@@ -285,26 +335,32 @@ function listRoleChange(facts: readonly FactRecord[]): EventPart[] {
   const changes = facts.filter(({ fact }) =>
     ['TermAdopted', 'YieldedToLeader', 'BecameCandidate'].includes(fact.kind),
   )
-  const subject = findKeyEventSubject(changes)
-  return subject === null ? [] : [{ subject, facts: changes, endsAfter: 'roleChange' }]
+  const category = findKeyEventSubject(changes)
+  return category === null ? [] : [{ category, facts: changes, endsAfter: 'roleChange' }]
 }
 
 /**
- * A leader steps down for a candidate's term (§5.1), and may then refuse it (§5.4.1) or split the vote (§5.2). A server
- * can also split the vote by becoming a candidate, which a step tells with the other candidates first.
+ * Returns the part in which a server refuses or splits a vote after changing its role in the same event, if
+ * it does. There are two cases:
+ * - A leader steps down for a candidate's term (§5.1), and then refuses it (§5.4.1) or splits the vote
+ *   (§5.2).
+ * - A server splits the vote by becoming a candidate. If all stages are shown, it first appears along with
+ *   the other candidates, and the split gets a caption of its own.
  */
 function listVoteAfterRoleChange(facts: readonly FactRecord[], staged: StagedEvents): EventPart[] {
   const outcome = findRecord(facts, 'VoteRefused') ?? findRecord(facts, 'VoteSplit')
-  const changesRole =
-    findRecord(facts, 'TermAdopted')?.fact.role === 'leader' ||
-    (staged === 'all' && findRecord(facts, 'BecameCandidate'))
-  if (outcome === undefined || !changesRole) return []
-  const told = facts.slice(facts.indexOf(outcome))
-  return [{ subject: { ...(findKeyEventSubject(told) as KeyEventSubject), joins: 'never' }, facts: told }]
+  if (outcome === undefined) return []
+  const stepsDown = findRecord(facts, 'TermAdopted')?.fact.role === 'leader'
+  const showsCandidacyFirst = staged === 'all' && findRecord(facts, 'BecameCandidate') !== undefined
+  if (!stepsDown && !showsCandidacyFirst) return []
+  const outcomeFacts = facts.slice(facts.indexOf(outcome))
+  const category = findKeyEventSubject(outcomeFacts) as KeyEventSubject
+  return [{ category: { ...category, joins: 'never' }, facts: outcomeFacts }]
 }
 
-const toPart = (stage: Stage, record: FactRecord, subject: Partial<KeyEventSubject>): EventPart => ({
-  subject: { topic: 'stage', kind: record.fact.kind, stage, ...subject },
+/** Returns the part that shows one fact as a stage. */
+const toPart = (stage: Stage, record: FactRecord, category: Partial<KeyEventSubject>): EventPart => ({
+  category: { topic: 'stage', kind: record.fact.kind, stage, ...category },
   facts: [record],
   endsAfter: INNER_STAGES.find((inner) => inner === stage),
 })

@@ -1,4 +1,7 @@
-// Key events are those that Auto speed slows down for and that get a caption. This file says which they are.
+// Says which events are "key events": those that get a caption, and at which playback holds (stands still).
+// An event is judged by its facts, the records of what happened in it. Each key event has a topic, such as
+// `commit`, that sets how playback treats it. Similar key events, such as a round of votes, form a group
+// with one caption.
 
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
@@ -7,28 +10,45 @@ import type { Stage } from './stages.ts'
 
 /** How playback treats the key events of one topic. */
 interface KeyEventTraits {
-  /** How many groups of this topic playback waits for before the repetition wears off. */
-  readonly allowance: number
-  /** How long the cluster must be idle for the allowance to be renewed, in milliseconds of viewing time. */
-  readonly renewalMs: number
-  /** Whether every event of a group gets its transition, and not only the first. */
+  /** After this many groups of the topic, Auto speed stops holding for it, until the count is reset. */
+  readonly repetitionLimit: number
+  /**
+   * The count is reset once the cluster has been idle for this long, in milliseconds of playback at Auto
+   * speed.
+   */
+  readonly resetAfterIdleMs: number
+  /** Whether every event of a group gets time to animate its change, and not only the first. */
   readonly showsEveryTransition?: true
-  /** Whether the picture moves on right after the transition, because what follows is the point. */
+  /** Whether the hold ends as soon as the change is animated, because what follows matters more. */
   readonly isBrief?: true
-  /** Whether it is passed over while another group is the subject, so that a busy moment still flows. */
+  /**
+   * Whether the event is skipped while another caption is still being read, so that a busy run keeps moving.
+   */
   readonly isMinor?: true
-  /** Whether the story would be incomplete without it. See `isEssentialFact`. */
+  /**
+   * Whether a caption must mention the event even if something more important happens too. See
+   * `isEssentialFact`.
+   */
   readonly isEssential?: true
-  /** Makes a step play on after its events, until their messages are well under way, or until all news has arrived. */
+  /**
+   * Where stepping with the ‹ and › buttons stops, if not right after the events: once their messages are
+   * well under way, or once all messages other than routine heartbeats have arrived.
+   */
   readonly restsWhen?: 'underWay' | 'delivered'
 }
 
-/** An isolated candidate is idle for up to two seconds between its elections, which must not renew them. */
-const REPEATABLE = { allowance: 3, renewalMs: 2500 } as const
-/** One more, for the election that a fault interrupts. None may go untold before a caption names their standing cause. */
-const PER_ELECTION = { ...REPEATABLE, allowance: 4 } as const
-const PER_COMMAND = { allowance: 3, renewalMs: 1000 } as const
-const ALWAYS = { allowance: Infinity, renewalMs: 0 } as const
+/**
+ * An isolated candidate is idle for up to two seconds between elections, which must be too short for a
+ * reset.
+ */
+const REPEATABLE = { repetitionLimit: 3, resetAfterIdleMs: 2500 } as const
+/**
+ * Elections get a higher limit, because one that a fault interrupts counts too. Every election must be shown
+ * until there have been enough for a caption to explain why they keep repeating.
+ */
+const PER_ELECTION = { ...REPEATABLE, repetitionLimit: 4 } as const
+const PER_COMMAND = { repetitionLimit: 3, resetAfterIdleMs: 1000 } as const
+const ALWAYS = { repetitionLimit: Infinity, resetAfterIdleMs: 0 } as const
 
 /** The topics of key events, most important first. An event with several takes the first. */
 const KEY_EVENT_TOPICS = {
@@ -44,7 +64,7 @@ const KEY_EVENT_TOPICS = {
   splitVote: { ...REPEATABLE, isEssential: true, restsWhen: 'delivered' },
   timeout: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   preVote: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
-  configuration: { ...REPEATABLE, allowance: 6 },
+  configuration: { ...REPEATABLE, repetitionLimit: 6 },
   transfer: REPEATABLE,
   gaveUp: REPEATABLE,
   duplicate: { ...REPEATABLE, isEssential: true },
@@ -56,22 +76,22 @@ const KEY_EVENT_TOPICS = {
   read: PER_COMMAND,
   voteRefused: REPEATABLE,
   voteGranted: REPEATABLE,
-  appendRefused: { ...REPEATABLE, allowance: 8 },
+  appendRefused: { ...REPEATABLE, repetitionLimit: 8 },
   concession: { ...REPEATABLE, isBrief: true, isEssential: true },
   preVoteAbandoned: { ...REPEATABLE, isBrief: true, isEssential: true },
   snapshotSent: REPEATABLE,
-  snapshotTaken: { ...REPEATABLE, allowance: 2 },
+  snapshotTaken: { ...REPEATABLE, repetitionLimit: 2 },
   reply: { ...PER_COMMAND, isBrief: true },
-  retry: { ...REPEATABLE, allowance: 2, isBrief: true },
-  staleTerm: { ...REPEATABLE, allowance: 1, isBrief: true, isMinor: true },
+  retry: { ...REPEATABLE, repetitionLimit: 2, isBrief: true },
+  staleTerm: { ...REPEATABLE, repetitionLimit: 1, isBrief: true, isMinor: true },
   resend: ALWAYS,
   messageFault: REPEATABLE,
   bug: REPEATABLE,
   request: { ...PER_COMMAND, isBrief: true },
-  // These are key events only in a command or a repair that is told in stages.
+  // These are key events only in a command or a repair that is shown in stages, one rule at a time.
   send: { ...ALWAYS, isBrief: true, restsWhen: 'underWay' },
-  backUp: { ...REPEATABLE, allowance: 8 },
-  batch: { ...REPEATABLE, allowance: 4 },
+  backUp: { ...REPEATABLE, repetitionLimit: 8 },
+  batch: { ...REPEATABLE, repetitionLimit: 4 },
   followers: ALWAYS,
   stage: ALWAYS,
 } as const satisfies Record<string, KeyEventTraits>
@@ -93,29 +113,37 @@ export const ELECTION_TOPICS: readonly KeyEventTopic[] = [
   'splitVote',
 ]
 
-/** Whether the events of a topic are done to the cluster from outside, such as a crash, a partition or its healing. */
+/**
+ * Whether the events of a topic are done to the cluster from outside, such as a crash, a partition or its
+ * healing.
+ */
 export const isFaultTopic = (topic: KeyEventTopic): boolean =>
   topic === 'serverFault' || topic === 'environment'
 
-/** What a key event is about. Events with equal subjects that happen in one round form a group. */
+/**
+ * How a key event is classified. Events of the same category that happen at about the same time form a
+ * group.
+ */
 export interface KeyEventSubject {
   readonly topic: KeyEventTopic
   /** The kind of fact that makes it a key event. */
   readonly kind: Fact['kind']
-  /** What else the events of a group have in common: why a server refused, or which entries they are about. */
+  /** What else the events of a group have in common: why a server refused, or which entries are involved. */
   readonly reason?: string
-  /** The term of an election, which is one round however long it takes. */
+  /** The term of an election. Its events can form one group however long the election takes. */
   readonly term?: number
-  /** Set if it is told as a stage of a command or a repair. */
+  /** Set if the event is shown as a stage of a command or a repair. */
   readonly stage?: Stage
   /**
-   * Which group it may join, if not any of its round: one that no other topic has interrupted, only the one that has the
-   * caption, or none.
+   * Which similar groups the event may join. By default, it may join any recent one.
+   * - `uninterrupted`: only a group after which no other topic has come up.
+   * - `latest`: only the group whose caption is showing.
+   * - `never`: none.
    */
   readonly joins?: 'uninterrupted' | 'latest' | 'never'
 }
 
-/** The kinds of fact that always make a key event, and whose subject needs no term or reason. */
+/** The kinds of fact that always make a key event, and whose category needs no term or reason. */
 const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   Impossible: 'violation',
   ServerCrashed: 'serverFault',
@@ -181,8 +209,10 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   ClientNeedsSession: 'request',
 }
 
-function findSubjectOfFact(fact: Fact): KeyEventSubject | null {
+/** Returns `null` if the fact is routine. */
+function findCategoryOfFact(fact: Fact): KeyEventSubject | null {
   const { kind } = fact
+  // A retry is a key event only if it makes up for a dropped message.
   if ('afterDrop' in fact) return { topic: 'resend', kind }
   switch (kind) {
     case 'BecameCandidate':
@@ -232,22 +262,29 @@ function findConditionalTopic(fact: Fact): KeyEventTopic | null {
 }
 
 /**
- * Whether a caption must tell a fact even if something more important happens with it: a change of role, a split vote, a
- * catch-up, an erasure, a duplicate, or a milestone of one of the user's commands.
+ * Whether a caption must mention a fact even if something more important happens with it: a change of role,
+ * a split vote, a catch-up, an erasure, a duplicate, or a milestone of one of the user's commands.
  */
 export function isEssentialFact(fact: Fact): boolean {
-  const subject = findSubjectOfFact(fact)
-  return subject !== null && (getKeyEventTraits(subject.topic).isEssential ?? isUserCommandMilestone(fact))
+  const category = findCategoryOfFact(fact)
+  if (category === null) return false
+  return getKeyEventTraits(category.topic).isEssential ?? isUserCommandMilestone(fact)
 }
 
-/** Whether a key event needs the caption: it is a fault, or one of its facts is essential. */
-export const mustBeTold = ({ topic }: KeyEventSubject, facts: readonly { readonly fact: Fact }[]): boolean =>
-  isFaultTopic(topic) || facts.some(({ fact }) => isEssentialFact(fact))
+/** Whether the caption must mention a key event: it is a fault, or one of its facts is essential. */
+export const needsCaption = (
+  { topic }: KeyEventSubject,
+  facts: readonly { readonly fact: Fact }[],
+): boolean => isFaultTopic(topic) || facts.some(({ fact }) => isEssentialFact(fact))
 
-/** Whether a fact reports that one of the user's own commands was sent, appended or met its fate. These never wear off. */
+/**
+ * Whether a fact reports that one of the user's own commands was sent, appended, committed, answered or
+ * given up. No repetition limit applies to these facts.
+ */
 export function isUserCommandMilestone(fact: Fact): boolean {
   switch (fact.kind) {
     case 'Committed':
+      // The fact lists commands only if one of them is the user's.
       return fact.commands !== undefined
     case 'ClientSent':
       return fact.client === MANUAL_CLIENT_ID && fact.attempt === 1
@@ -262,14 +299,15 @@ export function isUserCommandMilestone(fact: Fact): boolean {
 }
 
 const TOPICS_BY_IMPORTANCE = Object.keys(KEY_EVENT_TOPICS)
+/** Lower ranks are more important. */
 const rank = ({ topic }: KeyEventSubject): number => TOPICS_BY_IMPORTANCE.indexOf(topic)
 
-/** Returns the most important subject among the facts of one event, or `null` if it is not a key event. */
+/** Returns the most important category among the facts of one event, or `null` if it is not a key event. */
 export function findKeyEventSubject(records: readonly { readonly fact: Fact }[]): KeyEventSubject | null {
   let best: KeyEventSubject | null = null
   for (const { fact } of records) {
-    const subject = findSubjectOfFact(fact)
-    if (subject !== null && (best === null || rank(subject) < rank(best))) best = subject
+    const category = findCategoryOfFact(fact)
+    if (category !== null && (best === null || rank(category) < rank(best))) best = category
   }
   return best
 }

@@ -1,47 +1,73 @@
-// How fast simulated time passes between holds. A "rate" is in simulated µs per millisecond of viewing time.
+// Chooses how fast simulated time passes at Auto speed, between the "holds" at which playback stands still
+// for a caption. Playback slows down while a significant message (anything but a routine heartbeat) is in
+// flight, and speeds up smoothly when none is.
+//
+// "Viewing time" is the time that playback takes, in ms. A "rate" is in simulated µs per ms of viewing time.
 
 import type { Settings } from '#core/simulation/model/settings.ts'
 
 export type PaceSettings = Pick<Settings, 'latencyMin' | 'latencyMax' | 'electionTimeoutMin'>
 
-/** The viewing time in which a message with news crosses a link of average latency. */
+/** The viewing time in which a significant message crosses a link of average latency. */
 const CROSSING_MS = 1200
-/** The viewing time in which the shortest election timeout passes while no news is in flight. */
+/**
+ * The viewing time in which the shortest election timeout passes while no significant message is in flight.
+ */
 const IDLE_TIMEOUT_MS = 1000
 /** The same after a leader has crashed, when the race between the timers decides who takes over. */
 const RACE_TIMEOUT_MS = 2800
 /** The same at the start of a run, so that the opening caption can be read before the first election. */
 const OPENING_TIMEOUT_MS = 2300
-/** Latencies are rounded to the average times a power of this, so that ordinary jitter leaves the rate steady. */
+/**
+ * Latencies are rounded to the average times a power of this, so that ordinary jitter leaves the rate
+ * steady.
+ */
 const LATENCY_CLASS_RATIO = 2.5
-/** The rate rises by this factor in each step of this much viewing time. It falls at once. */
-const ACCELERATION = { factor: 1.25, stepMs: 40 } as const
-/** Traffic without a key event speeds up over this range of viewing time, up to `MAX_SPEEDUP` times. */
+/** The rate rises by `factor` every `intervalMs` of viewing time. When it has to fall, it falls at once. */
+const ACCELERATION = { factor: 1.25, intervalMs: 40 } as const
+/**
+ * When messages have been traveling for `from` ms of viewing time without a hold, they begin to speed up. At
+ * `to` ms, they reach `MAX_SPEEDUP` times their normal speed.
+ */
 const SPEEDUP_RANGE_MS = { from: 3500, to: 6500 } as const
 const MAX_SPEEDUP = 4
+/** The speedup is rounded down to a multiple of one over this number. */
+const SPEEDUP_DIVISIONS = 4
 
-/** A stretch of simulated time that passes at a constant rate, from `at` until the next stretch. Times are in µs. */
+/**
+ * A stretch of simulated time that passes at a constant rate, from `at` until the next stretch. Times are in
+ * µs.
+ */
 export interface Stretch {
   readonly at: number
   readonly rate: number
-  /** Set if there is nothing to watch: no news is in flight, and no timers are racing. */
+  /** Set if there is nothing to watch: no significant message is in flight, and no timers are racing. */
   readonly isIdle?: boolean
 }
 
-/** Chooses the rate from the news in flight. It knows only the past, so more simulation never changes its choices. */
+/**
+ * Chooses the rate as it is moved through a run. It knows only the past, so simulating further never changes
+ * its choices.
+ */
 export class Pace {
   private settings: PaceSettings
-  /** For each rate that some news needs, when the last such message arrives. */
-  private readonly limits = new Map<number, number>()
-  /** The simulated time at which the opening ends: at the first hold, or after the shortest election timeout. */
+  /**
+   * Maps each upper limit on the rate to the simulated time at which it expires, as when a message arrives.
+   */
+  private readonly rateLimits = new Map<number, number>()
+  /**
+   * The simulated time at which the slow opening of the run ends: at the first hold, or after the shortest
+   * election timeout.
+   */
   private openingEndsAt: number
+  /** The simulated time that has been reached, in µs. */
   private at = 0
   private rate: number
   /** The earliest simulated time at which the rate may rise again. */
   private nextRiseAt = 0
-  /** The viewing time spent on news since the last key event. */
+  /** The viewing time spent under a rate limit since the last hold. */
   private trafficMs = 0
-  /** The viewing time since news was last in flight. */
+  /** The viewing time since the last hold or rate limit. */
   idleMs = 0
 
   constructor(settings: PaceSettings) {
@@ -59,27 +85,29 @@ export class Pace {
     const average = getAverageLatency(this.settings)
     const latencyClass = Math.round(Math.log(transitTime / average) / Math.log(LATENCY_CLASS_RATIO))
     const normalRate = (average * LATENCY_CLASS_RATIO ** latencyClass) / CROSSING_MS
-    // A message on a very slow link does not count as traffic.
+    // A message on a very slow link takes long enough to be seen even at the idle rate.
     if (normalRate > this.idleRate()) return
-    const rate = normalRate * this.speedup()
-    this.limits.set(rate, Math.max(this.at + transitTime, this.limits.get(rate) ?? 0))
+    this.limitRate(normalRate * this.speedup(), transitTime)
   }
 
   /** Slows down for the shortest election timeout, so that the followers' timers are seen running out. */
   addTimerRace(): void {
-    const { electionTimeoutMin } = this.settings
-    const rate = this.idleRate(RACE_TIMEOUT_MS)
-    this.limits.set(rate, Math.max(this.at + electionTimeoutMin, this.limits.get(rate) ?? 0))
+    this.limitRate(this.idleRate(RACE_TIMEOUT_MS), this.settings.electionTimeoutMin)
   }
 
-  /** Returns to the slow rate for a key event, so that playback eases out of its hold. */
+  /** Keeps the rate at or below `rate` for the next `duration` µs. */
+  private limitRate(rate: number, duration: number): void {
+    this.rateLimits.set(rate, Math.max(this.at + duration, this.rateLimits.get(rate) ?? 0))
+  }
+
+  /** Slows down to the rate for an average message, so that playback eases out of a hold. */
   restartAfterHold(): void {
     this.openingEndsAt = 0
     this.trafficMs = 0
     this.idleMs = 0
     const slowRate = getAverageLatency(this.settings) / CROSSING_MS
     this.rate = Math.min(this.rate, slowRate)
-    this.nextRiseAt = this.at + this.rate * ACCELERATION.stepMs
+    this.nextRiseAt = this.at + this.rate * ACCELERATION.intervalMs
   }
 
   /** Moves on to the simulated time `to`, and returns the stretches on the way. */
@@ -88,11 +116,11 @@ export class Pace {
     while (this.at < to) {
       const until = Math.min(to, this.chooseRate())
       const { at, rate } = this
-      stretches.push({ at, rate, isIdle: this.limits.size === 0 && at >= this.openingEndsAt })
+      stretches.push({ at, rate, isIdle: this.rateLimits.size === 0 && at >= this.openingEndsAt })
       const ms = (until - at) / rate
-      this.idleMs = this.limits.size === 0 ? this.idleMs + ms : 0
+      this.idleMs = this.rateLimits.size === 0 ? this.idleMs + ms : 0
 
-      if (this.limits.size > 0) this.trafficMs += ms
+      if (this.rateLimits.size > 0) this.trafficMs += ms
       this.at = until
     }
     return stretches
@@ -101,7 +129,7 @@ export class Pace {
   /** Returns the stretches that follow if nothing more happens. The last one never ends. */
   forecast(): Stretch[] {
     const copy = new Pace(this.settings)
-    for (const [rate, until] of this.limits) copy.limits.set(rate, until)
+    for (const [rate, until] of this.rateLimits) copy.rateLimits.set(rate, until)
     copy.openingEndsAt = this.openingEndsAt
     copy.at = this.at
     copy.rate = this.rate
@@ -112,30 +140,36 @@ export class Pace {
   /** Sets the rate for the current time, and returns the simulated time until which it applies. */
   private chooseRate(): number {
     const isOpening = this.at < this.openingEndsAt
-    let wanted = this.idleRate(isOpening ? OPENING_TIMEOUT_MS : IDLE_TIMEOUT_MS)
+    let targetRate = this.idleRate(isOpening ? OPENING_TIMEOUT_MS : IDLE_TIMEOUT_MS)
     let until = isOpening ? this.openingEndsAt : Infinity
-    for (const [rate, arrivesAt] of this.limits) {
-      if (arrivesAt <= this.at) this.limits.delete(rate)
+    for (const [rate, expiresAt] of this.rateLimits) {
+      if (expiresAt <= this.at) this.rateLimits.delete(rate)
       else {
-        wanted = Math.min(wanted, rate)
-        until = Math.min(until, arrivesAt)
+        targetRate = Math.min(targetRate, rate)
+        until = Math.min(until, expiresAt)
       }
     }
-    if (wanted < this.rate || (wanted > this.rate && this.at >= this.nextRiseAt)) {
-      this.rate = Math.min(wanted, this.rate * ACCELERATION.factor)
-      this.nextRiseAt = this.at + this.rate * ACCELERATION.stepMs
+    const mustFall = targetRate < this.rate
+    const mayRise = targetRate > this.rate && this.at >= this.nextRiseAt
+    if (mustFall || mayRise) {
+      this.rate = Math.min(targetRate, this.rate * ACCELERATION.factor)
+      this.nextRiseAt = this.at + this.rate * ACCELERATION.intervalMs
     }
-    return this.rate < wanted ? Math.min(until, this.nextRiseAt) : until
+    return this.rate < targetRate ? Math.min(until, this.nextRiseAt) : until
   }
 
-  /** Returns how much faster than normal news travels, in steps of a quarter. */
+  /** Returns how many times faster than normal a new message travels, from 1 to `MAX_SPEEDUP`. */
   private speedup(): number {
     const { from, to } = SPEEDUP_RANGE_MS
-    const share = Math.max(0, Math.min(1, (this.trafficMs - from) / (to - from)))
-    return 1 + Math.floor(4 * (MAX_SPEEDUP - 1) * share) / 4
+    if (this.trafficMs <= from) return 1
+    const progress = Math.min(1, (this.trafficMs - from) / (to - from))
+    return 1 + Math.floor(SPEEDUP_DIVISIONS * (MAX_SPEEDUP - 1) * progress) / SPEEDUP_DIVISIONS
   }
 
-  /** Returns the rate at which the shortest election timeout takes `timeoutMs`, unless news would travel faster. */
+  /**
+   * Returns the rate at which the shortest election timeout takes `timeoutMs` of viewing time, or the rate
+   * for an average message if that is higher.
+   */
   private idleRate(timeoutMs = IDLE_TIMEOUT_MS): number {
     const { settings } = this
     return Math.max(settings.electionTimeoutMin / timeoutMs, getAverageLatency(settings) / CROSSING_MS)

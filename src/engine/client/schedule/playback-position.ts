@@ -1,15 +1,26 @@
+// Where playback is in a run, and which frame belongs there. A frame is the state of the cluster after some
+// number of events, which the page requests from the simulation worker. It is valid from `frame.at` until
+// `frame.until`.
+
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { INNER_STAGES, type InnerStage } from './stages.ts'
 
-/** A position of playback. Unlike a `RunPosition`, it can lie inside an event, and be compared with another. */
+/**
+ * A position of playback. Unlike a `RunPosition`, it can lie inside an event, and be compared with another.
+ */
 export interface PlaybackPosition {
   /** The simulated time in µs. It may be fractional. */
   readonly at: number
-  /** The number of events that have begun. It can be left out where time is passing: all those up to `at` have then run. */
+  /**
+   * The number of events that have begun. If it is absent, all events up to `at` have run. It is needed only
+   * where playback stands still among the events of one instant.
+   */
   readonly eventCount?: number | undefined
-  /** Set inside an event: the last of those events has run only through this stage. */
+  /**
+   * Set inside an event that is shown in stages, such as "delete, then append": the last stage shown so far.
+   */
   readonly stage?: InnerStage | undefined
 }
 
@@ -19,6 +30,7 @@ export function comparePositions(a: PlaybackPosition, b: PlaybackPosition): numb
   return a.eventCount - b.eventCount || rankStage(a) - rankStage(b)
 }
 
+/** Orders the positions within one event. The end of the event, which has no stage, comes last. */
 const rankStage = ({ stage }: PlaybackPosition): number =>
   stage === undefined ? INNER_STAGES.length : INNER_STAGES.indexOf(stage)
 
@@ -35,8 +47,9 @@ export const isFrameAt = (frame: Frame, { at, eventCount }: PlaybackPosition): b
   eventCount === undefined ? frame.at <= at && at < frame.until : frame.eventCount === eventCount
 
 /**
- * Returns the `skip` of the position at which a frame is displayed at time `at` (µs): how many events of that exact
- * time it includes, or `null` if there are none. Playback can wait at an event's time before the event happens.
+ * Returns how many of the events at exactly `at` µs a displayed frame includes, as the `skip` of a
+ * `StoredPosition`. It is 0 if playback is waiting just before those events, and `null` if no event has that
+ * time.
  */
 export function countEventsShownAt(frame: Frame, at: number): number | null {
   if (frame.at === at) return frame.eventCountNow

@@ -1,18 +1,23 @@
+// When a shared link plays its run up to the shared position, playback fast-forwards through quiet
+// stretches: those without a key event, which is an event that gets a caption. All durations are in "viewing
+// time", the milliseconds that playback takes at Auto speed.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MAX_READING_MS } from './reading-time.ts'
 import type { PlaybackSchedule } from './schedule.ts'
 
-/** The viewing time that stays after a key event's caption, for the one that says what is still unsettled. */
+/** After a key event's caption, normal speed lasts this long, for a caption about what is still unsettled. */
 const STATUS_READING_MS = 4000
-/** The viewing time that stays before the next key event, so that a timer is seen running out. */
+/** Normal speed resumes this long before the next key event, so that a timer is seen running out. */
 const BEFORE_NEXT_MS = 1200
+/** Fast-forwarding is at least this many times as fast as normal speed. */
 const MIN_SPEEDUP = 4
 /** Most of what is left of a quiet stretch passes in this much real time, however long it is. */
 const SKIP_MS = 250
 
 /**
- * Returns how much viewing time passes in `elapsedMs` on the way from `fromMs` to `endMs`, if playback fast-forwards
- * through the stretches that have no key event. Every key event and the time to read about it keep their length.
+ * Returns how far to advance from `fromMs`, where normal speed would advance by `elapsedMs`. Key events and
+ * the time to read their captions play at normal speed, as does the approach to the destination `endMs`.
  */
 export function measureHurriedAdvance(
   schedule: PlaybackSchedule,
@@ -22,8 +27,13 @@ export function measureHurriedAdvance(
   const groups = schedule.keyEventGroups
   const begunCount = countLeadingMatches(groups, ({ viewingMs }) => viewingMs <= fromMs)
   const latest = groups[begunCount - 1]
-  const toldAtMs = latest ? schedule.viewingTimeOfLastStage(latest.facts.at(-1) ?? latest) : 0
-  if (fromMs < toldAtMs + MAX_READING_MS + STATUS_READING_MS) return elapsedMs
-  const leftMs = Math.min(endMs, groups[begunCount]?.viewingMs ?? Infinity) - BEFORE_NEXT_MS - fromMs
-  return Math.max(elapsedMs, Math.min(leftMs, elapsedMs * Math.max(MIN_SPEEDUP, leftMs / SKIP_MS)))
+  const captionedAtMs = latest ? schedule.viewingTimeOfLastStage(latest.facts.at(-1) ?? latest) : 0
+  const isStillReading = fromMs < captionedAtMs + MAX_READING_MS + STATUS_READING_MS
+  if (isStillReading) return elapsedMs
+
+  const nextKeyEventMs = groups[begunCount]?.viewingMs ?? Infinity
+  const skippableMs = Math.min(endMs, nextKeyEventMs) - BEFORE_NEXT_MS - fromMs
+  const speedup = Math.max(MIN_SPEEDUP, skippableMs / SKIP_MS)
+  const hurriedMs = Math.min(skippableMs, elapsedMs * speedup)
+  return Math.max(elapsedMs, hurriedMs)
 }

@@ -1,4 +1,6 @@
-// How long captions stay. This never sees a sentence, so the schedule is the same in every language.
+// Estimates how long a caption must stay on screen to be read, in milliseconds of playback at Auto speed.
+// The estimate uses only the facts that an event has recorded, never the caption's text, so that playback
+// has the same timing in every language.
 
 import { sum } from 'd3-array'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -6,16 +8,17 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import { isEssentialFact, type KeyEventSubject, type KeyEventTopic } from './key-event-topics.ts'
 import type { Stage } from './stages.ts'
 
-/** The least viewing time from the start of one group of key events to the start of the next. */
+/** The least time from the start of one caption to the start of the next. */
 export const MIN_SUBJECT_MS = 2000
-/** The viewing time for one short sentence, or for one item of a list of settings. */
+/** The time for one short sentence, or for one item of a list of settings. */
 const SENTENCE_MS = 1800
 /** No caption keeps the next one waiting for longer. */
 export const MAX_READING_MS = 6000
 
 /**
- * The viewing time that the usual caption of a topic takes to read, at 20 English characters a second. Any other topic
- * gets `MIN_SUBJECT_MS`. `reading-times.test.ts` reads the captions of common runs at that speed.
+ * The time that the usual caption of a topic takes to read, at 20 English characters a second. Any other
+ * topic gets `MIN_SUBJECT_MS`. `reading-times.test.ts` checks the captions of common runs against that
+ * speed.
  */
 const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
   serverFault: 3100,
@@ -41,7 +44,7 @@ const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
   reply: 2600,
 }
 
-/** The same for the stages that have a caption of their own. */
+/** The same for the stages of a command or a log repair, where playback shows these one rule at a time. */
 const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   append: 2700,
   send: 3700,
@@ -56,25 +59,30 @@ const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   apply: 3700,
 }
 
-/** Returns the viewing time that the caption of a key event needs, in milliseconds, given all the facts of the event. */
+/** Returns the milliseconds that the caption of an event needs, given all the facts of the event. */
 export function estimateReadingMs({ topic, stage }: KeyEventSubject, facts: readonly FactRecord[]): number {
   const stageMs = stage && STAGE_READING_MS[stage]
   if (stageMs !== undefined) {
-    const hasMoreToTell = facts.some(({ fact }) => fact.kind === 'CommandLost' || 'wasOnMajority' in fact)
-    return hasMoreToTell ? MAX_READING_MS : stageMs
+    const hasLongCaption = facts.some(({ fact }) => fact.kind === 'CommandLost' || erasesMajorityEntry(fact))
+    return hasLongCaption ? MAX_READING_MS : stageMs
   }
   // Facts of one kind share a sentence, and so do an erasure and the catch-up that it is part of.
   const byKind = new Map(facts.map(({ fact }) => [fact.kind, fact]))
   if (byKind.has('EntriesErased')) byKind.delete('EntriesAppended')
   const sentencesMs = SENTENCE_MS * sum(byKind.values(), countSentences)
-  return Math.min(MAX_READING_MS, Math.max(READING_MS[topic] ?? MIN_SUBJECT_MS, sentencesMs))
+  const usualMs = READING_MS[topic] ?? MIN_SUBJECT_MS
+  const neededMs = Math.max(usualMs, sentencesMs)
+  return Math.min(MAX_READING_MS, neededMs)
 }
 
-/** Returns how many sentences a fact adds to its caption, whatever else happens with it. */
+/** Estimates how many short sentences a fact adds to its caption, whatever else happens in the same event. */
 function countSentences(fact: Fact): number {
   if (fact.kind === 'SettingsChanged') return 1 + Object.keys(fact.settings).length
   if (fact.kind === 'LinkChanged') return 4
   if (fact.kind === 'VoteSplit') return 2
-  if ('wasOnMajority' in fact) return 3
+  if (erasesMajorityEntry(fact)) return 3
   return isEssentialFact(fact) ? 1 : 0
 }
+
+/** Whether a fact reports the erasure of an uncommitted entry that a majority had stored (Figure 8). */
+const erasesMajorityEntry = (fact: Fact): boolean => 'wasOnMajority' in fact

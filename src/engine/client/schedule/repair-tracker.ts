@@ -1,4 +1,6 @@
-// A leader often repairs the logs of several followers at once (§5.3). Playback follows one of them from start to end.
+// A leader often repairs the logs of several followers at once (§5.3), which is too much to watch. Playback
+// shows the repair of one of them in detail, from start to end. This file chooses that server, the
+// "featured" follower, and works out from a run's records when a repair begins and ends.
 
 import { greatest } from 'd3-array'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
@@ -7,48 +9,62 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 
 /** What an event means for a repair. */
 export interface RepairEvent {
-  /** Whether its follower is the followed one. */
-  readonly isFollowed: boolean
-  /** Whether the followed server had accepted no entries yet. A long log is sent in several batches. */
+  /** Whether the event's follower is the featured one. */
+  readonly isFeatured: boolean
+  /** Whether the featured follower had accepted no entries yet. A long log is sent in several batches. */
   readonly isFirstBatch: boolean
 }
 
 /** The repairs that one leader makes at about the same time. */
 interface Repair {
   readonly leader: number
-  readonly followed: number
-  /** The index of the last entry that the followed server has accepted, or 0 before the first. */
+  readonly featured: number
+  /** The index of the last entry that the featured follower has accepted, or 0 before the first. */
   copiedUpTo: number
   isComplete: boolean
-  /** The simulated time at which it is over unless more of it happens, in µs. */
+  /** The simulated time at which the repair is over, in µs. Each of its events postpones this time. */
   endsAt: number
 }
 
-/** Reads a run's records in order, and chooses the follower to follow: the selected one, or the one with the most to repair. */
+/**
+ * Reads a run's records in order. It features the follower that the user has selected, or else the one with
+ * the most to repair.
+ */
 export class RepairTracker {
-  private first: Repair | null = null
+  private firstRepair: Repair | null = null
   private current: Repair | null = null
-  /** The followers that needed repair when their latest request was sent, and whether that request can reach them. */
-  private readonly needs = new Map<number, { readonly size: number; isReachable: boolean }>()
+  /**
+   * The followers that needed repair when their latest request was sent: how much, and whether that request
+   * can reach them.
+   */
+  private readonly needsByFollower = new Map<number, { readonly size: number; isReachable: boolean }>()
   /** The followers that have rejected a request, and accepted no entries since. */
-  private readonly rejecting = new Set<number>()
-  /** The longest pause within a repair, in µs. A working leader reaches each follower within an election timeout. */
-  private maxPause: number
+  private readonly rejectingFollowers = new Set<number>()
+  /**
+   * The longest pause within a repair, in µs. A working leader reaches each follower within an election
+   * timeout.
+   */
+  private maxPauseMicros: number
   private readonly selected: number | null
 
   constructor({ electionTimeoutMin }: Settings, selected: number | null) {
-    this.maxPause = electionTimeoutMin
+    this.maxPauseMicros = electionTimeoutMin
     this.selected = selected
   }
 
-  /** The simulated time at which the run's first repair is over, in µs. It can move on until that time has come. */
+  /**
+   * The simulated time at which the run's first repair is over, in µs. It can still be postponed until that
+   * time has come, and is `Infinity` before any repair.
+   */
   get firstEndsAt(): number {
-    return this.first?.endsAt ?? Infinity
+    return this.firstRepair?.endsAt ?? Infinity
   }
 
+  /** Notes how much repair the recipient of a message needs, if any. */
   readMessage({ to, repairSize, significantTransitTime }: MessageRecord): void {
+    // A request that cannot reach its recipient is recorded without a `significantTransitTime`.
     if (repairSize !== undefined)
-      this.needs.set(to, { size: repairSize, isReachable: significantTransitTime !== undefined })
+      this.needsByFollower.set(to, { size: repairSize, isReachable: significantTransitTime !== undefined })
   }
 
   /** Reads all the facts of one event. Returns `null` if it is no part of a repair. */
@@ -56,18 +72,20 @@ export class RepairTracker {
     for (const record of facts) this.readChange(record)
     const { at } = facts[0] as FactRecord
     const [servers] = facts.flatMap(({ fact }) => this.findServers(fact) ?? [])
-    if (servers === undefined)
-      return facts.some((record) => this.appliesCopy(record))
-        ? { isFollowed: true, isFirstBatch: false }
-        : null
+    if (servers === undefined) {
+      const appliesRepair = facts.some((record) => this.learnsRepairIsCommitted(record))
+      return appliesRepair ? { isFeatured: true, isFirstBatch: false } : null
+    }
 
+    // Once the featured follower is up to date, a fresh rejection by any follower starts a new repair.
     const isFirstRejection =
-      !this.rejecting.has(servers.follower) && facts.some(({ fact }) => fact.kind === 'AppendRefused')
-    if (isFirstRejection && this.current?.isComplete) this.end(at)
+      !this.rejectingFollowers.has(servers.follower) &&
+      facts.some(({ fact }) => fact.kind === 'AppendRefused')
+    if (isFirstRejection && this.current?.isComplete) this.endCurrentRepair(at)
     const repair = this.continueOrStart(servers, at)
     const isFirstBatch = repair.copiedUpTo === 0
     for (const { fact } of facts) this.readProgress(fact, repair)
-    return { isFollowed: servers.follower === repair.followed, isFirstBatch }
+    return { isFeatured: servers.follower === repair.featured, isFirstBatch }
   }
 
   /** Returns the leader and the follower, if a fact is part of a repair. */
@@ -76,61 +94,68 @@ export class RepairTracker {
     const isRepair =
       fact.kind === 'EntriesErased' ||
       fact.kind === 'SnapshotInstalled' ||
-      // A leader that still counts lost entries ignores the rejection, and repairs nothing.
-      (fact.kind === 'AppendRefused' &&
-        fact.why.kind !== 'StaleTerm' &&
-        fact.staleMatchIndex === undefined) ||
+      (fact.kind === 'AppendRefused' && makesLeaderBackUp(fact)) ||
       (fact.kind === 'EntriesAppended' && this.isCatchingUp(fact))
     return isRepair ? { leader: fact.leader, follower: fact.server } : null
   }
 
-  /** An ordinary request also counts as a partial catch-up if a later one is lost first. That is no repair. */
+  /**
+   * Whether a follower appends entries as part of a repair. A `partial` catch-up is not enough by itself,
+   * because an ordinary request is also marked that way if a later one is lost first.
+   */
   private isCatchingUp({ server, catchUp }: FactOfKind<'EntriesAppended'>): boolean {
     return (
-      this.rejecting.has(server) ||
+      this.rejectingFollowers.has(server) ||
       catchUp === 'complete' ||
-      (catchUp === 'partial' && this.needs.has(server))
+      (catchUp === 'partial' && this.needsByFollower.has(server))
     )
   }
 
-  /** Whether the followed server learns, in a later event, that the entries of its repair are committed. */
-  private appliesCopy({ fact, at }: FactRecord): boolean {
+  /** Whether the featured follower learns, in a later event, that the entries of its repair are committed. */
+  private learnsRepairIsCommitted({ fact, at }: FactRecord): boolean {
     const repair = this.current
     if (repair === null || fact.kind !== 'CommitLearned' || at >= repair.endsAt) return false
-    return fact.server === repair.followed && fact.first <= repair.copiedUpTo
+    return fact.server === repair.featured && fact.first <= repair.copiedUpTo
   }
 
+  /** Returns the repair to which an event at time `at` belongs, which is the current one or a new one. */
   private continueOrStart({ leader, follower }: { leader: number; follower: number }, at: number): Repair {
     let repair = this.current
-    const needsOwnRepair = follower === repair?.followed ? repair.isComplete : follower === this.selected
+    // A new repair starts if the featured follower falls behind again, or if the selected server needs one.
+    const needsOwnRepair = follower === repair?.featured ? repair.isComplete : follower === this.selected
     if (repair === null || repair.leader !== leader || at >= repair.endsAt || needsOwnRepair) {
-      this.end(at)
+      this.endCurrentRepair(at)
       repair = {
         leader,
-        followed: this.chooseFollower(follower),
+        featured: this.chooseFollower(follower),
         copiedUpTo: 0,
         isComplete: false,
         endsAt: at,
       }
     }
-    repair.endsAt = at + this.maxPause
+    repair.endsAt = at + this.maxPauseMicros
     this.current = repair
-    this.first ??= repair
+    this.firstRepair ??= repair
     return repair
   }
 
-  /** @param earliest The follower whose repair has begun first. It wins a tie. */
+  /**
+   * Returns the follower to feature, among `earliest` and the reachable followers that need repair.
+   * @param earliest The follower whose repair has begun first. It wins a tie.
+   */
   private chooseFollower(earliest: number): number {
-    const reachable = [...this.needs].flatMap(([id, { isReachable }]) => (isReachable ? id : []))
-    const priority = (id: number) => (id === this.selected ? Infinity : (this.needs.get(id)?.size ?? 0))
+    const reachable = [...this.needsByFollower].flatMap(([id, { isReachable }]) => (isReachable ? id : []))
+    const priority = (id: number) =>
+      id === this.selected ? Infinity : (this.needsByFollower.get(id)?.size ?? 0)
     return greatest([earliest, ...reachable], priority) ?? earliest
   }
 
+  /** Notes which followers are rejecting requests, and how far the featured follower has caught up. */
   private readProgress(fact: Fact, repair: Repair): void {
-    if (fact.kind === 'AppendRefused') this.rejecting.add(fact.server)
+    if (fact.kind === 'AppendRefused') this.rejectingFollowers.add(fact.server)
     if (fact.kind !== 'EntriesAppended' && fact.kind !== 'SnapshotInstalled') return
-    this.rejecting.delete(fact.server)
-    if (fact.server !== repair.followed || fact.kind === 'SnapshotInstalled') return
+    this.rejectingFollowers.delete(fact.server)
+    if (fact.server !== repair.featured || fact.kind === 'SnapshotInstalled') return
     repair.copiedUpTo = fact.last
     repair.isComplete = fact.catchUp !== 'partial'
   }
@@ -139,33 +164,41 @@ export class RepairTracker {
   private readChange({ fact, at }: FactRecord): void {
     switch (fact.kind) {
       case 'SettingsChanged':
-        this.maxPause = fact.settings.electionTimeoutMin ?? this.maxPause
+        this.maxPauseMicros = fact.settings.electionTimeoutMin ?? this.maxPauseMicros
         break
       case 'BecameLeader':
-        this.needs.clear()
-        this.rejecting.clear()
-        this.end(at)
+        this.needsByFollower.clear()
+        this.rejectingFollowers.clear()
+        this.endCurrentRepair(at)
         break
       case 'MatchAdvanced':
-        this.needs.delete(fact.follower)
+        this.needsByFollower.delete(fact.follower)
         break
       case 'ServerCrashed':
-        this.needs.delete(fact.server)
-        if (fact.server === this.current?.followed) this.end(at)
+        this.needsByFollower.delete(fact.server)
+        if (fact.server === this.current?.featured) this.endCurrentRepair(at)
         break
       case 'Healed':
       case 'Partitioned':
       case 'Isolated':
-        for (const need of this.needs.values()) need.isReachable = fact.kind === 'Healed'
-        this.end(at)
+        for (const need of this.needsByFollower.values()) need.isReachable = fact.kind === 'Healed'
+        this.endCurrentRepair(at)
         break
       case 'ServerRestarted':
       case 'CommandAppended':
-        if (this.current?.isComplete && this.needs.size === 0) this.end(at)
+        if (this.current?.isComplete && this.needsByFollower.size === 0) this.endCurrentRepair(at)
     }
   }
 
-  private end(at: number): void {
+  private endCurrentRepair(at: number): void {
     if (this.current !== null) this.current.endsAt = Math.min(this.current.endsAt, at)
   }
 }
+
+/**
+ * Whether a rejection makes the leader retry from an earlier index. It does not if the leader's term is
+ * stale, or if the leader's matchIndex still covers entries that the follower has lost: it then ignores the
+ * rejection.
+ */
+const makesLeaderBackUp = ({ why, staleMatchIndex }: FactOfKind<'AppendRefused'>): boolean =>
+  why.kind !== 'StaleTerm' && staleMatchIndex === undefined

@@ -89,7 +89,7 @@ describe('the pace', () => {
     expect(findGroup(playback, 'newLeader')?.viewingMs).toBeLessThan(8000)
   })
 
-  test('the first command has stages, the next goes round in about eight seconds, and its commit is news', () => {
+  test('the first command has stages, the next goes round in about eight seconds, and its commit is shown', () => {
     const leader = simulate(FRESH_SCENARIO, millis(600)).records.facts.findLast(
       ({ fact }) => fact.kind === 'BecameLeader',
     )?.fact
@@ -142,18 +142,24 @@ describe('the pace', () => {
     expect([listAfter(500), listAfter(1000)]).toEqual([['copy', 'apply'], ['catchUp']])
   })
 
-  test.for([0.1, 1, 15, 40])('news crosses in about a second at a latency of %f ms', (ms) => {
-    const scenario = scenarioWith({ latencyMin: millis(0.8 * ms), latencyMax: millis(1.2 * ms) }, [900, PUT])
-    const moments = [...playMoments(scenario, { stepMs: 50, until: millis(1300) })]
-    const moving = moments.filter(({ now }, i) => now !== moments[i - 1]?.now)
-    for (const kind of ['RequestVote', 'ClientRequest', 'ClientReply']) {
-      const flights = moving.flatMap(({ frame }) => frame.inFlightMessages)
-      const serial = flights.find(({ message }) => message.kind === kind)?.serial
-      const travelMs = 50 * flights.filter((flight) => flight.serial === serial).length
-      expect(travelMs, kind).toBeGreaterThan(850)
-      expect(travelMs, kind).toBeLessThan(1600)
-    }
-  })
+  test.for([0.1, 1, 15, 40])(
+    'a significant message crosses in about a second at a latency of %f ms',
+    (ms) => {
+      const scenario = scenarioWith({ latencyMin: millis(0.8 * ms), latencyMax: millis(1.2 * ms) }, [
+        900,
+        PUT,
+      ])
+      const moments = [...playMoments(scenario, { stepMs: 50, until: millis(1300) })]
+      const moving = moments.filter(({ now }, i) => now !== moments[i - 1]?.now)
+      for (const kind of ['RequestVote', 'ClientRequest', 'ClientReply']) {
+        const flights = moving.flatMap(({ frame }) => frame.inFlightMessages)
+        const serial = flights.find(({ message }) => message.kind === kind)?.serial
+        const travelMs = 50 * flights.filter((flight) => flight.serial === serial).length
+        expect(travelMs, kind).toBeGreaterThan(850)
+        expect(travelMs, kind).toBeLessThan(1600)
+      }
+    },
+  )
 
   test('after the leader crashes, the timers are seen running out', () => {
     const playback = simulate(scenarioWith({}, [600, { kind: 'Crash', server: s3 }]), millis(1000))

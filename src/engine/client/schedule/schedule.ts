@@ -1,45 +1,71 @@
+// The timetable of playback. A vote or a crash takes no simulated time, but the viewer needs time to see it.
+// The schedule therefore maps "viewing time", the milliseconds that playback takes at Auto speed, to
+// positions in a run. It is a list of segments of two kinds:
+// - In "travel", simulated time passes: slowly while a significant message (anything but a routine
+//   heartbeat) is in flight, and quickly otherwise.
+// - In a "hold", simulated time stands still at a key event, which is an event that gets a caption. Similar
+//   key events, such as a round of votes, form a group with one caption.
+//
+// Each group also has a "rest": the position at which stepping with the ‹ and › buttons stops to show it.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { FactRecord, MessageRecord, RunRecords } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { type EventPart, EventSplitter, type StagedEvents } from './event-parts.ts'
 import { type KeyEventGroup, KeyEventGrouper, ROUND_MS } from './key-event-groups.ts'
-import { getKeyEventTraits, type KeyEventSubject, mustBeTold } from './key-event-topics.ts'
+import { getKeyEventTraits, type KeyEventSubject, needsCaption } from './key-event-topics.ts'
 import { Pace, type Stretch } from './pace.ts'
 import { comparePositions, type PlaybackPosition } from './playback-position.ts'
 import { estimateReadingMs } from './reading-time.ts'
 import { INNER_STAGES } from './stages.ts'
 
-/** The viewing time in which the transition into a key event runs from 0 to 1, at the start of its hold. */
+/** The viewing time in which a key event's change to the picture is animated, at the start of its hold. */
 export const TRANSITION_MS = 600
 /** The viewing time for which simulated time stands still at the first event of a group. */
 export const HOLD_MS = 1200
 /** The number of segments that a long run keeps. Older ones are merged into one. */
 const MIN_RETAINED_SEGMENTS = 30_000
-/** How far travel stays short of the segment that follows it, in µs, so that rounding cannot reach its events. */
+/**
+ * Travel stops this many µs before the next segment, so that rounding cannot run that segment's events
+ * early.
+ */
 const EPSILON_MICROS = 1e-3
 
-/** How many times as fast a step passes through a finished hold, and at least through idle time. */
-const STEP_SPEEDUP = { still: 30, idle: 2 } as const
-/** A step covers most of what is left of an idle stretch in this much real time, however long that is. */
+/**
+ * How many times faster than Auto speed stepping passes a hold after its transition, and (at least) idle
+ * time.
+ */
+const STEPPING_SPEEDUP = { still: 30, idle: 2 } as const
+/**
+ * Stepping covers most of what is left of an idle stretch in this much real time, however long the stretch.
+ */
 const IDLE_SKIP_MS = 200
+/** The end of the last segment, which never ends. It is finite because speedups are computed from it. */
+const END_OF_SCHEDULE_MS = Number.MAX_SAFE_INTEGER
 
-/** How much of their way the messages have come where a step rests to show them. */
-const UNDER_WAY = 0.45
+/** The fraction of its path that a message has covered when stepping stops to show it in flight. */
+const UNDER_WAY_FRACTION = 0.45
+/** The shortest wait before a key event while stepping. See `waitForReader`. */
+const MIN_STEPPING_WAIT_MS = 1
 
 /**
- * How a schedule paces a run.
- * - `auto` hurries through repetition, and tells the first command and the first repair in stages.
- * - `wholeEvents` is the same without stages. Lessons play by it.
- * - `steps` is for the step buttons. It holds at every key event and stage.
+ * How a schedule paces a run. A "stage" is one rule's share of a command or a log repair, such as the
+ * deletion.
+ * - `auto` hurries through repetition, and shows the first command and the first repair stage by stage.
+ * - `wholeEvents` is the same without stages. Lessons use it.
+ * - `stepping` is for the ‹ and › buttons. It shows every stage, and has no limit on repetition.
  */
 export type Pacing = 'auto' | 'wholeEvents' | 'stepping'
 
 interface ScheduleOptions {
   readonly pacing?: Pacing
-  /** The server whose repair is followed in preference to any other. */
+  /**
+   * The server that the user has selected. If several logs are repaired at once, playback shows this one's
+   * repair.
+   */
   readonly selected?: number | null
-  /** False tells all events whole, whatever the pacing. */
+  /** If false, no event is divided into stages, whatever the pacing. */
   readonly hasStages?: boolean
 }
 
@@ -49,43 +75,52 @@ const STAGED_EVENTS: Readonly<Record<Pacing, StagedEvents>> = {
   stepping: 'all',
 }
 
-/** A part of the schedule that lasts until the next one starts. If time stands still, it has rate 0 and an event count. */
+/**
+ * A part of the schedule, which lasts until the next one starts. If simulated time stands still in it, its
+ * `rate` is 0 and it has an `eventCount`.
+ */
 interface Segment extends Stretch, PlaybackPosition {
+  /** The viewing time at which the segment starts. */
   readonly startMs: number
-  /** Whether it starts with the transition into its last event, as opposed to waiting before the next. */
+  /**
+   * Whether the segment animates an event that has just happened. False for travel, and for a wait before an
+   * event.
+   */
   readonly isHold: boolean
 }
 
+type MutableGroup = { -readonly [Key in keyof KeyEventGroup]: KeyEventGroup[Key] }
+
 /**
- * Maps viewing time, the milliseconds that playback takes at Auto speed, to positions in a run and back. It hurries
- * through idle stretches, slows down for messages with news, and holds at key events.
+ * Converts between viewing time and positions in a run. Call `extend` as the run's records come in.
  *
- * The schedule up to a position depends only on the records before it, so neither simulating further nor editing the
- * future changes it. Beyond its records, it assumes that nothing more happens. Missing records count as idle time.
+ * The schedule up to a position depends only on the records before it, so neither simulating further nor
+ * editing the future changes it. Beyond its records, it assumes that nothing more happens. Missing records
+ * count as idle time.
  */
 export class PlaybackSchedule {
   readonly pacing: Pacing
-  private readonly groups: { -readonly [Key in keyof KeyEventGroup]: KeyEventGroup[Key] }[] = []
-  /** The settled segments, followed by a forecast. */
+  private readonly groups: MutableGroup[] = []
+  /** The first `settledCount` segments are final. The others are a forecast, which `extend` replaces. */
   private readonly segments: Segment[] = []
   private settledCount = 0
   private readonly pace: Pace
   private readonly grouper: KeyEventGrouper
   private readonly splitter: EventSplitter
-  /** The viewing time of each fact that is shown only in a later part of its event. */
+  /** The viewing time of each fact that belongs to the second or a later stage of its event. */
   private readonly delayedFacts = new WeakMap<Fact, number>()
   /** The index of the first event whose records have not been read. */
   private nextEvent = -Infinity
   /** Where the settled segments end, in simulated µs and in viewing time. */
   private at = 0
   private endMs = 0
-  /** The viewing time for which simulated time has stood still. */
+  /** The total viewing time for which simulated time has stood still. */
   private stillMs = 0
-  /** The viewing time until which the latest group keeps the caption. */
-  private subjectEndMs = 0
-  /** The travel time at which the latest group began, which is the viewing time without holds. */
+  /** The viewing time until which the latest group's caption stays, so that it can be read. */
+  private captionEndMs = 0
+  /** The value of `travelMs` when the latest group began. */
   private groupTravelMs = 0
-  /** The simulated time at which the last of the news in flight arrives, in µs. */
+  /** The simulated time at which the last significant message in flight arrives, in µs. */
   private significantMessagesArriveAt = 0
 
   constructor(
@@ -93,7 +128,7 @@ export class PlaybackSchedule {
     { pacing = 'auto', selected = null, hasStages = true }: ScheduleOptions = {},
   ) {
     this.pacing = pacing
-    this.grouper = new KeyEventGrouper({ wearsOff: pacing !== 'stepping' })
+    this.grouper = new KeyEventGrouper({ limitsRepetition: pacing !== 'stepping' })
     this.splitter = new EventSplitter(scenario, {
       staged: hasStages ? STAGED_EVENTS[pacing] : 'none',
       selected,
@@ -102,12 +137,14 @@ export class PlaybackSchedule {
     this.addForecast()
   }
 
-  /** The groups of key events that playback holds at, in order. Some may lie ahead of the displayed position. */
+  /**
+   * The groups of key events that playback holds at, in order. Some may lie ahead of the displayed position.
+   */
   get keyEventGroups(): readonly KeyEventGroup[] {
     return this.groups
   }
 
-  /** The simulated time before which repairs are told in stages, in µs. */
+  /** The simulated time before which repairs are shown in stages, in µs. */
   get repairsStagedUntil(): number {
     return this.splitter.repairsStagedUntil
   }
@@ -122,37 +159,52 @@ export class PlaybackSchedule {
     return this.groups[this.countGroupsUpTo(position) - 1] ?? null
   }
 
-  /** Whether no further event can move a rest, given the records up to `knownTo` µs. */
+  /**
+   * Whether a rest can no longer move, given the records up to `knownTo` µs. That is so once a later group
+   * has started, or once it is too late for another event to join the rest's group.
+   */
   isRestFinal(rest: PlaybackPosition, knownTo: number): boolean {
     if (this.countGroupsUpTo(rest) < this.groups.length) return true
     return this.viewingTimeOf({ at: knownTo }) - this.viewingTimeOf(rest) > HOLD_MS + ROUND_MS
   }
 
   /**
-   * Returns how much viewing time a step covers from `fromMs` on in `elapsedMs`. Messages and transitions take as long
-   * as at Auto speed. A step hurries through the rest, because its user reads while it rests.
+   * Returns how much viewing time stepping covers in `elapsedMs`, starting at `fromMs`. Messages and
+   * transitions take as long as at Auto speed. Idle time and the remainder of a hold are sped up, because the
+   * user can read the caption once stepping has stopped.
    */
   measureStepAdvance(fromMs: number, elapsedMs: number): number {
-    const index = countLeadingMatches(this.segments, ({ startMs }) => startMs <= fromMs) - 1
+    const index = this.findSegmentIndex(fromMs)
     const { rate, isIdle } = this.segments[index] as Segment
-    const leftMs = (this.segments[index + 1]?.startMs ?? Number.MAX_SAFE_INTEGER) - fromMs
-    const hurry = (speedup: number) => Math.max(elapsedMs, Math.min(leftMs, elapsedMs * speedup))
-    if (isIdle) return hurry(Math.max(STEP_SPEEDUP.idle, leftMs / IDLE_SKIP_MS))
-    return rate === 0 && this.positionAt(fromMs).transition === 1 ? hurry(STEP_SPEEDUP.still) : elapsedMs
+    const remainingMs = (this.segments[index + 1]?.startMs ?? END_OF_SCHEDULE_MS) - fromMs
+    const speedUpWithinSegment = (speedup: number) => {
+      const hurriedMs = Math.min(remainingMs, elapsedMs * speedup)
+      return Math.max(elapsedMs, hurriedMs)
+    }
+    if (isIdle) return speedUpWithinSegment(Math.max(STEPPING_SPEEDUP.idle, remainingMs / IDLE_SKIP_MS))
+    const isPictureStill = rate === 0 && this.positionAt(fromMs).transition === 1
+    return isPictureStill ? speedUpWithinSegment(STEPPING_SPEEDUP.still) : elapsedMs
   }
 
   /** Returns the position at a viewing time, and how far the transition into it has run, from 0 to 1. */
   positionAt(viewingMs: number): PlaybackPosition & { readonly transition: number } {
     const ms = Math.max(0, viewingMs)
-    const index = countLeadingMatches(this.segments, ({ startMs }) => startMs <= ms) - 1
+    const index = this.findSegmentIndex(ms)
     const { at, rate, startMs, eventCount, stage, isHold } = this.segments[index] as Segment
-    const latest = Math.max(at, (this.segments[index + 1]?.at ?? Infinity) - EPSILON_MICROS)
-    // Adding and subtracting viewing times must not leave a finished transition just short of 1.
+    const latestAt = Math.max(at, (this.segments[index + 1]?.at ?? Infinity) - EPSILON_MICROS)
+    // Compare `ms` with the end of the transition. Clamping the quotient could leave it just short of 1, by
+    // rounding.
     const transition = isHold && ms < startMs + TRANSITION_MS ? (ms - startMs) / TRANSITION_MS : 1
-    return { at: Math.min(at + (ms - startMs) * rate, latest), eventCount, stage, transition }
+    return { at: Math.min(at + (ms - startMs) * rate, latestAt), eventCount, stage, transition }
   }
 
-  /** Returns the viewing time at which an event, or one of its facts, happens. Any hold for it starts then. */
+  private findSegmentIndex(viewingMs: number): number {
+    return countLeadingMatches(this.segments, ({ startMs }) => startMs <= viewingMs) - 1
+  }
+
+  /**
+   * Returns the viewing time at which an event, or one of its facts, happens. Any hold for it starts then.
+   */
   viewingTimeOfEvent({
     event,
     at,
@@ -182,16 +234,19 @@ export class PlaybackSchedule {
   private findArrivalMs(position: PlaybackPosition): number {
     const { segments } = this
     const { at, eventCount } = position
-    const count = countLeadingMatches(segments, (segment) =>
+    const startedCount = countLeadingMatches(segments, (segment) =>
       eventCount === undefined ? segment.at <= at : comparePositions(segment, position) < 0,
     )
-    const last = segments[count - 1]
-    if (last === undefined) return 0
-    const end = segments[count]
-    return end !== undefined && end.at <= at ? end.startMs : last.startMs + (at - last.at) / last.rate
+    const current = segments[startedCount - 1]
+    if (current === undefined) return 0
+    const next = segments[startedCount]
+    return next !== undefined && next.at <= at ? next.startMs : findViewingMsInTravel(current, at)
   }
 
-  /** Extends the schedule with the records that were appended since the last call. Events must be whole. */
+  /**
+   * Extends the schedule with the records that were appended since the last call. They must not end in the
+   * middle of an event.
+   */
   extend({ facts, messages }: Pick<RunRecords, 'facts' | 'messages'>): void {
     const isRead = ({ event }: { readonly event: number }) => event < this.nextEvent
     let nextFact = countLeadingMatches(facts, isRead)
@@ -215,6 +270,10 @@ export class PlaybackSchedule {
     this.addForecast()
   }
 
+  /**
+   * Slows down for a significant message, and postpones the positions of the latest group that wait for it
+   * to arrive.
+   */
   private readMessage(message: MessageRecord): void {
     const { sentAt, significantTransitTime = 0 } = message
     this.splitter.repairs.readMessage(message)
@@ -234,13 +293,17 @@ export class PlaybackSchedule {
       group.rest = { at: this.significantMessagesArriveAt }
   }
 
-  /** If the latest group is about sending a message, moves its rest to where its fastest message is well under way. */
+  /**
+   * If the latest group shows messages being sent, moves its rest to where the fastest of them is well under
+   * way.
+   */
   private restWhileUnderWay({ event, sentAt, endsAt, significantTransitTime }: MessageRecord): void {
     const group = this.groups.at(-1)
     if (group?.event !== event || getKeyEventTraits(group.topic).restsWhen !== 'underWay') return
     const transitTime = significantTransitTime ?? endsAt - sentAt
-    const at = sentAt + Math.floor(UNDER_WAY * transitTime)
-    if (at > sentAt && (group.rest === group.start || at < group.rest.at)) group.rest = { at }
+    const at = sentAt + Math.floor(UNDER_WAY_FRACTION * transitTime)
+    const isFastestSoFar = group.rest === group.start || at < group.rest.at
+    if (at > sentAt && isFastestSoFar) group.rest = { at }
     group.quietAt = Math.max(group.quietAt ?? 0, sentAt + transitTime + 1)
   }
 
@@ -263,65 +326,86 @@ export class PlaybackSchedule {
     }
   }
 
-  /** Adds a part of an event, which leads from one position to another, to its group, and holds for it. */
+  /**
+   * Adds a part of an event (the whole event, or one stage) to a group, and holds for it if need be.
+   * @param before The position just before the part.
+   * @param after The position just after it.
+   */
   private readPart(part: EventPart, before: PlaybackPosition, after: PlaybackPosition): void {
-    const { subject, facts } = part
-    const isJoining = this.grouper.join(subject, facts, this.travelMs)
-    if (isJoining) this.moveRest(part, after)
-    else if (!this.startGroup(part, before, after)) return
-    if (isJoining && this.isFirstRival(subject, facts[0]?.event ?? 0)) this.waitForReader(before)
-    if (before.stage !== undefined) for (const { fact } of facts) this.delayedFacts.set(fact, this.endMs)
-    // An event that must be told adds to its group's caption, whose time then starts again.
-    if (!isJoining || mustBeTold(subject, facts))
-      this.subjectEndMs = Math.max(this.subjectEndMs, this.endMs + estimateReadingMs(subject, facts))
-    const holdMs = this.chooseHoldMs(part, after, isJoining)
+    const { category, facts } = part
+    const hasJoined = this.grouper.join(category, facts, this.travelMs)
+    if (hasJoined) {
+      this.moveRest(part, after)
+      if (this.isFirstRival(category, facts[0]?.event ?? 0)) this.waitForReader(before)
+    } else if (!this.startGroup(part, before, after)) return
+
+    const isLaterStage = before.stage !== undefined
+    if (isLaterStage) for (const { fact } of facts) this.delayedFacts.set(fact, this.endMs)
+
+    // The reading time starts when a caption appears, and again when an event adds to the caption.
+    if (!hasJoined || needsCaption(category, facts))
+      this.captionEndMs = Math.max(this.captionEndMs, this.endMs + estimateReadingMs(category, facts))
+
+    const holdMs = this.chooseHoldMs(part, after, hasJoined)
     if (holdMs === 0) return
     this.standStill({ ...after, isHold: true }, holdMs)
     this.pace.restartAfterHold()
   }
 
+  /** Returns how long to hold at `position`, just after a part of an event, or 0 for no hold. */
   private chooseHoldMs(
-    { subject, facts }: EventPart,
+    { category, facts }: EventPart,
     position: PlaybackPosition,
-    isJoining: boolean,
+    hasJoined: boolean,
   ): number {
-    // A rest inside an event needs a viewing time of its own, since only that tells it from the event's end.
+    // Always hold at a rest inside an event. Without a hold, it would have the same viewing time as the
+    // event's end.
     if (position.stage !== undefined && position === this.groups.at(-1)?.rest) return HOLD_MS
-    const { showsEveryTransition, isBrief } = getKeyEventTraits(subject.topic)
+    const { showsEveryTransition, isBrief } = getKeyEventTraits(category.topic)
+    // The picture regroups the servers when a partition begins, changes or ends.
     const movesServers = facts.some(({ sidesBefore }) => sidesBefore !== undefined)
-    if (isJoining) return showsEveryTransition || movesServers ? TRANSITION_MS : 0
+    if (hasJoined) return showsEveryTransition || movesServers ? TRANSITION_MS : 0
     return isBrief ? TRANSITION_MS : HOLD_MS
   }
 
-  /** Gives a part a caption of its own. Returns false if it is too minor for that, or its topic has worn off. */
+  /**
+   * Starts a group, and so a new caption, with a part of an event. Returns false if the part is too minor to
+   * replace a caption that is still being read, or if its topic has exceeded its repetition limit.
+   */
   private startGroup(part: EventPart, before: PlaybackPosition, start: PlaybackPosition): boolean {
-    const { subject } = part
+    const { category } = part
     const facts = [...part.facts]
-    if (getKeyEventTraits(subject.topic).isMinor && this.getRemainingSubjectMs() > 0) return false
-    if (!this.grouper.start(subject, facts, this.travelMs)) return false
+    if (getKeyEventTraits(category.topic).isMinor && this.getRemainingCaptionMs() > 0) return false
+    if (!this.grouper.start(category, facts, this.travelMs)) return false
     this.endLatestGroup(before)
     this.waitForReader(before)
     const { event, at } = facts[0] as FactRecord
     const quietAt = Math.max(at, this.significantMessagesArriveAt) + 1
-    this.groups.push({ ...subject, event, at, viewingMs: this.endMs, facts, start, rest: start, quietAt })
+    this.groups.push({ ...category, event, at, viewingMs: this.endMs, facts, start, rest: start, quietAt })
     this.groupTravelMs = this.travelMs
     return true
   }
 
-  /** Keeps the rests of the latest group from lying beyond the position at which the next group takes over. */
+  /** Keeps the latest group's `rest` and `quietAt` from lying beyond `end`, where the next group starts. */
   private endLatestGroup(end: PlaybackPosition): void {
     const group = this.groups.at(-1)
     if (group === undefined) return
     if (group.rest.eventCount === undefined && group.rest.at >= end.at) group.rest = end
     if (group.quietAt === null || group.quietAt <= end.at) return
-    // On a slow network, elections can repeat without any quiet between them.
+    // On a slow network, elections can repeat without any quiet between them. Stepping then checks for a
+    // stuck cluster just after the rest at which an election starts.
     const startsElection = group.topic === 'timeout' || group.topic === 'preVote'
     group.quietAt = startsElection && group.rest.at < end.at ? group.rest.at + 1 : null
   }
 
-  /** Moves the latest group's rest past a part that has joined it. A straggler is seen on the way to the next rest. */
+  /**
+   * Moves the latest group's rest to `position`, just after a part that has joined the group. A part that
+   * comes more than a round after the group's start leaves the rest alone, and is seen on the way to the
+   * next one.
+   */
   private moveRest({ facts }: EventPart, position: PlaybackPosition): void {
     const group = this.groups.at(-1)
+    // The part may have joined an earlier group instead.
     if (group === undefined || group.facts.at(-1) !== facts.at(-1)) return
     if (this.travelMs - this.groupTravelMs > ROUND_MS || position.at < group.rest.at) return
     group.rest = position
@@ -334,8 +418,9 @@ export class PlaybackSchedule {
   }
 
   /**
-   * Whether an event adds a second candidate to a repeated election, which replaces both sentences of its caption. In a
-   * first election, the reason only becomes plural.
+   * Whether an event adds a second candidate to a repeated election. That replaces both sentences of the
+   * caption, so the reader must finish them first. In a first election, the caption's reason only becomes
+   * plural.
    */
   private isFirstRival({ topic }: KeyEventSubject, event: number): boolean {
     const group = this.groups.at(-1)
@@ -344,15 +429,19 @@ export class PlaybackSchedule {
     return group.facts.every((record) => record.event === group.event || record.event === event)
   }
 
-  /** The previous hold could not know how soon the next caption would come, so the rest of its time is spent here. */
+  /**
+   * Stands still at `position` until the current caption has had its reading time. The wait comes here, just
+   * before the next caption, because the previous hold could not know how soon that caption would come.
+   */
   private waitForReader(position: PlaybackPosition): void {
-    // A step can rest just before the next one, and finds that position only if it has a viewing time of its own.
-    const waitMs = Math.max(this.getRemainingSubjectMs(), this.pacing === 'stepping' ? 1 : 0)
+    // A rest can lie just before the next group. Stepping finds it only if it has a viewing time of its own.
+    const minWaitMs = this.pacing === 'stepping' ? MIN_STEPPING_WAIT_MS : 0
+    const waitMs = Math.max(this.getRemainingCaptionMs(), minWaitMs)
     if (waitMs > 0) this.standStill({ ...position, isHold: false }, waitMs)
   }
 
-  private getRemainingSubjectMs(): number {
-    return this.subjectEndMs - this.endMs
+  private getRemainingCaptionMs(): number {
+    return this.captionEndMs - this.endMs
   }
 
   private standStill(position: PlaybackPosition & Pick<Segment, 'isHold'>, ms: number): void {
@@ -361,39 +450,45 @@ export class PlaybackSchedule {
     this.stillMs += ms
   }
 
+  /** Lets simulated time pass until `at` µs, unless the schedule has already reached that time. */
   private travelTo(at: number): void {
     if (at <= this.at) return
     this.addTravel(this.pace.advanceTo(at))
     const last = this.segments.at(-1) as Segment
-    this.endMs = last.startMs + (at - last.at) / last.rate
+    this.endMs = findViewingMsInTravel(last, at)
     this.at = at
-    this.grouper.renewAfterIdle(this.pace.idleMs)
+    this.grouper.resetAfterIdle(this.pace.idleMs)
   }
 
   private addForecast(): void {
     this.addTravel(this.pace.forecast())
   }
 
+  /** Appends a segment for each stretch, except one that merely continues the last segment. */
   private addTravel(stretches: readonly Stretch[]): void {
     for (const { at, rate, isIdle = false } of stretches) {
       const last = this.segments.at(-1)
       if (last?.rate === rate && last.isIdle === isIdle) continue
-      const startMs =
-        last === undefined || last.rate === 0 ? this.endMs : last.startMs + (at - last.at) / last.rate
+      const startMs = last === undefined || last.rate === 0 ? this.endMs : findViewingMsInTravel(last, at)
       this.segments.push({ at, rate, isIdle, startMs, isHold: false })
     }
   }
 
-  /** Bounds the memory of a long run without changing the viewing time of its recent positions. */
+  /**
+   * Bounds the memory of a long run by replacing its old segments with one at their average rate, and
+   * dropping their groups. Recent positions keep their viewing times.
+   */
   private mergeOldSegments(): void {
     const { segments, groups } = this
     if (segments.length < 2 * MIN_RETAINED_SEGMENTS) return
     const count = segments.length - MIN_RETAINED_SEGMENTS
     const { at, startMs } = segments[count] as Segment
     segments.splice(0, count, { at: 0, rate: at / startMs, startMs: 0, isHold: false })
-    groups.splice(
-      0,
-      countLeadingMatches(groups, ({ viewingMs }) => viewingMs < startMs),
-    )
+    const oldGroupCount = countLeadingMatches(groups, ({ viewingMs }) => viewingMs < startMs)
+    groups.splice(0, oldGroupCount)
   }
 }
+
+/** Returns the viewing time at which a travel segment reaches the simulated time `at`, in µs. */
+const findViewingMsInTravel = (segment: Segment, at: number): number =>
+  segment.startMs + (at - segment.at) / segment.rate
