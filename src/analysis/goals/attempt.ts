@@ -1,29 +1,44 @@
-// The simulation is deterministic, so after each move it is already known whether waiting will reach the goal, and
-// where playback should stop for the user if it will not.
+// Simulates attempts at a goal: a lesson step in which the user makes "moves", such as crashing a server,
+// until some conditions hold. The simulation is deterministic, so after each move it is already known
+// whether waiting will reach the goal, and where playback should pause for the next move if it will not.
 
 import { type Micros, micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import { type GoalMove, type GoalQuestion, listScriptUpTo, scheduleGoalMoves } from '#core/scenario/goal.ts'
-import { afterEventsAt, getWorldPosition, type StoredPosition } from '#core/simulation/history/position.ts'
+import {
+  afterEventsAt,
+  type ExactPosition,
+  getWorldPosition,
+  type StoredPosition,
+} from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { watchGoal } from './conditions.ts'
 import { MESSAGE_CONTROLS } from './controls.ts'
-import { WatchedRun } from './watched-run.ts'
+import { type MessageTimes, WatchedRun } from './watched-run.ts'
 
 /** Bounds the work for an untrusted script. An idle cluster takes several simulated minutes to get there. */
 const MAX_EVENTS = 100_000
 /** How long after the last intervention the goal can still be reached. */
 const SETTLING_MICROS = 10_000_000
+/** How far ahead the search for the next pause simulates, in election timeouts. */
+const LOOKAHEAD_TIMEOUTS = 3
+/** The longest that a goal with `auto` time plays without a pause, in election timeouts. */
+const MAX_PLAY_TIMEOUTS = 2
+/** A message is drawn behind its sender until it has traveled for this fraction of the minimum latency. */
+const HIDDEN_LATENCY_FRACTION = 0.4
 
-/** What a script achieves. A goal is reached after `eventCount` events, `skip` of which are at the time `at`. */
+/**
+ * Whether a script reaches the goal, and if so, at which position and after how many events. `tooLong` means
+ * that the simulation was stopped after `MAX_EVENTS`.
+ */
 export type GoalOutcome =
-  | { readonly kind: 'reached'; readonly at: Micros; readonly skip: number; readonly eventCount: number }
+  | (ExactPosition & { readonly kind: 'reached'; readonly eventCount: number })
   | { readonly kind: 'tooLong' }
   | { readonly kind: 'missed' }
 
 /**
- * Runs a validated scenario until the goal first holds after the position `from`. The lesson player and the homework
- * grader both use this, so they always agree.
+ * Runs a validated scenario until the goal first holds after the position `from`. The lesson player and the
+ * homework grader both use this, so they always agree.
  */
 export function findGoalOutcome(
   setup: SimulationConfig,
@@ -43,8 +58,8 @@ export function findGoalOutcome(
 }
 
 /**
- * Returns a step's position with the events at its time counted. The user's first move has that time too, and must
- * come after the step.
+ * Returns a step's position with an exact count of the events at its time. The user's first move has that
+ * same time, and the count places the move after those events.
  */
 export function findAttemptStart(scene: SimulationConfig, step: StoredPosition): StoredPosition {
   const { world } = new WatchedRun(scene).advanceTo(step)
@@ -62,8 +77,8 @@ export const withGoalMoves = <Setup extends SimulationConfig>(
 })
 
 /**
- * Returns where a goal's solution ends: at the goal or, if it does not get there, once the cluster has reacted to its
- * last move.
+ * Returns where a goal's solution ends: at the goal or, if it does not get there, once the cluster has
+ * reacted to its last move.
  */
 export function findSolutionEnd(
   setup: SimulationConfig,
@@ -73,13 +88,14 @@ export function findSolutionEnd(
   const solved = withGoalMoves(setup, step, question.solution)
   const outcome = findGoalOutcome(solved, question.goal, step)
   if (outcome.kind === 'reached') return { at: outcome.at, skip: outcome.skip }
-  const last = question.solution.length === 0 ? undefined : solved.script.at(-1)
-  if (last === undefined) return { at: step.at, skip: step.skip }
-  return afterEventsAt(findNextPause(solved, last.at, { ...question, time: 'auto' }, 'move'))
+  const lastMove = question.solution.length === 0 ? undefined : solved.script.at(-1)
+  if (lastMove === undefined) return { at: step.at, skip: step.skip }
+  return afterEventsAt(findNextPause(solved, lastMove.at, { ...question, time: 'auto' }, 'move'))
 }
 
 /**
  * Returns the time at which playback next waits for the user. It may be `now`.
+ * @param time With `auto`, the cluster reacts after each move. With `manual`, it waits for Play.
  * @param cause Whether the user has just made a move or has pressed Play.
  */
 export function findNextPause(
@@ -88,27 +104,70 @@ export function findNextPause(
   { time, allow }: Pick<GoalQuestion, 'time' | 'allow'>,
   cause: 'move' | 'play',
 ): Micros {
+  const forecast = forecastMessages(setup, now)
+  if (time === 'manual' && cause === 'move') return findPauseAfterManualMove(forecast, allow)
+
+  // If no significant message is sent within an election timeout, just let some time pass.
+  const { messages, electionTimeout, heartbeatInterval } = forecast
+  const [first] = messages
+  if (first === undefined || first.sentAt > now + electionTimeout)
+    return micros(now + (cause === 'move' ? heartbeatInterval : electionTimeout))
+
+  return time === 'manual' ? findPauseAfterOneHop(forecast, first) : findPauseAfterExchange(forecast)
+}
+
+/** What the cluster will do after `now` if the user makes no further move. Durations are in µs. */
+interface Forecast {
+  readonly now: Micros
+  /** The significant messages (all but routine heartbeats) that are due after `now`, in the order sent. */
+  readonly messages: readonly MessageTimes[]
+  /** The longest election timeout. */
+  readonly electionTimeout: number
+  readonly heartbeatInterval: number
+  /** How long a message must travel before it is no longer hidden by its sender. */
+  readonly timeToEmerge: number
+}
+
+function forecastMessages(setup: SimulationConfig, now: Micros): Forecast {
   const run = new WatchedRun(setup).advanceTo(afterEventsAt(now))
-  const { electionTimeoutMax: quietTime, heartbeatInterval, latencyMin } = run.world.settings
-  run.advanceTo(afterEventsAt(micros(now + 3 * quietTime)))
-  const news = run.significantMessages.filter(({ at }) => at > now)
-  const [first] = news
-  // A message that has only just been sent is hidden by its sender.
-  const emergeTime = Math.floor(0.4 * latencyMin)
-  if (time === 'manual' && cause === 'move') {
-    const picksMessages = allow.some((control) => MESSAGE_CONTROLS.includes(control))
-    return micros(picksMessages && news.some(({ sentAt }) => sentAt === now) ? now + emergeTime : now)
+  const { electionTimeoutMax: electionTimeout, heartbeatInterval, latencyMin } = run.world.settings
+  run.advanceTo(afterEventsAt(micros(now + LOOKAHEAD_TIMEOUTS * electionTimeout)))
+  const messages = run.significantMessages.filter(({ dueAt }) => dueAt > now)
+  const timeToEmerge = Math.floor(HIDDEN_LATENCY_FRACTION * latencyMin)
+  return { now, messages, electionTimeout, heartbeatInterval, timeToEmerge }
+}
+
+/** Stays at `now`, unless the user may act on messages and a new one has to become visible first. */
+function findPauseAfterManualMove(
+  { now, messages, timeToEmerge }: Forecast,
+  allow: GoalQuestion['allow'],
+): Micros {
+  const canActOnMessages = allow.some((control) => MESSAGE_CONTROLS.includes(control))
+  const hasJustSentMessage = messages.some(({ sentAt }) => sentAt === now)
+  return canActOnMessages && hasJustSentMessage ? micros(now + timeToEmerge) : now
+}
+
+/**
+ * Advances until the messages now in flight have arrived and the next ones are visible. It stops before any
+ * of those next messages arrives, so that the user sees each message in flight at least once.
+ */
+function findPauseAfterOneHop({ now, messages, timeToEmerge }: Forecast, first: MessageTimes): Micros {
+  const inFlight = messages.filter(({ sentAt }) => sentAt <= now)
+  const sentLater = messages.filter(({ sentAt }) => sentAt > now)
+  // If nothing is in flight, the hop ends when the first message is sent.
+  const hopEndsAt = Math.max(first.sentAt, ...inFlight.map(({ dueAt }) => dueAt))
+  const nextArrivalAt = Math.min(...sentLater.map(({ dueAt }) => dueAt))
+  const pauseAt = Math.min(hopEndsAt + timeToEmerge, nextArrivalAt - 1)
+  // Pressing Play always advances by at least 1 µs.
+  return micros(Math.max(now + 1, pauseAt))
+}
+
+/** Plays to its end any exchange of messages that begins within an election timeout, up to a limit. */
+function findPauseAfterExchange({ now, messages, electionTimeout }: Forecast): Micros {
+  let exchangeEndsAt: number = now
+  for (const { sentAt, dueAt } of messages) {
+    const isPartOfExchange = sentAt <= now + electionTimeout || sentAt <= exchangeEndsAt
+    if (isPartOfExchange) exchangeEndsAt = Math.max(exchangeEndsAt, dueAt)
   }
-  if (first === undefined || first.sentAt > now + quietTime)
-    return micros(now + (cause === 'move' ? heartbeatInterval : quietTime))
-  if (time === 'manual') {
-    // The messages in flight arrive, but none that is sent on the way does, so each is seen at least once.
-    const inFlight = news.filter(({ sentAt }) => sentAt <= now).map(({ at }) => at)
-    const later = news.filter(({ sentAt }) => sentAt > now).map(({ at }) => at - 1)
-    return micros(Math.max(now + 1, Math.min(Math.max(first.sentAt, ...inFlight) + emergeTime, ...later)))
-  }
-  // An exchange that begins within an election timeout is played to its end.
-  let end: number = now
-  for (const { sentAt, at } of news) if (sentAt <= Math.max(end, now + quietTime)) end = Math.max(end, at)
-  return micros(Math.min(end, now + 2 * quietTime))
+  return micros(Math.min(exchangeEndsAt, now + MAX_PLAY_TIMEOUTS * electionTimeout))
 }

@@ -1,3 +1,7 @@
+// Checks a goal for the author of a lesson. A goal is a step in which the user makes "moves", such as
+// crashing a server, until some conditions hold. The check simulates the author's solutions, to find out
+// whether they work and whether a user could play them with the controls on offer.
+
 import { dequal } from 'dequal'
 import { type Micros, micros } from '#core/base/ids.ts'
 import { type GoalMove, type GoalQuestion, groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
@@ -7,7 +11,10 @@ import { findAttemptStart, findGoalOutcome, findNextPause, withGoalMoves } from 
 import { isMoveAllowed } from './controls.ts'
 import { createRandomAttempt } from './random-attempts.ts'
 
-/** Something that is wrong with a goal. `solution` is 0 for its solution, and from 1 on for `alsoSolvedBy`. */
+/**
+ * Something that is wrong with a goal. `solution` numbers the author's solutions: 0 is the main one, and the
+ * alternatives in `alsoSolvedBy` follow from 1 on.
+ */
 export type GoalProblem =
   | { readonly kind: 'noControls' }
   | { readonly kind: 'reachedByWaiting'; readonly at: Micros }
@@ -15,8 +22,9 @@ export type GoalProblem =
   | { readonly kind: 'notReached'; readonly solution: number }
   /** The solution works only if a move is made while the cluster is playing. */
   | { readonly kind: 'needsTiming'; readonly solution: number }
-  /** The scene's script acts before the solution has reached the goal, so the two would tell different stories. */
+  /** The scenario's script departs from the main solution before the goal is reached. */
   | { readonly kind: 'scriptInterferes'; readonly at: Micros }
+  /** The goal is marked as impossible, but these moves reach it. */
   | { readonly kind: 'notImpossible'; readonly moves: readonly GoalMove[] }
 
 /**
@@ -33,18 +41,16 @@ export function findGoalProblems(
   const play = (moves: readonly GoalMove[]) =>
     findGoalOutcome(withGoalMoves(scene, step, moves), question.goal, step)
   if (question.allow.length + question.buttons.length === 0) return [{ kind: 'noControls' }]
-  const waiting = play([])
-  if (waiting.kind === 'reached') return [{ kind: 'reachedByWaiting', at: waiting.at }]
+
+  const withoutMoves = play([])
+  if (withoutMoves.kind === 'reached') return [{ kind: 'reachedByWaiting', at: withoutMoves.at }]
+
   const solutions = [question.solution, ...question.alsoSolvedBy]
   const notAllowed = solutions.flatMap((moves, solution) =>
-    groupMovesByClick(moves).flatMap(({ acts: [act, reverse] }) => {
-      // A goal's button for a link cannot cut only one direction.
-      const isOneWay = act.kind === 'Cut' && reverse === undefined
-      const isAllowed = isMoveAllowed(isOneWay ? { ...question, allow: [] } : question, act)
-      return isAllowed ? [] : [{ kind: 'notAllowed', solution, act } as const]
-    }),
+    listForbiddenMoves(question, moves).map((act): GoalProblem => ({ kind: 'notAllowed', solution, act })),
   )
   if (notAllowed.length > 0) return notAllowed
+
   if (question.isImpossible) {
     const attempts = Array.from({ length: randomAttempts }, (_, n) =>
       createRandomAttempt(scene, step, question, n),
@@ -52,12 +58,24 @@ export function findGoalProblems(
     const moves = [...solutions, ...attempts].find((attempt) => play(attempt).kind === 'reached')
     return moves === undefined ? [] : [{ kind: 'notImpossible', moves }]
   }
+
   return solutions.flatMap((moves, solution): GoalProblem[] => {
     const outcome = play(moves)
     if (outcome.kind !== 'reached') return [{ kind: 'notReached', solution }]
-    if (solution === 0 && !hasSameScriptUpTo(scene, withGoalMoves(scene, step, moves), outcome.at))
+    const isMainSolution = solution === 0
+    if (isMainSolution && !hasSameScriptUpTo(scene, withGoalMoves(scene, step, moves), outcome.at))
       return [{ kind: 'scriptInterferes', at: outcome.at }]
     return canBePlayedAtPauses(scene, step, question, moves) ? [] : [{ kind: 'needsTiming', solution }]
+  })
+}
+
+/** Lists the moves that the goal offers no control or button for. */
+function listForbiddenMoves(question: GoalQuestion, moves: readonly GoalMove[]): Intervention[] {
+  return groupMovesByClick(moves).flatMap(({ acts: [act, reverse] }) => {
+    // The general control for links cuts both directions, so a one-way cut needs a button of its own.
+    const isOneWayCut = act.kind === 'Cut' && reverse === undefined
+    const controls = isOneWayCut ? { ...question, allow: [] } : question
+    return isMoveAllowed(controls, act) ? [] : [act]
   })
 }
 
@@ -66,10 +84,13 @@ const hasSameScriptUpTo = (a: SimulationConfig, b: SimulationConfig, at: Micros)
 
 /** Limits the search, which has two choices for each wait. */
 const MAX_PLAYTHROUGHS = 64
+/** A `skip` that places an intervention after all the other events at its time. */
+const AFTER_ALL_EVENTS = Number.MAX_SAFE_INTEGER
 
 /**
- * Whether a user who acts only while the player waits can follow the moves to the goal. In place of each wait, they
- * stop at the last pause before it ends or the first one after.
+ * Whether a user who acts only while playback is paused can follow the moves to the goal. A move's exact
+ * time rarely falls on a pause, so the search tries both the first pause at or after that time and the one
+ * before.
  */
 function canBePlayedAtPauses(
   scene: SimulationConfig,
@@ -80,23 +101,33 @@ function canBePlayedAtPauses(
   const clicks = groupMovesByClick(moves)
   const start = findAttemptStart(scene, step)
   let playthroughs = 0
-  function play(script: readonly ScriptItem[], lastMoveAt: Micros, pausedAt: Micros, i: number): boolean {
+
+  /** Whether the clicks from `clickIndex` on can reach the goal, given the script of the earlier ones. */
+  function canFinish(
+    script: readonly ScriptItem[],
+    lastMoveAt: Micros,
+    pausedAt: Micros,
+    clickIndex: number,
+  ): boolean {
     const setup = { ...scene, script }
-    const move = clicks[i]
-    if (move === undefined) {
+    const click = clicks[clickIndex]
+    if (click === undefined) {
       playthroughs++
       return findGoalOutcome(setup, question.goal, start).kind === 'reached'
     }
-    let [before, after] = [pausedAt, pausedAt]
-    while (after < lastMoveAt + move.wait)
-      [before, after] = [after, findNextPause(setup, after, question, 'play')]
-    return [...new Set([after, before])].some((at) => {
+    let pauseBefore = pausedAt
+    let pauseAfter = pausedAt
+    while (pauseAfter < lastMoveAt + click.wait) {
+      pauseBefore = pauseAfter
+      pauseAfter = findNextPause(setup, pauseAfter, question, 'play')
+    }
+    return [...new Set([pauseAfter, pauseBefore])].some((at) => {
       if (playthroughs >= MAX_PLAYTHROUGHS) return false
-      const acts = move.acts.filter((act) => act !== undefined)
-      // The move comes after every event that the pause shows.
-      const next = [...script, ...acts.map((act) => ({ at, skip: Number.MAX_SAFE_INTEGER, act }))]
-      return play(next, at, findNextPause({ ...scene, script: next }, at, question, 'move'), i + 1)
+      const acts = click.acts.filter((act) => act !== undefined)
+      const nextScript = [...script, ...acts.map((act) => ({ at, skip: AFTER_ALL_EVENTS, act }))]
+      const nextPause = findNextPause({ ...scene, script: nextScript }, at, question, 'move')
+      return canFinish(nextScript, at, nextPause, clickIndex + 1)
     })
   }
-  return play(listScriptUpTo(scene.script, step), step.at, micros(step.at), 0)
+  return canFinish(listScriptUpTo(scene.script, step), step.at, micros(step.at), 0)
 }

@@ -1,3 +1,10 @@
+// Evaluates `ClusterConditions` on a run. Lessons use them for the goal that a user must reach, and for the
+// assertions that keep a lesson's text true. For example, `{ leaders: 2, committed: { atLeast: 3 } }` holds
+// when two servers lead and index 3 is committed.
+//
+// Each condition, such as `leaders`, has an entry in `CONDITIONS` that builds a "probe": a function that
+// checks the run as it is at the time of the call. Some probes remember what they saw in earlier calls.
+
 import { dequal } from 'dequal'
 import { serverId } from '#core/base/ids.ts'
 import type { Server } from '#core/raft/model/server.ts'
@@ -31,37 +38,42 @@ import {
 import { isOccurrence } from './occurrences.ts'
 import { WatchedRun } from './watched-run.ts'
 
-/** The conditions that do not hold, by name, each with what it asks for in vain and the value that was found, if it has one. */
+/** The conditions that do not hold, by name. */
 export type UnmetConditions = Record<string, Mismatch>
 
 interface Mismatch {
+  /** What the condition asks for. If it lists things that must all be true, only the missing ones. */
   readonly claimed: unknown
+  /** The value that the run has instead, if the condition measures one. */
   readonly actual?: unknown
 }
 
 /** Runs a scenario up to a position, and returns its world and the conditions that do not hold there. */
 export function runAndCheckConditions(
   setup: SimulationConfig,
-  { at, skip }: StoredPosition,
+  position: StoredPosition,
   conditions: ClusterConditions,
 ): { world: World; unmet: UnmetConditions } {
   const run = new WatchedRun(setup)
   const listUnmet = watchConditions(conditions, run)
-  run.advanceTo({ at, skip }, dependsOnOrder(conditions) ? listUnmet : undefined)
+  // A condition about order has to see every event. The others are evaluated only at the end.
+  run.advanceTo(position, dependsOnOrder(conditions) ? listUnmet : undefined)
   return { world: run.world, unmet: listUnmet() }
 }
 
-const dependsOnOrder = ({ inOrder, any = [], not }: ClusterConditions): boolean =>
-  inOrder !== undefined || [...any, ...(not ? [not] : [])].some(dependsOnOrder)
+function dependsOnOrder({ inOrder, any = [], not }: ClusterConditions): boolean {
+  if (inOrder !== undefined || any.some(dependsOnOrder)) return true
+  return not ? dependsOnOrder(not) : false
+}
 
 /**
- * Returns a function that evaluates conditions on a run as it is at the time of the call. Conditions about order
- * remember their progress, so call it after every event, and use it for one run only.
+ * Returns a function that evaluates conditions on a run as it is at the time of the call. Conditions about
+ * order remember their progress, so call it after every event, and use it for one run only.
  */
 function watchConditions(conditions: ClusterConditions, run: WatchedRun): () => UnmetConditions {
-  const probes = Object.entries(conditions).map(([name, claimed]) => {
-    const watch = CONDITIONS[name as keyof ClusterConditions] as Condition<unknown>
-    return { name, probe: watch(claimed, run) }
+  const probes = Object.entries(conditions).map(([name, expected]) => {
+    const createProbe = CONDITIONS[name as keyof ClusterConditions] as Condition<unknown>
+    return { name, probe: createProbe(expected, run) }
   })
   return () => {
     const unmet: UnmetConditions = {}
@@ -79,76 +91,87 @@ export function watchGoal(goal: ClusterConditions, run: WatchedRun): () => boole
   return () => Object.keys(listUnmet()).length === 0
 }
 
-/** Returns a function that says how the run differs from what is claimed, or returns `null` if it does not. */
-type Condition<T> = (claimed: T, run: WatchedRun) => () => Mismatch | null
+/** Builds a probe, which returns how the run differs from what is expected, or `null` if it does not. */
+type Condition<T> = (expected: T, run: WatchedRun) => () => Mismatch | null
 
-/** Compares a value with a claim about it, which may be a minimum. A number is compared with the length of a list. */
-function matches(actual: unknown, claimed: unknown): boolean {
-  const value = isAtLeast(claimed) ? claimed.atLeast : claimed
-  const found = typeof value === 'number' && Array.isArray(actual) ? actual.length : actual
-  if (!isAtLeast(claimed)) return dequal(found, value)
-  return Array.isArray(value) && Array.isArray(found)
-    ? value.every((item) => found.includes(item))
-    : typeof found === 'number' && found >= Number(value)
+/**
+ * Whether a value is as expected. With `atLeast`, a number may be higher and a list may have further items.
+ * If a number is expected of a list, it is compared with the list's length.
+ */
+function matches(actual: unknown, expected: unknown): boolean {
+  const target = isAtLeast(expected) ? expected.atLeast : expected
+  const value = typeof target === 'number' && Array.isArray(actual) ? actual.length : actual
+  if (!isAtLeast(expected)) return dequal(value, target)
+  if (Array.isArray(target) && Array.isArray(value)) return target.every((item) => value.includes(item))
+  return typeof value === 'number' && value >= Number(target)
 }
 
+/** Builds a condition that measures one value of the run, and compares it with the expected one. */
 const comparing =
-  <T>(measure: (run: WatchedRun, claimed: T) => unknown): Condition<T> =>
-  (claimed, run) =>
+  <T>(measure: (run: WatchedRun, expected: T) => unknown): Condition<T> =>
+  (expected, run) =>
   () => {
-    const actual = measure(run, claimed)
-    return matches(actual, claimed) ? null : { claimed, actual }
+    const actual = measure(run, expected)
+    return matches(actual, expected) ? null : { claimed: expected, actual }
   }
 
-/** Compares a value of each server that the condition names. */
+/** Builds a condition that measures a value of each server that it names, as in `{ 1: 3, 2: 4 }`. */
 const byServer =
   (measure: (server: Server) => unknown): Condition<ByServer<unknown>> =>
-  (claimed, { world }) =>
+  (expected, { world }) =>
   () => {
-    const values = Object.entries(claimed).map(([id, wanted]) => {
+    const values = Object.entries(expected).map(([id, wanted]) => {
       const server = world.hostOf(serverId(Number(id)))?.server
-      return { id, wanted, found: server && measure(server) }
+      return { id, wanted, actual: server && measure(server) }
     })
-    if (values.every(({ found, wanted }) => matches(found, wanted))) return null
-    return { claimed, actual: Object.fromEntries(values.map(({ id, found }) => [id, found])) }
+    if (values.every(({ actual, wanted }) => matches(actual, wanted))) return null
+    return { claimed: expected, actual: Object.fromEntries(values.map(({ id, actual }) => [id, actual])) }
   }
 
-/** Like `byServer`, but a claim that names no server is about the highest value. */
-const byServerOrHighest =
-  (measure: (server: Server) => number): Condition<ByServer<Amount> | Amount> =>
-  (claimed, run) =>
-    typeof claimed === 'number' || isAtLeast(claimed)
-      ? comparing(({ world }) => Math.max(...world.hosts.map(({ server }) => measure(server))))(claimed, run)
-      : byServer(measure)(claimed, run)
+/** Like `byServer`, but an amount that names no server is compared with the highest value of all servers. */
+function byServerOrHighest(measure: (server: Server) => number): Condition<ByServer<Amount> | Amount> {
+  const findHighest = ({ world }: WatchedRun) => Math.max(...world.hosts.map(({ server }) => measure(server)))
+  return (expected, run) =>
+    typeof expected === 'number' || isAtLeast(expected)
+      ? comparing(findHighest)(expected, run)
+      : byServer(measure)(expected, run)
+}
 
 const listIds = ({ world }: WatchedRun, test: (host: Host) => boolean) =>
   world.hosts.filter(test).map(({ id }) => id)
 
-const reportMissing = (claimed: readonly unknown[]): Mismatch | null =>
-  claimed.length === 0 ? null : { claimed }
+const reportMissing = (missing: readonly unknown[]): Mismatch | null =>
+  missing.length === 0 ? null : { claimed: missing }
 
-/** Looks at each fact once, because a long run has many. */
-const happened: Condition<readonly RunOccurrence[]> = (claimed, run) => {
-  const tallies = claimed.map((occurrence) => ({
+/**
+ * The condition that certain things have happened, often enough and at enough servers. The probe keeps
+ * tallies and reads only the facts recorded since its last call, because a long run has many.
+ */
+const happened: Condition<readonly RunOccurrence[]> = (expected, run) => {
+  const tallies = expected.map((occurrence) => ({
     occurrence,
-    timesLeft: claimed.reduce((sum, other) => sum + (dequal(other, occurrence) ? (other.times ?? 1) : 0), 0),
-    servers: new Set(),
+    timesLeft: countRequiredTimes(occurrence, expected),
+    servers: new Set<unknown>(),
   }))
-  let seen = 0
+  let readCount = 0
   return () => {
-    for (const fact of run.facts.slice(seen))
+    for (const fact of run.facts.slice(readCount))
       for (const tally of tallies.filter(({ occurrence }) => isOccurrence(fact, occurrence))) {
         tally.timesLeft--
+        // All facts without a server count as one server.
         tally.servers.add('server' in fact && fact.server)
       }
-    seen = run.facts.length
-    return reportMissing(
-      tallies.flatMap(({ occurrence, timesLeft, servers }) =>
-        timesLeft > 0 || servers.size < (occurrence.servers ?? 0) ? [occurrence] : [],
-      ),
+    readCount = run.facts.length
+    const incomplete = tallies.filter(
+      ({ occurrence, timesLeft, servers }) => timesLeft > 0 || servers.size < (occurrence.servers ?? 0),
     )
+    return reportMissing(incomplete.map(({ occurrence }) => occurrence))
   }
 }
+
+/** An occurrence that is listed several times must happen as often as all those listings ask for together. */
+const countRequiredTimes = (occurrence: RunOccurrence, all: readonly RunOccurrence[]): number =>
+  all.filter((listed) => dequal(listed, occurrence)).reduce((sum, { times = 1 }) => sum + times, 0)
 
 const SITUATION_TESTS: Readonly<Record<ClusterSituation, (run: WatchedRun) => boolean>> = {
   'split-vote': isVoteSplit,
@@ -159,12 +182,16 @@ const SITUATION_TESTS: Readonly<Record<ClusterSituation, (run: WatchedRun) => bo
   'all-answered': ({ world }) => areAllAnswered(world),
 }
 
-/** Evaluates every part, even if the result is known, so that each can keep track of its progress. */
+/**
+ * Returns a function that says which of `parts` hold. It evaluates all of them on every call, so that each
+ * can keep track of its progress.
+ */
 function watchParts(parts: readonly ClusterConditions[], run: WatchedRun): () => boolean[] {
   const tests = parts.map((part) => watchGoal(part, run))
   return () => tests.map((test) => test())
 }
 
+/** How each condition is evaluated. `ClusterConditions` documents what each one means. */
 const CONDITIONS: {
   readonly [Name in keyof ClusterConditions]-?: Condition<Exclude<ClusterConditions[Name], undefined>>
 } = {
@@ -184,36 +211,36 @@ const CONDITIONS: {
   data: comparing(({ world }, rows) =>
     rows.map(([id, key]) => [id, key, world.hostOf(serverId(id))?.server.store.get(key) ?? null]),
   ),
-  voters: (claimed, run) =>
-    Array.isArray(claimed)
-      ? comparing(({ world }) => findCommittedVoters(world))(claimed, run)
-      : byServer(({ configurations }) => configurations.at(-1)?.configuration.voters)(claimed, run),
+  voters: (expected, run) =>
+    Array.isArray(expected)
+      ? comparing(({ world }) => findCommittedVoters(world))(expected, run)
+      : byServer(({ configurations }) => configurations.at(-1)?.configuration.voters)(expected, run),
   replies: comparing(({ world }) => listReplies(world)),
   clientWaiting:
-    (claimed, { world }) =>
+    (expected, { world }) =>
     () => {
       const actual = findLongestWait(world)
-      return matches(actual, { atLeast: claimed }) ? null : { claimed, actual }
+      return matches(actual, { atLeast: expected }) ? null : { claimed: expected, actual }
     },
   violations: comparing(({ violations }) => [...violations]),
-  now: (claimed, run) => () => reportMissing(claimed.filter((name) => !SITUATION_TESTS[name](run))),
+  now: (expected, run) => () => reportMissing(expected.filter((name) => !SITUATION_TESTS[name](run))),
   happened,
 
-  any(claimed, run) {
-    const testParts = watchParts(claimed, run)
-    return () => (testParts().includes(true) ? null : { claimed })
+  any(expected, run) {
+    const testParts = watchParts(expected, run)
+    return () => (testParts().includes(true) ? null : { claimed: expected })
   },
-  not(claimed, run) {
-    const holds = watchGoal(claimed, run)
-    return () => (holds() ? { claimed } : null)
+  not(expected, run) {
+    const holds = watchGoal(expected, run)
+    return () => (holds() ? { claimed: expected } : null)
   },
-  inOrder(claimed, run) {
-    const testParts = watchParts(claimed, run)
-    let reached = 0
+  inOrder(expected, run) {
+    const testParts = watchParts(expected, run)
+    let reachedCount = 0
     return () => {
       const results = testParts()
-      while (results[reached] === true) reached++
-      return reached === claimed.length ? null : { claimed }
+      while (results[reachedCount] === true) reachedCount++
+      return reachedCount === expected.length ? null : { claimed: expected }
     }
   },
 }

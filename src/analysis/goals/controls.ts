@@ -1,8 +1,11 @@
+// Which moves a user may make in a goal, a lesson step that asks them to bring the cluster into some state.
+// A goal offers general controls, such as `crash` for any server, and buttons for specific interventions.
+
 import { dequal } from 'dequal'
 import { GOAL_KEY, type GoalControl, type GoalQuestion } from '#core/scenario/goal.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 
-/** The interventions that each control offers. One that makes a fault also offers to repair it. */
+/** The interventions that each control offers. A control that causes a fault also offers to repair it. */
 const CONTROL_KINDS: Readonly<Record<GoalControl, readonly Intervention['kind'][]>> = {
   crash: ['Crash', 'Restart'],
   restart: ['Restart'],
@@ -29,8 +32,10 @@ export function isMoveAllowed(question: Pick<GoalQuestion, 'allow' | 'buttons'>,
   if (question.buttons.some((button) => dequal(button, act))) return true
   if (act.kind !== 'Command') return allowsKind(question, act.kind)
   const { command, server } = act
-  const control = command.kind === 'Put' ? 'write' : command.kind === 'Get' ? 'read' : null
-  return control !== null && question.allow.includes(control) && command.key === GOAL_KEY && server !== null
+  if (command.kind !== 'Put' && command.kind !== 'Get') return false
+  // The controls can only write or read the goal's own key, at a server of the user's choice.
+  const control = command.kind === 'Put' ? 'write' : 'read'
+  return question.allow.includes(control) && command.key === GOAL_KEY && server !== null
 }
 
 /** The controls that apply to a message in flight. */

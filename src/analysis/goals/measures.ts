@@ -1,4 +1,6 @@
-// What the named conditions of a goal measure. `ClusterConditions` defines each one.
+// Measurements of a simulated cluster, for the conditions that a lesson can set as a goal or assert, such as
+// "the vote is split". A server is "running" if it is neither down nor paused. The "newest leader" is the
+// running leader with the highest term.
 
 import { logIndex, type ServerId } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
@@ -30,15 +32,24 @@ export const formatLogTerms = ({ log }: Server): string =>
     .map(({ term }) => term)
     .join('')
 
-/** Lists what has become of each of C1's commands, in the notation of `ClusterConditions.replies`. */
+/**
+ * Lists the outcome of each command that the user's client has sent, oldest first: the value that a read
+ * returned (`null` if the key is absent), the kind of any other result, or `waiting`.
+ */
 export function listReplies(world: World): readonly (string | null)[] {
   const { open, done } = world.client(MANUAL_CLIENT_ID)
   return [...done, ...open]
     .sort((a, b) => a.serial - b.serial)
-    .map(({ result }) => (result?.kind === 'Found' ? result.value : (result?.kind ?? 'waiting')))
+    .map(({ result }) => {
+      if (result?.kind === 'Found') return result.value
+      return result?.kind ?? 'waiting'
+    })
 }
 
-/** A vote counts as split only once its messages have arrived, so that the refusals have been seen. */
+/**
+ * Whether all running servers have voted in the same term, could have elected a leader, and did not (§5.2).
+ * The vote counts as split only once its messages have arrived, so that the user has seen the refusals.
+ */
 export function isVoteSplit({ world, termsWithLeader }: WatchedRun): boolean {
   const running = listRunningServers(world)
   const [first] = running
@@ -51,19 +62,23 @@ export function isVoteSplit({ world, termsWithLeader }: WatchedRun): boolean {
     const server = world.hostOf(id)?.server
     return server?.currentTerm === term ? server.votedFor : null
   }
-  return (
-    hasQuorum(configuration, (id) => running.some((server) => server.id === id)) &&
-    !world.ids().some((candidate) => hasQuorum(configuration, (id) => votedFor(id) === candidate)) &&
-    !world.network.inFlight
-      .all()
-      .some(
-        ({ message: { kind }, lost }) =>
-          lost === null && (kind === 'RequestVote' || kind === 'RequestVoteReply'),
-      )
-  )
+  const isQuorumRunning = hasQuorum(configuration, (id) => running.some((server) => server.id === id))
+  const hasWon = (candidate: ServerId) => hasQuorum(configuration, (id) => votedFor(id) === candidate)
+  return isQuorumRunning && !world.ids().some(hasWon) && !hasVoteMessageInFlight(world)
 }
 
-/** Returns `null` if there is no running leader, or no running follower whose log is as long as the leader's. */
+const hasVoteMessageInFlight = ({ network }: World): boolean =>
+  network.inFlight
+    .all()
+    .some(
+      ({ message: { kind }, lost }) =>
+        lost === null && (kind === 'RequestVote' || kind === 'RequestVoteReply'),
+    )
+
+/**
+ * Returns by how many entries the longest log of a running follower exceeds the newest leader's. Returns
+ * `null` if there is no running leader, or no running follower whose log is as long as the leader's.
+ */
 export function countExtraEntries(world: World): number | null {
   const [leader] = listRunningLeaders(world)
   if (leader === undefined) return null
@@ -72,11 +87,13 @@ export function countExtraEntries(world: World): number | null {
   return extra < 0 ? null : extra
 }
 
+/** Whether all servers, running or not, have logs of the same length with no conflict. */
 export function areLogsEqual(world: World): boolean {
   const lengths = new Set(world.hosts.map(({ server }) => server.log.length))
   return lengths.size === 1 && !doLogsConflict(world)
 }
 
+/** Whether two servers have entries from different terms at the same index. */
 export function doLogsConflict({ hosts }: World): boolean {
   const longest = Math.max(...hosts.map(({ server }) => server.log.length))
   for (let index = longest; index > 0; index--) {
@@ -86,7 +103,10 @@ export function doLogsConflict({ hosts }: World): boolean {
   return false
 }
 
-/** By the Log Matching Property, it is enough to check the first uncommitted index. */
+/**
+ * Whether a majority stores an uncommitted entry that a running leader has from an earlier term (§5.4.2). By
+ * the Log Matching Property, it is enough to check the first uncommitted index.
+ */
 export function hasOldEntryOnMajority(world: World): boolean {
   const index = world.committed + 1
   return listRunningLeaders(world).some((leader) => {
@@ -97,6 +117,10 @@ export function hasOldEntryOnMajority(world: World): boolean {
   })
 }
 
+/**
+ * Returns the voters in the newest leader's latest configuration. Returns `null` if there is no running
+ * leader, or if that configuration is uncommitted or joint (§6).
+ */
 export function findCommittedVoters(world: World): readonly number[] | null {
   const [leader] = listRunningLeaders(world)
   const latest = leader?.configurations.at(-1)
@@ -105,6 +129,10 @@ export function findCommittedVoters(world: World): readonly number[] | null {
   return index <= leader.commitIndex && configuration.next === null ? configuration.voters : null
 }
 
+/**
+ * Whether the newest leader lacks a write that was acknowledged in its own term or an earlier one. Entries
+ * that it has compacted cannot be checked, and count as present.
+ */
 export function isAcknowledgedWriteLost({ world, acknowledgedWrites }: WatchedRun): boolean {
   const [leader] = listRunningLeaders(world)
   if (leader === undefined) return false
@@ -114,6 +142,7 @@ export function isAcknowledgedWriteLost({ world, acknowledgedWrites }: WatchedRu
   )
 }
 
+/** Whether every command of every client has its reply. */
 export const areAllAnswered = ({ clients }: World): boolean =>
   clients.every(({ open, done }) => [...open, ...done].every(({ state }) => state === 'answered'))
 

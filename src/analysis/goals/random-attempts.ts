@@ -1,3 +1,7 @@
+// Some lessons set a goal that Raft makes impossible, such as losing a committed entry. To test that it
+// really is, the lesson checker plays random sequences of the moves (crashes, dropped messages and so on)
+// that the goal allows.
+
 import { micros, millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { GOAL_KEY, type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario/goal.ts'
@@ -7,10 +11,16 @@ import { World } from '#core/simulation/world.ts'
 import { isMoveAllowed } from './controls.ts'
 
 const MAX_MOVES = 12
-/** Most failures need moves that are closer together than a round trip, and some need an election in between. */
+/**
+ * The waits between moves, drawn uniformly. Most ways to break a cluster need moves that are closer together
+ * than a round trip, and some need an election in between.
+ */
 const WAITS_MS = [0, 0, 0, 5, 15, 25, 40, 80, 200, 400]
 
-/** Returns the `n`th random sequence of the moves that a goal allows. */
+/**
+ * Returns the `n`th random sequence of the moves that a goal allows, starting at its step. The same
+ * arguments give the same moves.
+ */
 export function createRandomAttempt(
   setup: SimulationConfig,
   step: StoredPosition,
@@ -22,8 +32,10 @@ export function createRandomAttempt(
   const script = listScriptUpTo(setup.script, step)
   const world = new World({ ...setup, script })
   const moves: GoalMove[] = []
-  let [now, lastMoveAt] = [step.at + 1, step.at + 1]
-  for (let left = random.between(1, MAX_MOVES); left > 0; left--) {
+  // Moves start 1 µs after the step, as in `scheduleGoalMoves`.
+  let now = step.at + 1
+  let lastMoveAt = now
+  for (let movesLeft = random.between(1, MAX_MOVES); movesLeft > 0; movesLeft--) {
     now += millis(random.pick(WAITS_MS))
     advanceWorldTo(world, micros(now - 1))
     const allowed = [
@@ -32,7 +44,7 @@ export function createRandomAttempt(
     ].filter((act) => isMoveAllowed(question, act))
     // Choosing the kind first keeps the many messages and links from crowding out the rest.
     const kind = random.pick([...new Set(allowed.map(({ kind }) => kind))])
-    const act: Intervention | undefined = random.pick(allowed.filter((other) => other.kind === kind))
+    const act: Intervention | undefined = random.pick(allowed.filter((move) => move.kind === kind))
     if (act === undefined) continue
     script.push({ ...beforeEventsAt(micros(now)), act })
     moves.push({ wait: micros(now - lastMoveAt), act })
@@ -41,7 +53,12 @@ export function createRandomAttempt(
   return moves
 }
 
-function listInterventions(world: World, value: number, flipCoin: () => boolean): Intervention[] {
+/**
+ * Lists the interventions that are possible now, whether or not the goal allows them.
+ * @param moveIndex Gives each write a value of its own.
+ * @param flipCoin Decides for each server which side of a partition it is on.
+ */
+function listInterventions(world: World, moveIndex: number, flipCoin: () => boolean): Intervention[] {
   const ids = world.ids()
   const side = ids.filter(flipCoin)
   const onServers = world.hosts.flatMap<Intervention>(({ id: server, up, paused }) => [
@@ -49,7 +66,7 @@ function listInterventions(world: World, value: number, flipCoin: () => boolean)
     { kind: paused ? 'Resume' : 'Pause', server },
     { kind: 'TimeOut', server },
     { kind: 'Isolate', server },
-    { kind: 'Command', server, command: { kind: 'Put', key: GOAL_KEY, value: `v${value}` } },
+    { kind: 'Command', server, command: { kind: 'Put', key: GOAL_KEY, value: `v${moveIndex}` } },
     { kind: 'Command', server, command: { kind: 'Get', key: GOAL_KEY } },
     ...ids
       .filter((to) => to !== server)

@@ -1,3 +1,6 @@
+// A simulation for checking the goals and assertions of lessons. Some of their conditions refer to the past,
+// such as "an acknowledged write was lost", so this wrapper records that history while the simulation runs.
+
 import type { LogIndex, Micros, Term } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { termAt } from '#core/raft/model/log.ts'
@@ -22,23 +25,30 @@ interface AcknowledgedWrite {
   readonly term: Term
 }
 
+/** When a message was sent, and when it is due to arrive or be lost. */
+export interface MessageTimes {
+  readonly sentAt: Micros
+  readonly dueAt: Micros
+}
+
 /** A simulation that checks safety and remembers as much of its past as `ClusterConditions` ask about. */
 export class WatchedRun {
   readonly world: World
-  /** The facts since the start, or since the last call of `forgetFacts`. */
+  /** The records of what has happened since the start, or since the last call of `forgetFacts`. */
   facts: Fact[] = []
   /** The safety properties violated so far, in that order. */
   readonly violations = new Set<string>()
   readonly termsWithLeader = new Set<Term>()
   readonly acknowledgedWrites: AcknowledgedWrite[] = []
-  /** When each message that is more than a routine heartbeat was sent, and when it is due, in µs. */
-  readonly significantMessages: { readonly sentAt: Micros; readonly at: Micros }[] = []
+  /** The messages other than routine heartbeats, in the order sent. */
+  readonly significantMessages: MessageTimes[] = []
   /** Whether the simulation has halted or a fatal violation has occurred. The app plays no further then. */
   hasEnded = false
   private readonly checker: RunChecker
-  /** The entries that replies in flight report as written, by the message's serial number. */
-  private readonly replies = new Map<number, AcknowledgedWrite>()
-  private arrivedReply: AcknowledgedWrite | undefined
+  /** The write that each successful reply to a client reports, by the message's serial number. */
+  private readonly writesByReply = new Map<number, AcknowledgedWrite>()
+  /** The write reported by the message whose flight ended last, if it was such a reply. */
+  private writeInLatestMessage: AcknowledgedWrite | undefined
 
   constructor(setup: SimulationConfig) {
     this.world = new World(setup)
@@ -47,27 +57,31 @@ export class WatchedRun {
     this.world.observer = {
       sent: (flight) => this.onSent(flight),
       ended: ({ serial }) => {
-        this.arrivedReply = this.replies.get(serial)
+        this.writeInLatestMessage = this.writesByReply.get(serial)
       },
       fact: (fact) => this.onFact(fact),
     }
   }
 
-  /** Executes the next event. False if there is none. */
+  /**
+   * Executes the next event. Returns false if there is none.
+   * @throws EventBudgetError if the current event budget is used up.
+   */
   advance(): boolean {
     spendEvents(1)
     if (!this.world.advance()) return false
     const fatal = this.checker.afterEvent(this.world)
-    for (const { kind } of [...(fatal === null ? [] : [fatal]), ...listViolations(this.checker.notes)])
-      this.violations.add(kind)
+    if (fatal !== null) this.violations.add(fatal.kind)
+    for (const { kind } of listViolations(this.checker.notes)) this.violations.add(kind)
     if (fatal !== null || this.world.halted !== null) this.hasEnded = true
     this.noteLeaders()
     return true
   }
 
-  /** Runs up to a time. `skip` limits how many events at that exact time run (`null` for all). */
-  advanceTo({ at, skip }: StoredPosition, afterEvent?: () => void): this {
-    while (!hasRunAllEventsBefore(this.world, toRunPosition({ at, skip })) && this.advance()) afterEvent?.()
+  /** Runs up to a position, and calls `afterEvent` after each event on the way. */
+  advanceTo(position: StoredPosition, afterEvent?: () => void): this {
+    const target = toRunPosition(position)
+    while (!hasRunAllEventsBefore(this.world, target) && this.advance()) afterEvent?.()
     return this
   }
 
@@ -82,19 +96,24 @@ export class WatchedRun {
   }
 
   private onSent(flight: InFlightMessage): void {
-    const { message, sentAt, at, serial } = flight
+    const { sentAt, at } = flight
     if (recordMessage(flight, this.world).significantTransitTime !== undefined)
-      this.significantMessages.push({ sentAt, at })
+      this.significantMessages.push({ sentAt, dueAt: at })
+    this.noteWriteReply(flight)
+  }
+
+  /** If a message tells a client that its write succeeded, remembers the log entry that it refers to. */
+  private noteWriteReply({ message, serial }: InFlightMessage): void {
     if (message.kind !== 'ClientReply' || message.result?.kind !== 'Done') return
     const server = this.world.hostOf(message.from)?.server
     const index = message.upTo
     if (server === undefined || index < server.log.base || index > server.log.length) return
-    this.replies.set(serial, { index, entryTerm: termAt(server.log, index), term: server.currentTerm })
+    this.writesByReply.set(serial, { index, entryTerm: termAt(server.log, index), term: server.currentTerm })
   }
 
   private onFact(fact: Fact): void {
     this.facts.push(fact)
-    if (isWriteAcknowledgment(fact) && this.arrivedReply !== undefined)
-      this.acknowledgedWrites.push(this.arrivedReply)
+    if (isWriteAcknowledgment(fact) && this.writeInLatestMessage !== undefined)
+      this.acknowledgedWrites.push(this.writeInLatestMessage)
   }
 }
