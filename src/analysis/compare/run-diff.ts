@@ -1,3 +1,7 @@
+// Compares the whole histories of two runs, for *What if*, which plays a run beside a variant of it. It
+// finds the times at which different things happen, and the "lags": intervals in which the runs differ only
+// because one makes the same change a little later than the other.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { entryAt, type Log } from '#core/raft/model/log.ts'
@@ -23,48 +27,49 @@ export interface RunDifferences {
 
 /** Simulates runs `a` and `b` up to time `until`, and returns the times at which they differ. */
 export function findRunDifferences(a: SimulationConfig, b: SimulationConfig, until: Micros): RunDifferences {
-  const [first, second] = [recordRun(a, until), recordRun(b, until)]
-  const [factsA, factsB] = [first.facts, second.facts]
-  const times = [...new Set([...factsA.keys(), ...factsB.keys()])].sort((x, y) => x - y)
-  const found: Micros[] = []
-  for (const at of times) {
-    const [some, others] = [factsA.get(at) ?? [], factsB.get(at) ?? []]
-    const differing = [...subtractFacts(some, others), ...subtractFacts(others, some)]
-    if (
-      found.length === 0 ? differing.length > 0 : differing.some((fact) => factImportance(fact) === 'notable')
-    )
-      found.push(at)
+  const runA = recordRun(a, until)
+  const runB = recordRun(b, until)
+  const allTimes = [...new Set([...runA.facts.keys(), ...runB.facts.keys()])].sort((x, y) => x - y)
+  const times: Micros[] = []
+  for (const at of allTimes) {
+    const factsA = runA.facts.get(at) ?? []
+    const factsB = runB.facts.get(at) ?? []
+    const differing = [...subtractFacts(factsA, factsB), ...subtractFacts(factsB, factsA)]
+    const isFirstDifference = times.length === 0 && differing.length > 0
+    if (isFirstDifference || differing.some((fact) => factImportance(fact) === 'notable')) times.push(at)
   }
-  return { times: found, lags: findLags(first.milestones, second.milestones) }
+  return { times, lags: findLags(runA.metrics, runB.metrics) }
 }
 
 /**
- * Simulates a run and returns what happened at each time, and when its commits, terms, leaders and logs
- * changed.
+ * Simulates a run. Returns its facts (the records of what happened) by time, and when its commits, terms,
+ * leaders and logs changed.
  */
 function recordRun(
   setup: SimulationConfig,
   until: Micros,
-): { facts: ReadonlyMap<Micros, readonly Fact[]>; milestones: MetricChangeRecorder } {
+): { facts: ReadonlyMap<Micros, readonly Fact[]>; metrics: MetricChangeRecorder } {
   const world = new World(setup)
   const facts = new Map<Micros, Fact[]>()
-  const active = new Set(world.hosts.map(({ id }) => id))
+  // All servers are checked at the start. After an event, only those that its facts mention are.
+  const serversToCheck = new Set(world.hosts.map(({ id }) => id))
   world.observer = {
     fact(fact) {
-      if ('server' in fact && fact.server !== null) active.add(fact.server)
-      const now = facts.get(world.now)
-      if (now === undefined) facts.set(world.now, [fact])
-      else now.push(fact)
+      if ('server' in fact && fact.server !== null) serversToCheck.add(fact.server)
+      const factsNow = facts.get(world.now)
+      if (factsNow === undefined) facts.set(world.now, [fact])
+      else factsNow.push(fact)
     },
   }
-  const milestones = new MetricChangeRecorder()
+  const metrics = new MetricChangeRecorder()
   do {
-    milestones.observe(world, active)
-    active.clear()
+    metrics.observe(world, serversToCheck)
+    serversToCheck.clear()
   } while (world.eventCount < MAX_EVENTS && world.nextAt() <= until && world.advance())
-  return { facts, milestones }
+  return { facts, metrics }
 }
 
+/** Returns the `facts` that have no equal in `others`. */
 function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonly Fact[] {
   const known = new Set(others.map((fact) => JSON.stringify(fact)))
   return facts.filter((fact) => !known.has(JSON.stringify(fact)))
@@ -76,7 +81,9 @@ function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonl
  */
 const MAX_LAG_MICROS = millis(50)
 
-/** A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log. */
+/**
+ * A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log.
+ */
 export type RunComparisonMetric = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
 
 /** A time interval in which one run has made a change, such as a commit, that the other makes soon after. */
@@ -100,7 +107,8 @@ interface MetricChange {
  */
 class MetricChangeRecorder {
   readonly changes = new Map<RunComparisonMetric, MetricChange[]>()
-  private readonly positions = new Map<RunComparisonMetric, { index: number; term: number }>()
+  /** For each metric that follows a log, the last entry that was recorded. */
+  private readonly lastEntries = new Map<RunComparisonMetric, { index: number; term: number }>()
 
   /** Records any changed metrics of `servers`. Call it at the start of the run and after every event. */
   observe({ now, hosts, committed }: World, servers: ReadonlySet<ServerId>): void {
@@ -110,6 +118,7 @@ class MetricChangeRecorder {
       this.record(`term ${id}`, now, String(currentTerm))
       this.record(`leads ${id}`, now, isLeaderHost(host) ? String(currentTerm) : 'no')
       this.recordEntries(`log ${id}`, now, log, logIndex(log.length))
+      // The committed entries can be read from any server that knows the cluster's highest commit index.
       if (commitIndex === committed && committed <= log.length)
         this.recordEntries('committed', now, log, committed)
     }
@@ -118,11 +127,13 @@ class MetricChangeRecorder {
   /** Records each new log entry as a separate change, so that batching does not affect the comparison. */
   private recordEntries(measure: RunComparisonMetric, at: Micros, log: Log, last: LogIndex): void {
     if (last <= log.base) return
-    const before = this.positions.get(measure) ?? { index: 0, term: 0 }
-    const position = { index: last, term: entryAt(log, last).term }
-    if (before.index === position.index && before.term === position.term) return
-    this.positions.set(measure, position)
-    for (let index = Math.min(Math.max(before.index, log.base) + 1, last); index <= last; index++) {
+    const previous = this.lastEntries.get(measure) ?? { index: 0, term: 0 }
+    const current = { index: last, term: entryAt(log, last).term }
+    if (previous.index === current.index && previous.term === current.term) return
+    this.lastEntries.set(measure, current)
+    const firstUnrecorded = Math.max(previous.index, log.base) + 1
+    // If the log was truncated or overwritten without growing, its last entry still counts as a change.
+    for (let index = Math.min(firstUnrecorded, last); index <= last; index++) {
       const { term, command } = entryAt(log, logIndex(index))
       this.record(measure, at, JSON.stringify([index, term, command]))
     }
@@ -143,7 +154,10 @@ function findLags(first: MetricChangeRecorder, second: MetricChangeRecorder): La
   ]
 }
 
-/** Yields a lag for each change that `ahead` makes first. It lasts until `behind` follows or `ahead` moves on. */
+/**
+ * Yields a lag for each change that `ahead` makes first. The lag lasts until `behind` makes the same change,
+ * or `ahead` changes that metric again.
+ */
 function* findLagsBehind(
   ahead: MetricChangeRecorder,
   behind: MetricChangeRecorder,
@@ -161,7 +175,8 @@ function* findLagsBehind(
 }
 
 /**
- * Returns when another run makes the same change, or `null` if it has that value already or does not follow soon.
+ * Returns when another run makes the same change, or `null` if it has that value already or does not follow
+ * soon.
  * @param others The other run's changes of this metric, in order of time.
  */
 function findCatchUpTime({ at, value }: MetricChange, others: readonly MetricChange[]): Micros | null {

@@ -1,19 +1,23 @@
+// Compares and edits scripts for *What if*, which plays a run beside a variant of it. A script is a run's
+// timed list of interventions, such as crashes and partitions.
+
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 
 /**
- * Returns the interventions that are in the first run's script but not in the other's. Repeats count
- * separately.
+ * Returns the interventions that are in the first run's script but not in the other's. An intervention that
+ * the first has twice and the other has once is returned once.
  */
 export function findScriptItemsOnlyInFirstRun(
   { script }: Pick<SimulationConfig, 'script'>,
   other: Pick<SimulationConfig, 'script'>,
 ): readonly ScriptItem[] {
-  const rest = other.script.map(comparisonKey)
+  const unmatchedKeys = other.script.map(comparisonKey)
   return script.filter((item) => {
-    const index = rest.indexOf(comparisonKey(item))
-    if (index !== -1) rest.splice(index, 1)
-    return index === -1
+    const index = unmatchedKeys.indexOf(comparisonKey(item))
+    if (index === -1) return true
+    unmatchedKeys.splice(index, 1)
+    return false
   })
 }
 
@@ -27,7 +31,8 @@ export function rescheduleScriptItem(
   at: ScriptItem['at'],
 ): readonly ScriptItem[] {
   const others = script.filter((existing) => existing !== item)
-  const index = others.findIndex((existing) => existing.at > at)
+  const firstLater = others.findIndex((existing) => existing.at > at)
   const moved = { ...item, ...beforeEventsAt(at) }
-  return index === -1 ? [...others, moved] : [...others.slice(0, index), moved, ...others.slice(index)]
+  if (firstLater === -1) return [...others, moved]
+  return [...others.slice(0, firstLater), moved, ...others.slice(firstLater)]
 }

@@ -1,3 +1,6 @@
+// Compares the states of two runs at one instant, so that *What if*, which plays the runs side by side, can
+// highlight the servers, log entries, messages and links that differ.
+
 import type { LogIndex, ServerId } from '#core/base/ids.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -44,7 +47,7 @@ const SERVER_FIELDS = {
   vote: ({ votedFor }) => votedFor,
   commitIndex: ({ commitIndex }) => commitIndex,
   lastApplied: ({ lastApplied }) => lastApplied,
-  timer: ({ state, electionDue }) => (state === 'up' ? electionDue : 0),
+  timer: ({ state, electionDue }) => (state === 'up' ? electionDue : null),
   clock: ({ clockRate }) => clockRate,
   disk: ({ diskLatency }) => diskLatency,
   stall: ({ stalledUntil }) => stalledUntil,
@@ -71,6 +74,7 @@ export interface ComparedClusterState {
 
 /** The servers, log entries, messages and links that differ between two runs at one point in time. */
 export interface ClusterStateDiff {
+  /** The servers that differ, each with the fields `in` which it does. */
   readonly servers: readonly { readonly server: ServerId; readonly in: readonly ServerDiffField[] }[]
   /** Log positions at which the runs have different entries, or only one run has an entry. */
   readonly entries: readonly { readonly server: ServerId; readonly index: LogIndex }[]
@@ -89,12 +93,11 @@ export function diffClusterStates(a: ComparedClusterState, b: ComparedClusterSta
     servers.find((server) => server.id === id)
   const diffFields = (id: ServerId): readonly ServerDiffField[] => {
     const fields = diffServers(findServer(a, id), findServer(b, id))
-    return fields[0] === 'presence' || findSiteName(a, id) === findSiteName(b, id)
-      ? fields
-      : [...fields, 'site']
+    if (fields.includes('presence')) return fields
+    return findSiteName(a, id) === findSiteName(b, id) ? fields : [...fields, 'site']
   }
   return {
-    servers: ids.map((server) => ({ server, in: diffFields(server) })).filter((found) => found.in.length > 0),
+    servers: ids.map((server) => ({ server, in: diffFields(server) })).filter((diff) => diff.in.length > 0),
     entries: ids.flatMap((server) => diffEntries(findServer(a, server), findServer(b, server))),
     messages: [
       subtractMessages(a.inFlightMessages, b.inFlightMessages),
@@ -123,15 +126,18 @@ function diffServers(
   )
 }
 
+/** Returns each pair of servers between which some direction is cut in only one run. */
 function diffLinks(
   a: ComparedClusterState['cuts'],
   b: ComparedClusterState['cuts'],
 ): ClusterStateDiff['links'] {
-  const [cutsA, cutsB] = [new Set(a.map(String)), new Set(b.map(String))]
+  const cutsA = new Set(a.map(String))
+  const cutsB = new Set(b.map(String))
   const differing = [
     ...a.filter((cut) => !cutsB.has(String(cut))),
     ...b.filter((cut) => !cutsA.has(String(cut))),
   ].map(([from, to]): readonly [ServerId, ServerId] => (from < to ? [from, to] : [to, from]))
+  // Both directions of a link can differ. Keep one pair for each link.
   return [...new Map(differing.map((link) => [String(link), link])).values()]
 }
 
@@ -140,9 +146,11 @@ function diffEntries(
   b: ComparedServer | undefined,
 ): ClusterStateDiff['entries'] {
   if (a === undefined || b === undefined) return []
-  const [keysA, keysB] = [entryKeysByIndex(a), entryKeysByIndex(b)]
+  const keysA = entryKeysByIndex(a)
+  const keysB = entryKeysByIndex(b)
   const indexes = [...new Set([...keysA.keys(), ...keysB.keys()])].sort((x, y) => x - y)
-  // An entry that is outside a run's range, or in its snapshot, cannot be compared.
+  // An index can be compared only if, for each run, its entry is at hand or the log is known to end before
+  // it. An entry outside the range in `entries`, or in a snapshot, is unknown.
   const isKnown = (index: LogIndex) =>
     (keysA.has(index) || index > a.lastIndex) && (keysB.has(index) || index > b.lastIndex)
   return indexes
@@ -155,15 +163,18 @@ const entryKeysByIndex = ({ entries }: ComparedServer): ReadonlyMap<LogIndex, st
 
 /** Returns the IDs of the messages found only in the first list, comparing content and timing. */
 function subtractMessages(
-  these: readonly InFlightMessage[],
+  messages: readonly InFlightMessage[],
   others: readonly InFlightMessage[],
 ): readonly MessageId[] {
-  const rest = new Map<string, number>()
-  for (const inFlight of others) rest.set(messageKey(inFlight), (rest.get(messageKey(inFlight)) ?? 0) + 1)
-  return these.flatMap((inFlight) => {
-    const left = rest.get(messageKey(inFlight)) ?? 0
-    rest.set(messageKey(inFlight), left - 1)
-    return left > 0 ? [] : [inFlight.name]
+  // Equal messages can occur several times, and each of `others` cancels only one of `messages`.
+  const unmatchedCounts = new Map<string, number>()
+  for (const key of others.map(messageKey)) unmatchedCounts.set(key, (unmatchedCounts.get(key) ?? 0) + 1)
+  return messages.flatMap((inFlight) => {
+    const key = messageKey(inFlight)
+    const count = unmatchedCounts.get(key) ?? 0
+    if (count === 0) return [inFlight.name]
+    unmatchedCounts.set(key, count - 1)
+    return []
   })
 }
 

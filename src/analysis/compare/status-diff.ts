@@ -1,3 +1,6 @@
+// Works out who led a run when, for the summary with which *What if* compares two runs. The input is a run's
+// status changes: the log of each server's role, term and state (such as up or down) over time.
+
 import type { Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import { currentLeader } from '../queries/cluster.ts'
@@ -11,6 +14,7 @@ interface LeaderAndTerm {
 export interface LeadershipSummary {
   /** The leader at the start of the interval (the one with the highest term), or `null` if there was none. */
   readonly first: LeaderAndTerm | null
+  /** The same at the end of the interval. */
   readonly last: LeaderAndTerm | null
   readonly leaderlessMicros: number
 }
@@ -22,10 +26,13 @@ export function summarizeLeadership(
   to: Micros,
 ): LeadershipSummary {
   const leaderChanges = listLeaderChanges(statusChanges, to)
-  const ends = leaderChanges.slice(1).map(({ at }) => at)
-  const leaderlessMicros = leaderChanges
-    .map(({ at, leader }, i) => (leader === null ? Math.max(0, (ends[i] ?? to) - Math.max(at, from)) : 0))
-    .reduce((sum, time) => sum + time, 0)
+  let leaderlessMicros = 0
+  for (const [i, { at, leader }] of leaderChanges.entries()) {
+    if (leader !== null) continue
+    const start = Math.max(at, from)
+    const end = leaderChanges[i + 1]?.at ?? to
+    if (end > start) leaderlessMicros += end - start
+  }
   return {
     first: leaderChanges.findLast(({ at }) => at < from)?.leader ?? null,
     last: leaderChanges.at(-1)?.leader ?? null,
@@ -43,18 +50,24 @@ export function findLastLeaderAgreementTime(
   b: readonly ServerStatusChange[],
   to: Micros,
 ): Micros | null {
-  const [changesA, changesB] = [listLeaderChanges(a, to), listLeaderChanges(b, to)]
-  const times = [...changesA, ...changesB].map(({ at }) => at).sort((x, y) => y - x)
-  let until = to
-  for (const time of times) {
-    const [leaderA, leaderB] = [changesA, changesB].map(
-      (leaderChanges) => leaderChanges.findLast(({ at }) => at <= time)?.leader ?? null,
-    )
-    if (leaderA?.server === leaderB?.server && leaderA?.term === leaderB?.term) return until
-    until = time
+  const changesA = listLeaderChanges(a, to)
+  const changesB = listLeaderChanges(b, to)
+  const timesLatestFirst = [...changesA, ...changesB].map(({ at }) => at).sort((x, y) => y - x)
+  // Neither leader changes between two of these times. Go back until the runs agree in such an interval.
+  let intervalEnd = to
+  for (const intervalStart of timesLatestFirst) {
+    if (isSameLeader(findLeaderAt(changesA, intervalStart), findLeaderAt(changesB, intervalStart)))
+      return intervalEnd
+    intervalEnd = intervalStart
   }
   return null
 }
+
+const findLeaderAt = (changes: readonly LeaderChange[], time: Micros): LeaderAndTerm | null =>
+  changes.findLast(({ at }) => at <= time)?.leader ?? null
+
+const isSameLeader = (a: LeaderAndTerm | null, b: LeaderAndTerm | null): boolean =>
+  a?.server === b?.server && a?.term === b?.term
 
 interface LeaderChange {
   readonly at: Micros
@@ -66,27 +79,24 @@ function listLeaderChanges(
   statusChanges: readonly ServerStatusChange[],
   to: Micros,
 ): readonly LeaderChange[] {
-  const latest = new Map<ServerId, ServerStatusChange>()
+  const statusByServer = new Map<ServerId, ServerStatusChange>()
   const leaderChanges: { at: Micros; leader: LeaderAndTerm | null }[] = []
   for (const change of statusChanges) {
     if (change.at > to) break
-    latest.set(change.server, change)
-    const leader = leaderIn(latest)
-    const before = leaderChanges.at(-1)
-    if (before?.at === change.at) before.leader = leader
-    else if (
-      before === undefined ||
-      before.leader?.term !== leader?.term ||
-      before.leader?.server !== leader?.server
-    )
+    statusByServer.set(change.server, change)
+    const leader = leaderIn(statusByServer)
+    const previous = leaderChanges.at(-1)
+    // Of several changes at one instant, only the result counts.
+    if (previous?.at === change.at) previous.leader = leader
+    else if (previous === undefined || !isSameLeader(previous.leader, leader))
       leaderChanges.push({ at: change.at, leader })
   }
   return leaderChanges
 }
 
-function leaderIn(latest: ReadonlyMap<ServerId, ServerStatusChange>): LeaderAndTerm | null {
+function leaderIn(statusByServer: ReadonlyMap<ServerId, ServerStatusChange>): LeaderAndTerm | null {
   const leader = currentLeader(
-    [...latest.values()].map(({ server, role, state, term }) => ({
+    [...statusByServer.values()].map(({ server, role, state, term }) => ({
       id: server,
       role,
       state,
