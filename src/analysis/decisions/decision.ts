@@ -1,5 +1,6 @@
-// A "be the server" step lets the user handle one message in place of a server. The right answer is whatever the Raft
-// core does with that message, and a wrong one is traced to the bug under which the core would give it.
+// A "be the server" question lets the user handle one message in place of a server. The right answer is
+// whatever the Raft core does with that message. To explain a wrong answer, the message is handled again
+// with each of the core's deliberate bugs switched on, until one of them gives that answer.
 
 import { AssertionFailedError } from '#core/base/assert.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -39,9 +40,10 @@ export interface Delivery {
   readonly now: Micros
 }
 
-/** A delivery, and what the Raft core makes of it. */
+/** A delivery, and how the Raft core handles it. */
 export interface Decision extends Delivery {
   readonly kind: DecisionKind
+  /** The right answer. */
   readonly answer: DecisionAnswer
   /** The receiver, after it has handled the message. */
   readonly after: Server
@@ -50,29 +52,36 @@ export interface Decision extends Delivery {
 }
 
 /**
- * Runs the core, with every rule intact, on a copy of the receiver. Returns `null` if the message does not call for a
- * decision of this kind, or if that depends on more than the terms, the vote, the log, commitIndex and matchIndex.
+ * Runs the core, with every rule intact, on a copy of the receiver. Returns `null` if the message does not
+ * call for a decision of this kind, or if that depends on more than the terms, the vote, the log,
+ * commitIndex and matchIndex.
  */
 export function decide(kind: DecisionKind, delivery: Delivery): Decision | null {
   const outcome = handleMessage(delivery, NO_BUGS)
-  const { isPosed, readAnswer } = DECISIONS[kind]
-  if (outcome === null || !isPosed(delivery, outcome)) return null
+  const { canBeAsked, readAnswer } = DECISIONS[kind]
+  if (outcome === null || !canBeAsked(delivery, outcome)) return null
   const { after, evaluations } = outcome
   return { ...delivery, kind, answer: readAnswer(outcome), after, evaluations }
 }
 
-/** Finds a rule whose breaking makes the core give a wrong answer to the same message, or returns `null`. */
+/**
+ * Returns a deliberate bug under which the core gives `answer`. Returns `null` if none does, or if the
+ * answer is right.
+ */
 export function findBug(decision: Decision, answer: DecisionAnswer): BugId | null {
   if (answer === decision.answer) return null
   const { bugs, readAnswer } = DECISIONS[decision.kind]
-  const givesAnswer = (rule: BugId) => {
-    const outcome = handleMessage(decision, { ...NO_BUGS, [rule]: true })
+  const givesAnswer = (bug: BugId) => {
+    const outcome = handleMessage(decision, { ...NO_BUGS, [bug]: true })
     return outcome !== null && readAnswer(outcome) === answer
   }
   return bugs.find(givesAnswer) ?? null
 }
 
-/** Whether the scenario breaks a rule in a way that makes its server give another answer than Raft's. */
+/**
+ * Whether the bugs that the scenario has switched on make its server give a different answer than correct
+ * Raft.
+ */
 export function isDecidedByBug(decision: Decision): boolean {
   const outcome = handleMessage(decision, {})
   return outcome === null || DECISIONS[decision.kind].readAnswer(outcome) !== decision.answer
@@ -86,7 +95,8 @@ export const findEvaluation = <Id extends RuleId>(
   evaluations.find(({ rule }) => rule === id) as RuleEvaluation<Id> | undefined
 
 /**
- * Returns the values of a rule that the core evaluates for every decision that gets this far.
+ * Returns the values that the core compared for a rule. Call it only for a rule that the decision must have
+ * reached.
  * @throws Error if the core stopped at an earlier rule.
  */
 export function getRuleValues<Id extends RuleId>(decision: Decision, rule: Id): RuleValues[Id] {
@@ -95,6 +105,7 @@ export function getRuleValues<Id extends RuleId>(decision: Decision, rule: Id): 
   return evaluation.values
 }
 
+/** Everything that the core did while handling a message. */
 interface Outcome {
   readonly after: Server
   readonly sent: readonly Message[]
@@ -103,23 +114,25 @@ interface Outcome {
 }
 
 interface DecisionTraits {
-  readonly isPosed: (delivery: Delivery, outcome: Outcome) => boolean
+  /** Whether the delivery makes a question of this kind. */
+  readonly canBeAsked: (delivery: Delivery, outcome: Outcome) => boolean
   readonly readAnswer: (outcome: Outcome) => DecisionAnswer
-  /** The bugs that can change the answer. Of two that give the same one, the likelier slip comes first. */
+  /** The bugs that can change the answer. If two give the same answer, the likelier mistake comes first. */
   readonly bugs: readonly BugId[]
 }
 
 const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
   vote: {
-    // A server that disregards the request because it has a leader does not get as far as this rule.
-    isPosed: ({ message }, outcome) =>
+    // A server that disregards the request because it has a leader never compares terms, so there is nothing
+    // to ask.
+    canBeAsked: ({ message }, outcome) =>
       message.kind === 'RequestVote' && findEvaluation(outcome, 'requestVote.term') !== undefined,
     readAnswer: ({ facts }) =>
       facts.some(({ kind }) => kind === 'VoteGranted') ? VOTE_ANSWERS.grant : VOTE_ANSWERS.refuse,
     bugs: ['compareLengthOnly', 'voteWithoutComparing', 'voteTwice', 'voteInOldTerm'],
   },
   append: {
-    isPosed: ({ message }) => message.kind === 'AppendEntries',
+    canBeAsked: ({ message }) => message.kind === 'AppendEntries',
     readAnswer(outcome) {
       if (!outcome.sent.some((reply) => reply.kind === 'AppendEntriesReply' && reply.success))
         return APPEND_ANSWERS.reject
@@ -129,11 +142,12 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
     bugs: ['acceptStaleLeader', 'skipConsistencyCheck', 'truncateAlways'],
   },
   commit: {
-    isPosed: (delivery, outcome) =>
-      delivery.message.kind === 'AppendEntries'
-        ? delivery.message.leaderCommit !== delivery.server.commitIndex &&
-          findFirstErasedIndex(outcome) === undefined
-        : acknowledgesNewEntries(delivery),
+    canBeAsked(delivery, outcome) {
+      const { server, message } = delivery
+      if (message.kind !== 'AppendEntries') return acknowledgesNewEntries(delivery)
+      // A follower is asked if leaderCommit differs from its commitIndex and the request erases nothing.
+      return message.leaderCommit !== server.commitIndex && findFirstErasedIndex(outcome) === undefined
+    },
     readAnswer: ({ after }) => after.commitIndex,
     bugs: [
       'commitOldTerms',
@@ -148,11 +162,12 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
     ],
   },
   reply: {
-    isPosed({ server, message }, outcome) {
+    canBeAsked({ server, message }, outcome) {
       if (message.kind !== 'RequestVoteReply' && message.kind !== 'AppendEntriesReply') return false
       if (server.role !== 'candidate' && server.role !== 'leader') return false
-      if (message.term > server.currentTerm || message.requestTerm < server.currentTerm) return true
-      return !isIgnored(outcome)
+      // An ignored reply, such as a duplicate, makes a question only if the terms decide it.
+      const isDecidedByTerms = message.term > server.currentTerm || message.requestTerm < server.currentTerm
+      return isDecidedByTerms || !isIgnored(outcome)
     },
     readAnswer(outcome) {
       if (outcome.facts.some((fact) => fact.kind === 'TermAdopted' && fact.role !== null))
@@ -162,7 +177,8 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
     bugs: ['countLateVotes', 'acceptStaleReplies', 'ignoreTermsInReplies'],
   },
   snapshot: {
-    isPosed: ({ server, message }, { facts }) =>
+    canBeAsked: ({ server, message }, { facts }) =>
+      // The follower has a choice only if its log goes on beyond the snapshot (§7).
       message.kind === 'InstallSnapshot' &&
       server.log.length > message.lastIncludedIndex &&
       facts.some(({ kind }) => kind === 'SnapshotInstalled'),
@@ -181,27 +197,28 @@ const isIgnored = ({ facts }: Outcome): boolean =>
   facts.some(({ kind }) => kind === 'VoteReplyIgnored' || kind === 'AppendReplyIgnored')
 
 /**
- * Whether a voter reports new entries to a leader that has something left to commit, needs one plain majority, and
- * whose own copies count.
+ * Whether a reply makes a fair question about the leader's commitIndex: it acknowledges new entries, there
+ * is something left to commit, and counting matchIndex for one plain majority gives the answer.
  */
 function acknowledgesNewEntries({ server, message }: Delivery): boolean {
   if (message.kind !== 'AppendEntriesReply' || !message.success || server.role !== 'leader') return false
   const { voters, next } = currentConfiguration(server)
-  return (
-    message.term <= server.currentTerm &&
-    message.lastNewEntryIndex > (findPeer(server, message.from)?.matchIndex ?? 0) &&
-    Math.max(server.log.length, message.lastNewEntryIndex) > server.commitIndex &&
-    server.durableIndex === server.log.length &&
-    next === null &&
-    voters.includes(server.id) &&
-    voters.includes(message.from)
-  )
+  const matchIndex = findPeer(server, message.from)?.matchIndex ?? 0
+  const raisesMatchIndex = message.term <= server.currentTerm && message.lastNewEntryIndex > matchIndex
+  const hasUncommittedEntries = Math.max(server.log.length, message.lastNewEntryIndex) > server.commitIndex
+  const isLeaderLogOnDisk = server.durableIndex === server.log.length
+  const isPlainMajority = next === null && voters.includes(server.id) && voters.includes(message.from)
+  return raisesMatchIndex && hasUncommittedEntries && isLeaderLogOnDisk && isPlainMajority
 }
 
-/** Returns `null` if the message contradicts the server's state, which only a bug can bring about. */
+/**
+ * Runs the core on a copy of the receiver. Returns `null` if the message contradicts the server's state,
+ * which only a bug can bring about.
+ * @param bugOverrides Switches bugs on or off, on top of the delivery's own settings.
+ */
 function handleMessage(
   { server, message, settings, now }: Delivery,
-  changes: Partial<BugSettings>,
+  bugOverrides: Partial<BugSettings>,
 ): Outcome | null {
   const after = copyServer(server)
   const sent: Message[] = []
@@ -213,7 +230,7 @@ function handleMessage(
       { kind: 'Message', message },
       {
         now,
-        settings: { ...settings, ...changes },
+        settings: { ...settings, ...bugOverrides },
         electionTimeout: () => settings.electionTimeoutMin,
         out: {
           send: (reply) => sent.push(reply),

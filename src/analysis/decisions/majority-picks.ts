@@ -1,12 +1,18 @@
-// The user picks two smallest majorities of `count` servers, one server at a time. The picks are kept as one list of
-// server IDs, in which the second majority follows the first.
+// The state of an exercise that shows that any two majorities overlap. The user picks two smallest
+// majorities of `count` servers, one server at a time. The picks are one list of server IDs, in which the
+// second majority follows the first. With five servers, `[1, 2, 3, 5]` is the majority {1, 2, 3} and the
+// first pick of the second.
 
 const majorityOf = (count: number): number => Math.floor(count / 2) + 1
 
-/** Splits the picks into the two groups, either of which may be incomplete, and finds the servers that are in both. */
+/**
+ * Splits the picks into the two groups, either of which may be incomplete, and finds the servers that are in
+ * both.
+ */
 export function splitPicks(picks: readonly number[], count: number) {
   const size = majorityOf(count)
-  const [first, second] = [picks.slice(0, size).sort(), picks.slice(size).sort()]
+  const first = picks.slice(0, size).sort()
+  const second = picks.slice(size).sort()
   return { size, first, second, shared: first.filter((id) => second.includes(id)) }
 }
 
@@ -16,7 +22,9 @@ export const arePicksComplete = (picks: readonly number[], count: number): boole
 
 /** Adds a server to the group that is being picked, or removes it if it is already there. */
 export function togglePick(picks: readonly number[], server: number, count: number): readonly number[] {
-  const position = picks.indexOf(server, picks.length < majorityOf(count) ? 0 : majorityOf(count))
+  const size = majorityOf(count)
+  const groupStart = picks.length < size ? 0 : size
+  const position = picks.indexOf(server, groupStart)
   return position === -1 ? [...picks, server] : picks.filter((_, i) => i !== position)
 }
 
@@ -25,6 +33,7 @@ export function completePicks(picks: readonly number[], count: number): readonly
   if (arePicksComplete(picks, count)) return picks
   const { first, second } = splitPicks(picks, count)
   const unused = Array.from({ length: count }, (_, i) => i + 1).find((id) => !picks.includes(id))
+  // Once every server has been picked, the second majority has to reuse one from the first.
   const next = unused ?? first.findLast((id) => !second.includes(id))
   return next === undefined ? picks : completePicks([...picks, next], count)
 }

@@ -1,4 +1,8 @@
-import { isServer, micros, millis, type ServerId } from '#core/base/ids.ts'
+// Finds the message that a "be the server" question asks about. The user is to decide what a server does
+// with that message, such as whether to grant a vote. This file simulates ahead until such a message
+// arrives, and chooses where playback pauses just before it.
+
+import { isServer, type Micros, micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { RuleReporter } from '#core/raft/model/rules.ts'
 import { copyServer } from '#core/raft/model/server.ts'
@@ -24,7 +28,7 @@ export interface DecisionQuery {
   readonly decision: DecisionKind
   /** The server that sends the message, or `null` for any. */
   readonly sender: ServerId | null
-  /** Where the decision is expected, if a question has already been built for it. */
+  /** The position just after the message is handled, if a question has already been built for it. */
   readonly until?: DecisionQuestion['until']
 }
 
@@ -33,6 +37,7 @@ export interface DecisionInRun extends Decision {
   readonly messageId: MessageId
   /** Where to stop: the message is about to arrive, and nothing else happens to the server until it does. */
   readonly before: StoredPosition
+  /** The position just after the server has handled the message. */
   readonly until: DecisionQuestion['until']
 }
 
@@ -40,12 +45,18 @@ export interface DecisionInRun extends Decision {
 export const DECISION_SEARCH_MS = 2000
 /** Bounds the work, because this runs on the page and a link can hold any scenario. */
 const MAX_EVENTS = 100_000
-/** The part of its way that the message still has to go, so that it is not hidden by the server. */
-const REMAINING_WAY = 0.25
+/**
+ * The fraction of its path that the message has left at the pause, so that it is not hidden behind the
+ * server.
+ */
+const REMAINING_PATH_FRACTION = 0.25
 
 const NO_REPORTER: RuleReporter = { report() {} }
 
-/** Simulates a scenario, and finds the first matching decision after `start`. Returns `null` if none comes soon. */
+/**
+ * Simulates a scenario, and finds the first matching decision after `start`. Returns `null` if none comes
+ * soon.
+ */
 export function findNextDecision(
   setup: SimulationConfig,
   start: StoredPosition,
@@ -57,38 +68,45 @@ export function findNextDecision(
     return world.eventCount < MAX_EVENTS && world.advance()
   }
   while (!hasRunAllEventsBefore(world, toRunPosition(start)) && advance());
+
   const position = () => getWorldPosition(world)
-  let earliest: StoredPosition = { at: start.at, skip: start.skip }
+  // The pause must come after every intervention, and after every earlier input to the server.
+  let earliestPause: StoredPosition = { at: start.at, skip: start.skip }
   let trigger: SimulationEventTrigger | null = null
-  let found: DecisionInRun | null = null
+  let result: DecisionInRun | null = null
   world.observer = {
     event(_index, _at, _cause, next) {
       trigger = next
-      if (next.kind === 'Act') earliest = position()
+      if (next.kind === 'Act') earliestPause = position()
     },
+    // Called just before a server handles an input, while its state is still unchanged.
     input(id) {
       if (id !== query.server) return NO_REPORTER
       const flight = trigger?.kind === 'Arrival' ? trigger.flight : null
       const decision = flight && decideOnArrival(world, flight, query)
-      if (decision && (!confirmsOnlyCommittedEntries(decision) || world.now === query.until?.at)) {
-        const before = choosePausePosition(flight, earliest, position())
-        found = { ...decision, messageId: flight.name, before, until: position() }
+      if (decision && isWanted(decision, query, world.now)) {
+        const before = choosePausePosition(flight, earliestPause, position())
+        result = { ...decision, messageId: flight.name, before, until: position() }
       }
-      earliest = position()
+      earliestPause = position()
       return NO_REPORTER
     },
   }
-  while (found === null && world.nextAt() <= start.at + millis(DECISION_SEARCH_MS) && advance());
-  return found
+  while (result === null && world.nextAt() <= start.at + millis(DECISION_SEARCH_MS) && advance());
+  return result
 }
 
-/** Decides as the queried server would if the message arrived now. Returns `null` if it does not match the query. */
+/**
+ * Decides as the queried server would if the message arrived now. Returns `null` if it does not match the
+ * query.
+ */
 export function decideOnArrival(
   world: World,
   { message }: InFlightMessage,
   query: DecisionQuery,
 ): Decision | null {
-  if (!isServer(message.from) || message.from !== (query.sender ?? message.from)) return null
+  if (!isServer(message.from)) return null
+  if (query.sender != null && message.from !== query.sender) return null
   const { server, clock } = world.hostOf(query.server) as Host
   return decide(query.decision, {
     server: copyServer(server),
@@ -99,18 +117,26 @@ export function decideOnArrival(
   })
 }
 
-/** Such a reply can commit nothing, so an author who asks for the next commit decision does not mean it. */
+/**
+ * Whether the search stops at a decision. A reply that confirms only committed entries can commit nothing,
+ * so it is skipped unless the query expects the decision at exactly that time.
+ */
+const isWanted = (decision: Decision, query: DecisionQuery, now: Micros): boolean =>
+  !confirmsOnlyCommittedEntries(decision) || now === query.until?.at
+
 const confirmsOnlyCommittedEntries = ({ kind, server, message }: Decision): boolean =>
   kind === 'commit' &&
   message.kind === 'AppendEntriesReply' &&
   message.lastNewEntryIndex <= server.commitIndex
 
+/** Returns a position at which a message has nearly arrived, but not before `earliestPause`. */
 function choosePausePosition(
   { sentAt }: InFlightMessage,
-  earliest: StoredPosition,
+  earliestPause: StoredPosition,
   until: DecisionQuestion['until'],
 ): StoredPosition {
-  const at = micros(until.at - Math.floor(REMAINING_WAY * (until.at - sentAt)))
+  const at = micros(until.at - Math.floor(REMAINING_PATH_FRACTION * (until.at - sentAt)))
+  // If the flight is too short to pause in, stop at the time of the arrival, one event before it.
   if (at === until.at) return { at, skip: until.skip - 1 }
-  return at > earliest.at ? afterEventsAt(at) : earliest
+  return at > earliestPause.at ? afterEventsAt(at) : earliestPause
 }
