@@ -1,3 +1,8 @@
+// Finds the client commands in a run's facts (the records of what happened), as "episodes": stretches that
+// the seek bar marks and replays. In a simulated run, an episode lasts from a client's request to its
+// outcome. A trace, which is recorded from another Raft implementation, has no clients, so there it lasts
+// from append to commit.
+
 import { dequal } from 'dequal'
 import type { ClientId, LogIndex, ServerId } from '#core/base/ids.ts'
 import { type ClientCommand, isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -5,17 +10,22 @@ import type { EntryId } from '#core/raft/model/log.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
-import { type CommandEpisodeFate, type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
+import {
+  type CommandEpisodeOutcome,
+  type Episode,
+  type EpisodeBoundary,
+  toEpisodeBoundary,
+} from './episode.ts'
 
 /** What is known about a command so far. `end` is its latest event. */
 interface FollowedCommand {
   readonly command: ClientCommand | string
   readonly start: EpisodeBoundary
   end: EpisodeBoundary
-  fate?: CommandEpisodeFate
+  outcome?: CommandEpisodeOutcome
 }
 
-const FATES: Partial<Record<FactKind, CommandEpisodeFate>> = {
+const OUTCOME_OF_FACT: Partial<Record<FactKind, CommandEpisodeOutcome>> = {
   ClientAnswered: 'answered',
   CommandLost: 'lost',
   ClientGaveUp: 'abandoned',
@@ -37,7 +47,7 @@ function followClientRequests(facts: readonly FactRecord[]): Episode[] {
     else if ('client' in fact && 'command' in fact && fact.command.kind !== 'OpenSession')
       tracker.onCommandFact(fact, toEpisodeBoundary(record))
   }
-  return tracker.all.map((request) => toEpisode(request, request.fate !== undefined))
+  return tracker.all.map((request) => toEpisode(request, { isComplete: request.outcome !== undefined }))
 }
 
 interface Request extends FollowedCommand {
@@ -48,7 +58,10 @@ interface Request extends FollowedCommand {
 
 type CommandFact = Extract<Fact, { readonly client: ClientId; readonly command: ClientCommand }>
 
-/** Assigns facts to requests. A client can have several equal ones, as after *Retry*. */
+/**
+ * Assigns facts to requests. A client can have several requests with the same command, as after the user
+ * presses *Retry*.
+ */
 class RequestTracker {
   readonly all: Request[] = []
   /** The requests about which more may be reported, oldest first. */
@@ -63,37 +76,47 @@ class RequestTracker {
     }
     const request = this.findRequest(fact, now)
     if (request === undefined) return
-    // A client gives up long after the last thing that is worth replaying.
+    // Giving up does not extend the episode, because it comes long after the last event that is worth
+    // replaying.
     if (fact.kind !== 'ClientGaveUp') request.end = now
     if (fact.kind === 'CommandAppended') request.entry = fact
-    const fate = FATES[fact.kind]
-    if (fate !== undefined) this.settle(request, fate)
+    const outcome = OUTCOME_OF_FACT[fact.kind]
+    if (outcome !== undefined) this.settle(request, outcome)
   }
 
+  /**
+   * Marks the user's requests whose entries have just been committed. The fact does not list automatic
+   * clients' commands.
+   */
   onCommit({ commands = [], first, last }: FactOfKind<'Committed'>, now: EpisodeBoundary): void {
     for (const command of commands) {
-      const request = this.listEqual(MANUAL_CLIENT_ID, command).findLast(
-        ({ entry, fate }) =>
-          fate !== 'committed' && entry !== undefined && first <= entry.index && entry.index <= last,
+      const request = this.listOpenRequests(MANUAL_CLIENT_ID, command).findLast(
+        ({ entry, outcome }) =>
+          outcome !== 'committed' && entry !== undefined && first <= entry.index && entry.index <= last,
       )
       if (request === undefined) continue
-      request.fate = 'committed'
+      request.outcome = 'committed'
       request.end = now
     }
   }
 
-  private settle(request: Request, fate: CommandEpisodeFate): void {
-    if (fate !== 'abandoned' || request.fate === undefined) request.fate = fate
+  /** Records an outcome, and closes the request unless more can become of it. */
+  private settle(request: Request, outcome: CommandEpisodeOutcome): void {
+    // Giving up does not replace an outcome that is already known.
+    if (outcome !== 'abandoned' || request.outcome === undefined) request.outcome = outcome
     // The entry of a user's command is followed even after the client has given up.
     const isFollowed =
-      request.fate === 'abandoned' && request.client === MANUAL_CLIENT_ID && request.entry !== undefined
+      request.outcome === 'abandoned' && request.client === MANUAL_CLIENT_ID && request.entry !== undefined
     if (!isFollowed) this.open = this.open.filter((other) => other !== request)
   }
 
-  /** A fact has no serial number, so equal requests are told apart by when they were issued, or by their entries. */
+  /**
+   * Returns the open request that a fact belongs to. Most facts have no serial number, so requests with the
+   * same command are distinguished by when they were issued, or by their log entries.
+   */
   private findRequest(fact: CommandFact, now: EpisodeBoundary): Request | undefined {
-    const equal = this.listEqual(fact.client, fact.command)
-    const waiting = equal.filter(({ fate }) => fate !== 'abandoned')
+    const matching = this.listOpenRequests(fact.client, fact.command)
+    const waiting = matching.filter(({ outcome }) => outcome !== 'abandoned')
     switch (fact.kind) {
       case 'ClientAnswered':
         return waiting.find(({ start }) => start.at >= now.at - fact.took)
@@ -102,40 +125,54 @@ class RequestTracker {
       case 'ClientLostSession':
         return waiting[0]
       case 'CommandLost':
-        return equal.find(({ entry }) => entry?.index === fact.index && entry.term === fact.term) ?? equal[0]
+        return (
+          matching.find(({ entry }) => entry?.index === fact.index && entry.term === fact.term) ?? matching[0]
+        )
       default:
         return waiting.findLast(({ entry }) => entry === undefined) ?? waiting.at(-1)
     }
   }
 
-  private listEqual(client: ClientId, command: ClientCommand): Request[] {
+  private listOpenRequests(client: ClientId, command: ClientCommand): Request[] {
     return this.open.filter((request) => request.client === client && dequal(request.command, command))
   }
+}
+
+interface TraceEntry extends FollowedCommand {
+  /** The leader that appended the entry. */
+  readonly server: ServerId
+  readonly index: LogIndex
 }
 
 /** Follows each entry of a trace until its leader commits it. */
 function followTraceEntries(facts: readonly FactRecord[]): Episode[] {
   const episodes: Episode[] = []
-  let open: (FollowedCommand & { readonly server: ServerId; readonly index: LogIndex })[] = []
+  let open: TraceEntry[] = []
   for (const record of facts) {
     const { fact } = record
     if (fact.kind === 'EntryAdded') {
       const start = toEpisodeBoundary(record)
       open.push({ server: fact.server, index: fact.index, command: fact.text, start, end: start })
-    } else if (fact.kind === 'Committed' || fact.kind === 'BecameLeader') {
-      // In a later term, the same index may hold another entry.
-      const isCommit = fact.kind === 'Committed'
-      const hasEnded = ({ server, index }: (typeof open)[number]) =>
-        server === fact.server && (!isCommit || index <= fact.last)
-      for (const entry of open.filter(hasEnded))
-        episodes.push(toEpisode(isCommit ? { ...entry, end: toEpisodeBoundary(record) } : entry, isCommit))
-      open = open.filter((entry) => !hasEnded(entry))
+    } else if (fact.kind === 'Committed') {
+      const end = toEpisodeBoundary(record)
+      const isCommitted = ({ server, index }: TraceEntry) => server === fact.server && index <= fact.last
+      for (const entry of open.filter(isCommitted))
+        episodes.push(toEpisode({ ...entry, end }, { isComplete: true }))
+      open = open.filter((entry) => !isCommitted(entry))
+    } else if (fact.kind === 'BecameLeader') {
+      // Stop following a leader's entries when it is elected again, since their indexes may now hold others.
+      for (const entry of open.filter(({ server }) => server === fact.server))
+        episodes.push(toEpisode(entry, { isComplete: false }))
+      open = open.filter(({ server }) => server !== fact.server)
     }
   }
-  return [...episodes, ...open.map((entry) => toEpisode(entry, false))]
+  return [...episodes, ...open.map((entry) => toEpisode(entry, { isComplete: false }))]
 }
 
-function toEpisode({ command, start, end, fate }: FollowedCommand, isComplete: boolean): Episode {
+function toEpisode(
+  { command, start, end, outcome }: FollowedCommand,
+  { isComplete }: Pick<Episode, 'isComplete'>,
+): Episode {
   const kind = typeof command === 'string' || isKeyValueCommand(command) ? 'command' : 'membership'
-  return { kind, command, start, end, isComplete, ...(fate && { fate }) }
+  return { kind, command, start, end, isComplete, ...(outcome && { fate: outcome }) }
 }

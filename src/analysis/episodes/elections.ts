@@ -1,3 +1,7 @@
+// Finds the elections in a run's recorded facts, as "episodes": stretches that the seek bar marks and
+// replays. If terms 2 and 3 fail and S1 wins term 4, there are two episodes: one for terms 2 and 3, and one
+// for term 4.
+
 import type { ServerId, Term } from '#core/base/ids.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
@@ -50,13 +54,14 @@ class ElectionTracker {
   private readonly splitTerms = new Set<Term>()
   private readonly latestPreVotes = new Map<ServerId, EpisodeBoundary>()
   private readonly latestCandidacies = new Map<ServerId, Candidacy>()
+  /** The last candidacy or vote of each term, which is where a failed election ends. */
   private readonly latestActivity = new Map<Term, EpisodeBoundary>()
 
   onPreVote(server: ServerId, now: EpisodeBoundary): void {
     this.latestPreVotes.set(server, now)
   }
 
-  /** A candidacy starts with the pre-vote that led to it, if any (Thesis §9.6). */
+  /** Records a candidacy. It starts with the pre-vote that led to it, if any (Thesis §9.6). */
   onCandidacy({ server, term, why }: FactOfKind<'BecameCandidate'>, now: EpisodeBoundary): void {
     const preVote = why === 'PreVotes' || why === 'FewPreVotes' ? this.latestPreVotes.get(server) : undefined
     const candidacy = { server, term, start: preVote ?? now }
@@ -65,7 +70,10 @@ class ElectionTracker {
     this.latestActivity.set(term, now)
   }
 
-  /** The replies that follow a split vote decide nothing. */
+  /**
+   * Extends a term's election through a vote, unless the vote is already split and later replies decide
+   * nothing.
+   */
   onVote(term: Term, now: EpisodeBoundary): void {
     if (!this.splitTerms.has(term)) this.latestActivity.set(term, now)
   }
@@ -74,11 +82,13 @@ class ElectionTracker {
     this.splitTerms.add(term)
   }
 
+  /** Adds an episode for the candidacies that have failed, if any, and one for the election that was won. */
   onVictory({ server: winner, term }: FactOfKind<'BecameLeader'>, end: EpisodeBoundary): void {
-    const first = findStartOfElection(this.undecided, winner, term)
-    // Another term may have been won while the winner was waiting for its votes.
-    const start = (this.undecided[first] ?? this.latestCandidacies.get(winner))?.start ?? end
-    this.episodes.push(...this.joinFailedCandidacies(this.undecided.slice(0, first)))
+    const startIndex = findStartOfElection(this.undecided, winner, term)
+    // The winner's candidacy is no longer in `undecided` if another term was won while it waited for its
+    // votes.
+    const start = (this.undecided[startIndex] ?? this.latestCandidacies.get(winner))?.start ?? end
+    this.episodes.push(...this.joinFailedCandidacies(this.undecided.slice(0, startIndex)))
     this.episodes.push({ kind: 'election', winner, term, start, end, isComplete: true })
     this.wonTerms.add(term)
     this.undecided = []
@@ -88,6 +98,7 @@ class ElectionTracker {
     return [...this.episodes, ...this.joinFailedCandidacies(this.undecided)]
   }
 
+  /** Returns one episode that spans all the candidacies, or none if the list is empty. */
   private joinFailedCandidacies(candidacies: readonly Candidacy[]): Episode[] {
     const [first] = candidacies
     const last = candidacies.at(-1)
@@ -108,11 +119,14 @@ class ElectionTracker {
   }
 }
 
-/** Returns the index of the candidacy that opened the winner's election, or the list's length if it lacks the winner's. */
+/**
+ * Returns the index of the candidacy that opened the winner's election. All earlier candidacies have failed,
+ * so if the winner's is not in the list, the result is the list's length.
+ */
 function findStartOfElection(candidacies: readonly Candidacy[], winner: ServerId, term: Term): number {
-  let first = candidacies.findLastIndex((other) => other.server === winner && other.term === term)
+  let first = candidacies.findLastIndex((candidacy) => candidacy.server === winner && candidacy.term === term)
   if (first === -1) return candidacies.length
-  // Rivals who stood just before the winner are part of the same story.
+  // Rivals who became candidates for the same term just before the winner are part of the same election.
   while (candidacies[first - 1]?.term === term) first--
   return first
 }

@@ -1,3 +1,7 @@
+// An episode is a stretch of a run with one theme, such as an election, a command or a log repair. The seek
+// bar marks episodes and replays them. A run is either simulated or a "trace", which is recorded from
+// another Raft implementation.
+
 import type { Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 
@@ -7,11 +11,14 @@ export interface EpisodeBoundary {
   readonly at: Micros
 }
 
-/** A stretch of a run that tells one story, from its first event through its last. Episodes can overlap. */
+/** An episode, from its first event through its last. Episodes can overlap. */
 export type Episode = {
   readonly start: EpisodeBoundary
   readonly end: EpisodeBoundary
-  /** Whether it reached its outcome. If not, it was cut short or is still going on, and `end` is its latest event. */
+  /**
+   * Whether it reached its outcome. If not, it was cut short or is still going on, and `end` is its latest
+   * event.
+   */
   readonly isComplete: boolean
 } & (
   | {
@@ -24,17 +31,23 @@ export type Episode = {
       readonly splitTerm?: Term
     }
   | {
-      /** From a client's request to its fate. A trace has no clients, so there it is from append to commit. */
+      /**
+       * From a client's request to its outcome. A trace has no clients, so there it is from append to
+       * commit.
+       */
       readonly kind: 'command' | 'membership'
       /** A trace has only the text of a command, which may be empty. */
       readonly command: ClientCommand | string
-      /** Absent while the client waits and the command is neither committed nor lost, and in a trace. */
-      readonly fate?: CommandEpisodeFate
+      /**
+       * The outcome. Absent while the client waits and the command is neither committed nor lost, and in a
+       * trace.
+       */
+      readonly fate?: CommandEpisodeOutcome
     }
   | {
       /**
-       * A leader brings followers up to date: by simply sending what they missed, by backtracking or overwriting (§5.3),
-       * or with a snapshot (§7).
+       * A leader brings followers up to date: by simply sending what they missed, by backtracking or
+       * overwriting (§5.3), or with a snapshot (§7).
        */
       readonly kind: 'catchUp' | 'repair' | 'snapshot'
       readonly leader: ServerId
@@ -43,8 +56,14 @@ export type Episode = {
     }
 )
 
-/** What became of a command. Only if it is `answered` does the client know. It has given up on one that is `abandoned`. */
-export type CommandEpisodeFate = 'answered' | 'committed' | 'lost' | 'abandoned'
+/**
+ * What became of a command.
+ * - `answered`: the client has its reply.
+ * - `committed`: the entry is committed, but the client does not know.
+ * - `lost`: the entry was lost before it was committed.
+ * - `abandoned`: the client has given up waiting.
+ */
+export type CommandEpisodeOutcome = 'answered' | 'committed' | 'lost' | 'abandoned'
 
 /** Returns the index and time of a record's event. */
 export const toEpisodeBoundary = ({ event, at }: EpisodeBoundary): EpisodeBoundary => ({ event, at })

@@ -5,8 +5,11 @@ import type { Episode } from './episode.ts'
 import { findRepairEpisodes, findSnapshotEpisodes } from './repairs.ts'
 
 /**
- * Divides a simulated run or a trace into elections, commands, catch-ups, repairs, snapshot transfers and membership
- * changes, ordered by their first event. Both lists are in event order, and may lack the beginning of the run.
+ * Finds the episodes that the seek bar marks: the elections, commands, catch-ups, repairs, snapshot
+ * transfers and membership changes of a simulated run or a recorded trace. They are ordered by their first
+ * event.
+ * @param records What happened in the run, and which messages were sent. Both lists are in event order, and
+ *   may lack the beginning of the run.
  */
 export function findEpisodes(records: {
   readonly facts: readonly FactRecord[]

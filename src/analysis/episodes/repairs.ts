@@ -1,3 +1,7 @@
+// Finds where a leader brings followers up to date, as "episodes": stretches of a run that the seek bar
+// marks and replays. The input is the run's facts (the records of what happened) and its messages, both in
+// event order.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
@@ -13,28 +17,32 @@ interface CatchUp {
   readonly start: EpisodeBoundary
   end: EpisodeBoundary
   isComplete: boolean
-  /** The highest index at which the follower has failed the consistency check. */
+  /** The highest index at which the follower has failed the consistency check, or 0 if it has not. */
   missingIndex: number
 }
 
 /**
- * Finds the log repairs (§5.3). One starts when the leader sends the first AppendEntries that a follower rejects or
- * that erases entries, or earlier if that follower had just stepped down. It ends when the follower has the entry
- * that it was missing. A follower that accepts what it missed right away has a catch-up instead. Those by one leader
- * that overlap are one episode.
+ * Finds the log repairs (§5.3). A repair starts when the leader sends the first AppendEntries that a
+ * follower rejects or that erases entries. If that follower has just stepped down as leader, it starts with
+ * the message that deposed it. The repair ends when the follower has the entry that it was missing.
+ *
+ * If a follower accepts what it missed right away, the episode is a `catchUp` instead. Overlapping repairs
+ * and catch-ups by one leader form one episode.
  */
 export function findRepairEpisodes(
   facts: readonly FactRecord[],
   messages: readonly MessageRecord[],
 ): Episode[] {
   const repairs = new CatchUpTracker('catchUp')
+  // For each leader that was just deposed, the event that sent the message that deposed it.
   const stepDowns = new Map<ServerId, EpisodeBoundary>()
-  const advance = (record: FactRecord, { server, leader }: { server: ServerId; leader: ServerId }) => {
+  const extend = (record: FactRecord, { server, leader }: { server: ServerId; leader: ServerId }) => {
     const sending = findSending(record, messages)
     const stepDown = stepDowns.get(server) ?? sending
-    // The message that deposed the follower may have overtaken this one.
+    // Start at the earlier sending. The message that deposed the follower may have been sent later and
+    // overtaken this one.
     const start = stepDown.event < sending.event ? stepDown : sending
-    return repairs.advance(record, { leader, follower: server }, start)
+    return repairs.extend(record, { leader, follower: server }, start)
   }
   for (const record of facts) {
     const { fact } = record
@@ -51,24 +59,24 @@ export function findRepairEpisodes(
       case 'AppendRefused': {
         const { why } = fact
         if (why.kind === 'StaleTerm') break
-        const repair = advance(record, fact)
+        const repair = extend(record, fact)
         const index = why.kind === 'LogTooShort' ? why.prevLogIndex : why.index
         repair.kind = 'repair'
         repair.missingIndex = Math.max(repair.missingIndex, index)
         break
       }
       case 'EntriesErased':
-        advance(record, fact).kind = 'repair'
+        extend(record, fact).kind = 'repair'
         break
       case 'EntriesAppended':
         if (fact.catchUp !== undefined || repairs.isUnderWay(fact.leader, fact.server)) {
-          const repair = advance(record, fact)
+          const repair = extend(record, fact)
           repair.isComplete = fact.catchUp !== 'partial' && fact.last >= repair.missingIndex
         }
         stepDowns.delete(fact.server)
         break
       case 'SnapshotInstalled':
-        if (repairs.isUnderWay(fact.leader, fact.server)) advance(record, fact).isComplete = true
+        if (repairs.isUnderWay(fact.leader, fact.server)) extend(record, fact).isComplete = true
         stepDowns.delete(fact.server)
         break
       default:
@@ -78,7 +86,9 @@ export function findRepairEpisodes(
   return joinOverlapping(repairs.all)
 }
 
-/** Finds the snapshot transfers (§7), from the sending of the first chunk that arrives to the installation. */
+/**
+ * Finds the snapshot transfers (§7), from the sending of the first chunk that arrives to the installation.
+ */
 export function findSnapshotEpisodes(
   facts: readonly FactRecord[],
   messages: readonly MessageRecord[],
@@ -89,7 +99,7 @@ export function findSnapshotEpisodes(
     transfers.endIfInterrupted(record)
     if (fact.kind !== 'ChunkReceived' && fact.kind !== 'SnapshotInstalled') continue
     const servers = { leader: fact.leader, follower: fact.server }
-    const transfer = transfers.advance(record, servers, findSending(record, messages))
+    const transfer = transfers.extend(record, servers, findSending(record, messages))
     transfer.isComplete = fact.kind === 'SnapshotInstalled'
   }
   return joinOverlapping(transfers.all)
@@ -111,11 +121,7 @@ class CatchUpTracker {
   }
 
   /** Extends the follower's catch-up through `record`. If none is under way, begins one at `start`. */
-  advance(
-    record: FactRecord,
-    servers: Pick<CatchUp, 'leader' | 'follower'>,
-    start: EpisodeBoundary,
-  ): CatchUp {
+  extend(record: FactRecord, servers: Pick<CatchUp, 'leader' | 'follower'>, start: EpisodeBoundary): CatchUp {
     const end = toEpisodeBoundary(record)
     const latest = this.latest.get(servers.follower)
     if (latest !== undefined && this.isUnderWay(servers.leader, servers.follower)) {
@@ -128,14 +134,19 @@ class CatchUpTracker {
     return catchUp
   }
 
-  /** A follower that crashes or moves to another term has to start over. */
+  /**
+   * Stops extending the catch-up of a follower that crashes or moves to another term, since it has to start
+   * over.
+   */
   endIfInterrupted({ fact }: FactRecord): void {
     if (fact.kind === 'ServerCrashed' || fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate')
       this.latest.delete(fact.server)
   }
 }
 
-/** Returns the event that sent the message behind a fact, or the fact's own event if that is not on record. */
+/**
+ * Returns the event that sent the message behind a fact, or the fact's own event if that is not on record.
+ */
 function findSending(record: FactRecord, messages: readonly MessageRecord[]): EpisodeBoundary {
   const message = messages[countLeadingMatches(messages, ({ event }) => event < record.cause)]
   return message?.event === record.cause
@@ -143,6 +154,7 @@ function findSending(record: FactRecord, messages: readonly MessageRecord[]): Ep
     : toEpisodeBoundary(record)
 }
 
+/** Merges consecutive catch-ups into one episode if they have the same leader and overlap in time. */
 function joinOverlapping(catchUps: readonly CatchUp[]): Episode[] {
   const episodes: CatchUpEpisode[] = []
   const ordered = [...catchUps].sort((a, b) => a.start.event - b.start.event)
@@ -153,6 +165,7 @@ function joinOverlapping(catchUps: readonly CatchUp[]): Episode[] {
     else
       episodes[episodes.length - 1] = {
         ...last,
+        // One repair among plain catch-ups makes the whole episode a repair.
         kind: kind === 'catchUp' ? last.kind : kind,
         followers: [...new Set([...last.followers, follower])].sort((a, b) => a - b),
         end: end.event > last.end.event ? end : last.end,
