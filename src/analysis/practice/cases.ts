@@ -1,9 +1,11 @@
-// What the generator draws at random: a cluster, and a message to ask about. The Raft core supplies the answer.
+// The types of randomly generated practice questions. A "case" is what the generator draws: a cluster, and
+// usually a message to ask about. Its "situation" names the branch of Raft's rules that it exercises. A case
+// has no answer, because the Raft core supplies that.
 
 import type { ServerId, Term } from '#core/base/ids.ts'
 import type { LogBoardServer } from '../logs/board.ts'
 
-/** A server in a practice question. Unlike on the log board, its term and vote are always given. */
+/** A server in a practice question. Unlike in the log editor, its term and vote are always given. */
 export interface PracticeServer extends LogBoardServer {
   readonly currentTerm: Term
   readonly votedFor: ServerId | 'nobody'
@@ -24,7 +26,7 @@ interface Case<Kind, Situation> {
   readonly cluster: PracticeCluster
 }
 
-/** The cases of the RequestVote rules. The last five compare the candidate's log with the voter's. */
+/** The situations of the RequestVote rules. The last five compare the candidate's log with the voter's. */
 export type VoteSituation =
   | 'olderTerm'
   | 'alreadyVoted'
@@ -41,7 +43,7 @@ export interface VoteCase extends Case<'vote', VoteSituation> {
   readonly voter: ServerId
 }
 
-/** The cases of the AppendEntries rules. The follower rejects the request in the first three. */
+/** The situations of the AppendEntries rules. The follower rejects the request in the first three. */
 export type AppendSituation =
   'olderTerm' | 'missingEntry' | 'termMismatch' | 'heartbeat' | 'staleDuplicate' | 'conflict' | 'newEntries'
 
@@ -49,13 +51,14 @@ export type AppendSituation =
 export interface AppendCase extends Case<'append', AppendSituation> {
   readonly leader: ServerId
   readonly follower: ServerId
+  /** The request has `entryCount` entries, which follow this index. */
   readonly prevLogIndex: number
   readonly entryCount: number
   /** The cluster when the leader was about to send its first request. */
   readonly start: PracticeCluster
 }
 
-/** The cases of the commit rule. The commitIndex stays unchanged in the first two. */
+/** The situations of the commit rule. The commitIndex stays unchanged in the first two. */
 export type CommitSituation = 'olderTerm' | 'minority' | 'wholeLog' | 'partOfLog' | 'withOlderEntries'
 
 /** Asks for the commitIndex of `leader` after it handles a successful reply from `follower`. */
@@ -68,11 +71,18 @@ export interface CommitCase extends Case<'commit', CommitSituation> {
   readonly start: PracticeCluster
 }
 
-/** The cases of the election restriction (§5.4.1). `noShortcut` takes both the last terms and the lengths to solve. */
+/**
+ * The situations of the election restriction (§5.4.1).
+ * - `longestLoses`: a server with the longest log cannot win.
+ * - `outdatedWins`: a server can win although another log ends in a later term.
+ * - `equalLogs`: a winner needs the vote of a server whose log equals its own.
+ * - `serverDown`: a server loses for lack of the vote of a server that is down.
+ * - `noShortcut`: neither the last terms nor the lengths of the logs are enough to find the winners.
+ */
 export type WinnersSituation = 'longestLoses' | 'outdatedWins' | 'equalLogs' | 'serverDown' | 'noShortcut'
 
 /** Asks which servers would win if they started the next election. */
 export type WinnersCase = Case<'winners', WinnersSituation>
 
-/** The subject of a practice question of any kind. */
+/** The case of a practice question of any kind. */
 export type PracticeCase = VoteCase | AppendCase | CommitCase | WinnersCase

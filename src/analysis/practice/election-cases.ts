@@ -1,3 +1,7 @@
+// Draws the practice questions about elections: "does this server grant its vote?" and "which servers can
+// win?". Each `try` function is given a random cluster and a "situation", the branch of the rules that the
+// question should exercise. It returns `null` if the cluster does not fit, and the caller tries again.
+
 import { type ServerId, term } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
 import { getLogEnd, isLogEndUpToDate, predictElectionsFromLogs } from '../logs/board.ts'
@@ -19,16 +23,20 @@ const REFUSED: readonly VoteSituation[] = ['olderTerm', 'alreadyVoted', 'longerB
 /** The situations that vote questions are drawn from. Half of them grant the vote. */
 export const VOTE_SITUATIONS = [...GRANTED, ...REFUSED]
 
+/** Whether the log of `server` is at least as up-to-date as that of `other` (§5.4.1). */
 const isUpToDate = (server: PracticeServer, other: PracticeServer): boolean =>
   isLogEndUpToDate(getLogEnd(server.log), getLogEnd(other.log))
 
-/** Names how a candidate's log compares with a voter's, or returns `null` if it is not an instructive case. */
+/**
+ * Names how a candidate's log compares with a voter's, or returns `null` if it is not an instructive case.
+ */
 function compareLogs(candidate: PracticeServer, voter: PracticeServer): VoteSituation | null {
-  const [own, other] = [getLogEnd(candidate.log), getLogEnd(voter.log)]
-  if (own.term < other.term) return own.index > other.index ? 'longerButOlder' : null
-  if (own.term > other.term) return own.index < other.index ? 'shorterButNewer' : null
-  if (own.index === other.index) return 'equal'
-  return own.index > other.index ? 'longer' : 'shorter'
+  const candidateEnd = getLogEnd(candidate.log)
+  const voterEnd = getLogEnd(voter.log)
+  if (candidateEnd.term < voterEnd.term) return candidateEnd.index > voterEnd.index ? 'longerButOlder' : null
+  if (candidateEnd.term > voterEnd.term) return candidateEnd.index < voterEnd.index ? 'shorterButNewer' : null
+  if (candidateEnd.index === voterEnd.index) return 'equal'
+  return candidateEnd.index > voterEnd.index ? 'longer' : 'shorter'
 }
 
 /** Starts an election in `before`. Returns `null` if the random choices do not lead to `situation`. */
@@ -39,30 +47,34 @@ export function tryVoteCase(
 ): VoteCase | null {
   const candidate = random.pick(listServerIds(before))
   const voter = random.pick(listServerIds(before, candidate))
-  const [asking, asked] = [getPracticeServer(before, candidate), getPracticeServer(before, voter)]
-  const next = term(asking.currentTerm + 1)
-  let cluster = withServer(before, candidate, { currentTerm: next, votedFor: candidate })
+  const candidateState = getPracticeServer(before, candidate)
+  const voterState = getPracticeServer(before, voter)
+  const electionTerm = term(candidateState.currentTerm + 1)
+  let cluster = withServer(before, candidate, { currentTerm: electionTerm, votedFor: candidate })
   if (situation === 'olderTerm' || situation === 'alreadyVoted' || situation === 'repeatedRequest') {
     // The logs must allow the vote, so that only the term or the earlier vote decides.
-    if (!isUpToDate(asking, asked)) return null
-    const isEligible = (id: ServerId) => isUpToDate(getPracticeServer(before, id), asked)
+    if (!isUpToDate(candidateState, voterState)) return null
+    const isEligible = (id: ServerId) => isUpToDate(getPracticeServer(before, id), voterState)
     const rivals = listServerIds(before, candidate).filter(isEligible)
     const votedFor = situation === 'repeatedRequest' ? candidate : random.pick(rivals)
-    const vote = { currentTerm: situation === 'olderTerm' ? term(next + 1) : next, votedFor }
+    const vote = { currentTerm: situation === 'olderTerm' ? term(electionTerm + 1) : electionTerm, votedFor }
+    // The server that got the vote is a candidate in that term, so it has voted for itself.
     cluster = withServer(withServer(cluster, votedFor, vote), voter, vote)
-  } else if (compareLogs(asking, asked) !== situation) return null
+  } else if (compareLogs(candidateState, voterState) !== situation) return null
   return { kind: 'vote', situation, cluster, candidate, voter }
 }
 
 const CLASSIC_WINNERS_SITUATIONS = ['longestLoses', 'outdatedWins', 'equalLogs', 'serverDown'] as const
+const NO_SHORTCUT_WEIGHT = 2 * CLASSIC_WINNERS_SITUATIONS.length
 
 /**
- * The situations that questions about election winners are drawn from. Each classic case yields to some
- * shortcut, so they make up only a third of the questions.
+ * The situations that questions about election winners are drawn from. Each classic situation can be solved
+ * by some shortcut, such as looking only at the last terms, so together they make up only a third of the
+ * questions.
  */
 export const WINNERS_SITUATIONS: readonly WinnersSituation[] = [
   ...CLASSIC_WINNERS_SITUATIONS,
-  ...new Array<WinnersSituation>(8).fill('noShortcut'),
+  ...new Array<WinnersSituation>(NO_SHORTCUT_WEIGHT).fill('noShortcut'),
 ]
 
 /** Lists the servers that would win if they started the next election. */
@@ -70,8 +82,8 @@ export const listWinners = (cluster: PracticeCluster): ServerId[] =>
   predictElectionsFromLogs(cluster).flatMap(({ server, wins }) => (wins ? [server] : []))
 
 /**
- * Asks who can win in `before`, or for `noShortcut` in a cluster of its own. Returns `null` if the random choices do
- * not lead to `situation`.
+ * Asks who can win in `before`, or for `noShortcut` in a cluster of its own. Returns `null` if the random
+ * choices do not lead to `situation`.
  */
 export function tryWinnersCase(
   random: RandomSequence,
@@ -82,21 +94,21 @@ export function tryWinnersCase(
     return { kind: 'winners', situation, cluster: generateClusterWithoutShortcut(random) }
   const down = situation === 'serverDown' ? random.pick(listServerIds(before)) : null
   const cluster = down === null ? before : withServer(before, down, { up: false })
-  const solution = listWinners(cluster)
-  const winners = solution.map((id) => getPracticeServer(cluster, id))
+  const winnerIds = listWinners(cluster)
+  const winners = winnerIds.map((id) => getPracticeServer(cluster, id))
   const longest = Math.max(...cluster.map(({ log }) => log.length))
   const latestTerm = Math.max(...cluster.map(({ log }) => getLogEnd(log).term))
   const hasOutdatedWinner = winners.some(({ log }) => getLogEnd(log).term < latestTerm)
   const countOlderLogs = (server: PracticeServer) =>
     cluster.filter((other) => !isUpToDate(other, server)).length
+  // A winner's own vote and those of the older logs fall short of a majority.
+  const needsVoteOfEqualLog = (winner: PracticeServer) => countOlderLogs(winner) + 1 < cluster.length / 2
   const isInstructive = {
     longestLoses: cluster.some((server) => server.log.length === longest && !winners.includes(server)),
     outdatedWins: hasOutdatedWinner && winners.length < cluster.length,
-    // Some winner needs the vote of a server whose log equals its own.
-    equalLogs:
-      hasOutdatedWinner && winners.some((winner) => (countOlderLogs(winner) + 1) * 2 < cluster.length),
+    equalLogs: hasOutdatedWinner && winners.some(needsVoteOfEqualLog),
     // Some running server would have won with the vote of the server that is down.
-    serverDown: listWinners(before).some((id) => id !== down && !solution.includes(id)),
+    serverDown: listWinners(before).some((id) => id !== down && !winnerIds.includes(id)),
   }
   return isInstructive[situation] ? { kind: 'winners', situation, cluster } : null
 }

@@ -1,3 +1,7 @@
+// Generates practice questions from a seed. It picks a "situation" (the branch of Raft's rules to exercise),
+// draws random clusters until one fits, and simulates a run that leads up to the question. The Raft core
+// supplies the answer.
+
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import type { PracticeCase, PracticeCluster } from './cases.ts'
 import { generateCluster } from './clusters.ts'
@@ -18,8 +22,9 @@ export const PRACTICE_KINDS = ['vote', 'append', 'commit', 'winners'] as const
 export type PracticeKind = (typeof PRACTICE_KINDS)[number]
 
 /**
- * Increment this whenever a seed yields a different question, since saved answers refer to seeds. Assignments that
- * were made with an earlier version then no longer open, because they could not be graded as they were.
+ * Increment this whenever a seed yields a different question, since saved answers refer to seeds.
+ * Assignments that were made with an earlier version then no longer open, because they could not be graded
+ * as they were.
  */
 export const PRACTICE_GENERATOR_VERSION = 2
 
@@ -27,12 +32,19 @@ export const PRACTICE_GENERATOR_VERSION = 2
 export interface PracticeQuestion
   extends PracticeReplay,
     Pick<PracticeCase, 'kind' | 'situation' | 'cluster'> {
-  /** The right answer, in the form that lessons use: one `DecisionAnswer`, or the IDs of the servers that can win. */
+  /**
+   * The right answer, in the form that lessons use: one `DecisionAnswer`, or the IDs of the servers that can
+   * win.
+   */
   readonly solution: readonly number[]
 }
 
-/** How many continuations of one random cluster are tried before the next cluster is generated. */
+/**
+ * How often one random cluster is tried, with different choices of servers and messages, before the next is
+ * generated.
+ */
 const ATTEMPTS_PER_CLUSTER = 4
+const CLUSTER_SIZES = [3, 5]
 
 /**
  * Generates a question about a state that a correct cluster of three or five servers can reach. The result
@@ -40,13 +52,14 @@ const ATTEMPTS_PER_CLUSTER = 4
  * @param seed An unsigned 32-bit integer.
  */
 export function generatePracticeQuestion(kind: PracticeKind, seed: number): PracticeQuestion {
-  const drawn = drawCase(kind, seed)
-  const { situation, cluster } = drawn
-  const replay = replayPracticeCase(drawn)
+  const practiceCase = drawCase(kind, seed)
+  const { situation, cluster } = practiceCase
+  const replay = replayPracticeCase(practiceCase)
   const solution = replay.decision === null ? listWinners(cluster) : [replay.decision.answer]
   return { kind, situation, cluster, ...replay, solution }
 }
 
+/** Draws the cluster of a question, and the servers and message that it asks about. */
 function drawCase(kind: PracticeKind, seed: number): PracticeCase {
   const random = new RandomSequence(seed, RandomPurpose.Practice, PRACTICE_KINDS.indexOf(kind))
   // The situation and size are chosen first, so that rare situations are asked as often as common ones.
@@ -54,13 +67,15 @@ function drawCase(kind: PracticeKind, seed: number): PracticeCase {
     situations: readonly Situation[],
     attempt: (random: RandomSequence, cluster: PracticeCluster, wanted: Situation) => PracticeCase | null,
   ): PracticeCase => {
-    const [situation, size] = [random.pick(situations), random.pick([3, 5])]
+    const situation = random.pick(situations)
+    const size = random.pick(CLUSTER_SIZES)
     for (;;) {
       const cluster = generateCluster(random, size)
-      if (cluster.every(({ log }) => log.at(-1) === 1)) continue
+      const hasOnlyFirstTermEntries = cluster.every(({ log }) => log.at(-1) === 1)
+      if (hasOnlyFirstTermEntries) continue
       for (let i = 0; i < ATTEMPTS_PER_CLUSTER; i++) {
-        const drawn = attempt(random, cluster, situation)
-        if (drawn !== null) return drawn
+        const practiceCase = attempt(random, cluster, situation)
+        if (practiceCase !== null) return practiceCase
       }
     }
   }

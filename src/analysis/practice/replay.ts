@@ -1,3 +1,7 @@
+// Turns a practice "case" (a generated cluster, and a message to ask about) into a simulated run that leads
+// up to that message. The learner can watch the run, and the right answer is whatever the Raft core does
+// when the message arrives.
+
 import { assert } from '#core/base/assert.ts'
 import { logIndex, type Micros, micros, millis, type ServerId, term } from '#core/base/ids.ts'
 import type { Message } from '#core/raft/model/messages.ts'
@@ -28,16 +32,16 @@ export interface PracticeReplay {
 }
 
 /** Builds the run of a case, and lets the core decide. */
-export function replayPracticeCase(drawn: PracticeCase): PracticeReplay {
-  switch (drawn.kind) {
+export function replayPracticeCase(practiceCase: PracticeCase): PracticeReplay {
+  switch (practiceCase.kind) {
     case 'vote':
-      return replayVoteCase(drawn)
+      return replayVoteCase(practiceCase)
     case 'append':
-      return replayAppendCase(drawn)
+      return replayAppendCase(practiceCase)
     case 'commit':
-      return replayCommitCase(drawn)
+      return replayCommitCase(practiceCase)
     case 'winners':
-      return replayCrashes(drawn.cluster)
+      return replayCrashes(practiceCase.cluster)
   }
 }
 
@@ -88,8 +92,11 @@ function deliver(run: ScriptedCluster, flight: InFlightMessage, kind: DecisionKi
 /** Builds a run in which the question's voter receives the RequestVote. */
 function replayVoteCase({ cluster, candidate, voter, situation }: VoteCase): PracticeReplay {
   const isRepeated = situation === 'repeatedRequest'
+  // Start the candidate one term earlier, because timing out increments its term.
   const currentTerm = term(getPracticeServer(cluster, candidate).currentTerm - 1)
   let start = withServer(cluster, candidate, { currentTerm })
+  // For a repeated request, the voter first has to grant its vote in the run itself. That reply is dropped
+  // below, and the candidate asks again.
   if (isRepeated) start = withServer(start, voter, { currentTerm, votedFor: voter })
   const run = new ScriptedCluster(cluster.length, { initial: toInitialState(start) })
   if (isRepeated) run.connect([candidate, voter])
@@ -107,24 +114,28 @@ function replayAppendCase(question: AppendCase): PracticeReplay {
   const maxEntries = Math.max(1, entryCount)
   const run = new ScriptedCluster(start.length, { initial: toInitialState(start), backUp: 'one', maxEntries })
   run.connectNow([leader, follower])
-  const isAsked = (message: Message) =>
+  const isQuestionRequest = (message: Message) =>
     message.kind === 'AppendEntries' && message.prevLogIndex === prevLogIndex
-  const { name } = waitForMessage(run, leader, follower, isAsked)
+  const { name } = waitForMessage(run, leader, follower, isQuestionRequest)
+  // Timing out puts the follower in a later term than the request that is in flight.
   if (situation === 'olderTerm') run.intervene({ kind: 'TimeOut', server: follower })
   if (situation === 'staleDuplicate') {
-    const requests = Math.ceil((run.server(leader).log.length - prevLogIndex) / maxEntries)
+    // Delay a copy of the request until the follower has received the whole log.
+    const roundTrips = Math.ceil((run.server(leader).log.length - prevLogIndex) / maxEntries)
     run.intervene({ kind: 'Duplicate', message: name })
-    run.intervene({ kind: 'Delay', message: { ...name, copy: 1 }, by: millis(requests * ROUND_TRIP_MS) })
+    run.intervene({ kind: 'Delay', message: { ...name, copy: 1 }, by: millis(roundTrips * ROUND_TRIP_MS) })
     run.runUntil(() => run.isEqualUpTo(run.server(leader).log.length, leader, follower))
   }
-  return deliver(run, waitForMessage(run, leader, follower, isAsked), 'append')
+  return deliver(run, waitForMessage(run, leader, follower, isQuestionRequest), 'append')
 }
 
 /** Builds a run in which the leader replicates to one follower at a time, up to the question's matchIndex. */
 function replayCommitCase({ start, leader, follower, matchIndex }: CommitCase): PracticeReplay {
   const initial = toInitialState(start)
   const run = new ScriptedCluster(start.length, { initial, backUp: 'one', maxEntries: 1 })
+  // Replicates until the reply that takes a follower to its matchIndex is in flight, and returns that reply.
   const replicateTo = (id: ServerId) => {
+    // Cut off the previous follower at once, so that it gets no further entries.
     run.connectNow([leader])
     run.connect([leader, id])
     run.intervene({ kind: 'Heartbeat', server: leader })

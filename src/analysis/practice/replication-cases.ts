@@ -1,3 +1,10 @@
+// Draws the practice questions about replication: "what does the follower do with this AppendEntries?" and
+// "what is the leader's commitIndex after this reply?". Each `try` function is given a random cluster and a
+// "situation", the branch of the rules that the question should exercise. It returns `null` if the cluster
+// does not fit, and the caller tries again.
+//
+// A log is given as the terms of its entries. Lists by server, such as `matchIndex`, have S1 at position 0.
+
 import { type ServerId, serverId, term } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
 import { createConfiguration, highestValueReachedByQuorum } from '#core/raft/model/configuration.ts'
@@ -56,7 +63,9 @@ export function tryAppendCase(
   }
   if (!isInstructive[situation]) return null
   let cluster = start
+  // A stale duplicate arrives after the follower has received the whole log.
   if (situation === 'staleDuplicate') cluster = withServer(start, follower, { log })
+  // The request is from an older term if the follower has meanwhile started an election.
   if (situation === 'olderTerm')
     cluster = withServer(start, follower, { currentTerm: term(currentTerm + 1), votedFor: follower })
   return {
@@ -71,7 +80,10 @@ export function tryAppendCase(
   }
 }
 
-/** The situations that commit questions are drawn from. Figure 8 is repeated to offset the cases that commit. */
+/**
+ * The situations that commit questions are drawn from. `olderTerm`, the situation of Figure 8, is repeated
+ * to balance the situations in which the leader commits.
+ */
 export const COMMIT_SITUATIONS: readonly CommitSituation[] = [
   'olderTerm',
   'olderTerm',
@@ -83,8 +95,8 @@ export const COMMIT_SITUATIONS: readonly CommitSituation[] = [
 ]
 
 /**
- * Elects a leader that replicates, and picks the follower whose reply it has to handle. Returns `null` if the random
- * choices do not lead to `situation`.
+ * Elects a leader that replicates, and picks the follower whose reply it has to handle. Returns `null` if
+ * the random choices do not lead to `situation`.
  */
 export function tryCommitCase(
   random: RandomSequence,
@@ -103,8 +115,8 @@ export function tryCommitCase(
 }
 
 /**
- * Returns each server's matchIndex after the reply, in ID order. One follower in four has not replied yet, and so has 0.
- * The others have received at least one entry.
+ * Returns each server's matchIndex after the reply, in ID order. One follower in four has not replied yet,
+ * and so has 0. The others have received at least one entry.
  */
 function drawMatchIndexes(random: RandomSequence, election: ElectedCluster): number[] {
   const lastIndex = getLeader(election).log.length
@@ -136,7 +148,10 @@ function classifyReply(
   }
 }
 
-/** Entries are sent one at a time, so a reply adds 1 to matchIndex. Only the first success makes it jump, from 0. */
+/**
+ * Returns `matchIndex` as it was before the follower's latest reply. Entries are sent one at a time, so a
+ * reply adds 1, except that the first success makes matchIndex jump from 0.
+ */
 function undoLastReply(
   election: ElectedCluster,
   matchIndex: readonly number[],
@@ -147,7 +162,10 @@ function undoLastReply(
   return matchIndex.with(follower - 1, isFirstSuccess ? 0 : acknowledgedIndex - 1)
 }
 
-/** A leader commits by counting replicas only if the entry is from its own term (§5.4.2). */
+/**
+ * Returns the leader's commitIndex, given every server's matchIndex. It commits by counting replicas only if
+ * the entry is from its own term (§5.4.2).
+ */
 function findCommitIndex(election: ElectedCluster, matchIndex: readonly number[]): number {
   const { log, currentTerm } = getLeader(election)
   const majorityIndex = findMajorityIndex(matchIndex)
@@ -160,7 +178,10 @@ function findMajorityIndex(matchIndex: readonly number[]): number {
   return highestValueReachedByQuorum(configuration, (id) => matchIndex[id - 1] ?? 0)
 }
 
-/** The new leader knows only that the entries from term 1 are committed. `generateCluster` gives them to every server. */
+/**
+ * Returns the new leader's commitIndex. It knows only that the entries from term 1 are committed, which
+ * `generateCluster` gives to every server.
+ */
 const findInitialCommitIndex = (election: ElectedCluster): number =>
   getLeader(election).log.filter((entryTerm) => entryTerm === 1).length
 
