@@ -1,7 +1,7 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { BUILD_CHECKS, compiledContentPlugin } from './src/tooling/bundle/bundle.mjs'
-import { listSlowTestFiles } from './src/tooling/test-sizes/test-files.mjs'
+import { TEST_TAGS } from './src/tooling/test-sizes/tags.ts'
 import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
 import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
 import { contentReloadPlugin } from './src/tooling/vite/content-reload-plugin.ts'
@@ -24,8 +24,6 @@ const ISOLATED_TESTS = 'src/**/*.isolated.test.ts'
 const DOM_TESTS = ['src/**/*.test.tsx', 'src/**/*.dom.test.ts']
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
-// The tag filter alone would still import these files, and Vitest's `--exclude` does not reach its projects.
-const otherSizeTests = process.env['WHITEWATER_SIZE'] === 'quick' ? listSlowTestFiles() : []
 
 // Workbox is in the service worker, which is built afterward.
 const licenses = createLicensePlugins([
@@ -87,10 +85,7 @@ export default defineConfig({
       testSize,
       fuzzSeed: Number(process.env['WHITEWATER_SEED'] ?? 1),
     },
-    tags: [
-      { name: 'sized', description: 'Runs in `npm test`, and with more or other inputs at the full size.' },
-      { name: 'slow', description: 'Left out of `npm test`. Runs at the full size.' },
-    ],
+    tags: TEST_TAGS,
     // Generous, because speed is measured by the benchmarks.
     testTimeout: testSize === 'long' ? 3_600_000 : 120_000,
     expect: { poll: { timeout: 30_000 } },
@@ -98,7 +93,6 @@ export default defineConfig({
     maxWorkers: '100%',
     // From version 25, Node has a `localStorage` of its own, which would hide jsdom's.
     execArgv: 'localStorage' in globalThis ? ['--no-experimental-webstorage'] : [],
-    exclude: otherSizeTests,
     // Most files share a process, so that modules load only once. See docs/testing.md for those that must not.
     projects: [
       {

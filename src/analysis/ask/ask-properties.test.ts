@@ -1,3 +1,5 @@
+// @module-tag long/ask
+
 // Checks Ask's answers, as the user reads them, against the simulator's raw state and against random futures. The
 // oracles use none of the queries that the answers are made from.
 

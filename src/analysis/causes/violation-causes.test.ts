@@ -1,3 +1,5 @@
+// @module-tag long/blame
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/episodes
+
 // The oracle reads the servers' logs and roles and the clients' operations before and after each event. It never
 // looks at a fact.
 

@@ -1,3 +1,5 @@
+// @module-tag long/search
+
 import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/search
+
 import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { type BugIdWithHarm, type BugNameOf, NO_BUGS } from '#core/bugs/bugs.ts'

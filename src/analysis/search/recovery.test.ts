@@ -1,3 +1,5 @@
+// @module-tag long/search
+
 import { describe, expect, test } from 'vitest'
 import { micros, millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'

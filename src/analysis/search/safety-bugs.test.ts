@@ -1,3 +1,5 @@
+// @module-tag long/search
+
 import { describe, expect, it, test } from 'vitest'
 import {
   buildCounterexampleScenario,

@@ -1,3 +1,5 @@
+// @module-tag long/content
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatNodeName } from '#core/base/ids.ts'

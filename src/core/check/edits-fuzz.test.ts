@@ -1,3 +1,5 @@
+// @module-tag long/edits
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'

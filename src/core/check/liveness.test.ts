@@ -1,3 +1,5 @@
+// @module-tag long/liveness
+
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/properties
+
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Micros, millis } from '../base/ids.ts'

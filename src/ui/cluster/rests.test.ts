@@ -1,3 +1,5 @@
+// @module-tag long/rests
+
 // Checks that wherever the step buttons rest, the picture is about what the caption is about.
 
 import { range } from 'd3-array'

@@ -1,3 +1,5 @@
+// @module-tag long/stages
+
 // Steps through runs, and compares the stages at which they rest with what an outside observer of the run finds.
 
 import { greatest, range } from 'd3-array'

@@ -1,3 +1,5 @@
+// @module-tag long/content
+
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { findViolationCause, NO_HARMLESS_FAULTS } from '#analysis/causes/violation-causes.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/content
+
 import { describe, expect, test } from 'vitest'
 import { VOTE_ANSWERS } from '#analysis/decisions/answers.ts'
 import type { ServerId } from '#core/base/ids.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/linearizability
+
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { clientId, micros } from '../../base/ids.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/linearizability
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis, serverId } from '../../base/ids.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/schedule
+
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/editor
+
 import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'

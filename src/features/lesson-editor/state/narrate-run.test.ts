@@ -1,3 +1,5 @@
+// @module-tag long/editor
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { BLANK_LESSON } from '#content/lessons/lesson.ts'

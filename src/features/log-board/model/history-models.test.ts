@@ -1,3 +1,5 @@
+// @module-tag long/log-board
+
 import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { checkLogBoardAgainstTermModel } from './testing/boards.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/traces
+
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/snippets
+
 import { execFile } from 'node:child_process'
 import {
   copyFileSync,

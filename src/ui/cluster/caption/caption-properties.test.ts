@@ -1,3 +1,5 @@
+// @module-tag long/captions
+
 // Checks every sentence of a caption or an event row against the simulator's raw state. A sentence's claim ID selects
 // its oracle in testing/oracles, which must arrive at the values that the sentence prints.
 

@@ -1,3 +1,5 @@
+// @module-tag long/captions
+
 // Watches runs with faults at Auto speed. Every sentence about the state of the cluster must be true, its advice must
 // work, every change must be told, and elections that keep repeating must be explained.
 

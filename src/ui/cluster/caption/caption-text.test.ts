@@ -1,3 +1,5 @@
+// @module-tag long/captions
+
 import { expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/completeness
+
 // The other tests check that what the captions say is true. These check that what matters is said.
 
 import { describe, expect, test } from 'vitest'

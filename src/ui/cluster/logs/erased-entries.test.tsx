@@ -1,3 +1,5 @@
+// @module-tag long/logs
+
 // Plays repairs in clusters and panes of every size, and checks that what they erase can be read.
 
 import { pairs, range } from 'd3-array'

@@ -1,3 +1,5 @@
+// @module-tag long/stepping
+
 // Presses the step buttons of a real run, and reads the captions at which it rests.
 
 import { range } from 'd3-array'

@@ -1,3 +1,5 @@
+// @module-tag long/verdicts
+
 // Checks the status line, the status chips and the Ask feature at random points in random runs. The oracle
 // shares no code with the queries: it records every commit, counts by brute force, and simulates its own
 // futures. A sentence's ID selects its oracle in testing/verdict-oracles.ts.

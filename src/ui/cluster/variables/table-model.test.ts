@@ -1,3 +1,5 @@
+// @module-tag long/variables
+
 import { dequal } from 'dequal'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'

@@ -1,3 +1,5 @@
+// @module-tag long/build-raft
+
 import { expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { checkStages } from './check-program.ts'

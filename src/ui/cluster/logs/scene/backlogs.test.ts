@@ -1,3 +1,5 @@
+// @module-tag long/logs
+
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/logs
+
 import { afterEach, describe, expect, test } from 'vitest'
 import { messages } from '#content/locales/zh-CN.po'
 import { millis } from '#core/base/ids.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/logs
+
 import { describe, expect, test } from 'vitest'
 import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/verdicts
+
 import { cross, pairs, range } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'

@@ -1,3 +1,5 @@
+// @module-tag long/verdicts
+
 import { describe, expect, test } from 'vitest'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { millis, serverId } from '#core/base/ids.ts'

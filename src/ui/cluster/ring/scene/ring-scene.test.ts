@@ -1,3 +1,5 @@
+// @module-tag long/verdicts
+
 // Checks what the ring claims against a second simulation of the same run. The oracle reads only the servers'
 // state and the messages, never the facts that the scene is built from.
 

@@ -1,0 +1,40 @@
+/**
+ * The parts of `npm run test:long`. A test file joins one with a module tag such as `long/properties`. A part should
+ * finish within 15 minutes on two cores.
+ */
+export const LONG_TEST_PARTS = [
+  'properties',
+  'edits',
+  'liveness',
+  'linearizability',
+  'ask',
+  'blame',
+  'search',
+  'log-board',
+  'episodes',
+  'schedule',
+  'traces',
+  'mutants',
+  'snippets',
+  'build-raft',
+  'editor',
+  'content',
+  'logs',
+  'variables',
+  'captions',
+  'completeness',
+  'stepping',
+  'stages',
+  'rests',
+  'verdicts',
+]
+
+/** The Vitest tags that decide at which sizes a unit test runs. See docs/testing.md. */
+export const TEST_TAGS = [
+  { name: 'sized', description: 'Runs in `npm test`, and with more or other inputs at the full size.' },
+  { name: 'slow', description: 'Left out of `npm test`. Runs at the full size.' },
+  ...LONG_TEST_PARTS.map((part) => ({
+    name: `long/${part}`,
+    description: `Also runs in \`npm run test:long -- ${part}\`.`,
+  })),
+]
