@@ -1,4 +1,4 @@
-import { inject } from 'vitest'
+import { afterAll, inject, type RunnerTask, type RunnerTestFile, TestRunner } from 'vitest'
 
 /** Selected by `npm run test:unit`, `npm run test:unit:full` and `npm run test:long`, respectively. */
 type TestSize = 'quick' | 'full' | 'long'
@@ -12,10 +12,14 @@ declare module 'vitest' {
 
 /**
  * Returns the value for this run's size, such as a number of runs or a list of seeds. An omitted size uses
- * the next smaller one. Tag the tests that use a `full` value as `sized`. Call it in the test file itself, because
- * `src/tooling/test-sizes` finds the files to run by looking for the key `long`.
+ * the next smaller one. Tag the tests that use a `full` value as `sized`, and give a file with a `long` value the module
+ * tag of a long part. Without these tags the value would never be used, so the calling test file fails.
  */
 export function byTestSize<T>(sizes: { readonly quick: T; readonly full?: T; readonly long?: T }): T {
+  // An empty table of cases declares no test at the quick size, so there is no tag to look for.
+  const isEmptyTable = Array.isArray(sizes.quick) && sizes.quick.length === 0
+  if ('full' in sizes && !isEmptyTable) checkTestFile(assertRunsAtFullSize)
+  if ('long' in sizes) checkTestFile(assertRunsAtLongSize)
   const { quick, full = quick, long = full } = sizes
   return { quick, full, long }[inject('testSize')]
 }
@@ -24,12 +28,36 @@ export function byTestSize<T>(sizes: { readonly quick: T; readonly full?: T; rea
  * Shares a table of cases between the sizes: the quick one gets the first of every `stride` cases, the full one gets
  * the others, and the long one gets all. Tag the test as `sized`.
  */
-export const splitByTestSize = <T>(cases: readonly T[], stride: number): readonly T[] =>
-  byTestSize({
+export function splitByTestSize<T>(cases: readonly T[], stride: number): readonly T[] {
+  if (inject('testSize') === 'long') return cases
+  return byTestSize({
     quick: cases.filter((_, i) => i % stride === 0),
     full: cases.filter((_, i) => i % stride !== 0),
-    long: cases,
   })
+}
 
 /** The seed for random inputs. It is 1, except in `npm run test:long -- --seed N`. */
 export const FUZZ_SEED: number = inject('fuzzSeed')
+
+/** Calls `check` with the current test file. While the file is still declaring its tests, the check waits for them. */
+function checkTestFile(check: (file: RunnerTestFile) => void): void {
+  const test = TestRunner.getCurrentTest()
+  if (test) check(test.file)
+  // biome-ignore lint/correctness/noEmptyPattern: Vitest requires a hook to destructure its first argument.
+  else afterAll(({}, suite) => check(suite.file))
+}
+
+function assertRunsAtFullSize(file: RunnerTestFile): void {
+  if (!hasFullSizeTest(file))
+    throw new Error('This file has a value for the full size, but no test with the tag `sized` or `slow`.')
+}
+
+function assertRunsAtLongSize(file: RunnerTestFile): void {
+  if (!file.tags?.some((tag) => tag.startsWith('long/')))
+    throw new Error('This file has a value for the long size, but no module tag such as `long/properties`.')
+}
+
+function hasFullSizeTest(task: RunnerTask): boolean {
+  if (task.type === 'suite') return task.tasks.some(hasFullSizeTest)
+  return task.tags?.some((tag) => tag === 'sized' || tag === 'slow') ?? false
+}
