@@ -1,6 +1,6 @@
 // @module-tag slow
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -15,7 +15,8 @@ type Files = Record<string, string>
 function runOn(files: Files, ...args: string[]) {
   const cwd = mkdtempSync(join(tmpdir(), 'lint-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
-  copyFileSync(resolve('../../../biome.json'), join(cwd, 'biome.json'))
+  for (const path of ['biome.json', 'src/tooling/test-sizes/static-tags.grit'])
+    cpSync(resolve(`../../../${path}`), join(cwd, path))
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(join(cwd, 'src', dirname(path)), { recursive: true })
     writeFileSync(join(cwd, 'src', path), text)
@@ -31,7 +32,7 @@ describe('Biome', () => {
     const { status, stdout } = runOn(files, biome, 'lint', '--reporter=github', '--max-diagnostics=none')
     const errors = stdout
       .replaceAll('\\', '/')
-      .matchAll(/::error title=\S*Restricted\w+,file=.*?src\/([^,]+)/g)
+      .matchAll(/::error title=(?:\S*Restricted\w+|plugin),file=.*?src\/([^,]+)/g)
     expect([...errors].map(([, path]) => path).sort()).toEqual(rejected.toSorted())
     expect(status).toBe(1)
   }
@@ -46,6 +47,16 @@ describe('Biome', () => {
       'content/inexact.ts': 'Math.log(2)',
     }
     const allowed = { 'core/exact.ts': 'Math.floor(1.5)', 'ui/clock.ts': 'Math.sin(Date.now())' }
+    expectRejected({ ...forbidden, ...allowed }, Object.keys(forbidden))
+  })
+
+  test('rejects the tests that Vitest would overlook when it parses a file', () => {
+    const forbidden = {
+      'options.test.ts': "const options = { tags: 'slow' }\ntest('a', options, run)",
+      'variable.test.ts': "test('a', { tags: tag }, run)",
+      'condition.test.ts': "test.skipIf(false)('a', run)",
+    }
+    const allowed = { 'literal.test.ts': "test('a', { tags: 'slow' }, run)" }
     expectRejected({ ...forbidden, ...allowed }, Object.keys(forbidden))
   })
 })
