@@ -29,6 +29,8 @@ export default defineConfig({
   forbidOnly: isCi,
   use: {
     baseURL: URL_BASE,
+    // Tracing slows a test down, so only a retry is traced. test.yml uploads the traces from `outputDir`.
+    trace: 'on-first-retry',
     // Every test uses a fresh profile, so saving the app would only waste time.
     serviceWorkers: 'block',
     launchOptions: {

@@ -40,6 +40,15 @@ jobs:
       - run: npm ci
       - run: npm run build
       - run: npm run monkey -- --seed ${{ github.run_number }}
+      - name: Keep the traces of failed browser tests
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: Traces of the monkey
+          path: node_modules/.cache/whitewater/e2e/*/trace.zip
+          include-hidden-files: true
+          if-no-files-found: ignore
+          overwrite: true
 
   phone:
     runs-on: ubuntu-24.04
@@ -53,3 +62,12 @@ jobs:
       - run: npm ci
       - run: npm run build
       - run: WHITEWATER_SIZE=long npm run test:e2e -- phone-steps
+      - name: Keep the traces of failed browser tests
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: Traces of the steps on a phone
+          path: node_modules/.cache/whitewater/e2e/*/trace.zip
+          include-hidden-files: true
+          if-no-files-found: ignore
+          overwrite: true

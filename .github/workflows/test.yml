@@ -15,9 +15,37 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # Together, these jobs run everything in `npm test` and `npm run test:rest`.
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: Lint and types
+            run: npm run lint && npm run typecheck
+          - name: Startup size
+            run: npm run test:startup
+          - name: Quick unit tests
+            run: npm run test:unit
+          - name: Full unit tests 1
+            run: npm run test:unit:full -- --shard=1/3
+          - name: Full unit tests 2
+            run: npm run test:unit:full -- --shard=2/3
+          - name: Full unit tests 3
+            run: npm run test:unit:full -- --shard=3/3
+          - name: Chromium 1
+            run: npm run build && npm run test:e2e -- --shard=1/3
+          - name: Chromium 2
+            run: npm run build && npm run test:e2e -- --shard=2/3
+          - name: Chromium 3
+            run: npm run build && npm run test:e2e -- --shard=3/3
+          - name: Firefox and WebKit
+            # The runner already has Chrome, Firefox and geckodriver. On Ubuntu 26.04, WebKit's driver is `webkitgtk-webdriver`.
+            packages: webkit2gtk-driver xvfb xauth
+            run: npm run build && npm run test:browsers
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -25,10 +53,18 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npm test
-      # The runner already has Chrome, Firefox and geckodriver. On Ubuntu 26.04, WebKit's driver is `webkitgtk-webdriver`.
-      - run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb xauth
-      - run: npm run test:rest
+      - if: matrix.packages
+        run: sudo apt-get update && sudo apt-get install -y ${{ matrix.packages }}
+      - run: ${{ matrix.run }}
+      - name: Keep the traces of failed browser tests
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: Traces of ${{ matrix.name }}
+          path: node_modules/.cache/whitewater/e2e/*/trace.zip
+          include-hidden-files: true
+          if-no-files-found: ignore
+          overwrite: true
 
   other-node-versions:
     strategy:
@@ -50,3 +86,12 @@ jobs:
           cache: npm
       - run: npm ci --engine-strict
       - run: npm test
+      - name: Keep the traces of failed browser tests
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: Traces of Node ${{ matrix.node }}
+          path: node_modules/.cache/whitewater/e2e/*/trace.zip
+          include-hidden-files: true
+          if-no-files-found: ignore
+          overwrite: true
