@@ -5,8 +5,9 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
 const VITEST = fileURLToPath(new URL('vitest.mjs', import.meta.resolve('vitest/package.json')))
+const REPORTER = fileURLToPath(new URL('reporter.mjs', import.meta.url))
 // With `preParse`, Vitest reads a file's tags without running it, and imports only the files that the filter selects.
-const VITEST_ARGS = ['run', '--experimental.preParse', '--reporter=dot']
+const VITEST_ARGS = ['run', '--experimental.preParse', `--reporter=${REPORTER}`]
 
 const [size, ...args] = process.argv.slice(2)
 if (size === 'quick') runVitest(['--tags-filter=not slow', ...args])
