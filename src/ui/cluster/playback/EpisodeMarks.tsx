@@ -1,3 +1,6 @@
+// The row of buttons above the seek bar. Each *mark* replays an *episode*: a stretch of the run with one theme, such as
+// an election or a command. The bar measures *viewing time*, which is how long playback takes to reach a position.
+
 import {
   Camera,
   ChevronsRight,
@@ -17,13 +20,14 @@ import { HOLD_MS } from '#engine/client/schedule/schedule.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { type EpisodeMark, layOutEpisodeMarks } from './seek-bar-layout.ts'
 
-/** The smallest target that WCAG 2.2 allows (2.5.8). */
+/** The smallest click target that WCAG 2.2 allows (2.5.8). */
 const MIN_MARK_WIDTH_PX = 24
 
 interface Props {
   readonly episodes: readonly Episode[]
-  /** The viewing time that the bar covers, in milliseconds, and its width in pixels. */
+  /** The viewing time that the bar covers. */
   readonly spanMs: number
+  /** The width of the bar, in pixels. */
   readonly width: number
   readonly onReplay: (mark: EpisodeMark) => void
 }
@@ -33,7 +37,7 @@ export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width
   const { player } = useRun()
   const row = useRef<HTMLDivElement>(null)
   const [minWidth, setMinWidth] = useState(MIN_MARK_WIDTH_PX)
-  // Present mode has taller marks, whose icons need more room.
+  // A mark is at least as wide as it is high, because present mode has taller marks with larger icons.
   useLayoutEffect(() => {
     if (width > 0) setMinWidth(Math.max(MIN_MARK_WIDTH_PX, row.current?.offsetHeight ?? 0))
   }, [width])
@@ -42,18 +46,22 @@ export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width
     const placed = episodes.map((episode) => ({
       episode,
       left: (width * schedule.viewingTimeOfEvent(episode.start)) / spanMs,
+      // An episode ends after playback has paused for `HOLD_MS` on its last event.
       right: (width * (schedule.viewingTimeOfLastStage(episode.end) + HOLD_MS)) / spanMs,
     }))
     return layOutEpisodeMarks(placed, { width, minWidth })
   }, [player, episodes, spanMs, width, minWidth])
-  const latest = useThrottledRunState(({ frame }) =>
+  // The last mark that playback has entered, or −1 before the first.
+  const latestIndex = useThrottledRunState(({ frame }) =>
     marks.findLastIndex(({ start }) => start.event < (frame?.eventCount ?? 0)),
   )
-  const isInLatest = useThrottledRunState(
-    ({ frame }) => (frame?.eventCount ?? 0) <= (marks[latest]?.end.event ?? -2) + 1,
-  )
-  const [focused, setFocused] = useState<number | null>(null)
-  const tabStop = Math.min(marks.length - 1, focused ?? Math.max(0, latest))
+  const isInLatest = useThrottledRunState(({ frame }) => {
+    const latest = marks[latestIndex]
+    return latest !== undefined && (frame?.eventCount ?? 0) <= latest.end.event + 1
+  })
+  const [focusedIndex, setFocusedIndex] = useState<number | null>(null)
+  const preferredTabStop = focusedIndex ?? Math.max(0, latestIndex)
+  const tabStop = Math.min(marks.length - 1, preferredTabStop)
   return (
     <div
       className="episode-marks"
@@ -61,16 +69,16 @@ export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width
       role="toolbar"
       aria-label={t('Episodes')}
       onKeyDown={moveFocus}
-      onBlur={() => setFocused(null)}
+      onBlur={() => setFocusedIndex(null)}
     >
       {marks.map((mark, i) => (
         <MarkButton
           key={i}
           mark={mark}
-          isCurrent={i === latest && isInLatest}
+          isCurrent={i === latestIndex && isInLatest}
           isTabStop={i === tabStop}
           isOnRight={mark.left > width / 2}
-          onFocus={() => setFocused(i)}
+          onFocus={() => setFocusedIndex(i)}
           onClick={() => onReplay(mark)}
         />
       ))}
@@ -82,6 +90,7 @@ interface MarkButtonProps {
   readonly mark: EpisodeMark
   readonly isCurrent: boolean
   readonly isTabStop: boolean
+  /** Whether the mark is in the right half of the bar, where its tooltip extends to the left. */
   readonly isOnRight: boolean
   readonly onFocus: () => void
   readonly onClick: () => void
@@ -90,7 +99,8 @@ interface MarkButtonProps {
 function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onClick }: MarkButtonProps) {
   const { episode, count, left, right } = mark
   const Icon = chooseIcon(mark)
-  const name = describeEpisode(episode, count - 1)
+  const otherCount = count - 1
+  const name = describeEpisode(episode, otherCount)
   return (
     <button
       type="button"
@@ -107,7 +117,7 @@ function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onClick }:
     >
       <span className="episode-mark-label">
         <Icon aria-hidden="true" />
-        <span>{formatEpisodeLabel(episode, count - 1)}</span>
+        <span>{formatEpisodeLabel(episode, otherCount)}</span>
       </span>
       <span className="seek-bar-tooltip" aria-hidden="true">
         {name}
@@ -118,7 +128,8 @@ function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onClick }:
 
 function chooseIcon({ episode, count }: EpisodeMark): LucideIcon {
   if (episode.kind === 'election' && episode.winner === null) return Vote
-  return episode.kind === 'command' && episode.fate === 'lost' && count === 1 ? X : ICONS[episode.kind]
+  if (episode.kind === 'command' && episode.fate === 'lost' && count === 1) return X
+  return ICONS[episode.kind]
 }
 
 const ICONS: Readonly<Record<Episode['kind'], LucideIcon>> = {
@@ -130,6 +141,7 @@ const ICONS: Readonly<Record<Episode['kind'], LucideIcon>> = {
   membership: Users,
 }
 
+/** Moves the focus among the marks for the left and right arrows, Home and End. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const buttons = [...event.currentTarget.querySelectorAll('button')]
   const index = buttons.indexOf(event.target as HTMLButtonElement)

@@ -22,8 +22,8 @@ import './playback-bar.css'
 const NARROW_BAR_WIDTH_PX = 680
 
 /**
- * One row of playback controls: step, play, speed and seek, and undo once there are edits. The debugger adds the clock
- * and the jump menu. `children` end the row.
+ * One row of playback controls: ‹, Play, ›, the clock if `hasClock`, the speed, the seek bar, and Undo and Redo once
+ * there are edits. An open debugger adds the jump menu. `children` end the row.
  */
 export function PlaybackBar({
   hasClock,
@@ -36,6 +36,7 @@ export function PlaybackBar({
   const hasEdits = useRunState(({ undoable, redoable }) => undoable.length + redoable.length > 0)
   const isDebuggerOpen = useIsDebuggerOpen()
   const bar = useRef<HTMLElement>(null)
+  // Until the bar has been measured, it counts as wide.
   const isNarrow = useElementSize(bar, { width: Infinity }).width < NARROW_BAR_WIDTH_PX
   return (
     <section className="transport playback-bar" aria-label={t('Playback')} data-narrow={isNarrow} ref={bar}>
@@ -66,9 +67,11 @@ const EditableClock = lazyComponent(() =>
 function StepButtons() {
   const playing = useRunState((state) => state.playing)
   const hasEnded = useRunState(({ frame }) => frame === null || frame.end !== null)
-  // These keys move through a lesson, unless the debugger is open.
-  const hasDebugger = useIsDebuggerOpen()
-  const hideShortcut = useLessonState(({ lesson }) => lesson.steps.length > 0) && !hasDebugger
+  // In a lesson, the buttons' shortcut keys move through the lesson instead, unless the debugger is open. The
+  // tooltips then leave the keys out.
+  const isDebuggerOpen = useIsDebuggerOpen()
+  const hasLesson = useLessonState(({ lesson }) => lesson.steps.length > 0)
+  const hideShortcut = hasLesson && !isDebuggerOpen
   return (
     <>
       <StepButton direction={-1} hideShortcut={hideShortcut} />
@@ -109,6 +112,10 @@ function SpeedMenu() {
   return <DropdownMenu trigger={trigger} items={[{ kind: 'radioGroup', options }]} side="top" />
 }
 
+/**
+ * The menu that jumps to an election, a commit or an intervention (a user's action, such as a crash). In a recorded
+ * trace, the items for interventions are labeled as crashes. On a narrow bar, the menu also holds Undo and Redo.
+ */
 function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
   const run = useRun()
   const trigger = isNarrow ? (

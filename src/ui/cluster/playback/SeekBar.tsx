@@ -1,3 +1,7 @@
+// The seek bar, which works like that of a video player. It is linear in *viewing time*: the milliseconds that playback
+// takes to reach a position, in which idle simulated time counts for little. Its *span* is the viewing time that its
+// full width stands for, which grows with the run.
+
 import { memo, type PointerEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Episode } from '#analysis/episodes/episode.ts'
@@ -23,25 +27,26 @@ import './seek-bar.css'
 /** How far the pointer must move on an episode's mark to scrub instead of replaying it. */
 const DRAG_THRESHOLD_PX = 6
 
-/** By default, the bar moves its own run. A window that only mirrors a run passes these on instead. */
+/** By default, the bar seeks and replays in its own run. A window that only mirrors a run handles both itself. */
 interface Props {
   readonly onSeek?: (viewingMs: number) => void
   readonly onReplay?: (mark: EpisodeMark) => void
 }
 
 /**
- * A slider for the position in a run, below the marks of its episodes. It is linear in viewing time, so idle time
- * takes little room, and it shows each term up to the playhead in that term's color. Recorded interventions are
- * marked ahead of the playhead.
+ * A slider for the position in a run, which shows each term up to the playhead in that term's color. Buttons above it
+ * replay the run's episodes, such as elections. Scripted interventions, such as crashes, are marked ahead of the
+ * playhead.
  */
 export function SeekBar(props: Props) {
   const run = useRun()
-  // A selector also runs on each render, and this one reads the whole run. So the scale is the state of a child.
+  // Listing the episodes reads the whole run, and a selector runs again on each render. The span changes often, so it
+  // is kept in a child component, whose renders do not repeat this work.
   const episodes = useThrottledRunState(() => listEpisodes(run))
   return <ScaledSeekBar {...props} episodes={episodes} />
 }
 
-/** Renders whenever the scale changes, which is up to ten times per second once the run fills the bar. */
+/** Renders whenever the span changes, which is up to ten times per second once the run fills the bar. */
 function ScaledSeekBar({ episodes, onSeek, onReplay }: Props & { readonly episodes: readonly Episode[] }) {
   const run = useRun()
   const prefersSingleEvents = usePrefersSingleEvents()
@@ -49,7 +54,7 @@ function ScaledSeekBar({ episodes, onSeek, onReplay }: Props & { readonly episod
   const slider = useRef<HTMLDivElement>(null)
   const { width } = useElementSize(bar, { width: 0 })
   const [isPointedAt, setPointedAt] = useState(false)
-  const spanMs = useSpan(isPointedAt)
+  const spanMs = useSpan({ isFrozen: isPointedAt })
   const upcoming = useUpcomingInterventions()
   useEffect(
     () =>
@@ -92,7 +97,10 @@ const UpcomingInterventions = lazyComponent(() =>
   import('./UpcomingInterventions.tsx').then((module) => module.UpcomingInterventions),
 )
 
-/** Returns the rest of the script. That of a lesson or a comparison is withheld, because it may answer a question. */
+/**
+ * Returns the scripted interventions that have not happened yet. In a lesson or a comparison it returns none, because
+ * they might give away the answer to a question.
+ */
 function useUpcomingInterventions(): readonly ScriptItem[] {
   const run = useRun()
   const isLesson = useLessonPlayback(
@@ -100,17 +108,18 @@ function useUpcomingInterventions(): readonly ScriptItem[] {
   )
   const isWithheld = isLesson || run.player.isFollowing()
   const script = useThrottledRunState(({ scenario }) => scenario.script)
+  // `null` while the state on screen does not yet reflect the latest edit of the script.
   const doneCount = useThrottledRunState(({ frame }) =>
-    frame !== null && run.isCurrentFrame(frame) ? frame.scriptDone : Infinity,
+    frame !== null && run.isCurrentFrame(frame) ? frame.scriptDone : null,
   )
-  return useMemo(
-    () => (isWithheld ? [] : script.slice(doneCount).filter((item) => !isInitialSettingsChange(item))),
-    [isWithheld, script, doneCount],
-  )
+  return useMemo(() => {
+    if (isWithheld || doneCount === null) return []
+    return script.slice(doneCount).filter((item) => !isInitialSettingsChange(item))
+  }, [isWithheld, script, doneCount])
 }
 
 /** Returns the viewing time that the bar covers, in milliseconds. It does not change while `isFrozen`. */
-function useSpan(isFrozen: boolean): number {
+function useSpan({ isFrozen }: { isFrozen: boolean }): number {
   const run = useRun()
   const [spanMs, setSpanMs] = useState(() =>
     fitSeekBarSpan(0, { knownMs: getKnownViewingTime(run), isEased: false }),
@@ -121,8 +130,8 @@ function useSpan(isFrozen: boolean): number {
       const goal = { knownMs: getKnownViewingTime(run), isEased: run.state.getState().playing }
       setSpanMs((current) => fitSeekBarSpan(current, goal))
     }
-    // Rendering after the animation frame would lay out the page a second time. But the first call can come from
-    // within this effect, where React cannot flush.
+    // `flushSync` renders within the animation frame, because rendering afterward would lay out the page a second time.
+    // But subscribing can call the listener at once, from within this effect, where React cannot flush.
     let isSubscribed = false
     const unsubscribe = onThrottledTick(run, () => (isSubscribed ? flushSync(rescale) : rescale()))
     isSubscribed = true
@@ -131,7 +140,10 @@ function useSpan(isFrozen: boolean): number {
   return spanMs
 }
 
-/** Returns the viewing time up to which the run has been simulated, or its steps go. */
+/**
+ * Returns the viewing time that the bar must reach: the playhead, the end of what has been simulated, and every step
+ * (page) of the open lesson that shows this scenario.
+ */
 function getKnownViewingTime(run: Run): number {
   const { player, records } = run
   const { lesson, opened } = getLessonStore(run).getState()
@@ -140,7 +152,10 @@ function getKnownViewingTime(run: Run): number {
   return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf({ at }))
 }
 
-/** Returns pointer handlers that report where a drag is, from 0 to 1. A mere click on a button is left to it. */
+/**
+ * Returns pointer handlers that report where on the bar a drag is, from 0 to 1. A press on a button counts only once it
+ * has become a drag.
+ */
 function useScrubbing(onScrub: (share: number) => void) {
   const pressedX = useRef<number | null>(null)
   const scrub = ({ clientX, currentTarget, pointerId }: PointerEvent<HTMLElement>) => {
@@ -167,9 +182,13 @@ function useScrubbing(onScrub: (share: number) => void) {
   }
 }
 
-/** Draws each term from where it starts. Of the terms that start within two pixels, only the last is drawn. */
+/** The bar is divided into slots of this width. Of the terms that start in one slot, only the last is drawn. */
+const TERM_SLOT_PX = 2
+
+/** Draws each term in its color, from where it starts. */
 const Terms = memo(function Terms({ spanMs, width }: { spanMs: number; width: number }) {
   const { player, records } = useRun()
+  // The list of changes is modified in place, so its last item is what signals an update.
   const lastChange = useThrottledRunState(() => records.statusChanges.at(-1))
   const starts = useMemo(
     () =>
@@ -179,14 +198,17 @@ const Terms = memo(function Terms({ spanMs, width }: { spanMs: number; width: nu
       })),
     [player, records, lastChange],
   )
-  const slotOf = (ms = Infinity) => Math.floor((width * ms) / spanMs / 2)
+  const slotOf = (ms: number) => Math.floor((width * ms) / spanMs / TERM_SLOT_PX)
+  const visibleStarts = starts.filter(({ ms }, i) => {
+    const next = starts[i + 1]
+    const isLastInSlot = next === undefined || slotOf(next.ms) !== slotOf(ms)
+    return ms < spanMs && isLastInSlot
+  })
   return (
     <div className="seek-bar-terms">
-      {starts
-        .filter(({ ms }, i) => ms < spanMs && slotOf(ms) !== slotOf(starts[i + 1]?.ms))
-        .map(({ term, ms }) => (
-          <i key={term} style={{ left: `${(100 * ms) / spanMs}%`, background: termColor(term) }} />
-        ))}
+      {visibleStarts.map(({ term, ms }) => (
+        <i key={term} style={{ left: `${(100 * ms) / spanMs}%`, background: termColor(term) }} />
+      ))}
     </div>
   )
 })

@@ -6,19 +6,26 @@ import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { getStepCommand, usePrefersSingleEvents } from './step-commands.ts'
 
 interface Props {
+  /** 1 for forward, −1 for back. */
   readonly direction: 1 | -1
   /** Set where the arrow keys do something else, such as moving through a lesson. */
   readonly hideShortcut?: boolean
 }
 
-/** The ‹ or › button. Its label says whether it moves by a step or by a single event, and Shift gives the other. */
+/**
+ * The ‹ or › button, which moves through a run as in a debugger: either to the adjacent caption or by a single
+ * simulation event. Its label says which of the two a click does, and Shift-click does the other.
+ */
 export function StepButton({ direction, hideShortcut = false }: Props) {
   const run = useRun()
   const isByEvent = usePrefersSingleEvents()
   const canMove = useRunState(({ frame }) => {
     if (frame === null) return false
     if (direction === -1) return frame.eventCount > 0
-    return (frame.end === null && frame.until < Infinity) || run.player.canPlayPastEnd()
+    // `until` is the time of the next event, or `Infinity` if there is none.
+    const hasNextEvent = frame.end === null && frame.until < Infinity
+    // In a comparison, time can also pass while the other run continues.
+    return hasNextEvent || run.player.canPlayPastEnd()
   })
   return (
     <Button

@@ -1,3 +1,6 @@
+// Marks on the seek bar for the *interventions* (outside actions, such as a crash) that the scenario's script will
+// still perform. The bar measures *viewing time*, which is how long playback takes to reach a position.
+
 import { useEffect } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { describeIntervention } from '#content/narration/interventions.ts'
@@ -7,26 +10,29 @@ import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { layOutUpcomingMarks } from './seek-bar-layout.ts'
 
-/** Playback waits while the run is simulated ahead, so a long script is not simulated to its end. */
+/** How far ahead of the playhead to simulate. Playback has to wait meanwhile, so a long script is cut short. */
 const MAX_LOOKAHEAD_MICROS = 10_000_000
 
 interface Props {
   /** The part of the script that lies ahead of the playhead. */
   readonly items: readonly ScriptItem[]
-  /** The viewing time that the bar covers, in milliseconds, and its width in pixels. */
+  /** The viewing time that the bar covers. */
   readonly spanMs: number
+  /** The width of the bar, in pixels. */
   readonly width: number
 }
 
-/** Marks the recorded interventions that are still to come on the seek bar, so that none seems to happen by itself. */
+/** Draws the marks, so that no intervention seems to happen by itself. Interventions that are close share a mark. */
 export function UpcomingInterventions({ items, spanMs, width }: Props) {
   const { player } = useRun()
   useSimulateAhead()
   const positions = useThrottledRunState(
     useShallow(() =>
       items.map(({ at }) => {
-        // An instant with several events takes viewing time, so its start may already lie behind the playhead.
-        const ms = Math.max(player.schedule.viewingTimeOf({ at, eventCount: 0 }), player.getViewingTime())
+        // Playback takes a while over an instant with several events, so the start of the intervention's instant may
+        // already lie behind the playhead. The mark then stays at the playhead.
+        const startMs = player.schedule.viewingTimeOf({ at, eventCount: 0 })
+        const ms = Math.max(startMs, player.getViewingTime())
         return Math.round((width * ms) / spanMs)
       }),
     ),
@@ -48,17 +54,21 @@ export function UpcomingInterventions({ items, spanMs, width }: Props) {
   })
 }
 
-/** Simulates up to the last intervention. Until then, the schedule takes the way there for idle time. */
+/**
+ * Simulates up to the last intervention. Time that has not been simulated counts as idle and takes little viewing time,
+ * so the marks would otherwise be drawn too early.
+ */
 function useSimulateAhead(): void {
   const run = useRun()
   const script = useRunState(({ scenario }) => scenario.script)
   useEffect(() => {
-    // A learner's program may be slow, or never return.
+    // Do not simulate ahead if the servers run a learner's program, which may be slow or never return.
     if (run.hasProgram) return
     let isCancelled = false
     void run.player.settled().then(() => {
-      const at = micros(Math.min(script.at(-1)?.at ?? 0, Math.floor(run.player.now) + MAX_LOOKAHEAD_MICROS))
-      return run.simulateTo(at, () => isCancelled)
+      const lastInterventionAt = script.at(-1)?.at ?? 0
+      const limit = Math.floor(run.player.now) + MAX_LOOKAHEAD_MICROS
+      return run.simulateTo(micros(Math.min(lastInterventionAt, limit)), () => isCancelled)
     })
     return () => {
       isCancelled = true

@@ -1,18 +1,23 @@
+// The arithmetic of the seek bar: its scale, and where its marks go. The bar measures *viewing time*, which is how long
+// playback takes to reach a position. It marks *episodes* (stretches of the run with one theme, such as an election)
+// and upcoming *interventions* (scripted actions, such as a crash).
+
 import type { Episode } from '#analysis/episodes/episode.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 
-/** The viewing time that the bar covers at first. A short story fits without changing the scale. */
+/** The viewing time that the bar covers at first. A short run fits without changing the scale. */
 const MIN_SPAN_MS = 60_000
 /** How much of the bar a long run fills. */
 const MAX_FILL = 0.94
-/** The greatest factor by which an eased scale may fall short of what the run needs. */
+/** While the span grows gradually, it may fall short of what the run needs by at most this factor. */
 const MAX_SCALE_LAG = 1.5
-/** The smallest and, during playback, the largest change of scale in one update. */
-const SCALE_STEP = { min: 1.002, max: 1.04 } as const
+/** The smallest and, during playback, the largest factor by which the span grows in one update. */
+const GROWTH_FACTOR = { min: 1.002, max: 1.04 } as const
 
 /**
  * Returns the viewing time that the seek bar should cover next, in milliseconds. Once a run fills the bar, the scale
- * follows it in steps too small to see. It shrinks only when most of the run has been discarded.
+ * follows it in increments too small to see. It shrinks only when most of the run has been discarded.
+ * @param spanMs The viewing time that the bar covers now.
  * @param goal.knownMs The viewing time of the run so far.
  * @param goal.isEased Whether to approach a distant scale over several calls.
  */
@@ -22,15 +27,18 @@ export function fitSeekBarSpan(
 ): number {
   const needed = Math.max(MIN_SPAN_MS, goal.knownMs / MAX_FILL)
   if (needed < spanMs / 2) return needed
-  if (needed < spanMs * SCALE_STEP.min) return spanMs
-  // During a long seek, the run outgrows any gentle change.
-  return goal.isEased ? Math.min(needed, Math.max(spanMs * SCALE_STEP.max, needed / MAX_SCALE_LAG)) : needed
+  if (needed < spanMs * GROWTH_FACTOR.min) return spanMs
+  if (!goal.isEased) return needed
+  // A long seek makes the run grow faster than the gradual change, so the lag is limited too.
+  const easedSpanMs = Math.max(spanMs * GROWTH_FACTOR.max, needed / MAX_SCALE_LAG)
+  return Math.min(needed, easedSpanMs)
 }
 
 /** One button on the seek bar, for one episode or for several that are too close to tell apart. */
 export interface EpisodeMark {
   /** The most important of its episodes, which gives it its icon and name. */
   readonly episode: Episode
+  /** The number of its episodes. */
   readonly count: number
   /** The first and last event of all its episodes. */
   readonly start: Episode['start']
@@ -47,9 +55,10 @@ export interface PlacedEpisode {
   readonly right: number
 }
 
-/** A mark with free room after it grows to this many times its minimum width, so that its name fits. */
+/** A mark with free space after it grows to this many times its minimum width, so that its name fits. */
 const NAMED_MARK_ASPECT_RATIO = 3.6
 
+/** A mark for several episodes is named after the one that ranks highest here. */
 const IMPORTANCE: Readonly<Record<Episode['kind'], number>> = {
   command: 0,
   catchUp: 1,
@@ -73,20 +82,35 @@ export function layOutEpisodeMarks(
     const { episode } = placed
     const last = marks.at(-1)
     const minLeft = last === undefined ? 0 : last.left + minWidth
-    const left = Math.max(minLeft, Math.min(placed.left, width - minWidth))
-    const right = Math.min(width, Math.max(placed.right, left + minWidth))
-    // A mark of another kind is worth moving aside by up to its own width.
-    const isAlike = last?.episode.kind === episode.kind
-    const isCrowded = left - placed.left > (isAlike ? 0 : minWidth) || left + minWidth > width
-    const isSteadyLoad = isAlike && last.count > 1 && placed.left <= last.right
-    if (last !== undefined && (isCrowded || isSteadyLoad))
-      marks[marks.length - 1] = addToMark(last, { ...placed, right: Math.min(width, placed.right) })
-    else {
-      if (last !== undefined) marks[marks.length - 1] = { ...last, right: Math.min(last.right, left) }
-      marks.push({ episode, count: 1, start: episode.start, end: episode.end, left, right })
+    const wantedLeft = Math.min(placed.left, width - minWidth)
+    const left = Math.max(minLeft, wantedLeft)
+    if (last !== undefined) {
+      const fitsOnBar = left + minWidth <= width
+      if (!fitsOnBar || shouldShareMark(last, placed, { left, minWidth })) {
+        marks[marks.length - 1] = addToMark(last, { ...placed, right: Math.min(width, placed.right) })
+        continue
+      }
+      marks[marks.length - 1] = { ...last, right: Math.min(last.right, left) }
     }
+    const wantedRight = Math.max(placed.right, left + minWidth)
+    const right = Math.min(width, wantedRight)
+    marks.push({ episode, count: 1, start: episode.start, end: episode.end, left, right })
   }
   return marks.map((mark, i) => widenForName(mark, minWidth, marks[i + 1]?.left ?? width))
+}
+
+/** Whether an episode should join the last mark, rather than get a mark of its own that starts at `left`. */
+function shouldShareMark(
+  last: EpisodeMark,
+  placed: PlacedEpisode,
+  { left, minWidth }: { readonly left: number; readonly minWidth: number },
+): boolean {
+  const displacement = left - placed.left
+  // An episode of another kind gets its own mark even if that must move right by up to its own width.
+  if (last.episode.kind !== placed.episode.kind) return displacement > minWidth
+  // Overlapping episodes of one kind, such as a steady stream of commands, keep extending a shared mark.
+  const continuesSeries = last.count > 1 && placed.left <= last.right
+  return displacement > 0 || continuesSeries
 }
 
 function widenForName(mark: EpisodeMark, minWidth: number, maxRight: number): EpisodeMark {

@@ -1,4 +1,4 @@
-// What the seek bar and the timeline share as sliders for simulated time.
+// The keyboard handling and ARIA attributes that make the seek bar and the timeline sliders for simulated time.
 
 import type { KeyboardEvent } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -7,6 +7,7 @@ import { stepPlaybackByTime } from '#services/actions/playback.ts'
 import { executeUiCommand } from '../../extensions/command-table.ts'
 import { getStepCommand } from './step-commands.ts'
 
+/** How far Page Up and Page Down move. */
 const PAGE_STEP_MICROS = 100_000
 
 /** Returns the props that make an element a slider for simulated time. */
@@ -21,21 +22,22 @@ export const timeSliderProps = (onKeyDown: (event: KeyboardEvent) => void) => ({
 
 /** Sets a slider's ARIA values to simulated time `now` (µs). Returns false if it already showed that time. */
 export function updateSliderAriaTime(run: Run, slider: HTMLElement, now: number): boolean {
-  const tenths = (micros: number) => (Math.floor(micros / 100) / 10).toFixed(1)
-  const text = `${tenths(now)} ms`
+  // Rounds down to a tenth of a millisecond.
+  const formatMs = (micros: number) => (Math.floor(micros / 100) / 10).toFixed(1)
+  const text = `${formatMs(now)} ms`
   if (slider.ariaValueText === text) return false
   slider.ariaValueText = text
-  slider.ariaValueNow = tenths(now)
-  slider.ariaValueMax = tenths(Math.max(now, run.records.knownTo))
+  slider.ariaValueNow = formatMs(now)
+  slider.ariaValueMax = formatMs(Math.max(now, run.records.knownTo))
   return true
 }
 
 /** Handles the arrow, Page, Home and End keys of a slider for simulated time. Returns whether the key was one of them. */
 export function handleTimeSliderKey(run: Run, event: KeyboardEvent, prefersSingleEvents: boolean): boolean {
-  const move =
-    event.altKey || event.ctrlKey || event.metaKey
-      ? undefined
-      : actionForKey(run, event.key, prefersSingleEvents !== event.shiftKey)
+  if (event.altKey || event.ctrlKey || event.metaKey) return false
+  // Shift swaps moving by a single event with moving from caption to caption.
+  const isByEvent = prefersSingleEvents !== event.shiftKey
+  const move = actionForKey(run, event.key, isByEvent)
   if (move === undefined) return false
   event.preventDefault()
   event.stopPropagation()
@@ -44,14 +46,14 @@ export function handleTimeSliderKey(run: Run, event: KeyboardEvent, prefersSingl
 }
 
 function actionForKey(run: Run, key: string, isByEvent: boolean): (() => void) | undefined {
-  const step = (direction: 1 | -1) => () => executeUiCommand(run, getStepCommand(direction, isByEvent))
+  const stepAction = (direction: 1 | -1) => () => executeUiCommand(run, getStepCommand(direction, isByEvent))
   switch (key) {
     case 'ArrowLeft':
     case 'ArrowDown':
-      return step(-1)
+      return stepAction(-1)
     case 'ArrowRight':
     case 'ArrowUp':
-      return step(1)
+      return stepAction(1)
     case 'PageUp':
       return () => stepPlaybackByTime(run, PAGE_STEP_MICROS)
     case 'PageDown':
