@@ -1,11 +1,12 @@
-// The dimensions of a server. One glyph unit is `RingLayout.scale` CSS pixels.
+// The dimensions of a server as the ring draws it: a disc with timer arcs around its edge, and a crown above it if it
+// is the leader. Both the layout and the drawing use them.
 
 import type { Box, Point, Size } from '../../scene/geometry.ts'
 
 /** A rectangle, given by its center and its size. */
 export type CenteredBox = Point & Size
 
-/** The radius of a server's disc, in CSS pixels at scale 1. */
+/** The radius of a server's disc at its natural size, in CSS pixels. The layout scales it to fit the pane. */
 export const SERVER_DISC_RADIUS = 43
 /** The minimum font size on the ring, outside presentation mode. */
 export const MIN_FONT_SIZE_PX = 11

@@ -1,3 +1,9 @@
+// Where a message travels in the diagram of the cluster. Its *path* is a curve from the center of the sender to the
+// center of the recipient, and its *track* is the part of that path on which its label covers neither of them. A place
+// on a path is a *fraction*, from 0 at the sender to 1 at the recipient.
+//
+// A node is a server or a client, given by its address. A *wall* is the line drawn between two sides of a partition.
+
 import { least, sum } from 'd3-array'
 import type { Point, Size } from '../../scene/geometry.ts'
 import {
@@ -22,44 +28,61 @@ export interface MessagePath {
   readonly end: Point
 }
 
+/** Whether either node is a client. Clients have higher addresses than servers. */
 const hasClientEnd = (layout: RingLayout, from: number, to: number): boolean =>
   getClientBox(layout, Math.max(from, to)) !== undefined
 
-/** Returns the path between two nodes. A client's path, or one toward a wall, bends to get around other servers. */
+/** The distance from the disc of another server at which a curved path counts as clear of it, in ems. */
+const WANTED_CLEARANCE_EM = { withClient: 3, betweenServers: 1 } as const
+/** How far a path's control point may lie to either side, as a fraction of its length, straightest first. */
+const BENDS = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6, 0.8, -0.8]
+/** The fractions of a path at which its clearance is measured. */
+const SAMPLE_FRACTIONS = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]
+
+/**
+ * Returns the path between two nodes. A client's path, or one toward a wall, bends to get around other servers. It
+ * takes the slightest bend that has the wanted clearance, or else the bend with the most clearance.
+ */
 function getMessagePath(layout: RingLayout, from: number, to: number): MessagePath {
   const [start, end] = [getNodePosition(layout, from), getNodePosition(layout, to)]
   const middle = lerpPoint(start, end, 0.5)
   const hasClient = hasClientEnd(layout, from, to)
   if (!hasClient && !areSeparated(layout, from, to)) return { start, control: middle, end }
-  // A message that a wall will stop never meets the servers beyond it.
-  const isInTheWay = (id: number) =>
-    id !== from && id !== to && (hasClient || !areSeparated(layout, from, id))
-  const others = layout.servers.filter((_, i) => isInTheWay(i + 1))
-  const room = layout.radius + (hasClient ? 3 : 1) * layout.fontSize
+
+  // A message that a wall will stop never meets the servers beyond the wall.
+  const mustAvoid = (id: number) => id !== from && id !== to && (hasClient || !areSeparated(layout, from, id))
+  const serversToAvoid = layout.servers.filter((_, i) => mustAvoid(i + 1))
+  const clearanceEm = hasClient ? WANTED_CLEARANCE_EM.withClient : WANTED_CLEARANCE_EM.betweenServers
+  const wantedClearance = layout.radius + clearanceEm * layout.fontSize
   const length = distanceBetween(start, end) || 1
-  // A client's request and its reply take the same curve.
-  const side = from < to ? 1 : -1
-  const normal = { x: (side * (start.y - end.y)) / length, y: (side * (end.x - start.x)) / length }
-  const paths = BENDS.map((bend) => {
-    const control = moveBy(middle, normal, bend * length)
-    const path = { start, control, end }
-    const points = SAMPLES.map((fraction) => pointOnPath(path, fraction))
-    const gaps = points.flatMap((point) => [
-      ...others.map((at) => distanceBetween(point, at)),
-      ...[point.x, layout.width - point.x, point.y + layout.fontSize, layout.height - point.y].map(
-        (gap) => gap + layout.radius,
-      ),
-    ])
-    // A cut message must run into the wall, and not around its end.
-    const avoidsWall = !hasClient && listWallCrossings(layout.walls, path).length === 0
-    return { path, clearance: avoidsWall ? 0 : Math.min(room, ...gaps) }
+  // The normal is the same in both directions, so that a client's request and its reply take the same curve.
+  const sign = from < to ? 1 : -1
+  const normal = { x: (sign * (start.y - end.y)) / length, y: (sign * (end.x - start.x)) / length }
+  const candidates = BENDS.map((bend) => {
+    const path = { start, control: moveBy(middle, normal, bend * length), end }
+    // A message between two sides must run into the wall, and not around its end.
+    const missesWall = !hasClient && listWallCrossings(layout.walls, path).length === 0
+    if (missesWall) return { path, clearance: 0 }
+    return { path, clearance: Math.min(wantedClearance, measureClearance(layout, path, serversToAvoid)) }
   })
-  return paths.reduce((best, other) => (other.clearance > best.clearance ? other : best)).path
+  return candidates.reduce((best, next) => (next.clearance > best.clearance ? next : best)).path
 }
 
-/** How far a path's control point may lie to either side, as a fraction of its length, straightest first. */
-const BENDS = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6, 0.8, -0.8]
-const SAMPLES = [0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]
+/**
+ * Returns how close a path comes to the center of any of `servers`, or to an edge of the pane. A distance to an edge
+ * has a server's radius added, which makes it comparable with a distance to a center.
+ */
+function measureClearance(layout: RingLayout, path: MessagePath, servers: readonly Point[]): number {
+  const distances = SAMPLE_FRACTIONS.flatMap((fraction) => {
+    const point = pointOnPath(path, fraction)
+    const toEdges = [point.x, layout.width - point.x, point.y + layout.fontSize, layout.height - point.y]
+    return [
+      ...servers.map((center) => distanceBetween(point, center)),
+      ...toEdges.map((distance) => distance + layout.radius),
+    ]
+  })
+  return Math.min(...distances)
+}
 
 /** Returns the point at a fraction (0 to 1) of a path. */
 export const pointOnPath = ({ start, control, end }: MessagePath, fraction: number): Point =>
@@ -76,9 +99,9 @@ export const slicePath = (path: MessagePath, from: number, to: number): MessageP
 export const formatPath = ({ start, control, end }: MessagePath): string =>
   `M${formatPoint(start)}Q${formatPoint(control)} ${formatPoint(end)}`
 
-/** Where the bar of a cut link may stand, as fractions of the link from its lower ID, best first. */
+/** A cut link is drawn with a bar across it. The bar may be at these fractions from the lower server ID, best first. */
 const BAR_FRACTIONS = [0.5, 0.42, 0.58, 0.38, 0.62]
-/** The sizes of the squares around a bar's middle that other links should miss, in CSS pixels. A nearer link counts twice. */
+/** The sizes of the squares around a bar's middle that other links should miss. A link through both counts twice. */
 const BAR_CLEARANCES_PX = [8, 3]
 
 /**
@@ -101,17 +124,17 @@ export function findBarFraction(layout: RingLayout, from: number, to: number): n
 /** The part of a path along which a box can move without covering either end. */
 export interface Track {
   readonly path: MessagePath
-  /** The fraction of the path at which the box touches the sender. */
+  /** The fraction of the path at which the box has just left the sender. */
   readonly first: number
-  /** The fraction at which it touches the receiver. It is below `first` if the box does not fit in between. */
+  /** The fraction at which the box reaches the recipient. It is below `first` if the box does not fit in between. */
   readonly last: number
   /** The fractions at which the path meets a wall, in ascending order. */
   readonly crossings: readonly number[]
-  /** The fraction at which a cut stops a message: at the first wall, or else at the link's bar. */
+  /** The fraction at which a cut stops a message: at the first wall, at the link's bar, or halfway to a client. */
   readonly cutAt: number
 }
 
-/** The two ends of a message's path, and which of them wear a crown. */
+/** The two ends of a message's path, and the servers that are drawn with a leader's crown above them. */
 export interface Route {
   readonly from: number
   readonly to: number
@@ -119,36 +142,44 @@ export interface Route {
 }
 
 const getTrackCache = memoizeByObject((_: RingLayout) => new Map<string, Track>())
-const TRACK_STEP = 0.005
 
-/** Returns the track of a message of the given size. */
-export function getTrack(layout: RingLayout, { from, to, crowned }: Route, size: Size): Track {
+/** Returns the track of a message of the given size. Tracks are cached per layout. */
+export function getTrack(layout: RingLayout, route: Route, size: Size): Track {
+  const { from, to, crowned } = route
   const cache = getTrackCache(layout)
   const key = [from, to, size.width, size.height, crowned.includes(from), crowned.includes(to)].join()
-  const cached = cache.get(key)
-  if (cached !== undefined) return cached
+  const track = cache.get(key) ?? computeTrack(layout, route, size)
+  cache.set(key, track)
+  return track
+}
+
+/** The ends of a track are found to within this fraction of its path. */
+const TRACK_PRECISION = 0.005
+/** The search for an end first takes strides that are this many times as long. */
+const COARSE_STRIDE_FACTOR = 8
+
+function computeTrack(layout: RingLayout, { from, to, crowned }: Route, size: Size): Track {
   const path = getMessagePath(layout, from, to)
-  const findExit = (node: number, start: number, step: number) => {
+  // Slides the box from a node's end of the path to the first fraction at which it is clear of the node and its crown.
+  const findExit = (node: number, start: number, fineStride: number) => {
     const crown = crowned.includes(node) ? getCrownBox(getNodePosition(layout, node), layout.radius) : null
-    const covers = (fraction: number) => {
+    const coversNode = (fraction: number) => {
       const box = boxAround(pointOnPath(path, fraction), size)
       return distanceToNode(layout, node, box) < 1 || (crown !== null && boxesOverlap(box, crown))
     }
     let fraction = start
-    for (const stride of [8 * step, step])
-      while (Math.abs(fraction - start) < 1 && covers(fraction + stride)) fraction += stride
-    return clamp(fraction + step, 0, 1)
+    for (const stride of [COARSE_STRIDE_FACTOR * fineStride, fineStride])
+      while (Math.abs(fraction - start) < 1 && coversNode(fraction + stride)) fraction += stride
+    return clamp(fraction + fineStride, 0, 1)
   }
   const crossings = listWallCrossings(layout.walls, path)
-  const track = {
+  return {
     path,
-    first: findExit(from, 0, TRACK_STEP),
-    last: findExit(to, 1, -TRACK_STEP),
+    first: findExit(from, 0, TRACK_PRECISION),
+    last: findExit(to, 1, -TRACK_PRECISION),
     crossings,
     cutAt: crossings[0] ?? (hasClientEnd(layout, from, to) ? 0.5 : findBarFraction(layout, from, to)),
   }
-  cache.set(key, track)
-  return track
 }
 
 /** Returns the fraction of its path that a message has reached at a `progress` from 0 (sent) to 1 (arrived). */
@@ -164,14 +195,16 @@ function listWallCrossings(walls: readonly Wall[], path: MessagePath): number[] 
   for (const { a, b } of walls)
     for (let i = 0; i < SEGMENTS; i++) {
       const [from, to] = [pointOnPath(path, i / SEGMENTS), pointOnPath(path, (i + 1) / SEGMENTS)]
-      const [before, after] = [getSide(a, b, from), getSide(a, b, to)]
+      const [before, after] = [getSignedOffset(a, b, from), getSignedOffset(a, b, to)]
       const crossesLine = before > 0 !== after > 0
-      const passesBetweenEnds = getSide(from, to, a) > 0 !== getSide(from, to, b) > 0
-      if (crossesLine && passesBetweenEnds) crossings.push((i + before / (before - after)) / SEGMENTS)
+      const passesBetweenEnds = getSignedOffset(from, to, a) > 0 !== getSignedOffset(from, to, b) > 0
+      if (!crossesLine || !passesBetweenEnds) continue
+      const fractionOfSegment = before / (before - after)
+      crossings.push((i + fractionOfSegment) / SEGMENTS)
     }
   return crossings.sort((first, second) => first - second)
 }
 
-/** Returns a number whose sign tells on which side of the line from `a` to `b` a point is, and whose size how far. */
-const getSide = (a: Point, b: Point, { x, y }: Point): number =>
+/** Returns a multiple of a point's distance from the line through `a` and `b`. The sign differs between its sides. */
+const getSignedOffset = (a: Point, b: Point, { x, y }: Point): number =>
   (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)

@@ -1,11 +1,14 @@
 // Lays out a partitioned cluster. Each side gets a rectangle with a small ring of its own, and a wall runs between
-// neighboring sides. All sizes are in CSS pixels unless their name says ems.
+// neighboring sides. All sizes are in CSS pixels unless their name says ems (font sizes) or radii (of a server's disc).
 //
-//              C1              A client that reaches both sides stands at the end of the wall.
+//              C1              A client that reaches both sides is at the end of the wall.
 //   ┌──────┐   ┃   ┌────────┐
 //   │  S1  │   ┃   │   S3   │
 //   │  S2  │   ┃   │ S5  S4 │
 //   └──────┘   ┃   └────────┘
+//
+// The *whole* ring is the layout without the partition. The *chips* are the status badges in the pane's top right
+// corner. Above each server there is space for a leader's crown, and around it for its *status*, such as "Follower".
 
 import { cumsum, greatest, least, mean, pairs, range, sort, sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
@@ -43,7 +46,7 @@ import {
 /** What one side of a partition has to hold. */
 export interface SideContents {
   readonly servers: readonly ServerId[]
-  /** Its part of `RingLayout.ring`. */
+  /** The IDs of its servers in clockwise order, with a 0 for the gap that a site without servers leaves. */
   readonly ring: readonly number[]
 }
 
@@ -79,9 +82,15 @@ export function layOutPartition(
   return { layout, slots }
 }
 
-/** The margins around all the sides. Their labels hang into the bottom one. The top one holds C1, in one line or two. */
+/**
+ * The margins around all the sides. The sides' labels hang into the bottom margin. The top margin holds the client C1,
+ * whose box is `oneLine` or `twoLines` high.
+ */
 const MARGIN_EM = { edge: 0.4, bottom: 1.1, oneLine: 2.3, twoLines: 4.3 } as const
-/** The height that the sides get before C1 gets one line, which depends on the number of servers, and before it gets two. */
+/**
+ * The height that the sides keep before the top margin may grow: `base` plus `perServer` for each server before it
+ * grows to one line, and `wanted` before it grows to two.
+ */
 const SIDE_HEIGHT_EM = { base: 5.8, perServer: 0.5, wanted: 16.5 } as const
 /** The greatest width of all sides together, and their greatest height as a share of their width. */
 const MAX_AREA = { widthEm: 60, heightRatio: 0.8 } as const
@@ -110,17 +119,17 @@ const pointOnCircle = (turn: number): Point => ({
   y: -Math.cos(2 * Math.PI * turn),
 })
 
-/** Returns a server's place on the whole ring, as a point on the unit circle. It is the same in every pane. */
+/** Returns a server's *origin*: its place on the whole ring, as a point on the unit circle. */
 const getOrigin = (id: number, { ring }: RingLayout): Point => pointOnCircle(ring.indexOf(id) / ring.length)
 
-/** Keeps a rounding error from deciding between two symmetric choices. */
-const roundOff = (value = 0): number => Math.round(1000 * value)
+/** Rounds to whole thousandths, so that a floating-point error cannot decide between two symmetric choices. */
+const toThousandths = (value = 0): number => Math.round(1000 * value)
 
 /** Sorts the sides by how far left their servers were on the whole ring. */
 const orderFromLeft = (sides: readonly SideContents[], whole: RingLayout): SideContents[] =>
-  sort(sides, ({ servers }) => roundOff(mean(servers, (id) => getOrigin(id, whole).x)))
+  sort(sides, ({ servers }) => toThousandths(mean(servers, (id) => getOrigin(id, whole).x)))
 
-/** The gap that a wall runs in: between two sides, and between more. */
+/** The gap that a wall runs in: between the sides of a row if there are `two` sides or `more`, and between rows. */
 const GAP_EM = { two: 3, more: 1.6, betweenRows: 2.6 } as const
 /** A side needs the width of its label, and more for each further server. */
 const SIDE_WIDTH_EM = { label: 6, perServer: 1.7 } as const
@@ -130,7 +139,7 @@ const measureSideEm = ({ ring }: SideContents): number =>
 
 const MIN_ROW_HEIGHT_EM = 4.5
 
-/** Deals the sides into as many rows as their widths need and the height allows. Two sides always share a row. */
+/** Splits the sides into as many rows as their widths need and the height allows. Two sides always share a row. */
 function wrapIntoRows(sides: readonly SideContents[], area: Size, em: number): SideContents[][] {
   const neededEm = sum(sides, measureSideEm) + GAP_EM.more * (sides.length - 1)
   const maxRows = Math.floor(area.height / (MIN_ROW_HEIGHT_EM * em))
@@ -147,7 +156,7 @@ interface Span {
 
 /**
  * Divides an interval in proportion to `weights`, with a gap between the parts.
- * @returns Each part, and its `outer` span, which reaches to the middle of a gap or to the edge of the pane.
+ * @returns Each part's `inner` span, and its `outer` span, which reaches to the middle of a gap or the pane's edge.
  */
 function divideSpan({ from, to }: Span, weights: readonly number[], gap: number, paneLength: number) {
   const unit = Math.max(0, to - from - gap * (weights.length - 1)) / sum(weights)
@@ -180,21 +189,13 @@ function divideArea(
   const sides: PlacedSide[] = []
   const walls: Wall[] = []
   const rowWeights = rows.map((row) => Math.max(...row.map(measureSideEm)))
-  for (const [i, down] of divideSpan(
-    { from: top, to: bottom },
-    rowWeights,
-    GAP_EM.betweenRows * em,
-    height,
-  ).entries()) {
+  const rowSpans = divideSpan({ from: top, to: bottom }, rowWeights, GAP_EM.betweenRows * em, height)
+  for (const [i, down] of rowSpans.entries()) {
     const row = rows[i] ?? []
     const [wallTop, wallBottom] = [Math.max(top, down.outer.from), Math.min(bottom, down.outer.to)]
     if (i > 0) walls.push({ a: { x: left, y: wallTop }, b: { x: right, y: wallTop } })
-    for (const [k, across] of divideSpan(
-      { from: left, to: right },
-      row.map(measureSideEm),
-      gap,
-      width,
-    ).entries()) {
+    const columnSpans = divideSpan({ from: left, to: right }, row.map(measureSideEm), gap, width)
+    for (const [k, across] of columnSpans.entries()) {
       const x = across.outer.from
       if (k > 0) walls.push({ a: { x, y: wallTop }, b: { x, y: wallBottom } })
       sides.push({
@@ -207,25 +208,30 @@ function divideArea(
   return { sides, walls }
 }
 
-/** The distance between the centers of two servers, in radii: with room for a message, for a link, for a crown, and for nothing. */
+/**
+ * The distance between the centers of two servers that leaves space for a message, a visible link, a crown, or nothing.
+ */
 const SPACING_RADII = { message: 3.9, link: 3, crown: 2.6, least: 2.25 } as const
 /** The radius of a disc that just holds its server's name. */
 const NAME_RADIUS_EM = 1.1
-/** Discs get no smaller than this, even in a pane that has no room for them. */
+/** Discs get no smaller than this, even in a pane that has no space for them. */
 const SMALLEST_RADIUS_PX = 4
 
-/** Shrinks the servers until every side has room for its own. Returns their radius, and their centers side by side. */
+/** Shrinks the servers until they fit on every side. Returns their radius, and a list of centers for each side. */
 function fitRings(sides: readonly PlacedSide[], whole: RingLayout, chips: Box | null) {
   for (let radius = whole.radius; ; radius *= SHRINK_FACTOR) {
     const rings = sides.map((side) => placeRing(side, radius, whole.fontSize, chips))
     const spacing = chooseSpacingRadii((SHRINK_FACTOR * radius) / whole.minFontSize) * radius
     const isSpaced = rings.every((ring) => measureSpacing(ring) >= spacing)
-    const isInside = sides.every(({ box }) => hasArea(getRoomForCenters(box, radius, whole.fontSize)))
+    const isInside = sides.every(({ box }) => hasArea(getBoxForCenters(box, radius, whole.fontSize)))
     if ((isSpaced && isInside) || radius < SMALLEST_RADIUS_PX) return { radius, rings }
   }
 }
 
-/** Servers stand closer together before they shrink to a radius at which their text would suffer. */
+/**
+ * Returns the spacing that servers must have, given the radius to which they would shrink next. The more that radius
+ * would crowd the text in a disc, the tighter the spacing that is accepted instead.
+ */
 function chooseSpacingRadii(nextRadiusEm: number): number {
   if (nextRadiusEm >= RADIUS_EM.withWord) return SPACING_RADII.message
   if (nextRadiusEm >= RADIUS_EM.min) return SPACING_RADII.link
@@ -238,7 +244,10 @@ const measureSpacing = (points: readonly Point[]): number =>
 
 const hasArea = ({ width, height }: Size): boolean => width >= 0 && height >= 0
 
-/** The room between the servers and the edge of their side: at least, and at most in addition for their statuses. */
+/**
+ * The space between the servers and the edge of their side. `edge` and `aboveLabel` (at the bottom) always apply. The
+ * other three are the most that is added for statuses.
+ */
 const PADDING_EM = {
   edge: 0.3,
   aboveLabel: 0.9,
@@ -246,13 +255,19 @@ const PADDING_EM = {
   statusAbove: 1.6,
   statusBeside: 1,
 } as const
-/** The heights of a side, in ems, between which the room for statuses grows from none to all: first below the servers, then around them. */
-const STATUS_ROOM_EM = { below: { from: 10, to: 15 }, around: { from: 17, to: 24 } } as const
+/**
+ * The space for statuses grows from none to all as a side's height goes `from` one value `to` another, in ems. A side
+ * first gains space `below` its servers, and a higher one also `around` them.
+ */
+const STATUS_SPACE_EM = { below: { from: 10, to: 15 }, around: { from: 17, to: 24 } } as const
 
 /** Returns the box that the centers of a side's servers must lie in. Its size is negative if a server does not fit. */
-function getRoomForCenters(box: Box, radius: number, em: number): Box {
+function getBoxForCenters(box: Box, radius: number, em: number): Box {
   const measureShare = ({ from, to }: Span) => clamp((box.height / em - from) / (to - from), 0, 1)
-  const [belowShare, aroundShare] = [measureShare(STATUS_ROOM_EM.below), measureShare(STATUS_ROOM_EM.around)]
+  const [belowShare, aroundShare] = [
+    measureShare(STATUS_SPACE_EM.below),
+    measureShare(STATUS_SPACE_EM.around),
+  ]
   const beside = getOuterRadius(radius) + (PADDING_EM.edge + aroundShare * PADDING_EM.statusBeside) * em
   const above = CROWN_RADII.top * radius + (PADDING_EM.edge + aroundShare * PADDING_EM.statusAbove) * em
   const below = getOuterRadius(radius) + (PADDING_EM.aboveLabel + belowShare * PADDING_EM.statusBelow) * em
@@ -266,41 +281,44 @@ function getRoomForCenters(box: Box, radius: number, em: number): Box {
 
 /** Places a side's ring in its rectangle. If the chips would cover a server, the ring stays below or left of them. */
 function placeRing({ box, ring }: PlacedSide, radius: number, em: number, chips: Box | null): Point[] {
-  const room = getRoomForCenters(box, radius, em)
-  const centers = spreadOut(ring.length, room, radius)
+  const area = getBoxForCenters(box, radius, em)
+  const centers = spreadOut(ring.length, area, radius)
   if (chips === null) return centers
   const isCovered = (at: Point) =>
     distanceToBox(at, chips) < getOuterRadius(radius) || boxesOverlap(getCrownBox(at, radius), chips)
   if (!centers.some(isCovered)) return centers
   const top = chips.height + CROWN_RADII.top * radius
-  const below = { ...room, y: top, height: room.y + room.height - top }
-  const beside = { ...room, width: chips.x - getOuterRadius(radius) - room.x }
+  const below = { ...area, y: top, height: area.y + area.height - top }
+  const beside = { ...area, width: chips.x - getOuterRadius(radius) - area.x }
   const choices = [below, beside].filter(hasArea).map((smaller) => spreadOut(ring.length, smaller, radius))
   return greatest(choices, measureSpacing) ?? centers
 }
 
-/** A ring spreads no further than this many radii, and more for each of its servers. */
+/** A side's ring is at most `base` radii wide and high, plus `perServer` for each of its servers. */
 const MAX_SPREAD_RADII = { base: 3, perServer: 1.5 } as const
 
 /** Returns `count` points that fill a box as the corners of a convex polygon, clockwise. */
-function spreadOut(count: number, room: Box, radius: number): Point[] {
-  const center = centerOf(room)
+function spreadOut(count: number, area: Box, radius: number): Point[] {
+  const center = centerOf(area)
   if (count === 1) return [center]
   const maxSpread = (MAX_SPREAD_RADII.base + MAX_SPREAD_RADII.perServer * count) * radius
-  const [width, height] = [clamp(room.width, 0, maxSpread), clamp(room.height, 0, maxSpread)]
+  const [width, height] = [clamp(area.width, 0, maxSpread), clamp(area.height, 0, maxSpread)]
   const offsets =
     count === 2 ? placePair({ width, height }, radius) : placeAroundEllipse(count, { width, height })
   return offsets.map(({ x, y }) => ({ x: center.x + x, y: center.y + y }))
 }
 
-/** Two servers stand one above the other. In a low pane, their link tilts until it is long enough for a message. */
+/**
+ * Returns the offsets of two servers from their center. One is above the other, but in a low pane their link tilts
+ * until it is long enough for a message.
+ */
 function placePair({ width, height }: Size, radius: number): Point[] {
   const length = Math.max(width, height, Math.ceil(SPACING_RADII.message * radius))
   const across = Math.min(width, Math.sqrt(length ** 2 - height ** 2))
   return [-0.5, 0.5].map((end) => ({ x: end * across, y: end * height }))
 }
 
-/** Returns the fraction of a turn at which a corner of a regular polygon lies. The polygon stands on an edge. */
+/** Returns the fraction of a turn at which a corner of a regular polygon lies. Its bottom edge is level. */
 const getTurn = (corner: number, count: number): number => (corner + (count % 2 === 0 ? 0.5 : 0)) / count
 
 /** How far the corners move from the pointed ends of a flat ellipse, where they would crowd, in turns. */
@@ -308,6 +326,7 @@ const MAX_CORNER_SHIFT = 0.04
 
 /** Returns about evenly spaced points on an ellipse, stretched so that they fill a box around the origin. */
 function placeAroundEllipse(count: number, { width, height }: Size): Point[] {
+  // From −1 for a vertical line, through 0 for a circle, to 1 for a horizontal line.
   const flatness = (width - height) / (width + height || 1)
   const corners = range(count)
     .map((corner) => getTurn(corner, count))
@@ -320,7 +339,10 @@ function placeAroundEllipse(count: number, { width, height }: Size): Point[] {
   }))
 }
 
-/** Chooses which server takes which place on a side's ring, so that they need not swap places on their way there. */
+/**
+ * Rotates a side's list of centers so that its servers are as near as possible to their origins. They then need not
+ * pass each other when the partition appears.
+ */
 function rotateTowardOrigins(
   centers: readonly Point[],
   { servers, ring }: SideContents,
@@ -329,7 +351,7 @@ function rotateTowardOrigins(
   const count = ring.length
   const getPlace = (corner: number) => pointOnCircle(count === 2 ? corner / 2 : getTurn(corner, count))
   const measureTravel = (shift: number) =>
-    roundOff(
+    toThousandths(
       sum(servers, (id) => distanceBetween(getOrigin(id, whole), getPlace(ring.indexOf(id) + shift)) ** 2),
     )
   const shift = least(range(count), measureTravel) ?? 0
@@ -339,10 +361,10 @@ function rotateTowardOrigins(
 const ONE_LINE_CLIENT_WIDTH_EM = 17
 
 /**
- * Puts C1 at the top of a wall and C2 at its foot, on neither side. If there is room above the sides, C1's box is large
- * enough for its status, which beside the box would seem to belong to one side.
+ * Puts C1 at the top of a wall and C2 at its foot, on neither side. If there is space above the sides, C1's box is
+ * large enough to hold its status, because a status beside the box would seem to belong to one side.
  */
-function placeClients({ a, b }: Wall, area: Box, whole: RingLayout, chips: Box | null): CenteredBox[] {
+function placeClients(wall: Wall, area: Box, whole: RingLayout, chips: Box | null): CenteredBox[] {
   const em = whole.fontSize
   const margin = MARGIN_EM.edge * em
   const right = chips?.x ?? whole.width
@@ -350,10 +372,10 @@ function placeClients({ a, b }: Wall, area: Box, whole: RingLayout, chips: Box |
   const twoLines = { width: CLIENT_EM.wide * em, height: CLIENT_EM.height * em }
   const oneLine = { ...small, width: Math.min(ONE_LINE_CLIENT_WIDTH_EM * em, right - 2 * margin) }
   const { width, height } = [twoLines, oneLine].find((size) => size.height + margin / 2 < area.y) ?? small
-  const x = clamp(a.x, margin + width / 2, right - margin - width / 2)
+  const x = clamp(wall.a.x, margin + width / 2, right - margin - width / 2)
   const y = Math.max(1 + height / 2, area.y - margin - height / 2)
   return [
     { x, y, width, height },
-    { ...small, ...b },
+    { ...small, ...wall.b },
   ]
 }

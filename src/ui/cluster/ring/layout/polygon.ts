@@ -1,17 +1,27 @@
-// Geometry of the outlines of sites. Polygons list their corners clockwise, as seen on the screen.
+// Polygon geometry, mainly for the outline around a site (a data center) in the diagram of the cluster. A polygon
+// lists its corners clockwise, as seen on the screen, where y grows downward.
 
 import type { Point } from '../../scene/geometry.ts'
 import { directionTo, distanceBetween, formatPoint, moveBy } from '../../scene/geometry.ts'
 
-/** Whether a point is inside a polygon, which need not be convex. */
+/**
+ * Whether a point is inside a polygon, which need not be convex. It is inside if a ray from it to the right crosses
+ * an odd number of edges.
+ */
 export function isInsidePolygon({ x, y }: Point, polygon: readonly Point[]): boolean {
   let isInside = false
-  for (const [i, a] of polygon.entries()) {
-    const b = cornerAt(polygon, i + 1)
-    if (a.y > y !== b.y > y && x < a.x + ((b.x - a.x) * (y - a.y)) / (b.y - a.y)) isInside = !isInside
+  for (const [i, from] of polygon.entries()) {
+    const to = cornerAt(polygon, i + 1)
+    const isLevelWithPoint = from.y > y !== to.y > y
+    if (!isLevelWithPoint) continue
+    const crossingX = from.x + ((to.x - from.x) * (y - from.y)) / (to.y - from.y)
+    if (x < crossingX) isInside = !isInside
   }
   return isInside
 }
+
+/** This lower bound keeps `insetPolygon` from moving a very sharp corner far. */
+const MIN_MITER_DIVISOR = 0.1
 
 /** Moves every edge of a polygon inward by `distance`. Drops corners that are too close together for that. */
 export function insetPolygon(polygon: readonly Point[], distance: number): Point[] {
@@ -19,24 +29,29 @@ export function insetPolygon(polygon: readonly Point[], distance: number): Point
     (corner, i) => distanceBetween(corner, cornerAt(polygon, i + 1)) > 2 * distance,
   )
   return corners.map((corner, i) => {
-    const [a, b] = [
-      directionTo(cornerAt(corners, i - 1), corner),
-      directionTo(corner, cornerAt(corners, i + 1)),
-    ]
-    // The limit keeps a very sharp corner from moving far.
-    const miter = distance / Math.max(0.1, 1 + a.x * b.x + a.y * b.y)
-    return { x: corner.x - (a.y + b.y) * miter, y: corner.y + (a.x + b.x) * miter }
+    const incoming = directionTo(cornerAt(corners, i - 1), corner)
+    const outgoing = directionTo(corner, cornerAt(corners, i + 1))
+    // As in a miter join, the corner moves along the sum of its edges' inward normals, times distance / (1 + cos θ),
+    // where θ is the angle by which the outline turns.
+    const onePlusCosine = 1 + incoming.x * outgoing.x + incoming.y * outgoing.y
+    const miter = distance / Math.max(MIN_MITER_DIVISOR, onePlusCosine)
+    return {
+      x: corner.x - (incoming.y + outgoing.y) * miter,
+      y: corner.y + (incoming.x + outgoing.x) * miter,
+    }
   })
 }
 
 /** Returns the SVG path of a polygon whose corners are rounded off within `radius`. */
 export function formatRoundedPolygon(polygon: readonly Point[], radius: number): string {
   const corners = polygon.map((corner, i) => {
-    const toward = (other: Point) =>
-      formatPoint(
-        moveBy(corner, directionTo(corner, other), Math.min(radius, distanceBetween(corner, other) / 2)),
-      )
-    return `${toward(cornerAt(polygon, i - 1))}Q${formatPoint(corner)} ${toward(cornerAt(polygon, i + 1))}`
+    const formatPointToward = (neighbor: Point) => {
+      const distance = Math.min(radius, distanceBetween(corner, neighbor) / 2)
+      return formatPoint(moveBy(corner, directionTo(corner, neighbor), distance))
+    }
+    const curveStart = formatPointToward(cornerAt(polygon, i - 1))
+    const curveEnd = formatPointToward(cornerAt(polygon, i + 1))
+    return `${curveStart}Q${formatPoint(corner)} ${curveEnd}`
   })
   return `M${corners.join('L')}Z`
 }

@@ -1,3 +1,9 @@
+// The layout of the ring, which is the diagram of the cluster: where its servers and clients go in a pane, and how
+// large they are. The servers lie on an ellipse, clockwise from S1 at the top, and shrink until a message fits on the
+// link between two neighbors. Partitions and sites (data centers) start from this layout, in `topology-layout.ts`.
+//
+// Lengths are in CSS pixels, unless their name says ems (font sizes) or radii (of a server's disc).
+
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { ClientPlace, Site } from '#core/simulation/model/topology.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
@@ -25,11 +31,11 @@ import { cornerAt } from './polygon.ts'
 export interface PaneSize extends Size {
   /** No text is smaller than this. */
   readonly minFontSize: number
-  /** The size of the status chips, if there are any. */
+  /** The size of the status chips (badges such as "Safe") in the top right corner, if there are any. */
   readonly chips?: Size | null
 }
 
-/** The positions and sizes of everything that stands still on the ring, in CSS pixels. */
+/** The positions and sizes of everything on the ring that does not move, in CSS pixels. */
 export interface RingLayout extends Omit<PaneSize, 'chips'> {
   /** Server centers, indexed by ID − 1. */
   readonly servers: readonly Point[]
@@ -41,7 +47,10 @@ export interface RingLayout extends Omit<PaneSize, 'chips'> {
   readonly radius: number
   /** The font size of labels. */
   readonly fontSize: number
-  /** The server IDs in clockwise order, side after side. A site without servers leaves a gap, which is listed as 0. */
+  /**
+   * The server IDs in clockwise order, one side of a partition after another. A site without servers leaves a gap,
+   * which is listed as 0.
+   */
   readonly ring: readonly number[]
   /** The sides of a partition and the walls between them. Both are empty while the network is in one piece. */
   readonly sides: readonly SideRegion[]
@@ -50,7 +59,7 @@ export interface RingLayout extends Omit<PaneSize, 'chips'> {
   readonly sites: readonly SiteRegion[]
   /** The latencies between neighboring sites, each on their border. */
   readonly latencyLabels: readonly (LayoutLabel & { readonly description: string })[]
-  /** The place of C1 and of C2, if it has one. */
+  /** The site or server that C1 and C2 are each located at, or `null` for a client that has no location. */
   readonly clientPlaces: readonly (ClientPlace | null)[]
 }
 
@@ -85,7 +94,7 @@ export interface SiteRegion extends Site {
 /** Text in present mode is no smaller than this, even on a phone. */
 export const MIN_PRESENTATION_FONT_SIZE_PX = 14
 
-/** Returns the smallest font size on a slide of this size, in CSS pixels: 20 at 1280×720. */
+/** Returns the smallest font size on a slide of this size: 1/64 of the width of the 16:9 area, or 20 at 1280×720. */
 export const getSlideFontSize = ({ width, height }: Size): number => Math.min(width, (16 / 9) * height) / 64
 
 /**
@@ -98,33 +107,50 @@ export const presentationMinFontSize = (): number =>
     getSlideFontSize({ width: window.innerWidth, height: window.innerHeight }),
   )
 
-/** How large things are for up to so many servers, as shares of the pane. Fewer servers are drawn larger. */
+/** The disc radius and font size for up to `maxServers`, as shares of the pane. Fewer servers are drawn larger. */
 const PROPORTIONS = [
   { maxServers: 1, radius: 0.2, fontSize: 0.052 },
   { maxServers: 3, radius: 0.115, fontSize: 0.038 },
   { maxServers: 6, radius: 0.09, fontSize: 0.028 },
 ] as const
 const CROWDED_PROPORTIONS = { radius: 0.09, fontSize: 0.026 } as const
+/** Those shares are of the pane's height, or of this much of its width if that is less. */
+const USABLE_WIDTH_SHARE = 0.9
 const MAX_FONT_SIZE_PX = 20
 const MAX_RADIUS_PX = 70
 
-/** A ring that has a slide to itself is enlarged until the slide is this many lines of text high, up to a factor. */
+/**
+ * In present mode, a pane at least `minAspect` times as wide as high has the slide to itself. Its text then grows by up
+ * to `maxFactor`, until the pane is only `lines` high, plus `linesPerServer` for each server.
+ */
 const SLIDE = { maxServers: 6, minAspect: 1.9, lines: 14, linesPerServer: 0.9, maxFactor: 1.4 } as const
 
 /** Returns the size of the smallest text, from which all other sizes follow on a slide. */
 function chooseMinFontSize(count: number, { width, height, minFontSize }: PaneSize): number {
   if (minFontSize <= MIN_FONT_SIZE_PX || width < SLIDE.minAspect * height) return minFontSize
-  // A crowded ring needs the room for its discs.
+  // A crowded ring needs the space for its discs.
   if (count > SLIDE.maxServers) return minFontSize
-  const filling = Math.floor(height / (SLIDE.lines + SLIDE.linesPerServer * count))
-  return Math.max(minFontSize, Math.min(filling, SLIDE.maxFactor * minFontSize))
+  const sizeThatFillsPane = Math.floor(height / (SLIDE.lines + SLIDE.linesPerServer * count))
+  return Math.max(minFontSize, Math.min(sizeThatFillsPane, SLIDE.maxFactor * minFontSize))
 }
 
-/** Radii of a disc, in ems of the smallest text. Large text raises the limit from `MAX_RADIUS_PX` to `max`. */
-export const RADIUS_EM = { min: 1.3, withWord: 1.9, wanted: 2.2, max: 3 } as const
-/** The distance between the centers of neighbors, in radii. */
+/** Radii of a disc, in ems of the smallest text. */
+export const RADIUS_EM = {
+  /** `computeRingLayout` stops shrinking the discs at this radius. */
+  min: 1.3,
+  /** The smallest disc that has space for "term 2" rather than "T2". */
+  withWord: 1.9,
+  /** Discs start at least this large before they shrink. */
+  wanted: 2.2,
+  /** Large text raises the upper limit from `MAX_RADIUS_PX` to this. */
+  max: 3,
+} as const
+/** The distance between the centers of neighbors, in radii. At `wanted`, a message fits between them. */
 const LINK_RADII = { min: 3, wanted: 3.9 } as const
-/** The ratio of width to height above which a pane counts as wide. */
+/**
+ * The ratio of width to height above which a pane counts as wide. Nine servers need more width, or their vote counts
+ * would lie across the links.
+ */
 const WIDE_ASPECT = { usual: 1.3, nineServers: 1.5 } as const
 /** Servers that are too large for their pane are shrunk repeatedly by this factor. */
 export const SHRINK_FACTOR = 0.96
@@ -133,28 +159,16 @@ export const SHRINK_FACTOR = 0.96
 export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
   const { width, height } = pane
   const minFontSize = chooseMinFontSize(count, pane)
-  const extent = Math.min(height, 0.9 * width)
+  const extent = Math.min(height, USABLE_WIDTH_SHARE * width)
   const shares = PROPORTIONS.find(({ maxServers }) => count <= maxServers) ?? CROWDED_PROPORTIONS
   const fontSize = Math.max(minFontSize, Math.min(MAX_FONT_SIZE_PX, Math.round(shares.fontSize * extent)))
-  // Shrink the servers until the links between neighbors have room for a message.
-  let radius = Math.min(
-    Math.max(shares.radius * extent, RADIUS_EM.wanted * minFontSize),
-    Math.max(MAX_RADIUS_PX, RADIUS_EM.max * minFontSize),
-  )
+  const wantedRadius = Math.max(shares.radius * extent, RADIUS_EM.wanted * minFontSize)
+  const maxRadius = Math.max(MAX_RADIUS_PX, RADIUS_EM.max * minFontSize)
+  const isWide = width > (count < 9 ? WIDE_ASPECT.usual : WIDE_ASPECT.nineServers) * height
+
+  let radius = Math.min(wantedRadius, maxRadius)
   let servers = placeServers(count, pane, radius, fontSize)
-  // On a wide pane, shorter links will do if that leaves a disc room for the word "term". Nine need more width,
-  // or their tallies would lie across the links.
-  const wordRadius = RADIUS_EM.withWord * minFontSize
-  const keepsWord = () =>
-    width > (count < 9 ? WIDE_ASPECT.usual : WIDE_ASPECT.nineServers) * height &&
-    radius >= wordRadius &&
-    SHRINK_FACTOR * radius < wordRadius &&
-    getShortestLink(servers) > LINK_RADII.min * radius
-  while (
-    radius > RADIUS_EM.min * minFontSize &&
-    getShortestLink(servers) < LINK_RADII.wanted * radius &&
-    !keepsWord()
-  ) {
+  while (shouldShrink(servers, radius, { minFontSize, isWide })) {
     radius *= SHRINK_FACTOR
     servers = placeServers(count, pane, radius, fontSize)
   }
@@ -176,13 +190,27 @@ export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
   }
 }
 
+/** Whether the discs should shrink once more, to make space for a message on the links between neighbors. */
+function shouldShrink(
+  servers: readonly Point[],
+  radius: number,
+  { minFontSize, isWide }: { minFontSize: number; isWide: boolean },
+): boolean {
+  const shortestLink = getShortestLink(servers)
+  // On a wide pane, shorter links are accepted if shrinking would leave a disc no space for the word "term".
+  const wordRadius = RADIUS_EM.withWord * minFontSize
+  const wouldLoseWord = radius >= wordRadius && SHRINK_FACTOR * radius < wordRadius
+  if (isWide && wouldLoseWord && shortestLink > LINK_RADII.min * radius) return false
+  return radius > RADIUS_EM.min * minFontSize && shortestLink < LINK_RADII.wanted * radius
+}
+
 const EDGE_MARGIN_PX = { top: 6, bottom: 4 } as const
-/** The room for labels below and beside the ring. */
-const LABEL_ROOM_EM = { below: 2, belowIfTall: 3.5, beside: 2.6, besideIfCrowded: 1.6 } as const
+/** The space for labels below and beside the ring. */
+const LABEL_SPACE_EM = { below: 2, belowIfTall: 3.5, beside: 2.6, besideIfCrowded: 1.6 } as const
 const TALL_PANE_EM = 30
 /** How many times as high as wide the ellipse may be, and how many times as wide as high it would like to be. */
 const ELLIPSE_STRETCH = { maxVertical: 1.2, horizontal: 1.15 } as const
-/** The horizontal radius that the ring takes if there is room, however low the pane is. */
+/** The horizontal radius that the ring takes if there is space, however low the pane is. */
 const RADIUS_X_EM = { pair: 16, upToFive: 15, perServer: 2.6 } as const
 
 function placeServers(count: number, pane: PaneSize, radius: number, em: number): Point[] {
@@ -190,10 +218,10 @@ function placeServers(count: number, pane: PaneSize, radius: number, em: number)
   return pane.chips ? moveClearOfChips(servers, radius, getChipsBox(pane, pane.chips)) : servers
 }
 
-/** Places the servers clockwise from S1, leaving room for a crown above and a label below. */
+/** Places the servers clockwise from S1, leaving space for a leader's crown above and a label below. */
 function placeOnEllipse(count: number, { width, height }: Size, radius: number, em: number): Point[] {
-  const belowEm = height > TALL_PANE_EM * em ? LABEL_ROOM_EM.belowIfTall : LABEL_ROOM_EM.below
-  const besideEm = count > 6 ? LABEL_ROOM_EM.besideIfCrowded : LABEL_ROOM_EM.beside
+  const belowEm = height > TALL_PANE_EM * em ? LABEL_SPACE_EM.belowIfTall : LABEL_SPACE_EM.below
+  const besideEm = count > 6 ? LABEL_SPACE_EM.besideIfCrowded : LABEL_SPACE_EM.beside
   const top = CROWN_RADII.top * radius + EDGE_MARGIN_PX.top
   const bottom = getOuterRadius(radius) + belowEm * em + EDGE_MARGIN_PX.bottom
   const freeHeight = Math.max(0, height - top - bottom)
@@ -204,23 +232,24 @@ function placeOnEllipse(count: number, { width, height }: Size, radius: number, 
       x: width / 2 + side * Math.min(freeRadiusX, RADIUS_X_EM.pair * em),
       y: top + freeHeight / 2,
     }))
-  const ring = Array.from({ length: count }, (_, i) => {
+  const unitCircle = Array.from({ length: count }, (_, i) => {
     const angle = (2 * Math.PI * i) / count
     return { x: Math.sin(angle), y: -Math.cos(angle) }
   })
   // An odd-sized ring has no server at the very bottom or sides, so it can use a larger radius.
-  const span = 1 + Math.max(...ring.map(({ y }) => y))
-  const maxRadiusX = freeRadiusX / Math.max(...ring.map(({ x }) => x))
-  const ry = Math.min(freeHeight / span, ELLIPSE_STRETCH.maxVertical * maxRadiusX)
+  const unitHeight = 1 + Math.max(...unitCircle.map(({ y }) => y))
+  const maxRadiusX = freeRadiusX / Math.max(...unitCircle.map(({ x }) => x))
+  const radiusY = Math.min(freeHeight / unitHeight, ELLIPSE_STRETCH.maxVertical * maxRadiusX)
   const stretch = count === 3 ? 1 : ELLIPSE_STRETCH.horizontal
   const wantedEm = count > 5 ? RADIUS_X_EM.perServer * count : RADIUS_X_EM.upToFive
-  const rx = Math.min(maxRadiusX, Math.max(stretch * ry, wantedEm * em))
-  const cy = top + (freeHeight - span * ry) / 2 + ry
-  return ring.map(({ x, y }) => ({ x: width / 2 + rx * x, y: cy + ry * y }))
+  const radiusX = Math.min(maxRadiusX, Math.max(stretch * radiusY, wantedEm * em))
+  const centerY = top + (freeHeight - unitHeight * radiusY) / 2 + radiusY
+  return unitCircle.map(({ x, y }) => ({ x: width / 2 + radiusX * x, y: centerY + radiusY * y }))
 }
 
-/** A lone server faces its client across the pane. These are their places along it, from 0 to 1. */
-const [LONE_CLIENT_PLACE, LONE_SERVER_PLACE] = [0.22, 0.7]
+/** A lone server faces its client across the pane. These are their places along its longer axis, from 0 to 1. */
+const LONE_CLIENT_PLACE = 0.22
+const LONE_SERVER_PLACE = 0.7
 
 const placeOnLongAxis = ({ width, height }: Size, place: number): Point =>
   width > height ? { x: place * width, y: height / 2 } : { x: width / 2, y: place * height }
@@ -233,7 +262,7 @@ const getShortestLink = (servers: readonly Point[]): number =>
 /** The area above which a ring is roomy, in square ems. */
 const ROOMY_AREA = 1400
 
-/** Whether the ring is large enough, for its text, to show several exchanges at once. */
+/** Whether the ring is large enough, for its text, to show more message labels and decisions at once. */
 export const isRoomy = ({ width, height, fontSize }: RingLayout): boolean =>
   width * height > ROOMY_AREA * fontSize ** 2
 
@@ -243,46 +272,53 @@ export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, heig
 /** The margin around a client: at most, and as a fraction of the pane's height. */
 const CLIENT_MARGIN = { maxPx: 12, ratio: 0.02 } as const
 
-/** The sizes of a client's box with a status, in ems. */
+/** The sizes of a client's box that also holds a line of status, in ems. */
 export const CLIENT_EM = { wide: 10, narrow: 8, height: 3.3 } as const
 
-/** The room between a client and a server, and what a client with a status needs in addition. */
+/** The space between a client and a server, and what a client with a status needs in addition. */
 const CLIENT_CLEARANCE = { radii: 0.4, statusEm: 2 } as const
 
 /**
- * Puts C1 in the top left corner and C2 in a bottom one, because the top right belongs to the status chips. A box has
- * room for a status unless a server is in the way.
+ * Puts C1 in the top left corner and C2 in a bottom one, because the top right belongs to the status chips. Each gets
+ * the largest box that is clear of the servers, or else the smallest.
  */
 function placeClients(servers: readonly Point[], radius: number, em: number, pane: Size): CenteredBox[] {
   const margin = Math.min(CLIENT_MARGIN.maxPx, CLIENT_MARGIN.ratio * pane.height)
+  const smallSize = getSmallClientSize(em)
   const sizes = [
-    ...[CLIENT_EM.wide, CLIENT_EM.narrow].map((width) => ({
-      width: width * em,
-      height: CLIENT_EM.height * em,
-    })),
-    getSmallClientSize(em),
+    { width: CLIENT_EM.wide * em, height: CLIENT_EM.height * em },
+    { width: CLIENT_EM.narrow * em, height: CLIENT_EM.height * em },
+    smallSize,
   ]
-  const inCorner = (size: Size, right: number, down: number): CenteredBox => ({
+  const inCorner = (size: Size, corner: Point): CenteredBox => ({
     ...size,
-    x: lerp(margin + size.width / 2, pane.width - margin - size.width / 2, right),
-    y: lerp(margin + size.height / 2, pane.height - margin - size.height / 2, down),
+    x: lerp(margin + size.width / 2, pane.width - margin - size.width / 2, corner.x),
+    y: lerp(margin + size.height / 2, pane.height - margin - size.height / 2, corner.y),
   })
-  const hasRoom = (client: CenteredBox) => {
+  const isClearOfServers = (client: CenteredBox) => {
     const box = boxAround(client, client)
-    const clearance = (at: Point) =>
-      Math.min(distanceToBox(at, box) - radius, distanceToBox({ ...at, y: getCrownBox(at, radius).y }, box))
-    return servers.every(
-      (at) =>
-        clearance(at) >
-        CLIENT_CLEARANCE.radii * radius + (client.height > 2 * em ? CLIENT_CLEARANCE.statusEm * em : 0),
-    )
+    const hasStatus = client.height > smallSize.height
+    const clearance = CLIENT_CLEARANCE.radii * radius + (hasStatus ? CLIENT_CLEARANCE.statusEm * em : 0)
+    return servers.every((center) => {
+      const crownTop = { x: center.x, y: getCrownBox(center, radius).y }
+      return distanceToBox(center, box) - radius > clearance && distanceToBox(crownTop, box) > clearance
+    })
   }
-  const first = sizes.map((size) =>
-    servers.length === 1 ? { ...size, ...placeOnLongAxis(pane, LONE_CLIENT_PLACE) } : inCorner(size, 0, 0),
+  const boxesForC1 = sizes.map((size) =>
+    servers.length === 1
+      ? { ...size, ...placeOnLongAxis(pane, LONE_CLIENT_PLACE) }
+      : inCorner(size, TOP_LEFT),
   )
-  const second = sizes.flatMap((size) => [inCorner(size, 0, 1), inCorner(size, 1, 1)])
-  return [first, second].map((boxes) => boxes.find(hasRoom) ?? (boxes.at(-1) as CenteredBox))
+  const boxesForC2 = sizes.flatMap((size) => [inCorner(size, BOTTOM_LEFT), inCorner(size, BOTTOM_RIGHT)])
+  return [boxesForC1, boxesForC2].map(
+    (boxes) => boxes.find(isClearOfServers) ?? (boxes.at(-1) as CenteredBox),
+  )
 }
+
+/** Corners of the pane, as fractions of its width and height. */
+const TOP_LEFT = { x: 0, y: 0 }
+const BOTTOM_LEFT = { x: 0, y: 1 }
+const BOTTOM_RIGHT = { x: 1, y: 1 }
 
 /**
  * Interpolates from layout `a` (`fraction` 0) to `b` (1). Servers that exist only in `b` start at their final
@@ -301,9 +337,12 @@ export function interpolateRingLayout(a: RingLayout, b: RingLayout, fraction: nu
 export const formatSvgTransform = (point: Point, scale = 1): string =>
   `translate(${formatPoint(point)})${scale === 1 ? '' : ` scale(${scale})`}`
 
-/** Returns the box of the client with the given address (11 and up), or `undefined` for a server's address. */
+/** The network address of C1. A server's address is its ID, which is lower. */
+const FIRST_CLIENT_ADDRESS = 11
+
+/** Returns the box of the client with the given address, or `undefined` for a server's address. */
 export const getClientBox = (layout: RingLayout, address: number): CenteredBox | undefined =>
-  layout.clients[address - 11]
+  layout.clients[address - FIRST_CLIENT_ADDRESS]
 
 /** Returns the center of a server or client, or the ring's center for an unknown address. */
 export const getNodePosition = (layout: RingLayout, address: number): Point =>
@@ -319,8 +358,8 @@ export const areSeparated = (layout: RingLayout, a: number, b: number): boolean 
   findSideOf(layout, a) !== findSideOf(layout, b)
 
 /**
- * Returns the servers, lower ID first, whose link passes nearest to a point, or `null` if no link is within
- * `hitRadius` CSS pixels. A link between the sides of a partition is not drawn, and is found only in the gap between them.
+ * Returns the servers, lower ID first, whose link passes nearest to a point, or `null` if no link is within `hitRadius`
+ * CSS pixels. A link between the sides of a partition is not drawn, and is found only in the gap between them.
  */
 export function findLinkAtPoint(
   layout: RingLayout,
@@ -330,17 +369,18 @@ export function findLinkAtPoint(
   const { servers, sides } = layout
   const isOnSide = sides.some(({ box }) => distanceToBox({ x, y }, box) === 0)
   let minDistance = hitRadius
-  let found: readonly [ServerId, ServerId] | null = null
+  let nearest: readonly [ServerId, ServerId] | null = null
   for (const [i, a] of servers.entries()) {
     for (const [j, b] of servers.entries()) {
       if (j <= i || (isOnSide && areSeparated(layout, i + 1, j + 1))) continue
       const length = distanceBetween(a, b)
+      // `along` is where the point projects onto the link, from 0 at `a` to 1 at `b`. `distance` is at a right angle.
       const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / (length * length)
       const distance = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length
       if (along < 0 || along > 1 || distance >= minDistance) continue
       minDistance = distance
-      found = [serverId(i + 1), serverId(j + 1)]
+      nearest = [serverId(i + 1), serverId(j + 1)]
     }
   }
-  return found
+  return nearest
 }

@@ -1,4 +1,8 @@
-// Where a label can go beside a server or client. The answers depend only on the layout, so a label stays put.
+// Finds the *spots* beside a node (a server or a client) where a label can go in the diagram of the cluster. It tries
+// boxes all around the node, drops those that cover a server, and ranks the others by a cost. The ranking depends only
+// on the layout, so a label stays put during playback.
+//
+// Each server has a *home*: the box reserved for its status, which is the label that shows its role or its vote.
 
 import type { Point, Size } from '../../scene/geometry.ts'
 import {
@@ -33,14 +37,17 @@ export interface Spot {
 }
 
 /**
- * A server's `status` has a fixed home beside it. So has its `tally`, which leaves it rather than lie across the
- * links on which its answers arrive. A `note` comes and goes, and stays out of every home.
+ * What a label is for, which decides how its spots are ranked:
+ * - `status`: a server's role or vote. It stays close to the server's home.
+ * - `tally`: a count, such as of votes. It stays close to the home too, unless it would lie across the server's links,
+ * on which the replies arrive.
+ * - `note`: a temporary label. It stays out of every home.
  */
 export type SpotPurpose = 'status' | 'tally' | 'note'
 
 const getSpotCache = memoizeByObject((_: RingLayout) => new Map<string, readonly Spot[]>())
 
-/** Lists the boxes of a given size beside a node that are on the ring and cover no server or site name, best first. */
+/** Lists the boxes of a given size beside a node that are in the pane and cover no server or site name, best first. */
 export function listSpots(
   layout: RingLayout,
   node: number,
@@ -54,7 +61,7 @@ export function listSpots(
   return spots
 }
 
-/** What it costs a tally to lie across a link of its server. This outweighs shortening it. */
+/** What it costs a tally to lie across a link of its server. This outweighs the cost of using a shorter label. */
 const TALLY_CROSSING_COST = 10
 
 /** What it costs to cover a reserved box, and to be one radius away from the label's home or from its node. */
@@ -64,25 +71,23 @@ function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPu
   const homes = getStatusHomes(layout)
   const home = purpose === 'note' ? undefined : homes[node - 1]
 
-  const others = [...homes.filter((other) => other !== home), getChipCorner(layout)]
+  const reserved = [...homes.filter((box) => box !== home), getChipCorner(layout)]
   const center = getNodePosition(layout, node)
-  const ownLinks =
+  const linksToAvoid =
     purpose === 'tally'
       ? layout.servers.flatMap((b, i) => (areSeparated(layout, node, i + 1) ? [] : { a: center, b }))
       : []
+  const getPositionCost = ({ box, gap, cost }: Spot) => {
+    if (home === undefined) return cost
+    const distanceFromHome = distanceBetween(centerOf(box), centerOf(home))
+    return (RANKING_COST.fromHome * distanceFromHome + RANKING_COST.fromNode * gap) / layout.radius
+  }
   return listFreeSpots(layout, node, size)
-    .map(({ box, gap, cost }) => ({
-      box,
-      gap,
-      cost:
-        RANKING_COST.covering * sumCoveredShares(box, others) +
-        TALLY_CROSSING_COST * countCrossings(ownLinks, box) +
-        (home === undefined
-          ? cost
-          : (RANKING_COST.fromHome * distanceBetween(centerOf(box), centerOf(home)) +
-              RANKING_COST.fromNode * gap) /
-            layout.radius),
-    }))
+    .map((spot) => {
+      const coveringCost = RANKING_COST.covering * sumCoveredShares(spot.box, reserved)
+      const crossingCost = TALLY_CROSSING_COST * countCrossings(linksToAvoid, spot.box)
+      return { ...spot, cost: coveringCost + crossingCost + getPositionCost(spot) }
+    })
     .sort((a, b) => a.cost - b.cost)
 }
 
@@ -92,13 +97,16 @@ const HOME_EM = { width: 6.4, height: 1.6 } as const
 /** What it costs a home to be one radius away from the place below its server, and to cover another home. */
 const HOME_COST = { fromBelow: 0.5, covering: 9 } as const
 
-/** Returns the box that each server's status normally takes: below it, unless messages pass there. */
+/** The ideal center of a home, relative to the center of its server. */
+const IDEAL_HOME_OFFSET = { rightPx: 1, downRadii: 1.5 } as const
+
+/** Returns each server's home, indexed by ID − 1. It is below the server, unless messages pass there. */
 export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box[] => {
   const { servers, fontSize, radius } = layout
   const size = { width: HOME_EM.width * fontSize, height: HOME_EM.height * fontSize }
   const homes: Box[] = []
   for (const [i, at] of servers.entries()) {
-    const below = { x: at.x + 1, y: at.y + 1.5 * radius }
+    const below = { x: at.x + IDEAL_HOME_OFFSET.rightPx, y: at.y + IDEAL_HOME_OFFSET.downRadii * radius }
     let best: Box | undefined
     let lowestCost = Infinity
     for (const { box, cost } of listFreeSpots(layout, i + 1, size)) {
@@ -118,7 +126,7 @@ export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box
 /** The space that is reserved for the status chips, in ems. */
 const CHIP_CORNER_EM = { width: 11, height: 3 } as const
 
-/** The status chips appear in the top right corner. */
+/** Returns the top right corner of the pane, which is reserved for the status chips (badges such as "Safe"). */
 export const getChipCorner = ({ width, fontSize }: RingLayout): Box => ({
   x: width - CHIP_CORNER_EM.width * fontSize,
   y: 0,
@@ -135,7 +143,7 @@ export const getSideLabelCenter = ({ box }: SideRegion): Point => ({
   y: box.y + box.height,
 })
 
-/** Returns the room that other labels should leave to the labels of a partition's sides. */
+/** Returns the boxes that other labels should leave to the labels of a partition's sides. */
 export const listSideLabelRooms = ({ sides, fontSize }: RingLayout): Box[] =>
   sides.map((side) =>
     boxAround(getSideLabelCenter(side), {
@@ -144,12 +152,16 @@ export const listSideLabelRooms = ({ sides, fontSize }: RingLayout): Box[] =>
     }),
   )
 
+/** Spots are tried in 32 evenly spaced directions from a node, at each of the gaps in `GAPS_EM`. */
 const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map((angle) => ({
   x: Math.sin(angle),
   y: Math.cos(angle),
 }))
 const GAPS_EM = [0.3, 1.7]
+/** What it costs a spot to be far from its node, to be about as near to another server, and to be near a link. */
 const SPOT_COST = { perEmOfGap: 0.5, ifAmbiguous: 3, perCrossing: 0.8 } as const
+/** A spot is ambiguous unless it is at least this much nearer to its own node than to every other server. */
+const AMBIGUITY_MARGIN_PX = 4
 /** How far a message reaches to each side of its link. */
 const MESSAGE_REACH_EM = 1.2
 
@@ -160,7 +172,7 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
   const links = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b })))
   const bounds = getLabelBounds(layout, node)
   if (size.width > bounds.width || size.height > bounds.height) return []
-  const others = servers.filter((_, i) => i + 1 !== node)
+  const otherServers = servers.filter((_, i) => i + 1 !== node)
   const spots: Spot[] = []
   for (const gapEm of GAPS_EM)
     for (const direction of DIRECTIONS) {
@@ -169,7 +181,9 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
       if (gap <= 0 || !isClearOfLayout(layout, box) || crowns.some((crown) => boxesOverlap(box, crown)))
         continue
       // A label that is nearer to another server would be misread as that server's.
-      const isAmbiguous = others.some((at) => distanceToBox(at, box) - getOuterRadius(radius) < gap + 4)
+      const isAmbiguous = otherServers.some(
+        (at) => distanceToBox(at, box) - getOuterRadius(radius) < gap + AMBIGUITY_MARGIN_PX,
+      )
       // A link that only passes close enough for its messages to touch the box counts half.
       const crossings =
         countCrossings(links, box) + countCrossings(links, inflate(box, MESSAGE_REACH_EM * fontSize))
@@ -182,22 +196,27 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
   return spots
 }
 
+const GAP_TOLERANCE_PX = 0.5
+
 /** Moves a box away from a node's center until it is `gap` CSS pixels from the node. */
 function moveOut(layout: RingLayout, node: number, size: Size, direction: Point, gap: number): Box {
   const center = getNodePosition(layout, node)
   const { width, height } = size
   let distance = Math.min(width, height) / 2
-  // Moving by the missing gap never overshoots.
-  for (let missing = Infinity; missing > 0.5; distance += missing)
-    missing = gap - distanceToNode(layout, node, boxAround(moveBy(center, direction, distance), size))
+  // Moving by the gap that is still missing never overshoots, so repeating that converges.
+  for (let missingGap = Infinity; missingGap > GAP_TOLERANCE_PX; distance += missingGap)
+    missingGap = gap - distanceToNode(layout, node, boxAround(moveBy(center, direction, distance), size))
   return boxAround(moveBy(center, direction, distance), size)
 }
+
+/** The margin between labels and the edge of their area. With sites, it clears the outline that runs along the edge. */
+const EDGE_MARGIN = { withSitesPx: 9, minPx: 3, em: 0.3 } as const
 
 /** Returns the area that a node's labels must stay in: the pane, or the node's side of a partition. */
 function getLabelBounds(layout: RingLayout, node: number): Box {
   const { width, height, sites, fontSize } = layout
-  // The outline of a site runs just inside the edge.
-  const margin = sites.length > 0 ? 9 : Math.max(3, 0.3 * fontSize)
+  const margin =
+    sites.length > 0 ? EDGE_MARGIN.withSitesPx : Math.max(EDGE_MARGIN.minPx, EDGE_MARGIN.em * fontSize)
   return inflate(findSideOf(layout, node)?.bounds ?? { x: 0, y: 0, width, height }, -margin)
 }
 
@@ -214,11 +233,12 @@ export function distanceToNode(layout: RingLayout, node: number, box: Box): numb
   const client = getClientBox(layout, node)
   if (client === undefined)
     return distanceToBox(getNodePosition(layout, node), box) - getOuterRadius(layout.radius)
+  // The distance between two boxes is the distance from the center of one to a box as large as both together.
   const grown = { width: box.width + client.width, height: box.height + client.height }
   return distanceToBox(client, boxAround(centerOf(box), grown))
 }
 
-/** Whether a box is on the ring, and covers no server and no label of a site. */
+/** Whether a box is inside the pane, and covers no server and no name or latency of a site (a data center). */
 export function isClearOfLayout(layout: RingLayout, box: Box): boolean {
   const { servers, sites, latencyLabels, width, height } = layout
   const radius = getOuterRadius(layout.radius)
@@ -241,7 +261,8 @@ export function countCrossings(segments: readonly { a: Point; b: Point }[], box:
   for (const { a, b } of segments) {
     const dx = b.x - a.x
     const dy = b.y - a.y
-    // They cross unless they are apart along the x axis, the y axis or the segment's normal.
+    // By the separating axis theorem, they cross unless they are apart along the x axis, the y axis or the segment's
+    // normal. Each line tests one of those axes, with both sides doubled.
     if (
       Math.abs(a.x + b.x - 2 * x) < width + Math.abs(dx) &&
       Math.abs(a.y + b.y - 2 * y) < height + Math.abs(dy) &&
@@ -255,7 +276,10 @@ export function countCrossings(segments: readonly { a: Point; b: Point }[], box:
 /** What an overlap counts for: at least, and in addition if it is complete. */
 const OVERLAP_SHARE = { min: 0.3, byArea: 0.7 } as const
 
-/** Adds up how much a box and each of the others cover of the smaller one, from 0 to 1. Any overlap counts for some. */
+/**
+ * Returns how badly a box overlaps the others. Each overlap adds between `OVERLAP_SHARE.min` and 1, depending on the
+ * share of the smaller box that is covered.
+ */
 function sumCoveredShares(box: Box, others: readonly Box[]): number {
   let sum = 0
   for (const other of others) {

@@ -1,6 +1,11 @@
-// Lays out a cluster with sites or placed clients. The servers stay on a ring, so that no two links overlap. Each
-// site takes one arc of the ring, and its outline is the sector of the ring's pane around that arc. In a partition,
-// each side is such a ring.
+// Lays out the diagram of a cluster, with its partition, its sites (data centers) and its clients:
+//
+// 1. The servers go on a ring, so that no two links overlap, in the order of their sites. Each position on the ring is
+//    a *slot*. In a partition, each side is a ring of its own.
+// 2. Each site takes one arc of its ring. Its outline is the sector of the pane around that arc, like a slice of a pie.
+// 3. The names of the sites, the latencies between them and the clients go in the space that is left.
+//
+// A client may have a *place*: a site that it is at, or a server that it is next to.
 
 import { greatest, range, sum } from 'd3-array'
 import { formatSiteLatency } from '#content/narration/sites.ts'
@@ -10,7 +15,7 @@ import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import { CLIENT_IDS, type ClientPlace, type Site, type Topology } from '#core/simulation/model/topology.ts'
 import { estimateTextWidthEm } from '../../../components/text-width.ts'
-import type { Point } from '../../scene/geometry.ts'
+import type { Point, Size } from '../../scene/geometry.ts'
 import { type Box, centerOf, directionTo, distanceBetween, moveBy } from '../../scene/geometry.ts'
 import { type Bounds, FreeSpace } from './free-space.ts'
 import { type CenteredBox, getCrownBox, getOuterRadius, MIN_FONT_SIZE_PX } from './glyph-metrics.ts'
@@ -20,17 +25,18 @@ import {
   computeRingLayout,
   findSideOf,
   getSmallClientSize,
-  type LayoutLabel,
   type PaneSize,
   type RingLayout,
   type SiteRegion,
 } from './ring-layout.ts'
 import { getChipCorner, getStatusHomes, listSideLabelRooms } from './spots.ts'
 
-/** The parts of a frame that determine where things are on the ring. */
+/** The parts of the cluster's state that determine where things are on the ring. */
 export interface RingContents {
+  /** The number of servers. */
   readonly servers: number
   readonly topology: Topology
+  /** The servers on each side of a partition. Absent or empty if there is none. */
   readonly sides?: Sides
 }
 
@@ -50,8 +56,9 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
   const places = CLIENT_IDS.map((id) => topology.clients[id]).map((place) =>
     place && reachesSeveralSides(place, contents) ? undefined : place,
   )
-  const docked = layout.clients.filter((_, i) => places[i] === undefined)
-  const space = new FreeSpace(bounds, [...listOccupiedBoxes(layout), ...docked])
+  // A client without a place keeps the box that it already has.
+  const unplacedClients = layout.clients.filter((_, i) => places[i] === undefined)
+  const space = new FreeSpace(bounds, [...listOccupiedBoxes(layout), ...unplacedClients])
   const parts = hasSites ? rings.map((ring) => layOutSites(topology, ring, space, pane.minFontSize)) : []
   const sites = parts.flatMap((part) => part.sites)
   const latencyLabels = parts.flatMap((part) => part.latencyLabels)
@@ -63,15 +70,19 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
   return { ...layout, sites, latencyLabels, clients, clientPlaces }
 }
 
-/** Whether a client is on no one side of a partition, as at a site that the partition divides. It then stands at the wall. */
+/**
+ * Whether a client is on no one side of a partition, as at a site that the partition divides. Such a client is drawn at
+ * the wall between the sides.
+ */
 function reachesSeveralSides(place: ClientPlace, { topology, sides = [] }: RingContents): boolean {
   if (place.kind === 'server' || sides.length === 0) return false
   const { servers = [] } = topology.sites.find(({ name }) => name === place.site) ?? {}
+  // A site without servers counts as reaching every side, unless some site has been disconnected.
   if (servers.length === 0) return topology.disconnected.length === 0
   return sides.filter((side) => side.some((id) => servers.includes(id))).length > 1
 }
 
-/** Finds room for a client in its site, or next to its server, and so on their side of any partition. */
+/** Finds space for a client in its site, or next to its server, and so on their side of any partition. */
 function placeClient(place: ClientPlace, layout: RingLayout, space: FreeSpace): CenteredBox {
   const server = place.kind === 'server' ? place.server : undefined
   const site = layout.sites.find(({ name, servers }) =>
@@ -81,7 +92,7 @@ function placeClient(place: ClientPlace, layout: RingLayout, space: FreeSpace): 
   const neighbor = server && layout.servers[server - 1]
   const center = centroidOf(layout.servers)
   const anchor = neighbor ?? site?.label ?? center
-  // Leave room for messages between the client and its server, and stay out of the links inside the ring.
+  // Leave space for messages between the client and its server, and stay out of the links inside the ring.
   const gap = neighbor === undefined ? 0 : layout.radius + CLIENT_GAP_EM * layout.fontSize
   const cost = (at: Point) =>
     Math.abs(distanceBetween(at, anchor) - gap) - OUTWARD_WEIGHT.client * distanceBetween(at, center)
@@ -91,12 +102,12 @@ function placeClient(place: ClientPlace, layout: RingLayout, space: FreeSpace): 
 
 /** A ring that is to be divided among sites: the whole cluster's, or that of one side of a partition. */
 interface SiteRing {
-  /** Each lists only its servers on this ring. */
+  /** Each site lists only those of its servers that are on this ring. */
   readonly sites: readonly Site[]
   /** The centers of the servers and of the gaps for empty sites, clockwise. */
   readonly slots: readonly Point[]
   readonly bounds: Bounds
-  /** Whether to label the borders between its sites with their latencies. A side of a partition has no room for that. */
+  /** Whether to label the borders between its sites with their latencies. A side of a partition is too small. */
   readonly labelsBorders: boolean
 }
 
@@ -107,16 +118,19 @@ interface ServerLayout {
   readonly bounds: Bounds
 }
 
-/** Lists the IDs for `RingLayout.ring`. */
+/** Takes the place of a server ID in the slot of a site that has no servers. */
+const EMPTY_SLOT = 0
+
+/** Lists the server ID in each slot, clockwise. */
 const listRingIds = (sites: readonly Site[]): number[] =>
-  sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [0]))
+  sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [EMPTY_SLOT]))
 
 /** Gives each side of a partition its own ring. Sites without servers go with the largest side that is still connected. */
 function splitRing(whole: RingLayout, { topology, sides = [] }: RingContents, pane: PaneSize): ServerLayout {
-  const cutOff = topology.sites
+  const disconnectedServers = topology.sites
     .filter(({ name }) => topology.disconnected.includes(name))
     .flatMap(({ servers }) => servers)
-  const mainSide = greatest(sides, (side) => side.filter((id) => !cutOff.includes(id)).length)
+  const mainSide = greatest(sides, (side) => side.filter((id) => !disconnectedServers.includes(id)).length)
   const listSitesOn = (side: readonly ServerId[]) =>
     topology.sites.flatMap((site) => {
       const servers = site.servers.filter((id) => side.includes(id))
@@ -144,6 +158,13 @@ const toBounds = ({ x, y, width, height }: Box): Bounds => ({
   bottom: y + height,
 })
 
+/** The space beside a client in the gutter, which is a strip along the pane's left edge. */
+const GUTTER_PADDING_PX = { left: 4, total: 6 } as const
+/** How far the sites reach to the left and right of the outermost servers. */
+const SITE_REACH_EM = 12
+/** The least distance from the sites to the gutter and to the pane's left and right edges. */
+const SITE_MARGIN_PX = 2
+
 /**
  * Puts the servers on the ring in the order of their sites. A site without servers gets one empty slot. Clients
  * without a place go in a gutter, outside all sites.
@@ -154,20 +175,24 @@ function layOutServers({ servers: count, topology }: RingContents, pane: PaneSiz
   const ring = hasSites ? listRingIds(topology.sites) : ids
   const client = getSmallClientSize(computeRingLayout(ring.length, pane).fontSize)
   const hasGutter = hasSites && CLIENT_IDS.some((id) => topology.clients[id] === undefined)
-  const gutter = hasGutter ? client.width + 6 : 0
+  const gutter = hasGutter ? client.width + GUTTER_PADDING_PX.total : 0
   const plain = computeRingLayout(ring.length, { ...pane, width: pane.width - gutter })
   const slots = plain.servers.map(({ x, y }) => ({ x: x + gutter, y }))
   const servers = ids.map((id) => cornerAt(slots, ring.indexOf(id)))
   const xs = slots.map(({ x }) => x)
-  const margin = plain.radius + 12 * plain.fontSize
+  const margin = plain.radius + SITE_REACH_EM * plain.fontSize
   const bounds: Bounds = {
-    left: Math.max(gutter + 2, Math.min(...xs) - margin),
-    right: Math.min(pane.width - 2, Math.max(...xs) + margin),
+    left: Math.max(gutter + SITE_MARGIN_PX, Math.min(...xs) - margin),
+    right: Math.min(pane.width - SITE_MARGIN_PX, Math.max(...xs) + margin),
     top: 0,
     bottom: pane.height,
   }
   const clients = hasGutter
-    ? [client.height, pane.height - client.height].map((y) => ({ ...client, x: 4 + client.width / 2, y }))
+    ? [client.height, pane.height - client.height].map((y) => ({
+        ...client,
+        x: GUTTER_PADDING_PX.left + client.width / 2,
+        y,
+      }))
     : plain.clients
   return {
     layout: { ...plain, width: pane.width, servers, ring, clients },
@@ -176,7 +201,7 @@ function layOutServers({ servers: count, topology }: RingContents, pane: PaneSiz
   }
 }
 
-/** Returns the boxes of the servers, their crowns and statuses, the labels of the sides, and the status chips. */
+/** Returns the boxes reserved for the servers, their crowns and labels, the sides' labels, and the status badges. */
 function listOccupiedBoxes(layout: RingLayout): CenteredBox[] {
   const { servers, radius } = layout
   const diameter = 2 * getOuterRadius(radius)
@@ -194,82 +219,109 @@ function listOccupiedBoxes(layout: RingLayout): CenteredBox[] {
 
 /** Half the width of the gap between two sites, in CSS pixels. */
 const SITE_GAP_PX = 4
-const LABEL_FONT_SIZE_PX = 12
-/** What it costs a site's name to reach one pixel out of its side of a partition. Covering anything else costs less. */
-const OVERHANG_COST = 500
 
+/** Divides one ring among its sites, and reserves space for their names and for the latencies between them. */
 function layOutSites(
-  { sites: allSites, latencies, disconnected }: Topology,
-  { sites, slots, bounds, labelsBorders }: SiteRing,
+  topology: Topology,
+  ring: SiteRing,
   space: FreeSpace,
   minFontSize: number,
 ): Pick<RingLayout, 'sites' | 'latencyLabels'> {
+  const { sites, slots, bounds } = ring
   const fontSize = Math.max(LABEL_FONT_SIZE_PX, minFontSize)
-  const measure = (text: string) => ({
-    width: (estimateTextWidthEm(text, 0.58) + 1.2) * fontSize,
-    height: Math.max(24, 1.5 * fontSize),
-  })
-  const indexOf = (i: number) => allSites.findIndex(({ name }) => name === sites[i]?.name)
-  const formatLatency = (from: number, to: number) =>
-    formatSiteLatency(latencies[indexOf(from)]?.[indexOf(to)] ?? 0)
   const center = centroidOf(slots)
-  const sizes = sites.map(({ servers }) => Math.max(1, servers.length))
-  const firstSlots = sizes.map((_, i) => sum(sizes.slice(0, i)))
+  const slotCounts = sites.map(({ servers }) => Math.max(1, servers.length))
+  const countSlotsBefore = (siteIndex: number) => sum(slotCounts.slice(0, siteIndex))
   // Each site's border with the site before it.
-  const borders = firstSlots.map((first) =>
-    findBorder(cornerAt(slots, first - 1), cornerAt(slots, first), bounds),
-  )
-  const hasRoom =
-    minFontSize === MIN_FONT_SIZE_PX && bounds.right - bounds.left >= (slots.length > 5 ? 640 : 440)
-  const regions = sites.map(({ name, servers }, i): SiteRegion => {
+  const borders = sites.map((_, i) => {
+    const firstSlot = countSlotsBefore(i)
+    return findBorder(cornerAt(slots, firstSlot - 1), cornerAt(slots, firstSlot), bounds)
+  })
+  const showsInnerLatency = hasSpaceForInnerLatency(ring, minFontSize)
+
+  const regions = sites.map((site, i): SiteRegion => {
+    const { name, servers } = site
     const [from, to] = [borders[i], borders[(i + 1) % sites.length]] as [Border, Border]
-    const corners =
-      from === to
-        ? listCorners(bounds)
-        : [
-            center,
-            from.inner,
-            from.outer,
-            ...listCornersBetween(from.outer, to.outer, bounds),
-            to.outer,
-            to.inner,
-          ]
+    const corners = sites.length === 1 ? listCorners(bounds) : listSectorCorners(center, from, to, bounds)
     const outline = insetPolygon(corners, SITE_GAP_PX)
-    const own = slots.slice(firstSlots[i], (firstSlots[i] ?? 0) + (sizes[i] ?? 0))
     const title = translateStoredName(name)
-    const text = hasRoom && servers.length > 1 ? `${title} · ${formatLatency(i, i)}` : title
-    const halfWidth = measure(text).width / 2
-    const measureOverhang = ({ x }: Point) =>
-      Math.max(0, bounds.left - x + halfWidth, x + halfWidth - bounds.right)
+    const text =
+      showsInnerLatency && servers.length > 1 ? `${title} · ${formatLatency(topology, site, site)}` : title
+    const size = measureLabel(text, fontSize)
+    const siteCenter = centroidOf(slots.slice(countSlotsBefore(i), countSlotsBefore(i + 1)))
     // Prefer the outer corners, where a label covers no links.
     const cost = (at: Point) =>
-      OVERHANG_COST * measureOverhang(at) +
-      distanceBetween(at, centroidOf(own)) -
+      OVERHANG_COST * measureOverhang(at, size.width / 2, bounds) +
+      distanceBetween(at, siteCenter) -
       OUTWARD_WEIGHT.siteLabel * distanceBetween(at, center)
-    const label = { ...space.take(measure(text), space.grid, cost, outline), text, fontSize }
-    return { name, servers, isDisconnected: disconnected.includes(name), outline, label }
+    const label = { ...space.take(size, space.grid, cost, outline), text, fontSize }
+    return { name, servers, isDisconnected: topology.disconnected.includes(name), outline, label }
   })
-  if (!labelsBorders) return { sites: regions, latencyLabels: [] }
-  // Two sites share both borders, and need only one label.
-  const labeled = sites.length > 2 ? borders.map((border) => [border]) : sites.length === 2 ? [borders] : []
-  const latencyLabels = labeled.map((shared, i): LayoutLabel & { description: string } => {
-    const before = (i + sites.length - 1) % sites.length
-    const text = formatLatency(i, before)
-    const spots = shared.flatMap(({ inner, outer }) => [
+
+  const latencyLabels = ring.labelsBorders ? placeLatencyLabels(topology, ring, borders, space, fontSize) : []
+  return { sites: regions, latencyLabels }
+}
+
+/** The width that a ring needs before a site's name is followed by the latency within that site. */
+const INNER_LATENCY_MIN_WIDTH_PX = { upToFiveSlots: 440, moreSlots: 640 } as const
+
+/** Whether a ring is wide enough for those latencies. With enlarged text, as in present mode, it never is. */
+function hasSpaceForInnerLatency({ slots, bounds }: SiteRing, minFontSize: number): boolean {
+  const { upToFiveSlots, moreSlots } = INNER_LATENCY_MIN_WIDTH_PX
+  const minWidth = slots.length > 5 ? moreSlots : upToFiveSlots
+  return minFontSize === MIN_FONT_SIZE_PX && bounds.right - bounds.left >= minWidth
+}
+
+/** What it costs a site's name to reach one pixel out of its side of a partition. Covering anything else costs less. */
+const OVERHANG_COST = 500
+
+/** Returns how far a label that is centered on a point reaches beyond the left or right bound. */
+const measureOverhang = ({ x }: Point, halfWidth: number, { left, right }: Bounds): number =>
+  Math.max(0, left - x + halfWidth, x + halfWidth - right)
+
+/** Labels the border between each site and the one before it with the latency between the two. */
+function placeLatencyLabels(
+  topology: Topology,
+  { sites, slots }: SiteRing,
+  borders: readonly Border[],
+  space: FreeSpace,
+  fontSize: number,
+): RingLayout['latencyLabels'] {
+  if (sites.length < 2) return []
+  const center = centroidOf(slots)
+  // Two sites share both borders, and need only one label, which may go on either.
+  const bordersPerLabel = sites.length === 2 ? [borders] : borders.map((border) => [border])
+  return bordersPerLabel.map((sharedBorders, i) => {
+    const [site, previousSite] = [sites[i], sites.at(i - 1)] as [Site, Site]
+    const text = formatLatency(topology, site, previousSite)
+    const spots = sharedBorders.flatMap(({ inner, outer }) => [
       ...listPointsAlong(center, inner),
       ...listPointsAlong(inner, outer),
     ])
     const cost = (at: Point) =>
-      Math.min(...shared.map(({ inner, outer }) => distanceBetween(at, centroidOf([inner, outer]))))
+      Math.min(...sharedBorders.map(({ inner, outer }) => distanceBetween(at, centroidOf([inner, outer]))))
     const description = t('Latency between {site} and {other}: {latency}', {
-      site: translateStoredName(sites[i]?.name ?? ''),
-      other: translateStoredName(sites[before]?.name ?? ''),
+      site: translateStoredName(site.name),
+      other: translateStoredName(previousSite.name),
       latency: text,
     })
-    return { ...space.take(measure(text), spots, cost), text, fontSize, description }
+    return { ...space.take(measureLabel(text, fontSize), spots, cost), text, fontSize, description }
   })
-  return { sites: regions, latencyLabels }
 }
+
+function formatLatency({ sites, latencies }: Topology, from: Site, to: Site): string {
+  const indexOf = (site: Site) => sites.findIndex(({ name }) => name === site.name)
+  return formatSiteLatency(latencies[indexOf(from)]?.[indexOf(to)] ?? 0)
+}
+
+const LABEL_FONT_SIZE_PX = 12
+const LABEL_EM = { perLetter: 0.58, padding: 1.2, height: 1.5 } as const
+const MIN_LABEL_HEIGHT_PX = 24
+
+const measureLabel = (text: string, fontSize: number): Size => ({
+  width: (estimateTextWidthEm(text, LABEL_EM.perLetter) + LABEL_EM.padding) * fontSize,
+  height: Math.max(MIN_LABEL_HEIGHT_PX, LABEL_EM.height * fontSize),
+})
 
 /** The line between two sites. It runs from the ring's center through `inner` to `outer`, on the bounds. */
 interface Border {
@@ -282,6 +334,7 @@ function findBorder(a: Point, b: Point, { left, right, top, bottom }: Bounds): B
   const inner = centroidOf([a, b])
   const along = directionTo(a, b)
   const outward = { x: along.y, y: -along.x }
+  // The distance from `inner` to whichever bound the border meets first.
   const reach = Math.min(
     Math.abs(((outward.x > 0 ? right : left) - inner.x) / outward.x),
     Math.abs(((outward.y > 0 ? bottom : top) - inner.y) / outward.y),
@@ -296,6 +349,16 @@ const listCorners = ({ left, right, top, bottom }: Bounds): Point[] => [
   { x: left, y: bottom },
 ]
 
+/** Lists the corners of the sector that reaches clockwise from one border to another. */
+const listSectorCorners = (center: Point, from: Border, to: Border, bounds: Bounds): Point[] => [
+  center,
+  from.inner,
+  from.outer,
+  ...listCornersBetween(from.outer, to.outer, bounds),
+  to.outer,
+  to.inner,
+]
+
 /** Lists the corners that lie clockwise between two points on the bounds. */
 function listCornersBetween(from: Point, to: Point, bounds: Bounds): Point[] {
   const corners = listCorners(bounds)
@@ -305,9 +368,11 @@ function listCornersBetween(from: Point, to: Point, bounds: Bounds): Point[] {
   return corners.filter((corner) => turnTo(corner) < turnTo(to)).sort((a, b) => turnTo(a) - turnTo(b))
 }
 
+const POINT_SPACING_PX = 4
+
 const listPointsAlong = (from: Point, to: Point): Point[] =>
-  Array.from({ length: 1 + distanceBetween(from, to) / 4 }, (_, i) =>
-    moveBy(from, directionTo(from, to), 4 * i),
+  Array.from({ length: 1 + distanceBetween(from, to) / POINT_SPACING_PX }, (_, i) =>
+    moveBy(from, directionTo(from, to), POINT_SPACING_PX * i),
   )
 
 const centroidOf = (points: readonly Point[]): Point => ({
