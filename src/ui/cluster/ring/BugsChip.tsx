@@ -9,8 +9,9 @@ import { ChipWithDetails } from './ChipWithDetails.tsx'
 import './status-chips.css'
 
 /**
- * Counts the deliberate bugs, and names a single one if the ring has room. It is an alarm only
- * if Raft's safety depends on one of them.
+ * A badge in the corner of the cluster diagram that counts the bugs which were deliberately added to Raft, and opens
+ * their dialog. A single bug is also named, if the pane is wide enough. The badge looks like an alarm only if one of
+ * the bugs can violate safety.
  */
 export function BugsChip() {
   const bugs = useRunState(useShallow(selectActiveBugs))

@@ -9,7 +9,10 @@ interface ChipProps {
   readonly children: ReactNode
 }
 
-/** A chip that opens its details in a workbench. Other views have no place for them, so there it is plain text. */
+/**
+ * A chip: a small status badge. In a workbench (the simulator or the trace viewer), it is a button that opens its
+ * details. Other views have no place for the details, so there it is plain text.
+ */
 export function ChipWithDetails({ label, onClick, ...props }: ChipProps) {
   return useIsInWorkbench() ? (
     <button type="button" aria-label={label} title={label} onClick={onClick} {...props} />

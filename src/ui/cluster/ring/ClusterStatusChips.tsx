@@ -1,3 +1,6 @@
+// The *chips*: small badges in the top right corner of the cluster diagram, which report what the picture does not
+// show. A *frame* is the state of the cluster at the playhead, and is `null` while the run loads.
+
 import { Check, Pencil, X } from 'lucide-react'
 import type { ReactNode, Ref } from 'react'
 import { useShallow } from 'zustand/react/shallow'
@@ -28,6 +31,7 @@ export const SAFETY_PROPERTY_COUNT = 5
 
 interface Props {
   readonly isLesson: boolean
+  /** Whether this run is shown next to another for comparison. */
   readonly isSideBySide: boolean
   /** Replaces the chip that counts the safety properties. */
   readonly safetyChip?: ReactNode
@@ -35,9 +39,8 @@ interface Props {
 }
 
 /**
- * What the picture does not show, in the corner of the ring's pane: a violation, bugs, unsafe edits, stalled
- * disks and, outside lessons, an unreliable network and the required majority. "Safe"
- * appears only in the debugger and in comparisons.
+ * Shows a chip for each of these: a safety violation, deliberate bugs, unsafe edits, stalled disks and, outside
+ * lessons, an unreliable network and the required majority. "Safe" appears only in the debugger and in comparisons.
  */
 export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: Props) {
   const run = useRun()
@@ -49,7 +52,7 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
     ),
   )
   const showsSafe = useIsDebuggerOpen() || isSideBySide
-  // A lesson may be asking what is about to go wrong.
+  // Warnings are hidden during a lesson's question, because it may be asking what is about to go wrong.
   const isAsking = useLessonState(hasUnrevealedAnswer)
   const hidesWarnings = isAsking && isLesson
   const hasBug = useRunState(({ frame, scenario }) =>
@@ -60,14 +63,15 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   )
   const hasUnsafeEdit = useRunState(({ frame }) => frame?.safety.hasUnsafeEdit === true)
   const isUnreliable = useRunState(({ frame }) => findNetworkFaults(frame) !== null)
-  // A lesson describes its own network, until the presenter changes the run.
-  const isOwnRun = useIsLessonSuspended() || !isLesson
+  // A lesson's text describes the network, so the chip is needed there only once the presenter has edited the run.
+  const reportsNetwork = useIsLessonSuspended() || !isLesson
+  const hasSafetyChip = !hidesWarnings && !run.hasProgram && (showsSafe || isBroken)
   return (
     <div ref={ref} className="status-chips">
-      {safetyChip ?? (!hidesWarnings && !run.hasProgram && (showsSafe || isBroken) && <SafetyChip />)}
+      {safetyChip ?? (hasSafetyChip && <SafetyChip />)}
       {hasBug && !run.isRecorded && !hidesWarnings && <BugsChip />}
       {hasUnsafeEdit && !hidesWarnings && <UnsafeEditChip />}
-      {isUnreliable && isOwnRun && <NetworkChip />}
+      {isUnreliable && reportsNetwork && <NetworkChip />}
       {stalled.length > 0 && (
         <span className="chip unsafe stalled">
           {t('Disk stalled: {servers}', { servers: joinPhrases(...stalled.map(formatServerName)) })}
@@ -86,7 +90,7 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
 /** Adds word joiners, so that a line does not break inside "S1–S3". */
 const keepRangesWhole = (text: string): string => text.replaceAll('–', '–\u2060')
 
-/** Tells a screen reader what the picture shows at a glance: the highest term, the leaders and the cut links. */
+/** Describes for a screen reader what the picture shows: the highest term, the leaders and the cut links. */
 function ScreenReaderSummary() {
   const { term, leaders, cuts } = useRunState(
     useShallow(({ frame }) =>
@@ -120,7 +124,10 @@ function SafetyChip() {
   )
 }
 
-/** Stays from an edit that Raft does not tolerate onward, because the caption soon moves on. */
+/**
+ * Warns that the user has made an edit that Raft does not tolerate. The caption mentions such an edit only briefly, so
+ * this chip stays for the remainder of the run.
+ */
 const UnsafeEditChip = () => (
   <ChipWithDetails
     className="chip unsafe"
@@ -132,15 +139,20 @@ const UnsafeEditChip = () => (
   </ChipWithDetails>
 )
 
+/** Returns the `short` and the `full` text of the safety chip, and whether to show it as a failure. */
 function describeSafety(frame: Frame | null): { isBroken: boolean; short: string; full: string } {
   const held = frame?.safety.heldPropertyCount ?? SAFETY_PROPERTY_COUNT
   const violated = frame?.safety.violatedProperties.length ?? 0
   const counts = { held, total: SAFETY_PROPERTY_COUNT }
   const figure3 = t('{held} of {total} safety properties hold', counts)
   if (violated > 0) {
-    // Properties beyond Figure 3, such as linearizability.
-    const others = violated + held - SAFETY_PROPERTY_COUNT
-    const full = joinPhrases(figure3, others > 0 && t('{count} more violated', { count: others }))
+    // `violated` also counts properties beyond Figure 3, such as linearizability.
+    const violatedInFigure3 = SAFETY_PROPERTY_COUNT - held
+    const violatedBeyond = violated - violatedInFigure3
+    const full = joinPhrases(
+      figure3,
+      violatedBeyond > 0 && t('{count} more violated', { count: violatedBeyond }),
+    )
     return { isBroken: true, short: t('{count} violated', { count: violated }), full }
   }
   if (frame?.end != null) return { isBroken: true, short: t('Stopped'), full: t('The run cannot continue') }
@@ -153,16 +165,17 @@ function describeSafety(frame: Frame | null): { isBroken: boolean; short: string
   }
 }
 
-/** Returns the cluster's highest term and its leaders as text. A value that a trace omits is "?". */
+/** Returns the cluster's highest term and its leaders as text. A value that a recorded trace omits is "?". */
 export function describeLeadership(servers: Frame['servers']): { term: string; leaders: string } {
   const term = Math.max(...servers.map((server) => server.currentTerm))
   const isTermUnknown = servers.every(({ unknown }) => unknown?.includes('term'))
-  const mayHideLeader = servers.some(
+  const hasVoterWithUnknownRole = servers.some(
     ({ id, unknown, members }) => unknown?.includes('role') && members.voters.includes(id),
   )
   return {
     term: isTermUnknown ? '?' : `${displayTerm(term)}`,
-    leaders: mayHideLeader && listLeaders(servers).length === 0 ? '?' : formatLeaders(servers, term),
+    leaders:
+      hasVoterWithUnknownRole && listLeaders(servers).length === 0 ? '?' : formatLeaders(servers, term),
   }
 }
 
@@ -176,16 +189,19 @@ export function formatLeaders(servers: readonly ServerStatus[], term: number): s
   return texts.length === 0 ? t('none') : joinPhrases(...texts)
 }
 
-/** Summarizes the cuts: "6 links cut", "1 link cut one way", or "6 links cut, 1 one way". */
+/** Summarizes the cuts: "6 links cut", "1 link cut one way", or "6 links cut, 1 more cut one way". */
 function describeCuts({ cuts }: Frame): string {
-  const oneWay = cuts.filter(([from, to]) => !cuts.some(([a, b]) => a === to && b === from)).length
-  const both = (cuts.length - oneWay) / 2
+  // Each cut is one direction of a link, so a link that is cut both ways is listed twice.
+  const isCut = (sender: number, recipient: number) =>
+    cuts.some(([from, to]) => from === sender && to === recipient)
+  const oneWay = cuts.filter(([from, to]) => !isCut(to, from)).length
+  const bothWays = (cuts.length - oneWay) / 2
   if (oneWay === 0)
-    return both === 0 ? '' : t('{count, plural, one {# link} other {# links}} cut', { count: both })
-  return both === 0
+    return bothWays === 0 ? '' : t('{count, plural, one {# link} other {# links}} cut', { count: bothWays })
+  return bothWays === 0
     ? t('{count, plural, one {# link} other {# links}} cut one way', { count: oneWay })
     : t('{count, plural, one {# link} other {# links}} cut, {oneWay} more cut one way', {
-        count: both,
+        count: bothWays,
         oneWay,
       })
 }

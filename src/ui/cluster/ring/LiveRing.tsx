@@ -1,3 +1,8 @@
+// Connects the *ring*, which is the diagram of servers and messages, to the current run. In each animation frame, it
+// builds a *scene* (the shapes to draw) from the state of playback, and adds the user's selection and the highlights.
+// The *subject* is the servers, links and messages to emphasize, such as those that the caption describes. A *step* is
+// one page of a lesson.
+
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { MessageId } from '#core/simulation/model/script.ts'
@@ -57,31 +62,34 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
   const runSubject = useSubject()
-  const ownSubject = usePointedSubject() ?? runSubject
+  const emphasized = usePointedSubject() ?? runSubject
   // Side-by-side rings have no caption, so nothing is highlighted.
-  const subject = sideBySide === null ? ownSubject : NO_SUBJECT
-  const interaction = useRingInteraction(subject, isLesson, !isLesson && sideBySide?.isEditable !== false)
+  const subject = sideBySide === null ? emphasized : NO_SUBJECT
+  const canPickSites = !isLesson && sideBySide?.isEditable !== false
+  const interaction = useRingInteraction(subject, isLesson, canPickSites)
   const question = useCurrentStep()?.question
   const isAtStep = useIsAtStep()
   const isEdited = useRunState(({ undoable }) => undoable.length > 0)
   const isAtRest = useIsAtRest()
   const lessonState = useLessonState((state) => state)
   const selectedServers = selection?.kind === 'server' ? [selection.server] : []
-  const selected: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
+  const selectedMessages: MessageId[] = selection?.kind === 'message' ? [selection.message] : []
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
+  // In a "decide" question, the learner plays one server, which then counts as selected.
+  const learnersServer = question?.kind === 'decide' ? question.server : null
   const sceneOptions: RingOptions = {
     ...options,
     subject: {
       ...subject,
       servers: [...selectedServers, ...subject.servers],
-      messages: [...selected, ...subject.messages],
+      messages: [...selectedMessages, ...subject.messages],
     },
     isAtRest,
     isScriptedTimeout: (record) => isScriptedTimeout(lessonState, record),
     showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
     hidesMajority: isAnswerWithheld(lessonState),
     reducedMotion,
-    selected: selectedServers[0] ?? (question?.kind === 'decide' ? question.server : null),
+    selected: selectedServers[0] ?? learnersServer,
   }
   const draw = (scene: RingScene) => {
     const { layout } = scene
@@ -97,7 +105,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
     return (
       <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
         <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
-        <MessageOutlines messages={scene.messages} names={selected} className="message-selected" />
+        <MessageOutlines messages={scene.messages} names={selectedMessages} className="message-selected" />
         {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
         {sideBySide?.marks(scene)}
       </RingDrawing>
@@ -114,14 +122,17 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
 }
 
 interface AnimatedRingProps {
-  /** Whether servers glide to their sides even while paused. A lesson's step is drawn at once, because exports copy it. */
+  /**
+   * Whether servers glide to their sides of a partition even while playback is paused. At a lesson's step they do not,
+   * because exports copy that picture at once.
+   */
   readonly glides: boolean
   readonly options: RingOptions
   readonly sceneRef: Props['sceneRef']
   readonly draw: (scene: RingScene) => ReactNode
 }
 
-/** Renders in every animation frame. */
+/** The part of the ring that renders again in every animation frame. */
 function AnimatedRing({ glides, options, sceneRef, draw }: AnimatedRingProps) {
   const moment = usePlaybackMoment()
   const scene = useGlidingSides(moment && buildRingScene(moment, options), moment?.now, glides)
@@ -131,6 +142,8 @@ function AnimatedRing({ glides, options, sceneRef, draw }: AnimatedRingProps) {
   return scene && draw(scene)
 }
 
+/** The names of the groups into which the user sorts servers while setting up a partition. */
+const GROUP_LETTERS = 'ABC'
 const NO_SERVERS: readonly number[] = []
 
 /** Returns how the servers are marked, and what a click on one does. */
@@ -140,35 +153,41 @@ export function useRingInteraction(
   canPickSites: boolean,
 ): RingInteraction {
   const run = useRun()
-  const { count, selection, selectedSite, groups } = useRunState(
+  const { serverCount, selection, selectedSite, groups } = useRunState(
     useShallow((state) => ({
-      count: state.frame?.servers.length ?? 0,
+      serverCount: state.frame?.servers.length ?? 0,
       selection: state.selection,
       selectedSite: state.selection === null ? state.selectedSite : null,
       groups: state.draftPartition,
     })),
   )
-  const chosen = useLessonState((state) => (isServerChoiceQuestion(state) ? state.chosenAnswers : NO_SERVERS))
+  const answerServers = useLessonState((state) =>
+    isServerChoiceQuestion(state) ? state.chosenAnswers : NO_SERVERS,
+  )
   return useMemo(() => {
-    // The servers in the outcome of a goal get its labels, but they are too many to mark.
+    // Once a lesson's goal is reached, the subject names too many servers to highlight them.
     const highlighted: readonly number[] = subject.isOutcome ? [] : subject.servers
-    const others = highlighted.length === 0 ? 'plain' : 'dimmed'
+    const lookOfOthers = highlighted.length === 0 ? 'plain' : 'dimmed'
     return {
-      emphasis: Array.from({ length: count }, (_, i) => ({
-        isSelected: (selection?.kind === 'server' && selection.server === i + 1) || chosen.includes(i + 1),
-        highlight: highlighted.includes(i + 1) ? 'highlighted' : others,
-        group: groups[i] === undefined ? null : 'ABC'.charAt(groups[i]),
-      })),
+      emphasis: Array.from({ length: serverCount }, (_, i) => {
+        const id = i + 1
+        return {
+          isSelected: (selection?.kind === 'server' && selection.server === id) || answerServers.includes(id),
+          highlight: highlighted.includes(id) ? 'highlighted' : lookOfOthers,
+          group: groups[i] === undefined ? null : GROUP_LETTERS.charAt(groups[i]),
+        }
+      }),
       selectedSite,
-      onPickServer: (id) =>
-        (isLesson && getOpenGoal(getLessonStore(run).getState()) === null) ||
-        (isAwaitingServerAnswer(run) && !isPickingHighlights(run))
-          ? pickServerAsAnswer(run, id)
-          : applyRingToolToServer(run, id),
+      onPickServer: (id) => {
+        // In a lesson, the user can act on a server only while working toward a goal.
+        const isReadOnlyLesson = isLesson && getOpenGoal(getLessonStore(run).getState()) === null
+        const isAnswer = isReadOnlyLesson || (isAwaitingServerAnswer(run) && !isPickingHighlights(run))
+        return isAnswer ? pickServerAsAnswer(run, id) : applyRingToolToServer(run, id)
+      },
       onPickClient: () => openAndScrollToStateTab('clients'),
       onPickSite: canPickSites ? (site) => applyRingToolToSite(run, site) : undefined,
     }
-  }, [run, subject, isLesson, canPickSites, count, selection, selectedSite, groups, chosen])
+  }, [run, subject, isLesson, canPickSites, serverCount, selection, selectedSite, groups, answerServers])
 }
 
 /** Whether clicking a server answers a quiz question. */

@@ -11,7 +11,10 @@ import { findNetworkFaults, type NetworkFaults } from '../selectors/network-faul
 import { ChipWithDetails } from './ChipWithDetails.tsx'
 import './status-chips.css'
 
-/** Says that the network loses, duplicates or reorders messages, and leads to the setting that makes it do so. */
+/**
+ * A badge in the corner of the cluster diagram, which says that the network loses, duplicates or reorders messages. A
+ * click opens the setting that causes it.
+ */
 export function NetworkChip() {
   const run = useRun()
   const details = useRunState(({ frame }) => {
@@ -45,7 +48,10 @@ function describeFaults({ keys, settings, link }: NetworkFaults): string {
   })
 }
 
-/** A single link's rates are among its sender's details. */
+/**
+ * Opens the settings dialog at the first fault rate. If only one link is faulty, opens the details of its sending
+ * server instead, which is where a link's rates are shown.
+ */
 function showSetting(run: Run): void {
   const faults = findNetworkFaults(run.state.getState().frame)
   if (faults === null) return

@@ -6,6 +6,9 @@ import './legend.css'
 
 const FONT_SIZE_PX = 12
 
+/**
+ * Lists the rows of the legend: a sample symbol, and the text that explains it. A numeric `color` is that of a term.
+ */
 const listItems = (): readonly (readonly [Label, string])[] => [
   [{ rows: [[termChip(1), termChip(2)]] }, t('Each term has its own color.')],
   [
@@ -37,7 +40,7 @@ const listItems = (): readonly (readonly [Label, string])[] => [
   ],
 ]
 
-/** Explains the few symbols on the ring that have no words of their own. */
+/** Explains the few symbols on the ring (the diagram of servers and messages) that have no words of their own. */
 export function RingLegend() {
   return (
     <ul className="legend">

@@ -1,3 +1,6 @@
+// The pane that holds the *ring*, which is the diagram of servers and in-flight messages. It measures itself, handles
+// the pointer and the context menu, and lays two things over the ring: status badges (*chips*) and a seek's progress.
+
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
@@ -36,7 +39,7 @@ interface Props {
   readonly sideBySide?: SideBySideRingOptions | null
   /** Replaces the chip that counts the safety properties. */
   readonly safetyChip?: ReactNode
-  /** The smallest font size in CSS pixels. By default, it suits the window and whether it is presented. */
+  /** The smallest font size in CSS pixels. By default, it suits the window and whether present mode is on. */
   readonly minFontSize?: number | undefined
 }
 
@@ -56,6 +59,9 @@ export function RingPane(props: Props) {
   )
 }
 
+/** A cluster with more servers than this gets a taller pane on small screens. */
+const MAX_SERVERS_IN_SHORT_PANE = 5
+
 function RingPaneContent(props: Props) {
   const {
     isLesson = false,
@@ -65,20 +71,22 @@ function RingPaneContent(props: Props) {
     listAllowedMenuItems = () => [],
   } = props
   const run = useRun()
-  const box = useRef<HTMLDivElement>(null)
-  const { width, height } = useElementSize(box, {})
+  const pane = useRef<HTMLDivElement>(null)
+  const { width, height } = useElementSize(pane, {})
   const chipsBox = useRef<HTMLDivElement>(null)
   const chips = useElementSize(chipsBox, {})
-  const isFull = useRunState(({ scenario }) => scenario.servers > 5)
+  const hasManyServers = useRunState(({ scenario }) => scenario.servers > MAX_SERVERS_IN_SHORT_PANE)
   const hasSites = useRunState(({ frame }) => frame !== null && frame.topology.sites.length > 0)
   const presenting = useUiState(isPresenting)
   const minFontSize = props.minFontSize ?? (presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX)
+  // The shapes now on screen, in which the input handlers look up what is under the pointer.
   const scene = useRef<RingScene | null>(null)
+  // A lesson's run is read-only, but a goal that the learner works toward may allow cutting links.
   const goalAllowsCuts = useLessonState(
     (state) => isLesson && getOpenGoal(state)?.allow.includes('cut-link') === true,
   )
   const isEditable = !isLesson && sideBySide?.isEditable !== false && canEditRun(run)
-  const { menu, gesture } = useRingMenu(box, scene, isEditable ? listAllMenuItems : listAllowedMenuItems)
+  const { menu, gesture } = useRingMenu(pane, scene, isEditable ? listAllMenuItems : listAllowedMenuItems)
   const { hoveredLink, findTarget, handlers } = useRingPointer(scene, {
     pausesOnMessage: !isLesson || presenting,
     canCutLinks: isEditable || goalAllowsCuts,
@@ -86,8 +94,8 @@ function RingPaneContent(props: Props) {
   })
   return (
     <section
-      className={isFull ? 'ring-pane full' : 'ring-pane'}
-      ref={box}
+      className={hasManyServers ? 'ring-pane full' : 'ring-pane'}
+      ref={pane}
       data-has-sites={hasSites || undefined}
       data-has-menu={menu !== null || undefined}
       data-invites-cuts={goalAllowsCuts || undefined}
@@ -96,6 +104,7 @@ function RingPaneContent(props: Props) {
       tabIndex={-1}
       {...handlers}
       {...gesture}
+      // Both sets of handlers need these two events.
       onPointerDown={(event) => {
         gesture.onPointerDown(event, findTarget(event))
         handlers.onPointerDown(event)
@@ -163,14 +172,16 @@ function Progress() {
   )
 }
 
-function progressText(target: RunPosition | null, frame: RunState['seekProgress']): string {
-  if (target === null || frame === null) return ''
+/** Describes how far a seek has come, in the unit of its target: events or simulated seconds. */
+function progressText(target: RunPosition | null, reached: RunState['seekProgress']): string {
+  if (target === null || reached === null) return ''
   if (target.kind === 'events')
     return t('{done} of {total} events', {
-      done: formatInteger(frame.eventCount),
+      done: formatInteger(reached.eventCount),
       total: formatInteger(target.eventCount),
     })
-  return t('{done} of {total} s', { done: formatSeconds(frame.time), total: formatSeconds(target.at) })
+  return t('{done} of {total} s', { done: formatSeconds(reached.time), total: formatSeconds(target.at) })
 }
 
+/** Formats microseconds as seconds, after rounding them to a tenth of a second. */
 const formatSeconds = (micros: number): string => formatInteger(Math.round(micros / 100_000) / 10)

@@ -7,9 +7,11 @@ import { interpolateRingScenes } from './scene/interpolate-scenes.ts'
 import { areServersMoving, type RingScene } from './scene/shapes.ts'
 
 /**
- * Makes the servers glide when the user splits or heals a paused run. Playback then has no transition to play, so this
- * one runs in real time. Returns the scene to draw in place of `scene`.
+ * Makes the servers glide to their new positions when the user partitions or heals the network while playback is
+ * paused. Playback normally animates that move, so here it is animated in real time instead.
+ * @param scene The shapes of the cluster diagram, or `null` while the run loads.
  * @param now The scene's simulated time in µs. A seek to another time is shown at once.
+ * @returns The scene to draw in place of `scene`.
  */
 export function useGlidingSides(
   scene: RingScene | null,
@@ -19,10 +21,10 @@ export function useGlidingSides(
   const previous = useRef({ scene, now })
   const [glide, setGlide] = useState<{ readonly from: RingScene; readonly elapsedMs: number } | null>(null)
   useLayoutEffect(() => {
-    const { scene: from, now: then } = previous.current
+    const { scene: from, now: previousNow } = previous.current
     previous.current = { scene, now }
-    if (isEnabled && now === then && from && scene && haveSidesJumped(from, scene))
-      setGlide({ from, elapsedMs: 0 })
+    if (!isEnabled || now !== previousNow) return
+    if (from && scene && haveSidesJumped(from, scene)) setGlide({ from, elapsedMs: 0 })
   })
   const from = glide?.from
   useEffect(() => {
@@ -39,7 +41,7 @@ export function useGlidingSides(
     : scene
 }
 
-/** Whether two scenes of the same servers have different sides, and playback is moving the servers in neither. */
+/** Whether two scenes of the same servers are partitioned differently, without playback animating the change. */
 function haveSidesJumped(from: RingScene, to: RingScene): boolean {
   const listSides = ({ layout }: RingScene) => layout.sides.map(({ servers }) => servers)
   const areStill = !areServersMoving(from) && !areServersMoving(to)

@@ -1,3 +1,5 @@
+// The marks that emphasize a link or a message on the ring, which is the diagram of servers and messages.
+
 import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'
@@ -6,20 +8,27 @@ import { distanceBetween, inflate, lerpPoint } from '../../scene/geometry.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'
 
+/** The gap between a highlighted link and the disc of the server at each end. */
+const LINK_GAP_PX = 4
+/** The gap between a message and its outline. A shape is a dot or the shortest form of a label. */
+const OUTLINE_GAP_PX = { shape: 5, label: 3 } as const
+const MAX_CORNER_RADIUS_PX = 14
+
 interface Props {
   readonly layout: RingLayout
   readonly link: ServerPair
-  /** `step` is a highlight in a step. */
+  /** Why the link is emphasized. `step` means that a step (a page of a lesson) or the current event points it out. */
   readonly kind: 'step' | 'selected' | 'hovered'
 }
 
 /** Emphasizes the link between two servers, with dashes if it is cut. Draws nothing if either server is not on the ring. */
 export function LinkHighlight({ layout, link, kind }: Props) {
   const isCut = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link) !== 'none')
-  const [a, b] = link.map((id) => layout.servers[id - 1])
-  if (a === undefined || b === undefined) return null
-  const trim = (layout.radius + 4) / (distanceBetween(a, b) || 1)
-  const [start, end] = [lerpPoint(a, b, trim), lerpPoint(a, b, 1 - trim)]
+  const [from, to] = link.map((id) => layout.servers[id - 1])
+  if (from === undefined || to === undefined) return null
+  const trimmedShare = (layout.radius + LINK_GAP_PX) / (distanceBetween(from, to) || 1)
+  const start = lerpPoint(from, to, trimmedShare)
+  const end = lerpPoint(from, to, 1 - trimmedShare)
   return (
     <line
       className={kind === 'step' ? 'link-highlight' : `link-${kind}`}
@@ -38,13 +47,13 @@ interface OutlinesProps {
   readonly className: 'message-highlight' | 'message-selected'
 }
 
-/** Outlines the messages with the given names. */
+/** Outlines those of `messages` whose ID is among `names`. */
 export function MessageOutlines({ messages, names, className }: OutlinesProps) {
   return messages
     .filter(({ flight }) => names.some((name) => isSameMessageId(name, flight.name)))
     .map(({ flight, box, isShape }) => {
-      const outline = inflate(box, isShape ? 5 : 3)
-      const rx = Math.min(14, outline.height / 2)
+      const outline = inflate(box, isShape ? OUTLINE_GAP_PX.shape : OUTLINE_GAP_PX.label)
+      const rx = Math.min(MAX_CORNER_RADIUS_PX, outline.height / 2)
       return <rect key={flight.serial} className={className} {...outline} rx={rx} />
     })
 }

@@ -1,3 +1,6 @@
+// Draws the network in the cluster diagram: the links between servers, the marks on cut links, and partitions. In a
+// partition, each side is a shaded region, and a line called a *wall* runs between the sides.
+
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -9,39 +12,51 @@ import type { SceneLinkLabel } from '../scene/link-labels.ts'
 import { DECORATIVE } from './button-props.ts'
 import { PlacedLabelGlyph } from './RingLabelGlyph.tsx'
 
+/** The mark on a cut link scales with the servers, but not below this factor. */
+const MIN_CUT_MARK_SCALE = 0.7
+
 interface LinksProps {
   readonly layout: RingLayout
   /** The crashed servers. */
   readonly down: readonly number[]
+  /** The directions in which links are cut, as `[sender, recipient]`. */
   readonly cuts: Frame['cuts']
+  /** From 0 to 1. The links through a wall fade out as the wall fades in. */
   readonly wallOpacity: number
 }
 
-/** Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut. A wall replaces the links through it. */
+/**
+ * Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut. A wall
+ * replaces the links through it.
+ */
 export const Links = memo(function Links({ layout, down, cuts, wallOpacity }: LinksProps) {
   const isCut = (from: number, to: number) => cuts.some((cut) => cut[0] === from && cut[1] === to)
-  const pairs = layout.servers.flatMap((a, i) =>
-    layout.servers.slice(i + 1).map((b, k) => ({ a, b, from: i + 1, to: i + 2 + k })),
-  )
+  const getState = (from: number, to: number) => {
+    if (isCut(from, to) && isCut(to, from)) return 'cut'
+    return down.includes(from) || down.includes(to) ? 'off' : 'working'
+  }
+  // Each pair of servers once, with their IDs and centers.
+  const pairs = layout.servers.flatMap((start, i) => {
+    const from = i + 1
+    return layout.servers.slice(from).map((end, k) => ({ from, to: from + 1 + k, start, end }))
+  })
   return (
     <g className={cuts.length > 0 ? 'links has-cuts' : 'links'}>
-      {pairs.map(({ a, b, from, to }) => {
-        const ends = { x1: a.x, y1: a.y, x2: b.x, y2: b.y }
+      {pairs.map(({ from, to, start, end }) => {
+        const ends = { x1: start.x, y1: start.y, x2: end.x, y2: end.y }
         if (areSeparated(layout, from, to))
           return <line key={`${from}-${to}`} className="link cut" opacity={1 - wallOpacity} {...ends} />
-        const [forward, backward] = [isCut(from, to), isCut(to, from)]
-        const state =
-          forward && backward ? 'cut' : down.includes(from) || down.includes(to) ? 'off' : 'working'
+        const [isCutForward, isCutBackward] = [isCut(from, to), isCut(to, from)]
         return (
           <g key={`${from}-${to}`}>
-            <line className={`link ${state}`} {...ends} />
-            {(forward || backward) && (
+            <line className={`link ${getState(from, to)}`} {...ends} />
+            {(isCutForward || isCutBackward) && (
               <CutMark
-                at={lerpPoint(a, b, findBarFraction(layout, from, to))}
-                from={forward ? a : b}
-                to={forward ? b : a}
-                isOneWay={forward !== backward}
-                scale={Math.max(0.7, layout.scale)}
+                at={lerpPoint(start, end, findBarFraction(layout, from, to))}
+                from={isCutForward ? start : end}
+                to={isCutForward ? end : start}
+                isOneWay={isCutForward !== isCutBackward}
+                scale={Math.max(MIN_CUT_MARK_SCALE, layout.scale)}
               />
             )}
           </g>
@@ -62,13 +77,17 @@ export const LinkLabels = ({ layout, labels }: { layout: RingLayout; labels: rea
 
 interface CutMarkProps {
   readonly at: Point
+  /** The centers of the sender and the recipient of the direction that is cut. */
   readonly from: Point
   readonly to: Point
   readonly isOneWay: boolean
   readonly scale: number
 }
 
-/** Draws a bar across a cut link. On a one-way cut, an arrowhead shows the direction that it stops. */
+/**
+ * Draws a bar across a cut link. On a one-way cut, the bar sticks out on only one side, with an arrow in the blocked
+ * direction. The shapes are rotated so that their x axis runs along the link.
+ */
 function CutMark({ at, from, to, isOneWay, scale }: CutMarkProps) {
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
   return (

@@ -1,3 +1,6 @@
+// Draws the messages in the cluster diagram: each one in flight as a label or a dot, the trail that shows its path,
+// and a cross where one was lost. A *routine* message is a heartbeat or a reply that changes nothing.
+
 import {
   centerOf,
   crossPath,
@@ -14,23 +17,33 @@ import type { SceneMessage } from '../scene/messages.ts'
 import { DECORATIVE } from './button-props.ts'
 import { getLabelColor, RingLabelGlyph } from './RingLabelGlyph.tsx'
 
+// Sizes in ems, which are multiples of the diagram's font size.
+const DOT_DIAMETER_EM = 0.6
+const ARROWHEAD_LENGTH_EM = { onArrow: 0.7, onDots: 0.45 } as const
+const CROSS_ARM_EM = { routine: 0.25, significant: 0.42 } as const
+
 interface Props {
   readonly messages: readonly SceneMessage[]
   readonly layout: RingLayout
 }
 
-/** Draws messages, the first on top. All the dots are two paths, so that hundreds of them stay cheap. */
+/** Draws messages, the first on top. The dots share two SVG paths, so that hundreds of them stay cheap. */
 export function MessageGlyphs({ messages, layout: { fontSize, minFontSize } }: Props) {
   const dots = messages.filter(({ label }) => label === null)
   return (
     <g className="ring-messages" {...DECORATIVE}>
       {[true, false].map((isRoutine) => {
+        // A very short line with round caps is drawn as a dot.
         const d = dots
           .filter((dot) => dot.isRoutine === isRoutine)
           .map(({ box }) => `M${formatPoint(centerOf(box))}h.01`)
           .join('')
         const className = isRoutine ? 'ring-dots routine' : 'ring-dots'
-        return d !== '' && <path key={className} className={className} d={d} strokeWidth={0.6 * fontSize} />
+        return (
+          d !== '' && (
+            <path key={className} className={className} d={d} strokeWidth={DOT_DIAMETER_EM * fontSize} />
+          )
+        )
       })}
       {messages.toReversed().map(
         ({ flight, label, box, opacity, prominence }) =>
@@ -51,12 +64,14 @@ export function MessageGlyphs({ messages, layout: { fontSize, minFontSize } }: P
 
 interface TrailsProps {
   readonly messages: readonly SceneMessage[]
+  /** Whether each trail is a solid arrow, which replaces the animation for a user who prefers reduced motion. */
   readonly hasArrows: boolean
   readonly fontSize: number
 }
 
-/** Draws the way that each labeled message has come as a line, and the way ahead as dots or an arrow. */
+/** Draws the path behind each labeled message as a line, and the path ahead of it as dots or an arrow. */
 export function MessageTrails({ messages, hasArrows, fontSize }: TrailsProps) {
+  const arrowheadEm = hasArrows ? ARROWHEAD_LENGTH_EM.onArrow : ARROWHEAD_LENGTH_EM.onDots
   return messages.map(
     ({ flight, label, trail, opacity }) =>
       label !== null &&
@@ -69,7 +84,7 @@ export function MessageTrails({ messages, hasArrows, fontSize }: TrailsProps) {
         >
           <path className="behind" d={formatPath(trail.behind)} />
           <path className={hasArrows ? 'behind' : 'ahead'} d={formatPath(trail.ahead)} />
-          <path className="tip" d={formatArrowhead(trail.ahead, (hasArrows ? 0.7 : 0.45) * fontSize)} />
+          <path className="tip" d={formatArrowhead(trail.ahead, arrowheadEm * fontSize)} />
         </g>
       ),
   )
@@ -80,22 +95,32 @@ function getTrailColor(label: Label): string {
   const part = label.rows[0]?.[0]
   if (label.color !== undefined) return getLabelColor(label)
   if (part?.kind === 'entry' || part?.kind === 'tile') return getLabelColor({ color: part.term })
-  return getLabelColor(part?.kind === 'pill' && part.tone !== 'plain' ? { color: part.tone } : label)
+  if (part?.kind === 'pill' && part.tone !== 'plain') return getLabelColor({ color: part.tone })
+  return getLabelColor(label)
 }
 
-function formatArrowhead({ start, control, end }: MessagePath, size: number): string {
-  if (distanceBetween(start, end) < 3 * size) return ''
+/** Half the width of an arrowhead, and the shortest path that gets one, as multiples of the arrowhead's length. */
+const ARROWHEAD = { halfWidth: 0.7, minPathLength: 3 } as const
+
+/** Returns the SVG path data of an arrowhead at the end of a path. It is empty if the path is too short. */
+function formatArrowhead({ start, control, end }: MessagePath, length: number): string {
+  if (distanceBetween(start, end) < ARROWHEAD.minPathLength * length) return ''
   const along = directionTo(control, end)
-  const corner = (side: number) => moveBy(moveBy(end, along, -size), { x: along.y, y: -along.x }, side * size)
-  return `M${[corner(-0.7), end, corner(0.7)].map(formatPoint).join('L')}`
+  const across = { x: along.y, y: -along.x }
+  const base = moveBy(end, along, -length)
+  const halfWidth = ARROWHEAD.halfWidth * length
+  const corners = [moveBy(base, across, -halfWidth), end, moveBy(base, across, halfWidth)]
+  return `M${corners.map(formatPoint).join('L')}`
 }
 
-/** Draws a cross where each lost message ended, and the way that it had come. */
+/** Draws a cross where each lost message ended, and its path up to there unless it was routine. */
 export function LossMarks({ losses, fontSize }: { losses: readonly SceneLoss[]; fontSize: number }) {
   return losses.map(({ record, at, trail, opacity }) => (
     <g key={record.serial} className="ring-loss" opacity={opacity}>
       {!record.routine && <path className="ring-loss-trail" d={formatPath(trail)} />}
-      <path d={crossPath(at, (record.routine ? 0.25 : 0.42) * fontSize)} />
+      <path
+        d={crossPath(at, (record.routine ? CROSS_ARM_EM.routine : CROSS_ARM_EM.significant) * fontSize)}
+      />
     </g>
   ))
 }

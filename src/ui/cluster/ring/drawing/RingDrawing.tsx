@@ -1,3 +1,6 @@
+// Draws the *ring*, which is the diagram of servers and in-flight messages, as SVG. Its input is a *scene*: the shapes
+// and labels of one instant, already positioned. The order of the elements is their stacking order, bottom first.
+
 import { memo, type ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Box } from '../../scene/geometry.ts'
@@ -23,13 +26,13 @@ export interface RingInteraction {
   readonly selectedSite: string | null
   readonly onPickServer: (id: number) => void
   readonly onPickClient: () => void
-  /** Without it, the names of the sites are not buttons. */
+  /** Without this handler, the names of the sites (data centers) are not buttons. */
   readonly onPickSite: ((site: string) => void) | undefined
 }
 
 interface Props {
   readonly scene: RingScene
-  /** Without it, the ring is only a picture. */
+  /** If this is absent, the ring is only a picture. */
   readonly interaction?: RingInteraction
   /** SVG content drawn over the links, but under the servers and labels. */
   readonly underlay?: ReactNode
@@ -41,6 +44,8 @@ interface Props {
 export function RingDrawing({ scene, interaction, underlay, children }: Props) {
   const { layout, servers, messages, regionOpacity } = scene
   const selectedSite = interaction?.selectedSite ?? null
+  // Messages that are reduced to a plain shape pass under the labels, unless they are raised, as votes are.
+  const backMessages = messages.filter(({ isShape, isRaised }) => isShape && !isRaised)
   return (
     <svg className="ring-svg" width={layout.width} height={layout.height}>
       <title>{t('The servers and the links between them')}</title>
@@ -76,10 +81,7 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
           onPick={interaction?.onPickServer}
         />
       ))}
-      <MessageGlyphs
-        messages={messages.filter(({ isShape, isRaised }) => isShape && !isRaised)}
-        layout={layout}
-      />
+      <MessageGlyphs messages={backMessages} layout={layout} />
       <g opacity={regionOpacity}>
         <SiteLabels layout={layout} selected={selectedSite} onPick={interaction?.onPickSite} />
       </g>
@@ -93,7 +95,10 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
   )
 }
 
-/** Draws the labels that stand still. */
+/**
+ * Draws the labels that do not move: those of a partition's sides, the statuses of servers and clients, and the cards
+ * that show what a server has just decided.
+ */
 function Labels({ scene }: { readonly scene: RingScene }) {
   const { layout, servers, clients, sides, decisions, regionOpacity } = scene
   return (
@@ -153,19 +158,23 @@ interface PointerProps extends Box {
   readonly color: string
 }
 
-/** Joins a card to its server with the tail of a speech bubble. */
+/** How far inside its card the base of a tail lies, and half the base's width as a share of that distance. */
+const TAIL = { insetEm: 0.8, halfWidthShare: 0.7 } as const
+
+/** Joins a decision's card, whose box is given, to its server with the triangular tail of a speech bubble. */
 const DecisionPointer = memo(function DecisionPointer({ layout, server, color, ...box }: PointerProps) {
   const center = getNodePosition(layout, server)
-  const inset = Math.min(0.8 * layout.fontSize, box.height / 2)
+  const inset = Math.min(TAIL.insetEm * layout.fontSize, box.height / 2)
+  // The point nearest to the server that is `inset` inside the card.
   const base = {
     x: clamp(center.x, box.x + inset, box.x + box.width - inset),
     y: clamp(center.y, box.y + inset, box.y + box.height - inset),
   }
   const along = directionTo(center, base)
-  const corners = [
-    moveBy(center, along, getOuterRadius(layout.radius)),
-    ...[-0.7, 0.7].map((side) => moveBy(base, { x: along.y, y: -along.x }, side * inset)),
-  ]
+  const across = { x: along.y, y: -along.x }
+  const tip = moveBy(center, along, getOuterRadius(layout.radius))
+  const halfWidth = TAIL.halfWidthShare * inset
+  const corners = [tip, moveBy(base, across, -halfWidth), moveBy(base, across, halfWidth)]
   const d = `M${corners.map(({ x, y }) => `${x} ${y}`).join('L')}z`
   return <path d={d} style={{ fill: color }} fillOpacity={0.55} />
 })
@@ -176,6 +185,7 @@ interface ClientProps {
   readonly onPick: (() => void) | undefined
 }
 
+/** Draws a client as a rounded box with its label in the center. */
 const ClientGlyph = memo(function ClientGlyph({
   client: { box, label, accessibleName, isStale, opacity },
   layout,

@@ -1,3 +1,6 @@
+// Draws a label of the ring (the cluster diagram) as SVG. A label is rows of *parts*, such as words, a log entry, a
+// count of votes or an icon, with an optional frame. Statuses, decisions and messages are all drawn as labels.
+
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { termColor } from '../../../components/format.ts'
@@ -14,14 +17,25 @@ interface Props {
   readonly label: Label
   /** In CSS pixels. */
   readonly fontSize: number
+  /** The smallest size to which the text in a log entry may shrink. */
   readonly minFontSize: number
 }
 
 const OUTCOME_COLORS = { granted: 'var(--good)', refused: 'var(--bad)', warning: 'var(--warn)' } as const
 
-/** Returns the CSS color of a label's frame and strong words. */
-export const getLabelColor = ({ color }: { readonly color?: Label['color'] }): string =>
-  typeof color === 'string' ? OUTCOME_COLORS[color] : color ? termColor(color) : 'var(--ink-2)'
+/** How far below the middle of a line its baseline lies. */
+const BASELINE_OFFSET_EM = 0.35
+const CARD_CORNER_RADIUS_EM = 0.55
+/** How far the command in a log entry may shrink. */
+const MIN_ENTRY_TEXT_EM = 0.85
+/** The widths of the icons in their own coordinates. */
+const ICON_WIDTH = { crown: 26, snapshot: 16 } as const
+
+/** Returns the CSS color of a label's frame and bold words. `color` is an outcome, or the number of a term. */
+export function getLabelColor({ color }: { readonly color?: Label['color'] }): string {
+  if (typeof color === 'string') return OUTCOME_COLORS[color]
+  return color ? termColor(color) : 'var(--ink-2)'
+}
 
 /** Draws a label with its top left corner at the origin. */
 export const RingLabelGlyph = memo(function RingLabelGlyph(props: Props) {
@@ -32,7 +46,9 @@ export const RingLabelGlyph = memo(function RingLabelGlyph(props: Props) {
       className={label.isHypothetical ? 'ring-label hypothetical' : 'ring-label'}
       style={{ color: getLabelColor(label) }}
     >
-      {label.isFramed && <rect className="ring-card" width={width} height={height} rx={0.55 * fontSize} />}
+      {label.isFramed && (
+        <rect className="ring-card" width={width} height={height} rx={CARD_CORNER_RADIUS_EM * fontSize} />
+      )}
       {parts.map((placed, i) => (
         <g key={i} transform={formatSvgTransform(placed)}>
           <Part {...props} placed={placed} />
@@ -44,7 +60,7 @@ export const RingLabelGlyph = memo(function RingLabelGlyph(props: Props) {
 
 type PlacedProps = { readonly placed: PlacedLabel | null; readonly layout: RingLayout }
 
-/** Draws a label in its box, or nothing if it found no room. */
+/** Draws a label in its box, or nothing for `null`, which means that there was no space for it. */
 export const PlacedLabelGlyph = memo(function PlacedLabelGlyph({ placed, layout }: PlacedProps) {
   if (placed === null) return null
   return (
@@ -54,6 +70,7 @@ export const PlacedLabelGlyph = memo(function PlacedLabelGlyph({ placed, layout 
   )
 })
 
+/** Draws one part of a label with its top left corner at the origin. */
 function Part({ placed, label, fontSize, minFontSize }: Props & { placed: MeasuredLabel['parts'][number] }) {
   const { part, width, height } = placed
   const cell = { look: 'stored', label: '', width, height } as const
@@ -64,7 +81,7 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
           className={part.isStrong ? 'ring-text strong' : 'ring-text'}
           style={part.color === undefined ? undefined : { color: getLabelColor(part) }}
           x={width / 2}
-          y={height / 2 + 0.35 * fontSize}
+          y={height / 2 + BASELINE_OFFSET_EM * fontSize}
           fontSize={fontSize}
         >
           {part.text}
@@ -75,10 +92,11 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
       return <LabelGlyph text={part.text} tone={part.tone} fontSize={fontSize} color={color} />
     }
     case 'entry': {
-      const smallest = part.label === '' ? fontSize : Math.max(minFontSize, 0.85 * fontSize)
+      const smallest = part.label === '' ? fontSize : Math.max(minFontSize, MIN_ENTRY_TEXT_EM * fontSize)
       return <EntryGlyph {...part} width={width} height={height} minFontSize={smallest} />
     }
     case 'tile':
+      // A tile shows only its term's color. No text fits at an infinite minimum size.
       return <EntryGlyph {...cell} term={part.term} minFontSize={Infinity} />
     case 'tally':
       return (
@@ -100,16 +118,21 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
       ))
     case 'crown':
       return (
-        <path className="ring-icon" transform={`scale(${width / 26}) translate(0 5)`} d={CROWN_SVG_PATH} />
+        <path
+          className="ring-icon"
+          transform={`scale(${width / ICON_WIDTH.crown}) translate(0 5)`}
+          d={CROWN_SVG_PATH}
+        />
       )
     case 'snapshot':
       return (
-        <g className="ring-snapshot" transform={`scale(${width / 16})`}>
+        <g className="ring-snapshot" transform={`scale(${width / ICON_WIDTH.snapshot})`}>
           <rect x={1} y={1} width={14} height={14} rx={3} />
           <path d="M4.5 4.8h7M4.5 8h7M4.5 11.2h7" />
         </g>
       )
     case 'stretch':
+      // Only a spacer.
       return null
     case 'dot':
       return <circle className="ring-icon" cx={width / 2} cy={height / 2} r={width / 2} />

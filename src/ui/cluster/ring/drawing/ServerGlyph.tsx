@@ -1,3 +1,7 @@
+// Draws one server of the cluster diagram as SVG: a disc with its name and term, its timers as arcs, and a crown if it
+// is the leader. Coordinates are relative to the disc's center. *Glyph units* are CSS pixels at the server's natural
+// size, and are multiplied by the layout's `scale`.
+
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { termColor } from '../../../components/format.ts'
@@ -28,7 +32,7 @@ interface Props {
   readonly onPick: ((id: number) => void) | undefined
 }
 
-/** Draws a server. Its role is its shape, its term is its color, and its timers run around its edge. */
+/** Draws a server. Its fill shows its role, its color shows its term, and its timers run around its edge. */
 export const ServerGlyph = memo(function ServerGlyph({
   layout,
   center,
@@ -58,26 +62,57 @@ export const ServerGlyph = memo(function ServerGlyph({
       ))}
       {crown !== null && <Crown {...crown} scale={scale} />}
       {emphasis?.group != null && (
-        <g className="server-group" transform={`translate(${0.9 * radius} ${-0.9 * radius})`}>
-          <circle r={Math.max(12, 0.8 * minFontSize)} />
-          <text y={0.35 * Math.max(13, minFontSize)} fontSize={Math.max(13, minFontSize)}>
-            {emphasis.group}
-          </text>
-        </g>
+        <GroupBadge letter={emphasis.group} radius={radius} minFontSize={minFontSize} />
       )}
     </g>
   )
 }, dequal)
 
+const GROUP_BADGE = {
+  offsetRadii: 0.9,
+  minRadiusPx: 12,
+  radiusEm: 0.8,
+  minFontSizePx: 13,
+  baselineEm: 0.35,
+} as const
+
+/** Draws the letter of a server's partition group at the top right of its disc, which has the given `radius`. */
+function GroupBadge({
+  letter,
+  radius,
+  minFontSize,
+}: {
+  letter: string
+  radius: number
+  minFontSize: number
+}) {
+  const offset = GROUP_BADGE.offsetRadii * radius
+  const fontSize = Math.max(GROUP_BADGE.minFontSizePx, minFontSize)
+  return (
+    <g className="server-group" transform={`translate(${offset} ${-offset})`}>
+      <circle r={Math.max(GROUP_BADGE.minRadiusPx, GROUP_BADGE.radiusEm * minFontSize)} />
+      <text y={GROUP_BADGE.baselineEm * fontSize} fontSize={fontSize}>
+        {letter}
+      </text>
+    </g>
+  )
+}
+
+/** The circles around a disc: the area that takes clicks, and the halo that marks selection or a violation. */
+const AROUND_DISC = { hitAreaRadii: 1.15, haloRadii: 1.1, extraPx: 3 } as const
+/** A learner (a non-voting server) is a rounded square. Its sizes are in radii of the usual disc. */
+const LEARNER_RADII = { halfSide: 0.9, corner: 0.38 } as const
+
 const Disc = memo(function Disc(props: { disc: ServerDisc; radius: number; isSelected: boolean }) {
   const { disc, radius, isSelected } = props
   const strokeWidth = (radius / SERVER_DISC_RADIUS) * TIMER_ARCS.election.width
-  const half = 0.9 * radius
+  const half = LEARNER_RADII.halfSide * radius
+  const haloRadius = AROUND_DISC.haloRadii * radius + AROUND_DISC.extraPx
   return (
     <>
-      <circle className="server-hit-area" r={1.15 * radius + 3} />
-      <circle className="server-halo" r={1.1 * radius + 3} data-on={isSelected} />
-      {disc.isViolating && <circle className="server-violation" r={1.1 * radius + 3} />}
+      <circle className="server-hit-area" r={AROUND_DISC.hitAreaRadii * radius + AROUND_DISC.extraPx} />
+      <circle className="server-halo" r={haloRadius} data-on={isSelected} />
+      {disc.isViolating && <circle className="server-violation" r={haloRadius} />}
       {disc.membership === 'learner' ? (
         <rect
           className="server-disc"
@@ -85,7 +120,7 @@ const Disc = memo(function Disc(props: { disc: ServerDisc; radius: number; isSel
           y={-half}
           width={2 * half}
           height={2 * half}
-          rx={0.38 * radius}
+          rx={LEARNER_RADII.corner * radius}
         />
       ) : (
         <circle className="server-disc" r={radius} strokeWidth={strokeWidth} />
@@ -100,19 +135,27 @@ const Disc = memo(function Disc(props: { disc: ServerDisc; radius: number; isSel
   )
 }, dequal)
 
-/** Each timer's arc: how far it is from the edge of the disc, and its line width, in CSS pixels at scale 1. */
+/** Each timer's arc: how far it is from the edge of the disc, and its line width, in glyph units. */
 const TIMER_ARCS = {
   election: { offset: 0, width: 7 },
   lease: { offset: -1, width: 7 },
   quorum: { offset: -10, width: 2.6 },
 } as const
 
-/** Draws a timer as a shrinking arc, or a disk write as a growing bar. */
+/** The progress bar of a disk write, in glyph units. */
+const WRITE_BAR = { left: -14, y: 30, length: 28, thickness: 4 } as const
+/** An SVG arc that ends where it starts draws nothing, so a full timer stops just short of a whole turn. */
+const MAX_ARC_TURNS = 0.995
+/** How much wider than the lease's arc the track behind it is, in glyph units. */
+const LEASE_TRACK_EXTRA_WIDTH = 4
+
+/** Draws a timer as a shrinking arc, clockwise from the top, or a disk write as a growing bar. */
 const Timer = memo(function Timer({ kind, remaining, scale }: SceneTimer & { scale: number }) {
   if (kind === 'write') {
-    const bar = (done: number) => `M${-14 * scale} ${30 * scale}h${28 * scale * done}`
+    const bar = (done: number) =>
+      `M${WRITE_BAR.left * scale} ${WRITE_BAR.y * scale}h${WRITE_BAR.length * scale * done}`
     return (
-      <g className="server-timer write" strokeWidth={4 * scale}>
+      <g className="server-timer write" strokeWidth={WRITE_BAR.thickness * scale}>
         <path d={bar(1)} opacity={0.25} />
         <path d={bar(1 - remaining)} />
       </g>
@@ -120,17 +163,22 @@ const Timer = memo(function Timer({ kind, remaining, scale }: SceneTimer & { sca
   }
   const { offset, width } = TIMER_ARCS[kind]
   const radius = (SERVER_DISC_RADIUS + offset) * scale
-  const angle = 2 * Math.PI * Math.min(0.995, remaining)
+  const angle = 2 * Math.PI * Math.min(MAX_ARC_TURNS, remaining)
+  const largeArcFlag = remaining > 0.5 ? 1 : 0
   const end = `${(radius * Math.sin(angle)).toFixed(1)} ${(-radius * Math.cos(angle)).toFixed(1)}`
   return (
     <>
       {kind === 'lease' && (
-        <circle className="server-lease-track" r={radius} strokeWidth={(width + 4) * scale} />
+        <circle
+          className="server-lease-track"
+          r={radius}
+          strokeWidth={(width + LEASE_TRACK_EXTRA_WIDTH) * scale}
+        />
       )}
       <path
         className={`server-timer ${kind}`}
         strokeWidth={width * scale}
-        d={`M0 ${-radius}A${radius} ${radius} 0 ${Number(remaining > 0.5)} 1 ${end}`}
+        d={`M0 ${-radius}A${radius} ${radius} 0 ${largeArcFlag} 1 ${end}`}
       />
     </>
   )
@@ -138,6 +186,8 @@ const Timer = memo(function Timer({ kind, remaining, scale }: SceneTimer & { sca
 
 /** A crown's scale, and the height of its center above the disc's in glyph units. */
 const CROWN = { scale: 1.2, elevation: 58 } as const
+/** Moves the center of `CROWN_SVG_PATH`, which is 26 by 16 units, to the origin. */
+const CENTER_CROWN = 'translate(-13 -8)'
 /** The share of its size from which a new crown grows. */
 const NEW_CROWN_SIZE = 0.4
 /** How far a lost crown slides in glyph units, how far it tilts, and the share of its size that it loses. */
@@ -146,15 +196,15 @@ const CROWN_FALL = { slide: 4, degrees: 40, shrink: 0.12 } as const
 /** Draws a crown. A new one grows onto its server, and a lost one tips over. */
 const Crown = memo(function Crown({ kind, term, progress, opacity, scale }: SceneCrown & { scale: number }) {
   const fall = kind === 'fallen' ? progress : 0
-  const size =
-    CROWN.scale * (kind === 'worn' ? lerp(NEW_CROWN_SIZE, 1, progress) : 1 - CROWN_FALL.shrink * fall)
+  const shareOfFullSize = kind === 'worn' ? lerp(NEW_CROWN_SIZE, 1, progress) : 1 - CROWN_FALL.shrink * fall
+  const size = CROWN.scale * shareOfFullSize
   const pose = `translate(${CROWN_FALL.slide * fall} ${-CROWN.elevation}) rotate(${CROWN_FALL.degrees * fall})`
   return (
     <g
       className={`server-crown ${kind}`}
       style={{ color: termColor(term) }}
       opacity={opacity}
-      transform={`scale(${scale}) ${pose} scale(${size}) translate(-13 -8)`}
+      transform={`scale(${scale}) ${pose} scale(${size}) ${CENTER_CROWN}`}
     >
       <path d={CROWN_SVG_PATH} />
     </g>

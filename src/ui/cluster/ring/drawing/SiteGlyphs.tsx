@@ -1,3 +1,5 @@
+// Draws the *sites* in the cluster diagram: groups of servers that are close together, such as a data center.
+
 import { memo } from 'react'
 import { formatNodeList } from '#content/narration/sentence.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -8,9 +10,13 @@ import type { LayoutLabel, RingLayout } from '../layout/ring-layout.ts'
 import { buttonProps } from './button-props.ts'
 import './sites.css'
 
+const CORNER_RADIUS_PX = { outline: 16, name: 6 } as const
+/** How far below the middle of a line its baseline lies. */
+const BASELINE_OFFSET_EM = 0.35
+
 interface Props {
   readonly layout: RingLayout
-  /** The name of the selected site. */
+  /** The name of the selected site, if any. */
   readonly selected: string | null
 }
 
@@ -22,7 +28,7 @@ export const SiteOutlines = memo(function SiteOutlines({ layout, selected }: Pro
       className="site-outline"
       data-selected={name === selected}
       data-disconnected={isDisconnected}
-      d={formatRoundedPolygon(outline, 16)}
+      d={formatRoundedPolygon(outline, CORNER_RADIUS_PX.outline)}
     />
   ))
 })
@@ -48,25 +54,25 @@ export const SiteLabels = memo(function SiteLabels({
           )}
           {...buttonProps(onPick && (() => onPick(name)), name === selected)}
         >
-          <Label label={label} radius={6} />
+          <Label label={label} cornerRadius={CORNER_RADIUS_PX.name} />
         </g>
       ))}
       {layout.latencyLabels.map((label) => (
         <g key={label.description} className="site-latency">
           <title>{label.description}</title>
-          <Label label={label} radius={label.height / 2} />
+          <Label label={label} cornerRadius={label.height / 2} />
         </g>
       ))}
     </>
   )
 })
 
-function Label({ label, radius }: { label: LayoutLabel; radius: number }) {
+function Label({ label, cornerRadius }: { label: LayoutLabel; cornerRadius: number }) {
   const { x, y, text, fontSize } = label
   return (
     <>
-      <rect {...boxAround(label, label)} rx={radius} />
-      <text x={x} y={y + 0.35 * fontSize} style={{ fontSize }}>
+      <rect {...boxAround(label, label)} rx={cornerRadius} />
+      <text x={x} y={y + BASELINE_OFFSET_EM * fontSize} style={{ fontSize }}>
         {text}
       </text>
     </>

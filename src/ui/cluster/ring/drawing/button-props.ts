@@ -1,6 +1,11 @@
+// Accessibility props for the SVG groups of the cluster diagram, which cannot be HTML buttons.
+
 import type { KeyboardEvent, SVGProps } from 'react'
 
-/** Returns the props that make an SVG group a button, or an image if there is nothing to do. */
+/**
+ * Returns the props that make an SVG group a button for a click, Enter and Space, or an image without `onPress`.
+ * @param isPressed The state of a toggle button. Omit it for a plain button.
+ */
 export function buttonProps(onPress: (() => void) | undefined, isPressed?: boolean): SVGProps<SVGGElement> {
   if (onPress === undefined) return { role: 'img' }
   return {
@@ -20,5 +25,5 @@ export function buttonProps(onPress: (() => void) | undefined, isPressed?: boole
   }
 }
 
-/** The props of an SVG group that repeats what a screen reader gets from the servers' names and the captions. */
+/** Hides an SVG group from screen readers, because they get the same from the servers' names and the captions. */
 export const DECORATIVE = { 'aria-hidden': true } as const

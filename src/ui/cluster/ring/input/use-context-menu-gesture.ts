@@ -14,7 +14,7 @@ export interface Press<Target> extends Point {
  * Recognizes a right-click, a long press and the keyboard's menu key. A long press has its own timer, because iOS
  * fires no `contextmenu` event. Returns an element's event handlers; `onPointerDown` also takes what was pressed.
  * @param open Gets the press, or `null` for the keyboard, and returns whether a menu is now open. If none is, the
- * browser shows its own.
+ * browser shows its own menu.
  */
 export function useContextMenuGesture<Target>(open: (press: Press<Target> | null) => boolean) {
   const press = useRef<Press<Target> | null>(null)
@@ -28,7 +28,7 @@ export function useContextMenuGesture<Target>(open: (press: Press<Target> | null
     press.current = next
     hasOpened.current = false
   }
-  // On Android, both the timer and the event report a long press.
+  // On Android, both the timer and the `contextmenu` event report a long press, but only one menu should open.
   const openOnce = () => {
     hasOpened.current ||= open(press.current)
   }
@@ -43,12 +43,13 @@ export function useContextMenuGesture<Target>(open: (press: Press<Target> | null
     },
     onPointerUp: cancelLongPress,
     onPointerCancel: cancelLongPress,
+    // A key clears the last press, so that a `contextmenu` event that follows counts as the keyboard's.
     onKeyDown: () => begin(null),
     onContextMenu(event: MouseEvent) {
       openOnce()
       if (hasOpened.current) event.preventDefault()
     },
-    // Lifting the finger would click whatever is now under it, which may be an item of the menu.
+    // Suppress the click that ends a long press. It would hit whatever is now under the finger, such as a menu item.
     onTouchEnd(event: TouchEvent) {
       if (hasOpened.current && event.cancelable) event.preventDefault()
     },

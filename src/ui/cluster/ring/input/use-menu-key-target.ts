@@ -1,3 +1,6 @@
+// Decides which server, link or message of the ring (the cluster diagram) gets a context menu when the user presses
+// the keyboard's menu key or Shift+F10.
+
 import { dequal } from 'dequal'
 import { type RefObject, useEffect, useRef } from 'react'
 import { serverId } from '#core/base/ids.ts'
@@ -8,9 +11,9 @@ import { useRun } from '../../../hooks/run-context.ts'
 const WITHOUT_OWN_MENU = 'body, .logs *, :is(.action-bar, .transport) button'
 
 /**
- * A shortcut selects without moving the focus, so the menu key can mean the selection or the focused server. Returns a
- * function that finds whichever the user chose last, or `null` if there is neither.
- * @param onKeyFromOutside Called when the key was pressed outside the ring, and the ring has taken the focus to receive it.
+ * A keyboard shortcut can select something without moving the focus, so the menu key can mean either the selection or
+ * the focused server. Returns a function that finds whichever the user chose last, or `null` if there is neither.
+ * @param onKeyFromOutside Called when the key was pressed outside the ring, after the ring has taken the focus.
  */
 export function useMenuKeyTarget(
   pane: RefObject<HTMLElement | null>,
@@ -25,7 +28,9 @@ export function useMenuKeyTarget(
     }
     const onKeyDown = ({ key, shiftKey }: KeyboardEvent) => {
       const isMenuKey = key === 'ContextMenu' || (key === 'F10' && shiftKey)
-      if (!isMenuKey || findSelected() === null || !document.activeElement?.matches(WITHOUT_OWN_MENU)) return
+      if (!isMenuKey || findSelected() === null) return
+      if (!document.activeElement?.matches(WITHOUT_OWN_MENU)) return
+      // The `contextmenu` event that follows goes to the focused element.
       pane.current?.focus()
       onKeyFromOutside()
     }
@@ -39,7 +44,8 @@ export function useMenuKeyTarget(
   return () => {
     const selected = findSelected()
     const focused = findServerTarget(document.activeElement)
-    return dequal(selected, selectedAtFocus.current) ? (focused ?? selected) : (selected ?? focused)
+    const isSelectionNewer = !dequal(selected, selectedAtFocus.current)
+    return isSelectionNewer ? (selected ?? focused) : (focused ?? selected)
   }
 }
 

@@ -1,3 +1,6 @@
+// The context menu of the ring, which is the diagram of servers and messages. A *target* is the server, message or link
+// that the menu acts on, and the *scene* is the shapes now on screen.
+
 import { dequal } from 'dequal'
 import { type RefObject, useId, useState } from 'react'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
@@ -30,8 +33,9 @@ interface OpenMenu {
 }
 
 /**
- * Gives the ring's servers, messages and links a context menu. Opening one selects its target, and a message waits
- * for the choice. Returns the menu to render, if it is open, and the handlers of `useContextMenuGesture`.
+ * Gives the ring's servers, messages and links a context menu. Opening it selects its target. For a message, playback
+ * also pauses, so that the message does not arrive while the user chooses.
+ * @returns The menu to render, or `null` while it is closed, and the event handlers for the ring's pane.
  */
 export function useRingMenu(
   pane: RefObject<HTMLElement | null>,
@@ -40,7 +44,7 @@ export function useRingMenu(
 ) {
   const run = useRun()
   const [openMenu, setOpenMenu] = useState<OpenMenu | null>(null)
-  // The press that opens a menu also closes the previous one, so each must be a new component.
+  // The menu's React key. The press that opens a menu also closes the previous one, so each must be a new component.
   const [openCount, setOpenCount] = useState(0)
 
   const findKeyboardMenu = (): OpenMenu | null => {
@@ -65,11 +69,13 @@ export function useRingMenu(
 
   const findKeyboardTarget = useMenuKeyTarget(pane, gesture.onKeyDown)
 
-  // A selection hides the bar's usual buttons, so it ends with the menu, unless a tool or an inspector now shows it.
+  // Closing the menu deselects its target, because a selection hides the action bar's usual buttons. The selection
+  // stays if a tool, the debugger or the inspect dialog is using it.
   const close = () => {
     const state = run.state.getState()
-    const isInUse = state.tool !== 'select' || isDebuggerOpen(run) || uiStore.getState().dialog === 'inspect'
-    if (!isInUse && dequal(findSelectedTarget(state), openMenu?.target)) setSelection(run, null)
+    const isSelectionInUse =
+      state.tool !== 'select' || isDebuggerOpen(run) || uiStore.getState().dialog === 'inspect'
+    if (!isSelectionInUse && dequal(findSelectedTarget(state), openMenu?.target)) setSelection(run, null)
     setOpenMenu(null)
   }
 
@@ -97,6 +103,7 @@ interface TargetMenuProps extends OpenMenu {
 function TargetMenu({ target, at, initialFocus, listItems, onClose }: TargetMenuProps) {
   const run = useRun()
   const titleId = useId()
+  // The items follow the cluster's state as of the last edit or intervention, so that playback does not reorder them.
   const frame = useFrameAtLastIntervention()
   if (frame === null) return null
   const title = formatTarget(frame, target)

@@ -1,3 +1,8 @@
+// Pointing and clicking on the ring, which is the diagram of servers and messages. Servers and clients are buttons with
+// their own handlers. Messages, links and sites (data centers) are found here, by hit testing the *scene*: the shapes
+// now on screen. Two things make a moving message easier to hit: playback slows down while one is under the pointer,
+// and a press also catches one that was there a moment ago.
+
 import { dequal } from 'dequal'
 import {
   type MouseEvent,
@@ -34,6 +39,8 @@ import { findServerTarget } from './use-menu-key-target.ts'
 
 /** How close to a message or a link the pointer must be, in CSS pixels. */
 const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, link: 14 } } as const
+/** A message's hit radius scales with the ring, but not below this factor. */
+const MIN_HIT_SCALE = 0.8
 /**
  * How long after it last moved the pointer still slows time for a message that flies under it. Without a
  * limit, a mouse left on a link would slow down every heartbeat.
@@ -42,8 +49,10 @@ const AIMING_MS = 600
 /** How long after a message has left a spot a press there still catches it. This is about a person's reaction time. */
 const REACTION_MS = 300
 
+/** The pointer's position relative to the ring's pane, in CSS pixels. */
 interface Pointer extends Point {
   readonly device: keyof typeof HIT_RADIUS_PX
+  /** When it got there, by `performance.now()`. */
   readonly movedAt: number
 }
 
@@ -52,6 +61,7 @@ interface Options {
   readonly pausesOnMessage: boolean
   /** Whether the view has actions for links, so that one can be selected. */
   readonly canCutLinks: boolean
+  /** Whether a click inside the outline of a site selects that site. */
   readonly canPickSites: boolean
 }
 
@@ -105,8 +115,12 @@ export function useRingPointer(
     const flight = catchMessage(at)
     if (flight !== null) return pickMessage(flight)
     if (event.button !== 0) return
-    const picked = isPickingHighlights(run) ? findLink(at) : null
-    if (picked !== null) return void pickHighlight(run, { kind: 'link', from: picked[0], to: picked[1] })
+    // While an author is choosing what a page of a lesson highlights, a link is picked for that instead of selected.
+    const linkToHighlight = isPickingHighlights(run) ? findLink(at) : null
+    if (linkToHighlight !== null) {
+      const [from, to] = linkToHighlight
+      return void pickHighlight(run, { kind: 'link', from, to })
+    }
     pressedLink.current = findSelectableLink(at)
     if (pressedLink.current !== null) return
     pressedSite.current = findPickableSite(at)
@@ -158,7 +172,7 @@ function useMessageCatcher(scene: RefObject<RingScene | null>): (at: Pointer) =>
     scene.current?.messages.some(({ flight }) => flight.serial === serial)
   return (at) => {
     const newestFirst = [scene.current, ...history.current.filter(isRecent).map((past) => past.scene)]
-    return newestFirst.flatMap((shown) => findMessageUnder(shown, at) ?? []).find(isInFlight) ?? null
+    return newestFirst.flatMap((candidate) => findMessageUnder(candidate, at) ?? []).find(isInFlight) ?? null
   }
 }
 
@@ -178,8 +192,8 @@ function useSlowMotion(scene: RefObject<RingScene | null>): (at: Pointer | null)
   const aim = useRef<{ at: Pointer | null; flight: InFlightMessage | null }>({ at: null, flight: null })
   const aimAt = useCallback(
     (at: Pointer | null) => {
-      const isAiming =
-        at !== null && (aim.current.flight !== null || performance.now() - at.movedAt < AIMING_MS)
+      const wasOnMessage = aim.current.flight !== null
+      const isAiming = at !== null && (wasOnMessage || performance.now() - at.movedAt < AIMING_MS)
       const flight = isAiming ? findMessageUnder(scene.current, at) : null
       aim.current = { at, flight }
       run.player.slowDownFor(flight)
@@ -188,7 +202,7 @@ function useSlowMotion(scene: RefObject<RingScene | null>): (at: Pointer | null)
     [run, scene],
   )
   useEffect(() => {
-    // Messages move under a resting pointer too.
+    // Check again on every tick of playback, because messages also move under a pointer that is still.
     const unsubscribe = run.player.onTick(() => void aimAt(aim.current.at))
     const release = () => void aimAt(null)
     addEventListener('blur', release)
@@ -218,7 +232,11 @@ function locatePointer(event: PointerEvent): Pointer | null {
 
 const findMessageUnder = (scene: RingScene | null, at: Pointer): InFlightMessage | null =>
   scene &&
-  findMessageAtPoint(scene.messages, at, HIT_RADIUS_PX[at.device].message * Math.max(0.8, scene.layout.scale))
+  findMessageAtPoint(
+    scene.messages,
+    at,
+    HIT_RADIUS_PX[at.device].message * Math.max(MIN_HIT_SCALE, scene.layout.scale),
+  )
 
 /** Returns the tooltip for the message or link under the pointer. */
 function describeTarget(flight: InFlightMessage | null, link: ServerPair | null): string {
