@@ -1,3 +1,7 @@
+// The Logs pane, which has a row for each server and a column for each log index. In every animation frame, it turns
+// the state of playback into a scene (the shapes to draw) for `LogsDrawing`. This file gathers the options for that
+// scene, and adds scrolling, clicks and keyboard input.
+
 import { type CSSProperties, memo, type PointerEvent, useEffect, useId, useRef, useState } from 'react'
 import { logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -45,13 +49,15 @@ interface Props {
  */
 export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
   const run = useRun()
-  const box = useRef<HTMLElement>(null)
-  const size = useElementSize(box, { width: 560, height: 320 })
+  const pane = useRef<HTMLElement>(null)
+  const size = useElementSize(pane, { width: 560, height: 320 })
   const scenario = useRunState((state) => state.scenario)
-  const rows = useRunState(({ frame }) => frame?.servers.length ?? scenario.servers)
+  const rowCount = useRunState(({ frame }) => frame?.servers.length ?? scenario.servers)
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
   const ownPosition = useState<number | null>(null)
   const position = comparison?.position ?? ownPosition
+  const [scrollOffset] = position
+  const canSendCommands = !run.isRecorded && comparison === undefined
   const label = comparison?.label ?? t('Logs')
   const options: LogsSceneOptions = {
     ...size,
@@ -66,28 +72,44 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     omitted: useLessonState(getOmittedDetails),
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
-    scrollOffset: position[0],
-    emptyText: hasEnded
-      ? t('No entries were appended.')
-      : run.isRecorded || comparison !== undefined
-        ? t('No entries yet.')
-        : t('Send a command to add the first entry.'),
+    scrollOffset,
+    emptyText: describeEmptyLogs({ hasEnded, canSendCommands }),
   }
   return (
-    <section className="logs" aria-label={label} ref={box} style={{ '--logs-rows': rows } as CSSProperties}>
+    <section
+      className="logs"
+      aria-label={label}
+      ref={pane}
+      style={{ '--logs-rows': rowCount } as CSSProperties}
+    >
       <h2 className="visually-hidden">{label}</h2>
       <LiveLogs options={options} label={label} position={position} />
     </section>
   )
 }
 
-/** Returns how long the logs get in the current step or in what a presenter makes of it, or `undefined` outside a lesson. */
+function describeEmptyLogs({
+  hasEnded,
+  canSendCommands,
+}: {
+  hasEnded: boolean
+  canSendCommands: boolean
+}): string {
+  if (hasEnded) return t('No entries were appended.')
+  return canSendCommands ? t('Send a command to add the first entry.') : t('No entries yet.')
+}
+
+/**
+ * Estimates how many entries the logs reach in the current step of a lesson, so that the picture can be sized for them
+ * in advance. If the user has edited the step's scenario, the edited one counts too. Returns `undefined` if there is
+ * no estimate, as outside a lesson.
+ */
 function usePlannedLength(): number | undefined {
   const step = useCurrentStep()
   const scenario = useRunState((state) => state.scenario)
-  const isImprovising = useIsLessonSuspended()
+  const isScenarioEdited = useIsLessonSuspended()
   const planned = step?.scene ? estimateLogLength(step.scene, step) : undefined
-  if (planned === undefined || !isImprovising) return planned
+  if (planned === undefined || !isScenarioEdited) return planned
   return Math.max(planned, estimateLogLength(scenario) ?? 0)
 }
 
@@ -97,10 +119,13 @@ interface LiveLogsProps {
   readonly position: LogScrollPosition
 }
 
-/** A narrower box, such as a pane that is about to expand, has no room even for the servers' names. */
+/** The logs are not drawn in a narrower pane, such as one that is about to expand: not even the names would fit. */
 const MIN_WIDTH_PX = 80
 
-/** Renders in every animation frame. Its child does so only while something in the picture moves. */
+/**
+ * Builds the scene in every animation frame. `buildScene` returns the same object while nothing in the picture moves,
+ * so the memoized `InteractiveLogs` does not render then.
+ */
 function LiveLogs({ options, label, position }: LiveLogsProps) {
   const moment = usePlaybackMoment()
   const [buildScene] = useState(createLogsSceneBuilder)
@@ -120,13 +145,15 @@ const InteractiveLogs = memo(function InteractiveLogs({ scene, label, position }
   const scroll = useLogScroll(scene?.columns, position)
   const idPrefix = useId()
   const interactions = useLogInteractions(scene, idPrefix, scroll.scrollTo)
+  const [scrollOffset, setScrollOffset] = position
+  const hasUserScrolled = scrollOffset !== null
   if (scene === null) return <p className="logs-waiting">{t('Waiting for the simulation to start.')}</p>
   return (
     <>
       <LogsDrawing scene={scene} idPrefix={idPrefix} aria-label={label} ref={scroll.ref} {...interactions} />
       {scene.columns.maxOffset > 0 && <Scrollbar columns={scene.columns} scrollTo={scroll.scrollTo} />}
-      {position[0] !== null && (
-        <Button small className="logs-follow" onClick={() => position[1](null)}>
+      {hasUserScrolled && (
+        <Button small className="logs-follow" onClick={() => setScrollOffset(null)}>
           {t('Follow new entries')}
         </Button>
       )}
@@ -134,30 +161,39 @@ const InteractiveLogs = memo(function InteractiveLogs({ scene, label, position }
   )
 })
 
-/** Frames include this many entries on each side of the visible ones, so that scrolling reveals no gap. */
+/** About this many entries are requested on each side of the visible ones, so that scrolling reveals no gap. */
 const OVERSCAN_COLUMNS = 16
 
-/** Chooses the entries to ask the worker for. The result changes only every few columns. */
-function chooseLogWindow(shown: LogColumns | undefined): LogWindow {
-  const { offset = 0, maxOffset = 0, visible = 1 } = shown ?? {}
-  const columns = (Math.ceil(visible / OVERSCAN_COLUMNS) + 2) * OVERSCAN_COLUMNS
-  if (maxOffset - offset <= OVERSCAN_COLUMNS) return { first: 'head', columns }
-  const first = Math.max(1, (Math.round(offset / OVERSCAN_COLUMNS) - 1) * OVERSCAN_COLUMNS)
-  return { first: logIndex(first), columns }
+/**
+ * Chooses the range of log entries that the simulation's worker sends to the page. The range is rounded to blocks of
+ * `OVERSCAN_COLUMNS`, so that it does not change with every scrolled column. `'head'` asks for the newest entries.
+ */
+function chooseLogWindow(sceneColumns: LogColumns | undefined): LogWindow {
+  const { offset = 0, maxOffset = 0, visible = 1 } = sceneColumns ?? {}
+  const visibleBlocks = Math.ceil(visible / OVERSCAN_COLUMNS)
+  // There is one extra block on each side.
+  const columns = (visibleBlocks + 2) * OVERSCAN_COLUMNS
+  const isNearEnd = maxOffset - offset <= OVERSCAN_COLUMNS
+  if (isNearEnd) return { first: 'head', columns }
+  const firstBlock = Math.round(offset / OVERSCAN_COLUMNS) - 1
+  return { first: logIndex(Math.max(1, firstBlock * OVERSCAN_COLUMNS)), columns }
 }
 
 const MIN_THUMB_PX = 28
+/** The value of a pointer event's `buttons` while only the primary button is down. */
+const PRIMARY_BUTTON = 1
 
 /** A pointer-only scrollbar. Keyboard users scroll through the grid itself. */
 function Scrollbar({ columns, scrollTo }: { columns: LogColumns; scrollTo: (offset: number) => void }) {
   const { left, right, offset, maxOffset, visible } = columns
   const width = right - left
-  const length = Math.max(MIN_THUMB_PX, Math.round((width * visible) / (visible + maxOffset)))
+  const thumbWidth = Math.max(MIN_THUMB_PX, Math.round((width * visible) / (visible + maxOffset)))
   const onDrag = (event: PointerEvent<HTMLDivElement>) => {
-    if (event.buttons !== 1) return
+    if (event.buttons !== PRIMARY_BUTTON) return
     event.currentTarget.setPointerCapture(event.pointerId)
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left
-    scrollTo((maxOffset * (x - length / 2)) / Math.max(1, width - length))
+    // Center the thumb on the pointer.
+    scrollTo((maxOffset * (x - thumbWidth / 2)) / Math.max(1, width - thumbWidth))
   }
   return (
     <div
@@ -167,7 +203,7 @@ function Scrollbar({ columns, scrollTo }: { columns: LogColumns; scrollTo: (offs
       onPointerDown={onDrag}
       onPointerMove={onDrag}
     >
-      <b style={{ width: length, left: Math.round((offset / maxOffset) * (width - length)) }} />
+      <b style={{ width: thumbWidth, left: Math.round((offset / maxOffset) * (width - thumbWidth)) }} />
     </div>
   )
 }

@@ -1,3 +1,6 @@
+// Draws the servers' logs from a scene, which lists the shapes to draw and their positions. The rows of entries lie
+// between two layers of decoration: shading and guide lines behind them, and labels and other marks in front.
+
 import { dequal } from 'dequal'
 import { memo, type SVGProps } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -21,10 +24,10 @@ interface Props extends SVGProps<SVGSVGElement> {
 export function LogsDrawing({ scene, idPrefix = '', activeCell = null, ...svgProps }: Props) {
   const { width, height, fontSize, minFontSize, columns, indexes, rows } = scene
   const groups = listShapeGroups(scene)
-  const drawLayer = (isBack: boolean) => (
-    <g {...DECORATION}>
+  const drawLayer = (side: 'behind' | 'inFront') => (
+    <g {...DECORATION_ATTRIBUTES}>
       {groups.map(({ key, shapes }) => {
-        const layer = shapes.filter((shape) => isBehindRows(shape) === isBack)
+        const layer = shapes.filter((shape) => isBehindRows(shape) === (side === 'behind'))
         return layer.length > 0 && <ShapeList key={key} shapes={layer} minFontSize={minFontSize} />
       })}
     </g>
@@ -38,7 +41,7 @@ export function LogsDrawing({ scene, idPrefix = '', activeCell = null, ...svgPro
       aria-label={t('Logs')}
       {...svgProps}
     >
-      {drawLayer(true)}
+      {drawLayer('behind')}
       <IndexRow indexes={indexes} scrollShift={measureScrollShift(columns)} />
       {rows.map((row) => (
         <RowDrawing
@@ -52,26 +55,31 @@ export function LogsDrawing({ scene, idPrefix = '', activeCell = null, ...svgPro
           activeIndex={activeCell?.server === row.server.id ? activeCell.index : null}
         />
       ))}
-      {drawLayer(false)}
+      {drawLayer('inFront')}
     </svg>
   )
 }
 
-/** The names are the first column, and the state machines the last. */
+/**
+ * Describes the whole grid to screen readers, including the columns that are scrolled out of view. It has one extra row
+ * for the log indexes, and two extra columns: the names first, and the state machines last.
+ */
 const gridAttributes = ({ rows, columns }: LogsScene) => ({
   role: 'grid',
   'aria-rowcount': rows.length + 1,
   'aria-colcount': Math.ceil(columns.maxOffset + columns.visible) + 2,
 })
 
-const DECORATION = { className: 'logs-layer', 'aria-hidden': true } as const
+const DECORATION_ATTRIBUTES = { className: 'logs-layer', 'aria-hidden': true } as const
 
+/** Whether a shape is background: shading, a guide line, or the dotted outline of an empty place in a log. */
 function isBehindRows(shape: Shape): boolean {
   if (shape.kind === 'rect') return ['column', 'card', 'prefix'].includes(shape.style)
   if (shape.kind === 'path') return shape.style === 'guide'
   return shape.kind === 'entry' && shape.look === 'expected'
 }
 
+/** Draws the log indexes above the columns. Scrolling moves them as one group, by `scrollShift` pixels. */
 const IndexRow = memo(function IndexRow({
   indexes,
   scrollShift,

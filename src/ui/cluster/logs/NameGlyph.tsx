@@ -4,21 +4,27 @@ import type { NameShape } from './scene/shapes.ts'
 
 type Props = Omit<NameShape, 'kind' | 'opacity'>
 
-/** Draws the name at the start of a log, with its top left corner at the origin. */
+/**
+ * Draws the name at the start of a log, with its top left corner at the origin. A leader gets a crown, and `notes` are
+ * lines of small text such as "crashed". There are two forms:
+ * - Plain: the crown follows the name, and the notes are below it.
+ * - With `disc`: the name is inside a circle, the crown is on top of it, and the notes are to its right.
+ */
 export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize, style, disc }: Props) {
   const { width, height } = box
   const lineHeight = NOTE_LINE_HEIGHT_EM * noteFontSize
-  const middle = (height - (disc ? 0 : notes.length * lineHeight)) / 2
+  const heightOfNotesBelow = disc ? 0 : notes.length * lineHeight
+  const centerY = (height - heightOfNotesBelow) / 2
   const radius = width / 2
   const crown = disc
-    ? placeCrown(CROWN_ON_DISC, { x: 0, y: middle }, radius)
-    : placeCrown(CROWN_AFTER_NAME, { x: width, y: middle }, fontSize)
+    ? placeCrown(CROWN_ON_DISC, { x: 0, y: centerY }, radius)
+    : placeCrown(CROWN_AFTER_NAME, { x: width, y: centerY }, fontSize)
   const firstNote = disc
     ? {
         x: width + DISC_GAP_EM * noteFontSize,
-        y: centeredBaseline(middle, noteFontSize) - ((notes.length - 1) * lineHeight) / 2,
+        y: centeredBaseline(centerY, noteFontSize) - ((notes.length - 1) * lineHeight) / 2,
       }
-    : { x: 0, y: centeredBaseline(middle, fontSize) + lineHeight }
+    : { x: 0, y: centeredBaseline(centerY, fontSize) + lineHeight }
   const term = disc?.term ?? leaderTerm
   return (
     <g
@@ -26,8 +32,15 @@ export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize
       data-disc={disc?.role}
       style={term === null ? undefined : { color: termColor(term) }}
     >
-      {disc && <circle cx={radius} cy={middle} r={0.95 * radius} strokeWidth={0.1 * radius} />}
-      <text x={disc && radius} y={centeredBaseline(middle, fontSize)} fontSize={fontSize}>
+      {disc && (
+        <circle
+          cx={radius}
+          cy={centerY}
+          r={DISC_OUTLINE.radius * radius}
+          strokeWidth={DISC_OUTLINE.width * radius}
+        />
+      )}
+      <text x={disc ? radius : undefined} y={centeredBaseline(centerY, fontSize)} fontSize={fontSize}>
         {text}
       </text>
       {leaderTerm !== null && (
@@ -48,13 +61,27 @@ export function NameGlyph({ text, leaderTerm, notes, box, fontSize, noteFontSize
   )
 }
 
-/** Where a crown's top left corner is, in radii of the disc or ems of the name, and how many units of its path make one. */
-const CROWN_ON_DISC = { right: 0.58, up: 1.6, pathUnits: 31 }
-const CROWN_AFTER_NAME = { right: 0.3, up: 0.39, pathUnits: 22 }
+/** The disc's outline, in radii. A stroke is centered on its path, so this one ends exactly at the disc's edge. */
+const DISC_OUTLINE = { radius: 0.95, width: 0.1 }
 
-const placeCrown = ({ right, up, pathUnits }: typeof CROWN_ON_DISC, from: Point, unitPx: number) => ({
-  x: from.x + right * unitPx,
-  y: from.y - up * unitPx,
+/** The position and size of a crown, in a unit that grows with the name. */
+interface CrownPlacement {
+  /** How far the crown's top left corner is to the right of a reference point. */
+  readonly right: number
+  /** How far that corner is above the reference point. */
+  readonly up: number
+  /** How many units of `CROWN_SVG_PATH` make one unit. A larger number gives a smaller crown. */
+  readonly pathUnits: number
+}
+
+/** In radii of the disc, from its leftmost point. */
+const CROWN_ON_DISC: CrownPlacement = { right: 0.58, up: 1.6, pathUnits: 31 }
+/** In ems of the name, from its right end. */
+const CROWN_AFTER_NAME: CrownPlacement = { right: 0.3, up: 0.39, pathUnits: 22 }
+
+const placeCrown = ({ right, up, pathUnits }: CrownPlacement, reference: Point, unitPx: number) => ({
+  x: reference.x + right * unitPx,
+  y: reference.y - up * unitPx,
   scale: unitPx / pathUnits,
 })
 

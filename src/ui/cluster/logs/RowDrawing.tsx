@@ -1,3 +1,6 @@
+// Draws one server's row in the picture of the logs. From left to right, a row has the server's name, its snapshot if
+// it has one, a cell for each log entry, and its state machine. The positions are already laid out in `LogRow`.
+
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { displayTerm } from '#core/base/numbering.ts'
@@ -9,7 +12,7 @@ import { ROLE_NAMES } from '../selectors/roles.ts'
 import { logCellElementId } from './cell-position.ts'
 import { describeCell, describeLog, describeSnapshot, describeStateMachine } from './describe-log.ts'
 import { DISC_TEXT_RATIO, NameGlyph } from './NameGlyph.tsx'
-import { opacityAttribute, ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
+import { cellCornerRadius, opacityAttribute, ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
 import type { CellOutline, LogCell, LogRow, SnapshotCell } from './scene/rows.ts'
 import { discOf, formatEntryLabel } from './scene/shapes.ts'
 import type { StateMachineBox } from './scene/state-machines.ts'
@@ -21,7 +24,10 @@ interface Props {
   readonly minFontSize: number
   /** The width of a server's name, in CSS pixels. */
   readonly nameWidth: number
-  /** The entries are drawn this many pixels to the right, in a group that moves them back. See `measureScrollShift`. */
+  /**
+   * How far the logs have scrolled, in pixels. The entries are drawn at their unscrolled positions, in a group that is
+   * moved left by this distance, so that scrolling does not render each cell again.
+   */
   readonly scrollShift: number
   /** Keeps the DOM IDs of the cells unique on a page with two drawings. */
   readonly idPrefix: string
@@ -29,11 +35,14 @@ interface Props {
   readonly activeIndex: number | null
 }
 
+/** A dashed rectangle marks the place of an entry that the log lacks. It is this far inside the cell's edge. */
+const MISSING_ENTRY_INSET_PX = 1
+
 /** Draws a server's name, log and state machine as a row of an ARIA grid. */
 export const RowDrawing = memo(function RowDrawing(props: Props) {
   const { row, minFontSize, scrollShift, idPrefix, activeIndex } = props
   const { server, snapshot, cells, machine, opacity } = row
-  const shared = { server: server.id, minFontSize, idPrefix }
+  const commonProps = { server: server.id, minFontSize, idPrefix }
   return (
     <g
       role="row"
@@ -46,7 +55,7 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
       <RowName {...props} />
       {snapshot !== null && (
         <SnapshotDrawing
-          {...shared}
+          {...commonProps}
           cell={snapshot}
           isActive={activeIndex === snapshot.snapshot.lastCompactedIndex}
         />
@@ -55,7 +64,7 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
         {cells.map((cell, i) => (
           <CellDrawing
             key={cell.entry.index}
-            {...shared}
+            {...commonProps}
             cell={shiftRight(cell, scrollShift)}
             isActive={activeIndex === cell.entry.index}
             outlineWidth={activeIndex === null ? measureOutline(cells, i) : cell.box.width}
@@ -68,8 +77,8 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
           key={box.x}
           className="logs-missing"
           data-violation={isViolation || undefined}
-          {...inflate(box, -1)}
-          rx={Math.min(7, 0.2 * box.height)}
+          {...inflate(box, -MISSING_ENTRY_INSET_PX)}
+          rx={cellCornerRadius(box.height)}
         />
       ))}
       {machine !== null && (
@@ -80,62 +89,89 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
 }, dequal)
 
 /**
- * Returns the width that the outline of the cell at a position spans. Highlighted neighbors share one outline, which
+ * Returns the width of the outline that `cells[position]` draws. Adjacent highlighted cells share one outline, which
  * the first of them draws, so the others get `null`.
  */
 function measureOutline(cells: readonly LogCell[], position: number): number | null {
   const { box } = cells[position] as LogCell
-  const isJoined = (i: number) => cells[i]?.outline === 'highlighted' && cells[i].box.y === box.y
-  if (!isJoined(position)) return box.width
-  if (isJoined(position - 1)) return null
+  const sharesOutline = (i: number) => cells[i]?.outline === 'highlighted' && cells[i].box.y === box.y
+  if (!sharesOutline(position)) return box.width
+  if (sharesOutline(position - 1)) return null
   let last = position
-  while (isJoined(last + 1)) last++
+  while (sharesOutline(last + 1)) last++
   return (cells[last] as LogCell).box.x - box.x + box.width
 }
 
-/** A word under a server's name that says why it may not count. */
-function findTag({ server, membership }: LogRow): string | null {
+/** Returns a word that says why a server takes no part in votes, such as "crashed", or `null` for a running voter. */
+function findStatusWord({ server, membership }: LogRow): string | null {
   if (server.state !== 'up') return server.state === 'down' ? t('crashed') : t('paused')
   if (membership === 'learner' || membership === 'joining') return t('learner')
   return membership === 'outside' ? tInContext('not a cluster member', 'outside') : null
 }
 
-/** A name with its tag below it, as far as there is room. */
+const NAME_FONT_SIZE_EM = 1.15
+/** The largest font size of a name, as a fraction of the row's height. */
+const MAX_NAME_HEIGHT_RATIO = 0.8
+/** The largest estimated width of a status word, as a multiple of the width of the name's box. */
+const MAX_STATUS_WIDTH_RATIO = 1.15
+
+/** Lays out a name as plain text, with the server's status word below it if that fits. */
 function fitPlainName({ row, fontSize, minFontSize, nameWidth }: Props) {
   const { server, nameBox, isLeader } = row
   const { width, height } = nameBox
-  const tag = findTag(row)
-  const size = Math.max(minFontSize, Math.min(1.15 * fontSize, 0.8 * height))
-  const hasTag =
-    tag !== null && height >= size + minFontSize && estimateLabelWidth(tag, minFontSize) <= 1.15 * width
-  const name = truncateLabel(formatServerName(server.id), size, nameWidth)
-  // Where there is no room for the word, a server without a vote is in parentheses, as in a configuration entry.
-  const isBracketed = !hasTag && tag !== null && server.state === 'up' && !isLeader
+  const status = findStatusWord(row)
+  const nameFontSize = clamp(NAME_FONT_SIZE_EM * fontSize, minFontSize, MAX_NAME_HEIGHT_RATIO * height)
+  const fitsTwoLines = height >= nameFontSize + minFontSize
+  const showsStatus =
+    status !== null &&
+    fitsTwoLines &&
+    estimateLabelWidth(status, minFontSize) <= MAX_STATUS_WIDTH_RATIO * width
+  const name = truncateLabel(formatServerName(server.id), nameFontSize, nameWidth)
+  // If the word does not fit, a server without a vote is put in parentheses, as in a configuration entry.
+  const isRunningNonVoter = status !== null && server.state === 'up'
+  const hasParentheses = isRunningNonVoter && !showsStatus && !isLeader
   return {
-    text: isBracketed ? `(${name})` : name,
-    notes: hasTag ? [tag] : [],
+    text: hasParentheses ? `(${name})` : name,
+    notes: showsStatus ? [status] : [],
     box: { ...nameBox, width: nameWidth },
-    fontSize: size,
+    fontSize: nameFontSize,
   }
 }
 
-/** A disc, followed by the server's tag or role and by its term. A low row keeps the first of these. */
+/** A disc's diameter, as a fraction of the row's height. */
+const DISC_HEIGHT_RATIO = 0.86
+/** These two are in ems of the smallest font size. */
+const MIN_DISC_DIAMETER_EM = 1.6
+const MIN_HEIGHT_FOR_TWO_NOTES_EM = 1.8
+
+/**
+ * Lays out a name inside a disc, for a lesson that shows the logs without the diagram of the servers. Beside the disc
+ * are up to two notes: the server's status word or role, and its term. A row that is too short keeps only the first.
+ */
 function fitDiscName({ row, minFontSize, nameWidth }: Props) {
   const { server, nameBox, disc } = row
   const role = disc?.hasRole && server.role !== 'follower' ? ROLE_NAMES[server.role] : null
   const term = disc?.hasTerm ? t('term {term}', { term: displayTerm(server.currentTerm) }) : null
-  const notes = [findTag(row) ?? role, term].filter((note) => note !== null)
-  const width = Math.min(nameWidth, Math.max(0.86 * nameBox.height, 1.6 * minFontSize))
-  const size = Math.max(minFontSize, DISC_TEXT_RATIO * width)
+  const notes = [findStatusWord(row) ?? role, term].filter((note) => note !== null)
+  const maxNotes = nameBox.height >= MIN_HEIGHT_FOR_TWO_NOTES_EM * minFontSize ? 2 : 1
+  const preferredDiameter = Math.max(DISC_HEIGHT_RATIO * nameBox.height, MIN_DISC_DIAMETER_EM * minFontSize)
+  const diameter = Math.min(nameWidth, preferredDiameter)
+  const nameFontSize = Math.max(minFontSize, DISC_TEXT_RATIO * diameter)
   return {
-    text: truncateLabel(formatServerName(server.id), size, width),
-    notes: notes.slice(0, nameBox.height >= 1.8 * minFontSize ? 2 : 1),
-    box: { ...nameBox, width },
-    fontSize: size,
+    text: truncateLabel(formatServerName(server.id), nameFontSize, diameter),
+    notes: notes.slice(0, maxNotes),
+    box: { ...nameBox, width: diameter },
+    fontSize: nameFontSize,
     disc: discOf(server),
   }
 }
 
+function chooseNameStyle({ server, isInViolation }: LogRow) {
+  if (isInViolation) return 'violation'
+  return server.state === 'up' ? undefined : 'down'
+}
+
+/** Draws the server's name as a button that selects the server. The rectangle is its click target. */
 function RowName(props: Props) {
   const { row, minFontSize } = props
   const { server, nameBox, isLeader } = row
@@ -158,7 +194,7 @@ function RowName(props: Props) {
           {...(row.disc === null ? fitPlainName(props) : fitDiscName(props))}
           leaderTerm={isLeader ? server.currentTerm : null}
           noteFontSize={minFontSize}
-          style={row.isInViolation ? 'violation' : server.state === 'up' ? undefined : 'down'}
+          style={chooseNameStyle(row)}
         />
       </g>
     </g>
@@ -168,6 +204,7 @@ function RowName(props: Props) {
 interface CellProps<Cell> extends Pick<Props, 'minFontSize' | 'idPrefix'> {
   readonly server: number
   readonly cell: Cell
+  /** Whether the cell has the keyboard focus. */
   readonly isActive: boolean
 }
 
@@ -188,10 +225,15 @@ function cellAttributes(
 }
 
 interface EntryCellProps extends CellProps<LogCell> {
+  /** `null` if the outline of an earlier cell includes this one. */
   readonly outlineWidth: number | null
   readonly maxOutlineGap: number | undefined
 }
 
+/**
+ * Draws one log entry. If its look has just changed, as on a commit, the previous look fades out on top of it. An entry
+ * that the server retains although its snapshot covers it gets an inner rim.
+ */
 const CellDrawing = memo(function CellDrawing(props: EntryCellProps) {
   const { server, cell, minFontSize, isActive, outlineWidth, maxOutlineGap } = props
   const { entry, box, look, previous } = cell
@@ -261,15 +303,20 @@ interface OutlineProps {
   readonly box: Box
   readonly outline: CellOutline
   readonly isActive: boolean
+  /** The largest distance from the cell, in pixels, that keeps the outline clear of the neighboring rows. */
   readonly maxGap?: number | undefined
 }
 
-/** Draws the frame around a cell whose top left corner is at the origin. The class of the cell colors it. */
+const OUTLINE_GAP = { shareOfCell: 0.09, minPx: 2.5, maxPx: 4.5 }
+
+/** Draws the outline around a cell whose top left corner is at the origin. The class of the cell colors it. */
 export function Outline({ box, outline, isActive, maxGap = Infinity }: OutlineProps) {
   if (outline === null && !isActive) return null
-  // The gap sets it off from a solid cell, and leaves a dotted border visible.
-  const gap = Math.min(maxGap, clamp(0.09 * Math.min(box.width, box.height), 2.5, 4.5))
-  const rx = Math.min(7, 0.2 * box.height) + gap
+  // A gap sets the outline off from a solid cell, and leaves a cell's dotted border visible.
+  const shorterSide = Math.min(box.width, box.height)
+  const preferredGap = clamp(OUTLINE_GAP.shareOfCell * shorterSide, OUTLINE_GAP.minPx, OUTLINE_GAP.maxPx)
+  const gap = Math.min(maxGap, preferredGap)
+  const rx = cellCornerRadius(box.height) + gap
   return <rect className="logs-outline" {...inflate({ ...box, x: 0, y: 0 }, gap)} rx={rx} />
 }
 

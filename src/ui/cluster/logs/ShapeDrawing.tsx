@@ -1,3 +1,7 @@
+// Turns shapes into SVG elements. A shape is plain data that the layout of the logs produces: a rectangle, a path, a
+// line of text, a log entry and so on, with its position in CSS pixels. Its `style` becomes a class in
+// logs-drawing.css.
+
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'
@@ -7,8 +11,7 @@ import type { Box, Size } from '../scene/geometry.ts'
 import { LabelGlyph } from '../scene/LabelGlyph.tsx'
 import { TallyGlyph } from '../scene/TallyGlyph.tsx'
 import { NameGlyph } from './NameGlyph.tsx'
-import type { TextShape } from './scene/shapes.ts'
-import { ALIGNMENTS, rectShape, type Shape } from './scene/shapes.ts'
+import { ALIGNMENTS, rectShape, type Shape, type TextShape } from './scene/shapes.ts'
 import { layOutSnapshotFace } from './scene/snapshot-face.ts'
 
 interface Props {
@@ -28,15 +31,27 @@ export const translateTo = ({ x, y }: Box): string => `translate(${x.toFixed(2)}
 export const opacityAttribute = (opacity: number): string | undefined =>
   opacity >= 1 ? undefined : opacity.toFixed(2)
 
+/** Returns the corner radius of a cell of the logs that is `height` pixels high. */
+export const cellCornerRadius = (height: number): number => Math.min(7, 0.2 * height)
+
+const MAX_RECT_RADIUS_PX = 9
 const TEXT_ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const
+/** How far the baseline is below the top of a text's box, as a fraction of the box's height. */
+const BASELINE_RATIO = 0.86
+/** A subscript's font size and its distance below the baseline, in ems of the text around it. */
+const SUBSCRIPT_EM = { fontSize: 0.75, drop: 0.2 }
 
-const colorOf = (term: number | undefined) => (term === undefined ? undefined : { color: termColor(term) })
+const termColorStyle = (term: number | undefined) =>
+  term === undefined ? undefined : { color: termColor(term) }
 
-/** A shape of one element is placed by its coordinates, which costs the browser much less than a transform. */
+/**
+ * Draws one shape. A path, rectangle or text is a single SVG element and is placed by its coordinates, which costs the
+ * browser much less than a transform. Any other shape is drawn at the origin, in a group that is moved into place.
+ */
 function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly minFontSize: number }) {
   // A pane that is too small for its picture can leave a box with a negative size, which SVG rejects.
-  const hasNoRoom = shape.kind !== 'path' && (shape.box.width < 0 || shape.box.height < 0)
-  if (shape.opacity <= 0 || hasNoRoom) return null
+  const hasNegativeSize = shape.kind !== 'path' && (shape.box.width < 0 || shape.box.height < 0)
+  if (shape.opacity <= 0 || hasNegativeSize) return null
   const opacity = opacityAttribute(shape.opacity)
   switch (shape.kind) {
     case 'path':
@@ -44,7 +59,7 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
         <path
           className={`logs-path ${shape.style}`}
           d={shape.d}
-          style={colorOf(shape.term)}
+          style={termColorStyle(shape.term)}
           opacity={opacity}
         />
       )
@@ -53,8 +68,8 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
         <rect
           className={`logs-rect ${shape.style}`}
           {...shape.box}
-          rx={Math.min(9, shape.box.height / (shape.style === 'solid' ? 2 : 4))}
-          style={colorOf(shape.term)}
+          rx={Math.min(MAX_RECT_RADIUS_PX, shape.box.height / (shape.style === 'solid' ? 2 : 4))}
+          style={termColorStyle(shape.term)}
           opacity={opacity}
         />
       )
@@ -63,7 +78,7 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
         <text
           className={`logs-text ${shape.style}`}
           x={shape.box.x + ALIGNMENTS[shape.align] * shape.box.width}
-          y={shape.box.y + 0.86 * shape.box.height}
+          y={shape.box.y + BASELINE_RATIO * shape.box.height}
           textAnchor={TEXT_ANCHORS[shape.align]}
           fontSize={shape.fontSize}
           style={shape.term === undefined ? undefined : { fill: termColor(shape.term) }}
@@ -80,26 +95,27 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
   )
 }
 
+/** Draws a text that names a configuration, such as `C_old,new` (§6), with the part after `C_` as a subscript. */
 function drawSubscript({ text, fontSize }: TextShape, minFontSize: number) {
   const [, before, subscript, after] = /^(.*C)_([a-z,]+)(.*)$/.exec(text) ?? [text, text]
   return (
     <>
       <tspan>{before}</tspan>
-      <tspan dy={0.2 * fontSize} fontSize={Math.max(minFontSize, 0.75 * fontSize)}>
+      <tspan
+        dy={SUBSCRIPT_EM.drop * fontSize}
+        fontSize={Math.max(minFontSize, SUBSCRIPT_EM.fontSize * fontSize)}
+      >
         {subscript}
       </tspan>
-      <tspan dy={-0.2 * fontSize}>{after}</tspan>
+      <tspan dy={-SUBSCRIPT_EM.drop * fontSize}>{after}</tspan>
     </>
   )
 }
 
 function drawAtOrigin(shape: Exclude<Shape, { kind: 'path' | 'rect' | 'text' }>, minFontSize: number) {
   const { width, height } = shape.box
-  const size = {
-    width,
-    height,
-    minFontSize: Math.max(minFontSize, ('minFontSize' in shape && shape.minFontSize) || 0),
-  }
+  const shapeMinFontSize = 'minFontSize' in shape ? shape.minFontSize : undefined
+  const size = { width, height, minFontSize: Math.max(minFontSize, shapeMinFontSize || 0) }
   switch (shape.kind) {
     case 'entry':
       return (
@@ -126,15 +142,15 @@ interface SnapshotGlyphProps extends Size, Pick<SnapshotViewModel, 'store'> {
   readonly lastIncludedIndex: number
   readonly term: number
   readonly minFontSize: number
-  /** How much of the width, from the left, its words may take. The default is all of it. */
+  /** How much of the width, from the left, the title and the state may take. The default is all of it. */
   readonly faceWidth?: number
-  /** False leaves the place of the state empty. */
+  /** Whether to draw the saved state. If not, its place is left empty. */
   readonly hasState?: boolean
-  /** From 0 to 1. */
+  /** The opacity of the highlight on a state that was just saved or loaded, from 0 to 1. */
   readonly highlight?: number
 }
 
-/** Draws a snapshot as one solid block that holds a state, with its top left corner at the origin. */
+/** Draws a snapshot (§7) as a block with a title and the saved state, with its top left corner at the origin. */
 export function SnapshotGlyph(props: SnapshotGlyphProps) {
   const { term, width, height, minFontSize, faceWidth = width, hasState = true, highlight = 0 } = props
   const { title, state } = layOutSnapshotFace(props, { width: faceWidth, height }, minFontSize)
@@ -146,8 +162,8 @@ export function SnapshotGlyph(props: SnapshotGlyphProps) {
       state.text,
     )
   return (
-    <g className="logs-snapshot" style={colorOf(term)}>
-      <rect width={width} height={height} rx={Math.min(7, 0.2 * height)} />
+    <g className="logs-snapshot" style={termColorStyle(term)}>
+      <rect width={width} height={height} rx={cellCornerRadius(height)} />
       <ShapeList shapes={shapes} minFontSize={minFontSize} />
     </g>
   )

@@ -1,3 +1,6 @@
+// Shows logs that are given as plain data instead of coming from a simulation, as in an exercise. They look like the
+// simulator's logs. `buildStaticLogsScene` computes the scene (the position of every name and entry) that is drawn.
+
 import { type ComponentProps, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -5,11 +8,11 @@ import { useElementSize } from '../../hooks/browser.ts'
 import { EntryGlyph, type EntryLook } from '../scene/EntryGlyph.tsx'
 import { Outline } from './RowDrawing.tsx'
 import { ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
-import type { StaticEntry } from './static-scene.ts'
 import {
   buildStaticLogsScene,
-  getLabel,
+  getEntryLabel,
   measureScrollTo,
+  type StaticEntry,
   type StaticLog,
   type StaticLogsOptions,
   type StaticLogsScene,
@@ -23,8 +26,7 @@ export type LogButtonProps = ComponentProps<'button'>
 
 interface Props extends Omit<StaticLogsOptions, 'width'> {
   readonly logs: readonly StaticLog[]
-
-  /** Logs that are too long to fit open at this index, with as many of the later entries as fit. By default, they open at their start. */
+  /** If the logs are too long to fit, the log index to scroll to at first. By default, they show their start. */
   readonly opensAt?: number
   /** Makes an entry a button, unless it returns `null`. `row` is the position in `logs`. */
   readonly getEntryButton?: (entry: StaticEntry, row: number) => LogButtonProps | null
@@ -33,17 +35,10 @@ interface Props extends Omit<StaticLogsOptions, 'width'> {
 }
 
 /**
- * Draws logs that belong to no run with the simulator's glyphs, as large as the container's width allows. Long logs
- * scroll underneath the names. An invisible table on top of the drawing serves screen readers and holds the buttons.
+ * Draws the logs as large as the container's width allows. Long logs scroll underneath a second copy of the names,
+ * which stays in place. An invisible table on top of the drawing serves screen readers and holds the buttons.
  */
-export function StaticLogs({
-  logs,
-
-  opensAt,
-  getEntryButton,
-  getNameButton,
-  ...options
-}: Props) {
+export function StaticLogs({ logs, opensAt, getEntryButton, getNameButton, ...options }: Props) {
   const container = useRef<HTMLDivElement>(null)
   const { width } = useElementSize(container, {})
   const scene = buildStaticLogsScene(logs, { ...options, width: width || UNMEASURED_WIDTH_PX })
@@ -52,19 +47,21 @@ export function StaticLogs({
   useLayoutEffect(() => {
     if (scrollLeft !== null && container.current) container.current.scrollLeft = scrollLeft
   }, [scrollLeft])
-  const first = scene.indexes[0]?.index ?? 1
+  const firstIndex = scene.indexes[0]?.index ?? 1
+  // Keyboard users scroll by focusing the entries' buttons. Without those, the container itself takes the focus.
+  const isFocusable = isScrolling && getEntryButton === undefined
   return (
     <div
       className="static-logs"
       ref={container}
       style={{ scrollPaddingLeft: scene.left }}
-      tabIndex={isScrolling && getEntryButton === undefined ? 0 : undefined}
+      tabIndex={isFocusable ? 0 : undefined}
     >
       <StaticLogsDrawing scene={scene} />
       {isScrolling && (
         <svg
           className="logs-drawing static-logs-names"
-          width={scene.left - 4}
+          width={scene.left - STICKY_NAMES_GAP_PX}
           height={scene.height}
           aria-hidden="true"
         >
@@ -91,7 +88,7 @@ export function StaticLogs({
               {cells.map(({ entry, box: { x, y, ...size } }) => (
                 <td
                   key={entry.index}
-                  aria-colindex={entry.index - first + 2}
+                  aria-colindex={entry.index - firstIndex + FIRST_ENTRY_COLUMN}
                   style={{ left: x, top: y - nameBox.y, ...size }}
                 >
                   <CellContent name={describeEntry(entry)} button={getEntryButton?.(entry, row)} />
@@ -105,8 +102,12 @@ export function StaticLogs({
   )
 }
 
-/** Applies where there is no layout to measure, as in a part of the page that only print shows. */
+/** The width to assume if the container has none, as in a part of the page that is shown only in print. */
 const UNMEASURED_WIDTH_PX = 640
+/** The gap between the opaque background of the names and the first column. */
+const STICKY_NAMES_GAP_PX = 4
+/** ARIA counts columns from 1, and the names are in the first. */
+const FIRST_ENTRY_COLUMN = 2
 
 const CellContent = ({ name, button }: { name: string; button: LogButtonProps | null | undefined }) =>
   button ? (
@@ -118,6 +119,7 @@ const CellContent = ({ name, button }: { name: string; button: LogButtonProps | 
 const describeName = ({ name, leaderTerm, notes = [] }: StaticLog): string =>
   joinPhrases(name, leaderTerm !== undefined && t('leader'), ...notes)
 
+/** What a screen reader says for the ways in which an entry can be drawn. The other looks are not announced. */
 const LOOK_NAMES: Partial<Record<EntryLook, string>> = {
   committed: t('committed'),
   erased: t('erased'),
@@ -132,9 +134,10 @@ function describeEntry({
   label = '',
   isSnapshot = false,
 }: StaticEntry): string {
+  const isTermUnknown = term === 0
   return joinPhrases(
     isSnapshot && t('snapshot'),
-    term === 0 ? t('index {index}', { index }) : t('index {index}, term {term}', { index, term }),
+    isTermUnknown ? t('index {index}', { index }) : t('index {index}, term {term}', { index, term }),
     label !== '' && label,
     LOOK_NAMES[look] ?? false,
   )
@@ -165,29 +168,33 @@ const Names = ({ scene: { rows, minFontSize } }: { readonly scene: StaticLogsSce
   <ShapeList shapes={rows.map(({ name }) => name)} minFontSize={minFontSize} />
 )
 
+const ERASED_SNAPSHOT_OPACITY = 0.35
+
+/** Draws one entry. If it is the last one that a snapshot replaces, the snapshot fills the row up to and behind it. */
 function Cell({ entry, box, scene }: StaticRow['cells'][number] & { readonly scene: StaticLogsScene }) {
   const { index, term, isSnapshot = false, outline = null } = entry
   const { look = isSnapshot ? 'committed' : 'stored' } = entry
   const size = { width: box.width, height: box.height, minFontSize: scene.minFontSize }
-  const before = box.x - scene.left
+  const widthBeforeEntry = box.x - scene.left
   return (
     <g className={`logs-cell ${outline ?? ''}`} transform={translateTo(box)}>
       {isSnapshot && (
-        <g transform={`translate(${-before} 0)`} opacity={look === 'erased' ? ERASED_OPACITY : undefined}>
+        <g
+          transform={`translate(${-widthBeforeEntry} 0)`}
+          opacity={look === 'erased' ? ERASED_SNAPSHOT_OPACITY : undefined}
+        >
           <SnapshotGlyph
             {...size}
             lastIncludedIndex={index}
             term={term}
             store={[]}
-            width={before + box.width}
-            faceWidth={before}
+            width={widthBeforeEntry + box.width}
+            faceWidth={widthBeforeEntry}
           />
         </g>
       )}
-      <EntryGlyph look={look} term={term} label={getLabel(entry)} {...size} />
+      <EntryGlyph look={look} term={term} label={getEntryLabel(entry)} {...size} />
       <Outline box={box} outline={outline} isActive={false} />
     </g>
   )
 }
-
-const ERASED_OPACITY = 0.35

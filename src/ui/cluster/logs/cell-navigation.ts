@@ -1,3 +1,7 @@
+// Mouse and keyboard input for the grid of logs, which has a row for each server and a cell for each entry. Clicking a
+// name selects the server, and clicking a cell seeks to when the server got that entry. The arrow keys move the active
+// cell. The DOM focus stays on the grid, which points to that cell with `aria-activedescendant`.
+
 import { type KeyboardEvent, type MouseEvent, useState } from 'react'
 import { logIndex, serverId } from '#core/base/ids.ts'
 import { displayIndex } from '#core/base/numbering.ts'
@@ -8,13 +12,15 @@ import { seekToLogEntryAppend } from '#services/actions/playback.ts'
 import { pickHighlight, selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { listFeatureModules } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
+import { clamp } from '../scene/geometry.ts'
 import { type LogCellPosition, logCellElementId } from './cell-position.ts'
 import type { LogsScene } from './scene/logs-scene.ts'
 
 /**
  * Returns the props of `LogsDrawing` that let the user click its cells and names, and move between the cells
  * with the keyboard.
- * @param scrollTo Scrolls the given number of columns out on the left.
+ * @param scene What is drawn, or `null` if nothing is.
+ * @param scrollTo Scrolls so that the given number of columns is hidden on the left.
  */
 export function useLogInteractions(
   scene: LogsScene | null,
@@ -25,7 +31,7 @@ export function useLogInteractions(
   const [activeCell, setActiveCell] = useState<LogCellPosition | null>(null)
   if (scene === null) return {}
   const servers = scene.rows.map(({ server }) => server)
-  const { first, last, visible } = scene.columns
+  const { first: firstVisibleIndex, last: lastVisibleIndex, visible: visibleColumns } = scene.columns
 
   const activateTarget = ({ target }: MouseEvent | KeyboardEvent) => {
     const { server, index } = (target as Element).closest<SVGElement>('[data-server]')?.dataset ?? {}
@@ -34,28 +40,34 @@ export function useLogInteractions(
     else activateLogCell(run, servers, { server: Number(server), index: Number(index) })
   }
   const onClick = (event: MouseEvent) => {
-    // A pointer does not leave the focus here, so that the arrow keys go on stepping through the run or the slides.
-    if (event.detail > 0) (event.target as Element).closest<SVGElement>(':focus')?.blur()
+    // After a click with a pointer, give up the focus, so that the arrow keys still control playback or the slides.
+    const isFromPointer = event.detail > 0
+    if (isFromPointer) (event.target as Element).closest<SVGElement>(':focus')?.blur()
     activateTarget(event)
   }
   /** Returns whether the key activated something: a button that has the focus, or else the active cell. */
   const activateByKey = (event: KeyboardEvent): boolean => {
     const { key } = event
-    if (isOnButton(event) && (key === 'Enter' || key === ' ')) activateTarget(event)
-    else if (key === 'Enter' && activeCell !== null) activateLogCell(run, servers, activeCell)
-    else return false
-    return true
+    if (isOnButton(event) && (key === 'Enter' || key === ' ')) {
+      activateTarget(event)
+      return true
+    }
+    if (key === 'Enter' && activeCell !== null) {
+      activateLogCell(run, servers, activeCell)
+      return true
+    }
+    return false
   }
   /** Returns whether the key moved to a cell, which is then scrolled into view. */
   const moveByKey = (event: KeyboardEvent): boolean => {
     if (isOnButton(event)) return false
-    const start = activeCell ?? { server: 1, index: first }
+    const start = activeCell ?? { server: 1, index: firstVisibleIndex }
     const cell = findLogCellForKeyPress(event.key, start, activeCell === null, servers)
     if (cell === null) return false
     setActiveCell(cell)
     const margin = event.key === 'End' ? COLUMNS_AFTER_END : 0
-    if (cell.index < first) scrollTo(cell.index - 1)
-    else if (cell.index > last) scrollTo(cell.index - visible + margin)
+    if (cell.index < firstVisibleIndex) scrollTo(cell.index - 1)
+    else if (cell.index > lastVisibleIndex) scrollTo(cell.index - visibleColumns + margin)
     return true
   }
   const onKeyDown = (event: KeyboardEvent) => {
@@ -82,8 +94,8 @@ function isDrawn({ rows }: LogsScene, { server, index }: LogCellPosition): boole
 }
 
 /**
- * Handles a click or Enter on a log cell. By default, seeks to the moment when the server got that entry. The
- * lesson editor or a feature module can override this.
+ * Handles a click or Enter on a log cell. By default, seeks to the time when the server got that entry. The lesson
+ * editor, while its user picks what to highlight, or a feature module can take the click instead.
  */
 function activateLogCell(
   run: Run,
@@ -92,8 +104,9 @@ function activateLogCell(
 ): void {
   if (pickHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })) return
   const entry = servers[server - 1]?.entries.find((candidate) => candidate.index === index)
-  if (entry !== undefined && listFeatureModules().some((feature) => feature.onLogEntryClick?.(run, entry)))
-    return
+  const isHandledByFeature =
+    entry !== undefined && listFeatureModules().some((feature) => feature.onLogEntryClick?.(run, entry))
+  if (isHandledByFeature) return
   const isSnapshot = index === servers[server - 1]?.snapshot?.lastCompactedIndex
   const description = isSnapshot ? t('its snapshot') : t('entry {index}', { index: displayIndex(index) })
   void seekToLogEntryAppend(run, serverId(server), logIndex(index), description)
@@ -110,12 +123,12 @@ export function findLogCellForKeyPress(
   servers: readonly ServerViewModel[],
 ): LogCellPosition | null {
   const distance = isFirstKey ? 0 : 1
-  const clampToLog = (row: number, at: number): LogCellPosition | null => {
-    const target = servers[Math.max(1, Math.min(servers.length, row)) - 1]
+  const clampToLog = (wantedServer: number, wantedIndex: number): LogCellPosition | null => {
+    const target = servers[clamp(wantedServer, 1, servers.length) - 1]
     if (target === undefined) return null
     // A snapshot is a single cell at the last compacted index.
     const first = Math.max(1, target.snapshot?.lastCompactedIndex ?? 1)
-    return { server: target.id, index: Math.max(first, Math.min(target.lastIndex, at)) }
+    return { server: target.id, index: clamp(wantedIndex, first, target.lastIndex) }
   }
   switch (key) {
     case 'ArrowLeft':

@@ -1,8 +1,8 @@
-/** Identifies a cell of the logs by server ID and log index. */
+/** Identifies a cell in the grid of logs: its row by the server's ID, and its column by the log index. */
 export interface LogCellPosition {
   readonly server: number
   readonly index: number
 }
 
-/** Returns the DOM ID of a cell, without the prefix of its drawing. */
+/** Returns the DOM ID of a cell. Callers put a prefix before it, because a page can show more than one grid. */
 export const logCellElementId = ({ server, index }: LogCellPosition): string => `log-${server}-${index}`

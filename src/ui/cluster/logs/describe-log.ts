@@ -1,4 +1,5 @@
 // The accessible names of the rows and cells of the logs. They double as tooltips.
+// `joinPhrases` skips arguments that are `false`, so `condition && phrase` is an optional part of a description.
 
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -8,41 +9,47 @@ import { formatServerName } from '../../components/format.ts'
 import { formatEntryInFull } from '../selectors/members.ts'
 import type { LogCell, LogRow } from './scene/rows.ts'
 
-/** Summarizes a server's log. */
-export function describeLog({
-  server,
-  isLeader,
-  peer,
-  disc,
-}: Pick<LogRow, 'server'> & Partial<LogRow>): string {
-  const { id, state, lastIndex, commitIndex, snapshot, unknown = [] } = server
-  const name = joinPhrases(
-    formatServerName(id),
-    state === 'down' && t('crashed'),
-    state === 'paused' && t('paused'),
-    isLeader === true && t('leader'),
-    disc?.hasRole === true && state !== 'down' && server.role === 'candidate' && t('candidate'),
-    disc?.hasTerm === true && t('term {term}', { term: displayTerm(server.currentTerm) }),
-  )
-  const first = (snapshot?.lastCompactedIndex ?? 0) + 1
-  const contents =
-    lastIndex === 0
-      ? t('no entries')
-      : joinPhrases(
-          snapshot !== null &&
-            t('snapshot up to {index}', { index: displayIndex(snapshot.lastIncludedIndex) }),
-          first <= lastIndex &&
-            t('entries {first} to {last}', { first: displayIndex(first), last: displayIndex(lastIndex) }),
-          unknown.includes('commit')
-            ? t('commitIndex unknown')
-            : t('known to be committed up to {index}', { index: displayIndex(commitIndex) }),
-        )
+type DescribedRow = Pick<LogRow, 'server'> & Partial<LogRow>
+
+/** Summarizes a server's log, such as "S2, leader: entries 1 to 5, known to be committed up to 3". */
+export function describeLog(row: DescribedRow): string {
+  const { server, peer } = row
+  // `peer` is what the leader tracks about this server. It is set only while the picture marks those indexes.
   const peerIndexes =
     peer == null
       ? []
       : [`nextIndex ${displayIndex(peer.nextIndex)}`, `matchIndex ${displayIndex(peer.matchIndex)}`]
-  const log = unknown.includes('log') ? t('log unknown') : joinPhrases(contents, ...peerIndexes)
-  return t('{server}: {log}', { server: name, log })
+  // `unknown` lists the state that an imported trace does not record.
+  const log = server.unknown?.includes('log')
+    ? t('log unknown')
+    : joinPhrases(describeEntries(server), ...peerIndexes)
+  return t('{server}: {log}', { server: describeServer(row), log })
+}
+
+/** `disc` is set if the name is drawn in a disc, and says whether the role and the term are shown with it. */
+function describeServer({ server, isLeader, disc }: DescribedRow): string {
+  const { id, state, role, currentTerm } = server
+  return joinPhrases(
+    formatServerName(id),
+    state === 'down' && t('crashed'),
+    state === 'paused' && t('paused'),
+    isLeader === true && t('leader'),
+    disc?.hasRole === true && state !== 'down' && role === 'candidate' && t('candidate'),
+    disc?.hasTerm === true && t('term {term}', { term: displayTerm(currentTerm) }),
+  )
+}
+
+function describeEntries({ lastIndex, commitIndex, snapshot, unknown = [] }: ServerViewModel): string {
+  if (lastIndex === 0) return t('no entries')
+  const first = (snapshot?.lastCompactedIndex ?? 0) + 1
+  return joinPhrases(
+    snapshot !== null && t('snapshot up to {index}', { index: displayIndex(snapshot.lastIncludedIndex) }),
+    first <= lastIndex &&
+      t('entries {first} to {last}', { first: displayIndex(first), last: displayIndex(lastIndex) }),
+    unknown.includes('commit')
+      ? t('commitIndex unknown')
+      : t('known to be committed up to {index}', { index: displayIndex(commitIndex) }),
+  )
 }
 
 const STATUS_LABELS: Readonly<Record<LogCell['status'], string>> = {
@@ -58,26 +65,26 @@ export function describeCell(
   { entry, look, status, isWritten, isRetained, outline }: LogCell,
 ): string {
   const { index, term } = entry
-  const text = formatEntryInFull(entry.command)
-  const command =
-    entry.command.kind === 'OpenSession'
-      ? t('opens a session')
-      : entry.command.kind === 'Configuration'
-        ? t('members {members}', { members: text })
-        : text
+  const isTermUnknown = term === 0
   return joinPhrases(
     t('{server}, entry {index}: {command}', {
       server: formatServerName(server),
       index: displayIndex(index),
-      command,
+      command: describeCommand(entry.command),
     }),
-    term === 0 ? t('term unknown') : t('term {term}', { term: displayTerm(term) }),
+    isTermUnknown ? t('term unknown') : t('term {term}', { term: displayTerm(term) }),
     STATUS_LABELS[status],
     look === 'skipped' && t('skipped by the state machine'),
     !isWritten && t('not on its disk yet'),
     isRetained && t('covered by the snapshot but retained'),
     outline === 'different' && t('differs from the other run'),
   )
+}
+
+function describeCommand(command: LogCell['entry']['command']): string {
+  if (command.kind === 'OpenSession') return t('opens a session')
+  const text = formatEntryInFull(command)
+  return command.kind === 'Configuration' ? t('members {members}', { members: text }) : text
 }
 
 /** Describes a server's snapshot. */
@@ -94,12 +101,13 @@ const MAX_DESCRIBED_KEYS = 8
 
 /** Describes a server's state machine. `store` is `null` while the server is down. */
 export function describeStateMachine(server: number, store: ServerViewModel['store'] | null): string {
-  const values = (store ?? []).slice(0, MAX_DESCRIBED_KEYS).map(([key, value]) => `${key} = ${value}`)
-  const contents =
-    store === null
-      ? t('lost in the crash')
-      : store.length === 0
-        ? t('empty')
-        : joinPhrases(...values, store.length > values.length && '…')
+  const contents = describeStore(store)
   return t('State machine of {server}: {contents}', { server: formatServerName(server), contents })
+}
+
+function describeStore(store: ServerViewModel['store'] | null): string {
+  if (store === null) return t('lost in the crash')
+  if (store.length === 0) return t('empty')
+  const values = store.slice(0, MAX_DESCRIBED_KEYS).map(([key, value]) => `${key} = ${value}`)
+  return joinPhrases(...values, store.length > values.length && '…')
 }

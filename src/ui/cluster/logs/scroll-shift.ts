@@ -1,16 +1,18 @@
-// While the logs scroll, a row's cells keep their coordinates and their group moves. That spares rendering each in every frame.
+// Lets the logs scroll without rendering every cell in every animation frame. The layout gives each cell its scrolled
+// position, which changes constantly. `shiftRight` adds the scrolled distance back, so that the cell's props stay the
+// same and React skips it. `shiftBack` then moves the SVG group of all cells left by that distance.
 
 import type { Box } from '../scene/geometry.ts'
 import type { LogColumns } from './scene/columns.ts'
 
-/** Coordinates start over after this many columns, because large ones lose precision. */
+/** The shift wraps around to 0 after this many columns, because large coordinates lose precision. */
 const COLUMNS_PER_SHIFT = 1000
 
-/** Returns how far the logs have scrolled, in pixels. */
+/** Returns the shift in pixels: `offset` scrolled columns of `pitch` pixels each, wrapped around. */
 export const measureScrollShift = ({ offset, pitch }: LogColumns): number =>
   (offset % COLUMNS_PER_SHIFT) * pitch
 
-/** Moves a cell to where it was before scrolling. Rounding keeps the result equal from frame to frame. */
+/** Returns a cell at its unscrolled position. It is rounded so that floating-point error does not make it vary. */
 export const shiftRight = <Cell extends { readonly box: Box }>(cell: Cell, shiftPx: number): Cell =>
   shiftPx === 0 ? cell : { ...cell, box: { ...cell.box, x: Number((cell.box.x + shiftPx).toFixed(2)) } }
 

@@ -1,14 +1,14 @@
-// Lays out logs that are given as plain data and belong to no run. All sizes are in CSS pixels.
+// Lays out logs that are given as plain data instead of coming from a simulation, as in an exercise. The result is a
+// scene: the position of every name, entry and column heading. The names are sized first, the columns share the width
+// that is left, and then the rows are stacked. All sizes are in CSS pixels.
 
 import { range } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import type { EntryLook } from '../scene/EntryGlyph.tsx'
-import type { Size } from '../scene/geometry.ts'
-import { type Box, clamp, estimateLabelWidth, truncateLabel } from '../scene/geometry.ts'
+import { type Box, clamp, estimateLabelWidth, type Size, truncateLabel } from '../scene/geometry.ts'
 import { CROWN_WIDTH_EM, DISC_GAP_EM, DISC_TEXT_RATIO, NOTE_LINE_HEIGHT_EM } from './NameGlyph.tsx'
 import type { CellOutline } from './scene/rows.ts'
-import type { TextShape } from './scene/shapes.ts'
-import { type NameDisc, type NameShape, textShape } from './scene/shapes.ts'
+import { type NameDisc, type NameShape, type TextShape, textShape } from './scene/shapes.ts'
 
 /** An entry of a log, or a place for one. */
 export interface StaticEntry {
@@ -16,7 +16,7 @@ export interface StaticEntry {
   readonly index: number
   /** 0 if it is unknown, which is drawn as a gray question mark. */
   readonly term: number
-  /** The default is `stored`. An empty place is `expected`, and shows only its label. */
+  /** How it is drawn. The default is `stored`. An empty place is `expected`, and shows only its label. */
   readonly look?: EntryLook
   /** The command, such as `x←3`. */
   readonly label?: string | undefined
@@ -32,22 +32,23 @@ export interface StaticLog {
   readonly entries: readonly StaticEntry[]
   /** If the server leads, its term, or 0 if that is unknown. */
   readonly leaderTerm?: number | undefined
-  /** Grays the name. Say so in a note as well. */
+  /** Grays the name. Add a note as well, so that color is not the only sign. */
   readonly isDown?: boolean
+  /** Marks the name as involved in a safety violation. */
   readonly isInViolation?: boolean
   /** Short lines below the name, such as `term 3`. */
   readonly notes?: readonly string[]
-  /** Draws the name as a disc like those on the ring. The notes are then beside it. */
+  /** Draws the name as a disc like those in the diagram of the servers. The notes are then beside it. */
   readonly disc?: NameDisc
 }
 
-/** Returns the text in an entry's cell. A snapshot of one entry has no other place for its title. */
-export const getLabel = ({ index, isSnapshot, label = '' }: StaticEntry): string =>
+/** Returns the text in an entry's cell. A snapshot that replaces only entry 1 has no other space for its title. */
+export const getEntryLabel = ({ index, isSnapshot, label = '' }: StaticEntry): string =>
   isSnapshot && index === 1 ? t('snapshot') : label
 
-/** The room for the logs. */
+/** The space available for the logs. */
 export interface StaticLogsOptions {
-  /** The scene is wider than this only if its entries would otherwise be too small to read or touch. It may be `Infinity`. */
+  /** The scene exceeds this only if its entries would otherwise be too small to read or touch. May be `Infinity`. */
   readonly width: number
   /** The rows shrink to fit this height, as far as they stay readable. */
   readonly maxHeight?: number | undefined
@@ -62,7 +63,7 @@ export interface StaticRow {
   readonly log: StaticLog
   /** Its name, shortened to fit. */
   readonly name: NameShape
-  /** The room for the name, its crown and its notes. */
+  /** The space for the name, its crown and its notes. */
   readonly nameBox: Box
   readonly cells: readonly { readonly entry: StaticEntry; readonly box: Box }[]
 }
@@ -72,26 +73,38 @@ export interface StaticLogsScene extends Size {
   readonly minFontSize: number
   /** The left edge of the first column. */
   readonly left: number
-  /** The distance between columns. */
+  /** The distance from one column's left edge to the next one's. */
   readonly pitch: number
+  /** The columns, each with its log index and its heading. */
   readonly indexes: readonly { readonly index: number; readonly label: TextShape }[]
   readonly rows: readonly StaticRow[]
 }
 
-/** Leaves room for outlines and focus rings. */
+/** Leaves space for outlines and focus rings. */
 const MARGIN_PX = 6
-/** The width that the font size is proportional to, in ems. */
+/** The font size is the available width divided by this, within limits. */
 const WIDTH_EM = 38
+/** How much larger than `minFontSize` the font size is at least. */
+const MIN_FONT_SIZE_LEAD_PX = 2
 const MAX_FONT_SIZE_PX = 20
+const NOTE_FONT_SIZE_EM = 0.75
 const NAME_EM = { fontSize: 1.15, minWidth: 2.4, gap: 0.8 } as const
 /** The largest fraction of the width that a name may take. */
 const MAX_NAME_SHARE = 0.3
 const HEADER_HEIGHT_EM = 1.6
-/** The largest cells, with and without commands. They grow with the smallest font size once that exceeds `fontSize`. */
-const MAX_CELL_PX = { labeledWidth: 100, width: 62, height: 58, fontSize: 16 } as const
+/** Where the middle of a column's heading is, as a fraction of the header's height. */
+const HEADING_Y_RATIO = 0.45
+/** The largest size of a cell. It may be wider if the entries show their commands. */
+const MAX_CELL_PX = { labeledWidth: 100, width: 62, height: 58 } as const
+/** If `minFontSize` exceeds this, `MAX_CELL_PX` grows in proportion. */
+const MAX_CELL_BASE_FONT_SIZE_PX = 16
+/** The smallest height of a cell that shows only its term, in ems of `minFontSize`. */
+const ONE_LINE_CELL_HEIGHT_EM = 1.5
+/** The height that a cell needs beyond its text if it shows a command below the term. */
+const TWO_LINE_CELL_PADDING_PX = 11
 const CELL_GAP_EM = 0.4
 const ROW_GAP_EM = 0.6
-/** The columns that a snapshot takes, if its index allows. */
+/** The fewest columns that a snapshot takes, unless it replaces fewer entries than that. */
 const SNAPSHOT_COLUMNS = 3
 
 /** Lays out a row per log and a column per index, as in Figure 7 of the Raft paper. It is a pure function. */
@@ -99,89 +112,167 @@ export function buildStaticLogsScene(
   logs: readonly StaticLog[],
   options: StaticLogsOptions,
 ): StaticLogsScene {
-  const { width, maxHeight = Infinity, minFontSize = 12, minCellSize = 28 } = options
-  const fontSize = clamp(width / WIDTH_EM, minFontSize + 2, MAX_FONT_SIZE_PX)
-  const nameFontSize = NAME_EM.fontSize * fontSize
-  const noteFontSize = Math.max(minFontSize, 0.75 * fontSize)
-  const names = logs.map(({ name }) => truncateLabel(name, nameFontSize, MAX_NAME_SHARE * width))
-  const discWidth = fontSize / DISC_TEXT_RATIO
-  const nameWidth = Math.max(
-    NAME_EM.minWidth * fontSize,
-    ...logs.flatMap(({ leaderTerm, notes = [], disc }, i) => [
-      (estimateLabelWidth(names[i] ?? '', 1) + (leaderTerm === undefined ? 0 : CROWN_WIDTH_EM)) *
-        nameFontSize,
-      ...notes.map(
-        (note) =>
-          estimateLabelWidth(note, noteFontSize) + (disc ? discWidth + DISC_GAP_EM * noteFontSize : 0),
-      ),
-    ]),
-  )
+  const sizes = chooseSizes(options)
+  const { fontSize, minFontSize } = sizes
+  const nameWidth = measureNameColumn(logs, sizes)
   const left = MARGIN_PX + nameWidth + NAME_EM.gap * fontSize
+  const columns = layOutColumns(logs, left, sizes)
+  const { indexes, pitch, gap } = columns
 
-  const entries = logs.flatMap((log) => log.entries)
-  const indexes = listIndexes(entries)
-  const hasLabels = entries.some((entry) => getLabel(entry) !== '' && entry.look !== 'expected')
-  const scale = Math.max(1, minFontSize / MAX_CELL_PX.fontSize)
-  const gap = CELL_GAP_EM * fontSize
-  const texts = [
-    `${indexes.at(-1) ?? ''}`,
-    // A probe has a short form, which is better than hiding entries.
-    ...entries.flatMap((entry) => [`${entry.term}?`, entry.look === 'probe' ? '' : getLabel(entry)]),
-  ]
-  const minWidth = Math.max(minCellSize, ...texts.map((text) => estimateLabelWidth(text, minFontSize) + gap))
-  const pitch = choosePitch(width - left - MARGIN_PX + gap, indexes.length, {
-    min: minWidth + gap,
-    max: (hasLabels ? MAX_CELL_PX.labeledWidth : MAX_CELL_PX.width) * scale + gap,
-  })
-  const cellWidth = pitch - gap
-  const columnX = (index: number) => left + (index - (indexes[0] ?? 1)) * pitch
-
-  // A disc's crown needs the room of the indexes too.
-  const top = indexes.length === 0 && !logs[0]?.disc ? MARGIN_PX : HEADER_HEIGHT_EM * fontSize
-  const rowGap = ROW_GAP_EM * fontSize
-  // A command is written below its term.
-  const minHeight = Math.max(minCellSize, hasLabels ? 2 * minFontSize + 11 : 1.5 * minFontSize)
-  const fittingHeight = (maxHeight - top - MARGIN_PX + rowGap) / logs.length - rowGap
-  const cellHeight = clamp(Math.min(cellWidth, fittingHeight), minHeight, MAX_CELL_PX.height * scale)
-  let y = top
-  const rows = logs.map((log, i): StaticRow => {
-    const textHeight =
-      (log.disc ? 0 : nameFontSize) + (log.notes?.length ?? 0) * NOTE_LINE_HEIGHT_EM * noteFontSize
-    const height = Math.max(cellHeight, textHeight)
-    const nameBox = { x: MARGIN_PX, y, width: nameWidth, height }
-    const band = { y: y + (height - cellHeight) / 2, width: cellWidth, height: cellHeight }
-    y += height + rowGap
-    const cells = log.entries.map((entry) => ({ entry, box: { x: columnX(entry.index), ...band } }))
-    const text = names[i] ?? ''
-    const diameter = Math.min(discWidth, height)
-    const name: NameShape = {
-      kind: 'name',
-      text,
-      leaderTerm: log.leaderTerm ?? null,
-      notes: log.notes ?? [],
-      style: log.isInViolation ? 'violation' : log.isDown ? 'down' : undefined,
-      box: { ...nameBox, width: log.disc ? diameter : estimateLabelWidth(text, nameFontSize) },
-      fontSize: log.disc ? Math.max(minFontSize, DISC_TEXT_RATIO * diameter) : nameFontSize,
-      disc: log.disc,
-      noteFontSize,
-      opacity: 1,
-    }
-    return { log, name, nameBox, cells }
-  })
+  // The crown on a disc in the first row reaches into the header, so that row needs one even without any indexes.
+  const hasHeader = indexes.length > 0 || logs[0]?.disc !== undefined
+  const top = hasHeader ? HEADER_HEIGHT_EM * fontSize : MARGIN_PX
+  const { rows, bottom } = layOutRows(logs, { top, nameWidth, columns }, sizes)
 
   return {
     width: Math.floor(left + indexes.length * pitch - gap + MARGIN_PX),
-    height: Math.ceil(y - rowGap + MARGIN_PX),
+    height: Math.ceil(bottom + MARGIN_PX),
     minFontSize,
     left,
     pitch,
-    indexes: indexes.map((index) => {
-      const anchor = { x: columnX(index) + cellWidth / 2, y: 0.45 * top }
-      const size = clamp(cellWidth / estimateLabelWidth(`${indexes.at(-1)}`, 1), minFontSize, noteFontSize)
-      return { index, label: textShape(`${index}`, anchor, { fontSize: size, style: 'note' }) }
-    }),
+    indexes: layOutHeadings(columns, top, sizes),
     rows,
   }
+}
+
+type Sizes = ReturnType<typeof chooseSizes>
+
+/** Fills in the options' defaults, and derives the sizes that do not depend on the logs. */
+function chooseSizes({ width, maxHeight = Infinity, minFontSize = 12, minCellSize = 28 }: StaticLogsOptions) {
+  const fontSize = clamp(width / WIDTH_EM, minFontSize + MIN_FONT_SIZE_LEAD_PX, MAX_FONT_SIZE_PX)
+  return {
+    width,
+    maxHeight,
+    minFontSize,
+    minCellSize,
+    fontSize,
+    nameFontSize: NAME_EM.fontSize * fontSize,
+    noteFontSize: Math.max(minFontSize, NOTE_FONT_SIZE_EM * fontSize),
+    discWidth: fontSize / DISC_TEXT_RATIO,
+    maxCellScale: Math.max(1, minFontSize / MAX_CELL_BASE_FONT_SIZE_PX),
+  }
+}
+
+const shortenName = ({ name }: StaticLog, { nameFontSize, width }: Sizes): string =>
+  truncateLabel(name, nameFontSize, MAX_NAME_SHARE * width)
+
+/** Returns the width that fits every name with its crown, and every note. */
+function measureNameColumn(logs: readonly StaticLog[], sizes: Sizes): number {
+  const { fontSize, nameFontSize, noteFontSize, discWidth } = sizes
+  const widths = logs.flatMap((log) => {
+    const { leaderTerm, notes = [], disc } = log
+    const textEm = estimateLabelWidth(shortenName(log, sizes), 1)
+    const crownEm = leaderTerm === undefined ? 0 : CROWN_WIDTH_EM
+    const noteIndent = disc ? discWidth + DISC_GAP_EM * noteFontSize : 0
+    const noteWidths = notes.map((note) => estimateLabelWidth(note, noteFontSize) + noteIndent)
+    return [(textEm + crownEm) * nameFontSize, ...noteWidths]
+  })
+  return Math.max(NAME_EM.minWidth * fontSize, ...widths)
+}
+
+interface Columns {
+  readonly indexes: readonly number[]
+  /** Whether any entry shows a command. */
+  readonly hasLabels: boolean
+  readonly cellWidth: number
+  readonly gap: number
+  /** A cell's width plus the gap. */
+  readonly pitch: number
+  /** Returns the left edge of the column for a log index. */
+  readonly xOf: (index: number) => number
+}
+
+/** Divides the width to the right of `left` among the log indexes. */
+function layOutColumns(logs: readonly StaticLog[], left: number, sizes: Sizes): Columns {
+  const { width, fontSize, minFontSize, minCellSize, maxCellScale } = sizes
+  const entries = logs.flatMap((log) => log.entries)
+  const indexes = listIndexes(entries)
+  const hasLabels = entries.some((entry) => getEntryLabel(entry) !== '' && entry.look !== 'expected')
+  const gap = CELL_GAP_EM * fontSize
+  // A probe is the entry that an AppendEntries asks about. Its label need not fit, because it has a short form, such
+  // as "3?", and using that is better than pushing entries out of view.
+  const textsToFit = [
+    `${indexes.at(-1) ?? ''}`,
+    ...entries.flatMap((entry) => [`${entry.term}?`, entry.look === 'probe' ? '' : getEntryLabel(entry)]),
+  ]
+  const minWidth = Math.max(
+    minCellSize,
+    ...textsToFit.map((text) => estimateLabelWidth(text, minFontSize) + gap),
+  )
+  const maxWidth = (hasLabels ? MAX_CELL_PX.labeledWidth : MAX_CELL_PX.width) * maxCellScale
+  const availableWidth = width - left - MARGIN_PX + gap
+  const pitch = choosePitch(availableWidth, indexes.length, { min: minWidth + gap, max: maxWidth + gap })
+  const xOf = (index: number) => left + (index - (indexes[0] ?? 1)) * pitch
+  return { indexes, hasLabels, cellWidth: pitch - gap, gap, pitch, xOf }
+}
+
+/** Stacks the rows from `top` down. Cells are square if the height allows, and a long list of notes heightens a row. */
+function layOutRows(
+  logs: readonly StaticLog[],
+  { top, nameWidth, columns }: { top: number; nameWidth: number; columns: Columns },
+  sizes: Sizes,
+): { rows: StaticRow[]; bottom: number } {
+  const { maxHeight, fontSize, minFontSize, nameFontSize, noteFontSize, minCellSize, maxCellScale } = sizes
+  const { cellWidth, hasLabels, xOf } = columns
+  const rowGap = ROW_GAP_EM * fontSize
+  const heightForText = hasLabels
+    ? 2 * minFontSize + TWO_LINE_CELL_PADDING_PX
+    : ONE_LINE_CELL_HEIGHT_EM * minFontSize
+  const minHeight = Math.max(minCellSize, heightForText)
+  const fittingHeight = (maxHeight - top - MARGIN_PX + rowGap) / logs.length - rowGap
+  const cellHeight = clamp(Math.min(cellWidth, fittingHeight), minHeight, MAX_CELL_PX.height * maxCellScale)
+  let y = top
+  const rows = logs.map((log): StaticRow => {
+    const notesHeight = (log.notes?.length ?? 0) * NOTE_LINE_HEIGHT_EM * noteFontSize
+    const textHeight = log.disc ? notesHeight : nameFontSize + notesHeight
+    const height = Math.max(cellHeight, textHeight)
+    const nameBox = { x: MARGIN_PX, y, width: nameWidth, height }
+    const cellY = y + (height - cellHeight) / 2
+    const cells = log.entries.map((entry) => ({
+      entry,
+      box: { x: xOf(entry.index), y: cellY, width: cellWidth, height: cellHeight },
+    }))
+    y += height + rowGap
+    return { log, name: buildNameShape(log, nameBox, sizes), nameBox, cells }
+  })
+  return { rows, bottom: y - rowGap }
+}
+
+function buildNameShape(log: StaticLog, nameBox: Box, sizes: Sizes): NameShape {
+  const { minFontSize, nameFontSize, noteFontSize, discWidth } = sizes
+  const text = shortenName(log, sizes)
+  const diameter = Math.min(discWidth, nameBox.height)
+  return {
+    kind: 'name',
+    text,
+    leaderTerm: log.leaderTerm ?? null,
+    notes: log.notes ?? [],
+    style: chooseNameStyle(log),
+    box: { ...nameBox, width: log.disc ? diameter : estimateLabelWidth(text, nameFontSize) },
+    fontSize: log.disc ? Math.max(minFontSize, DISC_TEXT_RATIO * diameter) : nameFontSize,
+    disc: log.disc,
+    noteFontSize,
+    opacity: 1,
+  }
+}
+
+function chooseNameStyle({ isInViolation, isDown }: StaticLog): NameShape['style'] {
+  if (isInViolation) return 'violation'
+  return isDown ? 'down' : undefined
+}
+
+/** Centers each log index above its column, at a font size at which the last and longest one fits. */
+function layOutHeadings(
+  { indexes, cellWidth, xOf }: Columns,
+  headerHeight: number,
+  { minFontSize, noteFontSize }: Sizes,
+): StaticLogsScene['indexes'] {
+  const longestEm = estimateLabelWidth(`${indexes.at(-1)}`, 1)
+  const fontSize = clamp(cellWidth / longestEm, minFontSize, noteFontSize)
+  return indexes.map((index) => {
+    const anchor = { x: xOf(index) + cellWidth / 2, y: HEADING_Y_RATIO * headerHeight }
+    return { index, label: textShape(`${index}`, anchor, { fontSize, style: 'note' }) }
+  })
 }
 
 /** Returns the largest `minFontSize` in a range at which logs fit a size, or else the range's lower end. */
@@ -197,10 +288,13 @@ export function fitStaticFontSize(
   return min
 }
 
-/** How much of the column before it shows when the logs are scrolled to an index. The other edge then cuts a column too. */
+/** When the logs are scrolled to an index, this much of the previous column stays visible. */
 const PEEK_COLUMNS = 0.25
 
-/** Returns how many pixels to scroll so that the column of a log index is the first whole one. It may be beyond either end. */
+/**
+ * Returns how many pixels to scroll so that the column of a log index is the first whole one. The result is not clamped
+ * to the range that can be scrolled.
+ */
 export const measureScrollTo = ({ indexes, pitch }: StaticLogsScene, index: number): number =>
   (index - (indexes[0]?.index ?? 1) - PEEK_COLUMNS) * pitch
 
@@ -216,9 +310,12 @@ function listIndexes(entries: readonly StaticEntry[]): number[] {
   return range(first, last + 1)
 }
 
-/** Returns the distance between columns. If they do not all fit, the edge cuts one in half to show that there are more. */
-function choosePitch(room: number, columns: number, { min, max }: { min: number; max: number }): number {
-  if (room / columns >= min) return clamp(room / columns, min, max)
-  const whole = Math.floor(room / min - 0.5)
-  return whole < 1 ? min : room / (whole + 0.5)
+/**
+ * Returns the distance between columns, from `min` to `max` if they all fit. If they do not, it is chosen so that the
+ * right edge cuts a column in half, which shows that there are more.
+ */
+function choosePitch(width: number, columnCount: number, { min, max }: { min: number; max: number }): number {
+  if (width / columnCount >= min) return clamp(width / columnCount, min, max)
+  const wholeColumns = Math.floor(width / min - 0.5)
+  return wholeColumns < 1 ? min : width / (wholeColumns + 0.5)
 }

@@ -1,33 +1,43 @@
+// Horizontal scrolling of the logs. They are an SVG that draws only the visible columns, so the browser cannot scroll
+// them. They normally scroll by themselves to the entries that matter, until the user picks a position.
+
 import type { RefObject } from 'react'
 import { useCallback, useLayoutEffect, useRef } from 'react'
 import { clamp } from '../scene/geometry.ts'
 import type { LogColumns } from './scene/columns.ts'
 
-/** How many columns the user has scrolled out on the left, or `null` to follow the action, with its setter. */
-export type LogScrollPosition = readonly [number | null, (offset: number | null) => void]
+/**
+ * The scroll position as a `useState` pair. `offset` is the number of columns that the user has scrolled out of view on
+ * the left, or `null` while the logs scroll automatically.
+ */
+export type LogScrollPosition = readonly [offset: number | null, setOffset: (offset: number | null) => void]
 
 /**
  * Lets the user scroll the log columns by wheel or by dragging the element that gets `ref`. `scrollTo` takes a
- * number of columns. Scrolling to the end follows the action again.
+ * number of columns. Scrolling to the end turns automatic scrolling back on.
  */
-export function useLogScroll(columns: LogColumns | undefined, [position, setPosition]: LogScrollPosition) {
-  const { pitch = 1, maxOffset = 0, offset = 0 } = columns ?? {}
-  const scrollTo = (wanted: number) => {
-    const clamped = clamp(wanted, 0, maxOffset)
-    // The next wheel event may arrive before React renders this one.
-    latest.current = { ...latest.current, left: clamped * pitch }
-    setPosition(clamped >= maxOffset ? null : clamped)
+export function useLogScroll(
+  columns: LogColumns | undefined,
+  [userOffset, setUserOffset]: LogScrollPosition,
+) {
+  const { pitch: pixelsPerColumn = 1, maxOffset = 0, offset: drawnOffset = 0 } = columns ?? {}
+  const scrollTo = (wantedOffset: number) => {
+    const offset = clamp(wantedOffset, 0, maxOffset)
+    // Record the position at once, because the next wheel event may arrive before React renders.
+    latestState.current = { ...latestState.current, left: offset * pixelsPerColumn }
+    setUserOffset(offset >= maxOffset ? null : offset)
   }
   const state: LogScrollState = {
-    left: Math.min(maxOffset, position ?? offset) * pitch,
-    maxLeft: maxOffset * pitch,
-    scrollTo: (left) => scrollTo(left / pitch),
+    left: Math.min(maxOffset, userOffset ?? drawnOffset) * pixelsPerColumn,
+    maxLeft: maxOffset * pixelsPerColumn,
+    scrollTo: (left) => scrollTo(left / pixelsPerColumn),
   }
-  const latest = useRef(state)
+  // The listeners are attached only once, so they read the state through a ref.
+  const latestState = useRef(state)
   useLayoutEffect(() => {
-    latest.current = state
+    latestState.current = state
   })
-  const ref = useCallback((view: SVGSVGElement) => attachScrollGestures(view, latest), [])
+  const ref = useCallback((view: SVGSVGElement) => attachScrollGestures(view, latestState), [])
   return { ref, scrollTo }
 }
 
@@ -43,11 +53,12 @@ interface LogScrollState {
 
 /** Translates wheel and drag input into horizontal scrolling. Returns a function that removes the listeners. */
 function attachScrollGestures(view: SVGSVGElement, scroll: RefObject<LogScrollState>): () => void {
-  let drag: { readonly x: number; readonly left: number; moved: boolean } | null = null
+  let drag: { readonly startX: number; readonly startLeft: number; hasMoved: boolean } | null = null
   let justDragged = false
 
   const onWheel = (event: WheelEvent) => {
     const { left, maxLeft, scrollTo } = scroll.current
+    // With Ctrl, the wheel zooms the page.
     if (event.ctrlKey || maxLeft <= 0) return
     const delta = Math.abs(event.deltaX) >= Math.abs(event.deltaY) ? event.deltaX : event.deltaY
     event.preventDefault()
@@ -55,18 +66,18 @@ function attachScrollGestures(view: SVGSVGElement, scroll: RefObject<LogScrollSt
   }
   const onPointerDown = (event: PointerEvent) => {
     justDragged = false
-    if (event.button === 0) drag = { x: event.clientX, left: scroll.current.left, moved: false }
+    if (event.button === 0) drag = { startX: event.clientX, startLeft: scroll.current.left, hasMoved: false }
   }
   const onPointerMove = (event: PointerEvent) => {
     if (drag === null) return
-    const delta = event.clientX - drag.x
-    if (!drag.moved && Math.abs(delta) < DRAG_THRESHOLD_PX) return
-    if (!drag.moved) view.setPointerCapture(event.pointerId)
-    drag.moved = true
-    scroll.current.scrollTo(drag.left - delta)
+    const delta = event.clientX - drag.startX
+    if (!drag.hasMoved && Math.abs(delta) < DRAG_THRESHOLD_PX) return
+    if (!drag.hasMoved) view.setPointerCapture(event.pointerId)
+    drag.hasMoved = true
+    scroll.current.scrollTo(drag.startLeft - delta)
   }
   const onPointerUp = () => {
-    justDragged = drag?.moved === true
+    justDragged = drag?.hasMoved === true
     drag = null
   }
   /** Suppresses the click that ends a drag. */
