@@ -1,3 +1,6 @@
+// The timeline's React part: the servers' names, the buttons, the violation markers, and empty elements for the plot.
+// `TimelineController` draws into those elements in every animation frame, without rendering this component.
+
 import { ZoomIn, ZoomOut } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { isSameScene } from '#content/lessons/lesson.ts'
@@ -19,10 +22,13 @@ import { usePrefersSingleEvents } from '../playback/step-commands.ts'
 import { handleTimeSliderKey, timeSliderProps } from '../playback/time-slider.ts'
 import { serversInViolation } from '../selectors/violations.ts'
 import { timelineCamera } from './camera.ts'
-import type { TimelineLayout } from './model/layout.ts'
-import { computeTimelineLayout, serverLaneY } from './model/layout.ts'
-import type { TimelineElements } from './timeline-controller.ts'
-import { TimelineController } from './timeline-controller.ts'
+import {
+  computeTimelineLayout,
+  INITIAL_TIMELINE_HEIGHT_PX,
+  serverLaneY,
+  type TimelineLayout,
+} from './model/layout.ts'
+import { TimelineController, type TimelineElements } from './timeline-controller.ts'
 import { useTimelineMarkerPositions } from './use-marker-positions.ts'
 import './Timeline.css'
 import './violation-markers.css'
@@ -41,17 +47,17 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
   const run = useRun()
   const prefersSingleEvents = usePrefersSingleEvents()
   const plot = useRef<HTMLDivElement>(null)
-  const { height } = useElementSize(plot, { height: 190 })
-  /** One for each server, including those that join later. `null` until known. */
-  const [lanes, setLanes] = useState<number | null>(null)
-  const servers = useRunState(({ frame, scenario }) => lanes ?? frame?.servers.length ?? scenario.servers)
+  const { height } = useElementSize(plot, { height: INITIAL_TIMELINE_HEIGHT_PX })
+  // There is a lane for each server, including those that join later. `null` until the controller reports the count.
+  const [laneCount, setLaneCount] = useState<number | null>(null)
+  const servers = useRunState(({ frame, scenario }) => laneCount ?? frame?.servers.length ?? scenario.servers)
   const presenting = useUiState(isPresenting)
-  const hasNotes = useRunState(({ frame }) => frame !== null && frame.safety.notes.length > 0)
+  const hasFindings = useRunState(({ frame }) => frame !== null && frame.safety.notes.length > 0)
   const layout = computeTimelineLayout(height, servers, presenting)
   useFitWholeRun(presenting)
   useEffect(() => {
     if (plot.current === null) return
-    const controller = new TimelineController(run, findElements(plot.current), setLanes)
+    const controller = new TimelineController(run, findElements(plot.current), setLaneCount)
     return () => controller.dispose()
   }, [run])
   return (
@@ -62,7 +68,7 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
           <div className="timeline-canvas" />
           <div className="timeline-term" hidden />
         </div>
-        {hasNotes && (
+        {hasFindings && (
           <ToastErrorBoundary>
             <ViolationMarkers layout={layout} />
           </ToastErrorBoundary>
@@ -70,9 +76,10 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
         {children}
         <div
           className="timeline-playhead"
-          {...timeSliderProps(
-            (event) => handleTimeSliderKey(run, event, prefersSingleEvents) && timelineCamera.follow(true),
-          )}
+          {...timeSliderProps((event) => {
+            const hasMoved = handleTimeSliderKey(run, event, prefersSingleEvents)
+            if (hasMoved) timelineCamera.follow(true)
+          })}
         />
         <div className="timeline-tip" hidden aria-hidden="true" />
       </div>
@@ -107,9 +114,13 @@ const ZoomButtons = () => (
   </>
 )
 
+/** The shortest period that the timeline zooms in on when it fits a run. */
 const MIN_FIT_MICROS = 500_000
 
-/** In presentation mode, zooms to fit the whole run, including future interventions and steps. */
+/**
+ * In present mode, zooms to fit the whole run. That includes what is still to come: the scripted actions, such as
+ * crashes, and the lesson's steps (slides) that show the same scenario, which a lesson calls their `scene`.
+ */
 function useFitWholeRun(presenting: boolean): void {
   const run = useRun()
   useEffect(() => {
@@ -117,16 +128,19 @@ function useFitWholeRun(presenting: boolean): void {
     const { scenario, frame } = run.state.getState()
     const { lesson, opened } = getLessonStore(run).getState()
     const steps = lesson.steps.filter(({ scene }) => isSameScene(scene, opened?.scene))
-    const planned = [...scenario.script, ...steps].map(({ at }) => at)
-    timelineCamera.startAutoFit(Math.max(MIN_FIT_MICROS, frame?.time ?? 0, ...planned))
+    const plannedTimes = [...scenario.script, ...steps].map(({ at }) => at)
+    timelineCamera.startAutoFit(Math.max(MIN_FIT_MICROS, frame?.time ?? 0, ...plannedTimes))
     return () => timelineCamera.stopAutoFit()
   }, [run, presenting])
 }
 
+/** If the lanes are closer together than this, the names get a smaller font, or are hidden in present mode. */
+const TIGHT_LANE_GAP_EM = 1.25
+
 function LaneNames({ layout, presenting }: { layout: TimelineLayout; presenting: boolean }) {
   const { servers } = layout
   const selected = useRunState(findSelectedServer)
-  const isTight = layout.gap < 1.25 * layout.fontSize && servers > 1
+  const isTight = layout.gap < TIGHT_LANE_GAP_EM * layout.fontSize && servers > 1
   return (
     <ol className={isTight ? 'timeline-names tight' : 'timeline-names'} aria-label={t('Lanes')}>
       {Array.from({ length: servers }, (_, i) => (
@@ -156,26 +170,31 @@ function FollowButton() {
   )
 }
 
-const NO_NOTES: readonly NonFatalCheckerFinding[] = []
+const NO_FINDINGS: readonly NonFatalCheckerFinding[] = []
 
-/** Marks each violation with a vertical line, and with a ring on the lane of each server involved. */
+/**
+ * Marks each safety violation that did not stop the run with a vertical line, and with a circle on the lane of each
+ * server involved. A click seeks to just after the event that caused the violation.
+ */
 function ViolationMarkers({ layout }: { layout: TimelineLayout }) {
   const run = useRun()
-
-  const notes = useThrottledRunState((state) => state.frame?.safety.notes ?? NO_NOTES)
-  const box = useRef<HTMLDivElement>(null)
-  useTimelineMarkerPositions(box)
+  const findings = useThrottledRunState((state) => state.frame?.safety.notes ?? NO_FINDINGS)
+  const container = useRef<HTMLDivElement>(null)
+  useTimelineMarkerPositions(container)
   return (
-    <div className="violation-marks" ref={box}>
-      {notes.map((note) => {
-        if (note.kind === 'UndecidedKey') return null
-        const { name } = SAFETY_PROPERTY_TEXT[note.kind]
+    <div className="violation-marks" ref={container}>
+      {findings.map((finding) => {
+        // This finding only says that the linearizability checker gave up on a key.
+        if (finding.kind === 'UndecidedKey') return null
+        const { name } = SAFETY_PROPERTY_TEXT[finding.kind]
+        // Applying a command twice breaks a guarantee only if a client session should have prevented it.
+        const breaksGuarantee = finding.kind !== 'ExactlyOnce' || finding.promised
         return (
           <button
-            key={`${note.kind} ${note.event}`}
+            key={`${finding.kind} ${finding.event}`}
             type="button"
-            data-at={note.at}
-            data-guaranteed={note.kind !== 'ExactlyOnce' || note.promised}
+            data-at={finding.at}
+            data-guaranteed={breaksGuarantee}
             hidden
             style={{ height: layout.bandTop }}
             aria-label={t('Go to the violation of {property}', { property: name })}
@@ -183,10 +202,10 @@ function ViolationMarkers({ layout }: { layout: TimelineLayout }) {
             onPointerDown={(event) => event.stopPropagation()}
             onClick={() => {
               openAndScrollToSidePanel('safety')
-              seekToEvent(run, note.event + 1)
+              seekToEvent(run, finding.event + 1)
             }}
           >
-            {serversInViolation(note).map((id) => (
+            {serversInViolation(finding).map((id) => (
               <i key={id} style={{ top: serverLaneY(layout, id) }} />
             ))}
           </button>

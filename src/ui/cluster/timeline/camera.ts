@@ -1,3 +1,7 @@
+// Decides which period of simulated time the timeline shows. The user can pan and zoom. Otherwise, the view follows
+// the playhead (the line at the current time) in one of three ways: it scrolls smoothly, it scrolls a page at a time
+// if the user prefers reduced motion, or it zooms out to keep the whole run in view ("auto-fit", for present mode).
+
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import { clamp } from '../scene/geometry.ts'
 
@@ -5,7 +9,7 @@ import { clamp } from '../scene/geometry.ts'
 const MIN_MICROS_PER_PIXEL = 10
 const MAX_MICROS_PER_PIXEL = 20_000
 const INITIAL_MICROS_PER_PIXEL = 1600
-const ZOOM_STEP = 1.5
+const ZOOM_FACTOR_PER_CLICK = 1.5
 /** Where auto-scrolling keeps the playhead, as a fraction of the timeline's width. */
 const PLAYHEAD_ANCHOR = 0.8
 /** How close the playhead may get to the right edge before the view adjusts, as a fraction of the width. */
@@ -41,13 +45,17 @@ export class TimelineCamera {
   isScrubbing = false
   /** The zoom (µs per pixel) from before `startAutoFit` was called, or `null` if there is none to restore. */
   private savedZoom: number | null = null
+  /** Whether the timeline has reported its real width. */
   private isMeasured = false
   /** The time to zoom out to once the timeline's width is known, or `null` if no such zoom is waiting. */
-  private pendingFit: number | null = null
-  private lastNow = 0
+  private pendingFitTime: number | null = null
+  /** The playhead's time at the last call of `advance`. */
+  private playheadTime = 0
+  /** Whether an animated scroll toward the playhead is under way. */
   private isEasing = false
   private readonly listeners = new Set<() => void>()
 
+  /** The length of the visible period, in µs. */
   get span(): number {
     return this.width * this.microsPerPixel
   }
@@ -66,23 +74,24 @@ export class TimelineCamera {
     requestRedraw()
     if (this.isMeasured || width === 0) return
     this.isMeasured = true
-    if (this.pendingFit !== null) this.fit(this.pendingFit)
+    if (this.pendingFitTime !== null) this.fit(this.pendingFitTime)
   }
 
   /**
-   * Scrolls by `pixels`, but not past time `latest` (µs). Ends auto-scrolling unless the playhead is being
-   * dragged.
+   * Scrolls by `pixels`, but not past the end of the run at time `latest` (µs). Ends auto-scrolling unless the
+   * playhead is being dragged.
    */
   pan(pixels: number, latest: number): void {
     // At least a third of the view keeps showing the run.
-    const maxStart = Math.max(this.earliest, latest - this.span / 3)
-    const start = Math.max(this.earliest, Math.min(maxStart, this.start + pixels * this.microsPerPixel))
+    const maxStart = Math.max(this.minStart, latest - this.span / 3)
+    const start = clamp(this.start + pixels * this.microsPerPixel, this.minStart, maxStart)
     if (start === this.start) return
     this.start = start
     requestRedraw()
     if (!this.isScrubbing) this.follow(false)
   }
 
+  /** Turns auto-scrolling on or off. */
   follow(following: boolean): void {
     this.isEasing = following
     requestRedraw()
@@ -93,18 +102,18 @@ export class TimelineCamera {
 
   /** Zooms in by `factor`, keeping the time at `x` fixed. */
   zoom(factor: number, x: number): void {
-    const fixed = this.timeAt(x)
+    const timeAtX = this.timeAt(x)
     this.microsPerPixel = limitZoom(this.microsPerPixel / factor)
-    this.start = Math.max(this.earliest, fixed - x * this.microsPerPixel)
+    this.start = Math.max(this.minStart, timeAtX - x * this.microsPerPixel)
     this.notify()
   }
 
   /** Zooms to show the run from its start to a little past time `until`. */
   fit(until: number): void {
-    if (!this.isMeasured) this.pendingFit = until
+    if (!this.isMeasured) this.pendingFitTime = until
     const { start, microsPerPixel } = this
     this.microsPerPixel = limitZoom(until / (PLAYHEAD_ANCHOR * this.width - LEFT_PADDING_PX))
-    this.start = this.earliest
+    this.start = this.minStart
     if (this.start !== start || this.microsPerPixel !== microsPerPixel) this.notify()
   }
 
@@ -119,32 +128,34 @@ export class TimelineCamera {
   stopAutoFit(): void {
     this.microsPerPixel = this.savedZoom ?? this.microsPerPixel
     this.savedZoom = null
-    this.start = this.startFor(this.lastNow, PLAYHEAD_ANCHOR)
+    this.start = this.startFor(this.playheadTime, PLAYHEAD_ANCHOR)
     this.notify()
   }
 
-  /** Zooms one step in (+1) or out (−1), around the playhead if it is visible. */
+  /** Zooms in (+1) or out (−1) by one click of a zoom button, around the playhead if it is visible. */
   zoomStep(direction: 1 | -1): void {
-    const x = this.xOf(this.lastNow)
-    this.zoom(ZOOM_STEP ** direction, x >= 0 && x <= this.width ? x : this.width / 2)
+    const x = this.xOf(this.playheadTime)
+    const isPlayheadVisible = x >= 0 && x <= this.width
+    this.zoom(ZOOM_FACTOR_PER_CLICK ** direction, isPlayheadVisible ? x : this.width / 2)
   }
 
   /**
    * Scrolls the timeline to keep the playhead in view.
    * @param now The playhead's simulated time, in µs.
-   * @param elapsed The real time since the previous call, in ms.
+   * @param elapsedMs The real time since the previous call.
    */
-  advance(now: number, elapsed: number, playing: boolean, reducedMotion: boolean): void {
-    const before = this.lastNow
-    this.lastNow = now
+  advance(now: number, elapsedMs: number, playing: boolean, reducedMotion: boolean): void {
+    const before = this.playheadTime
+    this.playheadTime = now
     if (this.isScrubbing) return
-    // A step or seek resumes following.
-    if (!this.following && !playing && now !== before) this.follow(true)
+    // If the playhead moves while playback is paused, the user has moved it, so the view follows it again.
+    const hasMovedWhilePaused = !playing && now !== before
+    if (!this.following && hasMovedWhilePaused) this.follow(true)
     if (!this.following) return
 
     if (this.isAutoFitting) this.zoomOutToShow(now)
     else if (reducedMotion) this.scrollByPage(now)
-    else this.scrollSmoothly(before, now, elapsed, playing)
+    else this.scrollSmoothly(before, now, elapsedMs, playing)
   }
 
   private zoomOutToShow(now: number): void {
@@ -155,21 +166,25 @@ export class TimelineCamera {
     if (this.needsScrolling(now)) this.start = this.startFor(now, PAGED_PLAYHEAD_ANCHOR)
   }
 
-  /** Tracks continuous playback exactly, but eases after a jump. */
-  private scrollSmoothly(before: number, now: number, elapsed: number, playing: boolean): void {
+  /**
+   * Scrolls toward the position that puts the playhead at `PLAYHEAD_ANCHOR`. The view's offset from that position
+   * decays exponentially. The playhead's own movement in continuous playback does not add to the offset, so the view
+   * tracks playback exactly, but eases after a jump.
+   */
+  private scrollSmoothly(before: number, now: number, elapsedMs: number, playing: boolean): void {
     if (!playing && !this.isEasing && !this.needsScrolling(now)) return
     const isContinuous = playing && now >= before && now - before < MIN_JUMP_WIDTHS * this.span
     const offset = this.start - this.startFor(isContinuous ? before : now, PLAYHEAD_ANCHOR)
-    const remainingOffset =
-      Math.abs(offset) > MAX_EASED_WIDTHS * this.span ? 0 : offset * EASING_PER_MS ** elapsed
-    this.isEasing = Math.abs(remainingOffset) > this.microsPerPixel / 2
-    this.start = Math.max(
-      this.earliest,
-      this.startFor(now, PLAYHEAD_ANCHOR) + (this.isEasing ? remainingOffset : 0),
-    )
+    const isTooFarToEase = Math.abs(offset) > MAX_EASED_WIDTHS * this.span
+    const remainingOffset = isTooFarToEase ? 0 : offset * EASING_PER_MS ** elapsedMs
+    const halfPixel = this.microsPerPixel / 2
+    this.isEasing = Math.abs(remainingOffset) > halfPixel
+    const targetStart = this.startFor(now, PLAYHEAD_ANCHOR)
+    this.start = Math.max(this.minStart, targetStart + (this.isEasing ? remainingOffset : 0))
     if (this.isEasing) requestRedraw()
   }
 
+  /** Calls `listener` when the zoom or `following` changes. Returns a function that unsubscribes. */
   subscribe = (listener: () => void): (() => void) => {
     this.listeners.add(listener)
     return () => this.listeners.delete(listener)
@@ -178,7 +193,7 @@ export class TimelineCamera {
   /** Whether `startAutoFit` is in effect, the start of the run is in view, and the view can still zoom out. */
   private get isAutoFitting(): boolean {
     return (
-      this.savedZoom !== null && this.start === this.earliest && this.microsPerPixel < MAX_MICROS_PER_PIXEL
+      this.savedZoom !== null && this.start === this.minStart && this.microsPerPixel < MAX_MICROS_PER_PIXEL
     )
   }
 
@@ -190,12 +205,13 @@ export class TimelineCamera {
     return this.isPastRightMargin(time) || this.xOf(time) < 0
   }
 
-  private get earliest(): number {
+  private get minStart(): number {
     return -LEFT_PADDING_PX * this.microsPerPixel
   }
 
+  /** Returns the `start` that puts time `now` at the fraction `anchor` of the width, or as close as possible. */
   private startFor(now: number, anchor: number): number {
-    return Math.max(this.earliest, now - anchor * this.span)
+    return Math.max(this.minStart, now - anchor * this.span)
   }
 
   private notify(): void {

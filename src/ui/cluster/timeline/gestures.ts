@@ -1,5 +1,7 @@
-import type { Point } from '../scene/geometry.ts'
-import { clamp } from '../scene/geometry.ts'
+// Turns raw pointer and wheel events on the timeline into gestures. One pointer hovers, clicks or drags, and two
+// fingers pinch to zoom and pan. The wheel pans, or zooms while Ctrl or ⌘ is held.
+
+import { clamp, type Point } from '../scene/geometry.ts'
 
 /** Callbacks for gestures on the timeline. Coordinates are in CSS pixels from its top left corner. */
 export interface TimelineGestureHandlers {
@@ -9,13 +11,18 @@ export interface TimelineGestureHandlers {
   dragStart(): void
   drag(x: number): void
   dragEnd(): void
+  /** Positive values move the view toward later times. */
   pan(pixels: number): void
+  /** A factor above 1 zooms in, around `x`. */
   zoom(factor: number, x: number): void
 }
 
 /** The distance that a pressed pointer must move to count as a drag instead of a click. */
 const DRAG_THRESHOLD_PX = 4
-const WHEEL_ZOOM = 0.008
+/** Fingers count as at least this far apart, so that the zoom factor of a pinch stays finite. */
+const MIN_PINCH_DISTANCE_PX = 10
+/** Each pixel of wheel movement zooms by a factor of e to this power. */
+const WHEEL_ZOOM_PER_PX = 0.008
 /** The cap on a wheel event's delta when zooming, so that one mouse wheel notch does not zoom too far. */
 const MAX_WHEEL_DELTA_PX = 50
 /** Pixels per line, for wheel events in `DOM_DELTA_LINE` mode. */
@@ -26,7 +33,9 @@ const WHEEL_LINE_PX = 16
  * listeners.
  */
 export function attachTimelineGestures(element: HTMLElement, handlers: TimelineGestureHandlers): () => void {
+  /** The last position of each pressed pointer, by its ID. */
   const pointers = new Map<number, Point>()
+  /** Where the press began that may become a click or a drag. `null` without one, as during a pinch. */
   let pressedAt: Point | null = null
   let isDragging = false
 
@@ -39,7 +48,7 @@ export function attachTimelineGestures(element: HTMLElement, handlers: TimelineG
     isDragging = false
     pressedAt = null
   }
-  const down = (event: PointerEvent) => {
+  const onPointerDown = (event: PointerEvent) => {
     if (event.button !== 0) return
     const point = pointOf(event)
     element.setPointerCapture(event.pointerId)
@@ -47,11 +56,11 @@ export function attachTimelineGestures(element: HTMLElement, handlers: TimelineG
     if (pointers.size === 1) pressedAt = point
     else endDrag()
   }
-  const move = (event: PointerEvent) => {
+  const onPointerMove = (event: PointerEvent) => {
     const point = pointOf(event)
-    const old = pointers.get(event.pointerId)
-    if (old === undefined) return handlers.hover(point.x, point.y)
-    if (pointers.size === 2) pinch(event.pointerId, old, point)
+    const previous = pointers.get(event.pointerId)
+    if (previous === undefined) return handlers.hover(point.x, point.y)
+    if (pointers.size === 2) pinch(event.pointerId, previous, point)
     pointers.set(event.pointerId, point)
     if (pressedAt === null) return
     if (!isDragging && Math.abs(point.x - pressedAt.x) >= DRAG_THRESHOLD_PX) {
@@ -60,41 +69,41 @@ export function attachTimelineGestures(element: HTMLElement, handlers: TimelineG
     }
     if (isDragging) handlers.drag(point.x)
   }
-  /** Zooms by the change in finger distance, anchored at their midpoint. */
-  const pinch = (id: number, old: Point, point: Point) => {
-    const other = [...pointers].find(([key]) => key !== id)?.[1]
-    if (other === undefined) return
-    const before = Math.max(10, Math.abs(old.x - other.x))
-    const after = Math.max(10, Math.abs(point.x - other.x))
-    handlers.pan((old.x - point.x) / 2)
-    handlers.zoom(after / before, (point.x + other.x) / 2)
+  /** Pans with the midpoint of the two fingers, and zooms around it by the change in their horizontal distance. */
+  const pinch = (id: number, previous: Point, point: Point) => {
+    const otherFinger = [...pointers].find(([key]) => key !== id)?.[1]
+    if (otherFinger === undefined) return
+    const distanceBefore = Math.max(MIN_PINCH_DISTANCE_PX, Math.abs(previous.x - otherFinger.x))
+    const distanceAfter = Math.max(MIN_PINCH_DISTANCE_PX, Math.abs(point.x - otherFinger.x))
+    handlers.pan((previous.x - point.x) / 2)
+    handlers.zoom(distanceAfter / distanceBefore, (point.x + otherFinger.x) / 2)
   }
-  const up = (event: PointerEvent) => {
+  const onPointerUp = (event: PointerEvent) => {
     if (!pointers.delete(event.pointerId)) return
-    const clicked = pressedAt !== null && !isDragging && event.type === 'pointerup'
+    const isClick = pressedAt !== null && !isDragging && event.type === 'pointerup'
     endDrag()
-    if (!clicked) return
+    if (!isClick) return
     const { x, y } = pointOf(event)
     handlers.click(x, y)
   }
-  const wheel = (event: WheelEvent) => {
+  const onWheel = (event: WheelEvent) => {
     event.preventDefault()
-    const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_PX : 1
+    const pixelsPerUnit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? WHEEL_LINE_PX : 1
     if (event.ctrlKey || event.metaKey) {
-      const by = clamp(event.deltaY * unit, -MAX_WHEEL_DELTA_PX, MAX_WHEEL_DELTA_PX)
-      return handlers.zoom(Math.exp(-by * WHEEL_ZOOM), pointOf(event).x)
+      const deltaPx = clamp(event.deltaY * pixelsPerUnit, -MAX_WHEEL_DELTA_PX, MAX_WHEEL_DELTA_PX)
+      return handlers.zoom(Math.exp(-deltaPx * WHEEL_ZOOM_PER_PX), pointOf(event).x)
     }
     const { deltaX, deltaY } = event
-    handlers.pan((Math.abs(deltaX) > Math.abs(deltaY) ? deltaX : deltaY) * unit)
+    handlers.pan((Math.abs(deltaX) > Math.abs(deltaY) ? deltaX : deltaY) * pixelsPerUnit)
   }
 
   const listeners = new AbortController()
   const { signal } = listeners
-  element.addEventListener('pointerdown', down, { signal })
-  element.addEventListener('pointermove', move, { signal })
-  element.addEventListener('pointerup', up, { signal })
-  element.addEventListener('pointercancel', up, { signal })
+  element.addEventListener('pointerdown', onPointerDown, { signal })
+  element.addEventListener('pointermove', onPointerMove, { signal })
+  element.addEventListener('pointerup', onPointerUp, { signal })
+  element.addEventListener('pointercancel', onPointerUp, { signal })
   element.addEventListener('pointerleave', handlers.leave, { signal })
-  element.addEventListener('wheel', wheel, { passive: false, signal })
+  element.addEventListener('wheel', onWheel, { passive: false, signal })
   return () => listeners.abort()
 }

@@ -1,9 +1,13 @@
+// What happens under the pointer on the timeline: finding the message whose line it points at, and writing and placing
+// the tooltip. The tooltip can also describe the mark of an intervention, an outside action such as a crash.
+
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
+import { clamp } from '../scene/geometry.ts'
 import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
 import type { TimelineLayout } from './model/layout.ts'
 import type { MessageIntervalIndex } from './model/message-index.ts'
@@ -15,7 +19,7 @@ const UNSEEN_NOTES = {
   arrival: t('the trace does not show it arriving'),
 }
 
-/** Describes the intervention or message under the pointer. If there is none, returns the time there. */
+/** Returns the tooltip's text: the time (given in µs), followed by the mark or message under the pointer, if any. */
 export function formatTimelineTooltip(
   time: number,
   mark: TimelineInterventionMark | null,
@@ -26,19 +30,25 @@ export function formatTimelineTooltip(
   return record === undefined ? text : `${text}  ${describeMessage(record)}`
 }
 
-function describeMessage({ kind, tone, from, to, lost, unseen }: MessageRecord): string {
-  const message = tone === 'heartbeat' ? t('Heartbeat') : formatMessageTitle(kind)
-  const title =
-    tone === 'accepted'
-      ? t('{message} (accepted)', { message })
-      : tone === 'refused'
-        ? t('{message} (refused)', { message })
-        : message
-  return joinPhrases(
-    `${title} ${formatNodeName(from)} → ${formatNodeName(to)}`,
-    lost ? t('lost') : unseen !== undefined && UNSEEN_NOTES[unseen],
-  )
+function describeMessage(record: MessageRecord): string {
+  const { from, to, lost, unseen } = record
+  const heading = `${formatTitleWithOutcome(record)} ${formatNodeName(from)} → ${formatNodeName(to)}`
+  if (lost) return joinPhrases(heading, t('lost'))
+  return joinPhrases(heading, unseen !== undefined && UNSEEN_NOTES[unseen])
 }
+
+function formatTitleWithOutcome({ kind, tone }: MessageRecord): string {
+  const message = tone === 'heartbeat' ? t('Heartbeat') : formatMessageTitle(kind)
+  if (tone === 'accepted') return t('{message} (accepted)', { message })
+  if (tone === 'refused') return t('{message} (refused)', { message })
+  return message
+}
+
+/** The tooltip's distance from the pointer. It is on the right, unless it does not fit there. */
+const TOOLTIP_GAP_PX = { right: 14, left: 10 }
+/** The height that is allowed for the tooltip, above the pointer and above the plot's bottom edge. */
+const TOOLTIP_HEIGHT_PX = 26
+const MIN_TOOLTIP_TOP_PX = 2
 
 /**
  * Sets the tooltip's text and positions it next to the pointer, within a plot of the given size in CSS
@@ -52,16 +62,19 @@ export function showTimelineTooltip(
   height: number,
 ): void {
   if (tooltip.textContent !== text) tooltip.textContent = text
-  const left = x + 14 + tooltip.offsetWidth > width ? x - tooltip.offsetWidth - 10 : x + 14
-  const top = Math.max(2, Math.min(y - 26, height - 26))
+  const fitsOnRight = x + TOOLTIP_GAP_PX.right + tooltip.offsetWidth <= width
+  const left = fitsOnRight ? x + TOOLTIP_GAP_PX.right : x - tooltip.offsetWidth - TOOLTIP_GAP_PX.left
+  const top = clamp(y - TOOLTIP_HEIGHT_PX, MIN_TOOLTIP_TOP_PX, height - TOOLTIP_HEIGHT_PX)
   tooltip.style.transform = `translate3d(${left}px, ${top}px, 0)`
 }
 
 const LINE_HIT_RADIUS_PX = 5
+/** Heartbeats and their replies count as this much farther away, so that other messages are easier to point at. */
+const HEARTBEAT_PENALTY_PX = 1
 
 /**
- * Returns the serial number of the message whose line is nearest to (`time`, `y`), or −1 if none is close.
- * Prefers other messages to heartbeats and their replies. With `server`, it considers only those from or to it.
+ * Returns the serial number of the message whose line is nearest to (`time`, `y`), or `null` if none is close.
+ * `time` is in µs and `y` in CSS pixels. If `server` is given, only the messages from or to that server count.
  */
 export function findMessageLineAt(
   messages: MessageIntervalIndex,
@@ -70,18 +83,18 @@ export function findMessageLineAt(
   y: number,
   microsPerPixel: number,
   server: ServerId | null = null,
-): number {
-  let best = -1
+): number | null {
+  let nearestSerial: number | null = null
   let minDistance = LINE_HIT_RADIUS_PX
-  const reach = LINE_HIT_RADIUS_PX * microsPerPixel
-  messages.forEachBetween(time - reach, time + reach, (record) => {
+  const radiusMicros = LINE_HIT_RADIUS_PX * microsPerPixel
+  messages.forEachBetween(time - radiusMicros, time + radiusMicros, (record) => {
     if (!passesServerFilter(record, server)) return
     const distance =
       distanceToMessageLine(computeMessageLine(record, layout), time, y, microsPerPixel) +
-      (record.routine ? 1 : 0)
+      (record.routine ? HEARTBEAT_PENALTY_PX : 0)
     if (distance > minDistance) return
     minDistance = distance
-    best = record.serial
+    nearestSerial = record.serial
   })
-  return best
+  return nearestSerial
 }

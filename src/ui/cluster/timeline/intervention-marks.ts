@@ -1,9 +1,14 @@
+// Lays out the timeline's marks for interventions, which are outside actions such as a crash or a client command. A
+// mark is a vertical line with a label. The labels share a few rows: the most important are placed first, and a label
+// that would overlap another in every row is left out.
+
 import { groups, least, sort } from 'd3-array'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
 import { INTERVENTION_TRAITS } from '#core/simulation/interventions/intervention-traits.ts'
 import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
 import type { TimelineSurface } from './canvas/context.ts'
 import {
+  findLabelBaseline,
   INTERVENTION_LABEL_INSET_PX,
   interventionLabelFont,
   type TimelineInterventionMark,
@@ -11,8 +16,8 @@ import {
 import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
 
 /**
- * Builds the timeline marks for a script at the surface's zoom. Simultaneous interventions
- * share one mark.
+ * Builds the marks for a script (the timed list of interventions) at the surface's zoom. Simultaneous interventions
+ * share one mark, whose label names the most important one and counts the others, as in "+2".
  */
 export function layOutInterventionMarks(
   { context, layout, palette, view }: TimelineSurface,
@@ -22,13 +27,14 @@ export function layOutInterventionMarks(
 
   const marks = groups(script, ({ at }) => at).map(([at, items]) => {
     const interventions = items.map(({ act }) => act)
-    const main = least(interventions, rankOf) as Intervention
-    const rank = rankOf(main)
+    const mostImportant = least(interventions, rankOf) as Intervention
+    const rank = rankOf(mostImportant)
     const text =
-      formatInterventionLabel(main) + (interventions.length > 1 ? ` +${interventions.length - 1}` : '')
+      formatInterventionLabel(mostImportant) +
+      (interventions.length > 1 ? ` +${interventions.length - 1}` : '')
     return { at, text, width: context.measureText(text).width, rank, isCommand: rank === MARK_RANKS.command }
   })
-  const found = assignTimelineLabelsToRows(
+  const rows = assignTimelineLabelsToRows(
     marks.map(({ at, width, rank }) => ({
       x: at / view.microsPerPixel,
       width: width + INTERVENTION_LABEL_INSET_PX,
@@ -36,13 +42,16 @@ export function layOutInterventionMarks(
     })),
     layout.labelRows.length,
   )
-  return marks.map(({ rank, ...mark }, i) => ({ ...mark, row: found[i] ?? -1 }))
+  return marks.map(({ rank, ...mark }, i) => ({ ...mark, row: rows[i] ?? null }))
 }
 
-/** The order in which labels get room when space is short. */
+/** Labels with lower ranks are placed first, so they are the last to be left out. */
 const MARK_RANKS = { major: 0, normal: 1, command: 2 } as const
 
 const rankOf = ({ kind }: Intervention): number => MARK_RANKS[INTERVENTION_TRAITS[kind].mark]
+
+/** How far to the left, to the right and below a label the pointer still counts as on it. */
+const HIT_MARGIN_PX = 3
 
 /** Returns the mark whose label is at (x, y) in CSS pixels, or `null`. */
 export function findInterventionMarkAt(
@@ -53,10 +62,12 @@ export function findInterventionMarkAt(
   y: number,
 ): TimelineInterventionMark | null {
   for (const mark of marks) {
-    const baseline = layout.labelRows[mark.row]
-    const from = x - (mark.at - start) / microsPerPixel
-    if (baseline === undefined || y > baseline + 3 || y < baseline - layout.fontSize) continue
-    if (from >= -3 && from <= mark.width + INTERVENTION_LABEL_INSET_PX + 3) return mark
+    const baseline = findLabelBaseline(mark, layout)
+    if (baseline === undefined) continue
+    const xFromLine = x - (mark.at - start) / microsPerPixel
+    const isInRow = y >= baseline - layout.fontSize && y <= baseline + HIT_MARGIN_PX
+    const labelEnd = mark.width + INTERVENTION_LABEL_INSET_PX
+    if (isInRow && xFromLine >= -HIT_MARGIN_PX && xFromLine <= labelEnd + HIT_MARGIN_PX) return mark
   }
   return null
 }
@@ -72,19 +83,28 @@ export interface LabelHorizontalBounds {
 const LABEL_GAP_PX = 6
 
 /**
- * Returns for each label the bottommost row in which it overlaps no other, or −1 if it fits in none. `labels`
- * must be sorted by `x`. The result does not depend on the scroll position.
+ * Returns for each label the bottommost row in which it overlaps no other, or `null` if it fits in none. Row 0 is the
+ * top one. `labels` must be sorted by `x`. The result does not depend on the scroll position.
  */
-export function assignTimelineLabelsToRows(labels: readonly LabelHorizontalBounds[], rows: number): number[] {
-  const taken: LabelHorizontalBounds[][] = Array.from({ length: rows }, () => [])
-  const found = labels.map(() => -1)
-  for (const [i, label] of sort(labels.entries(), ([, { rank }]) => rank)) found[i] = claimRow(label, taken)
-  return found
+export function assignTimelineLabelsToRows(
+  labels: readonly LabelHorizontalBounds[],
+  rowCount: number,
+): (number | null)[] {
+  const labelsByRow: LabelHorizontalBounds[][] = Array.from({ length: rowCount }, () => [])
+  const rowOfLabel: (number | null)[] = labels.map(() => null)
+  const inOrderOfRank = sort(labels.entries(), ([, { rank }]) => rank)
+  for (const [i, label] of inOrderOfRank) rowOfLabel[i] = addToFreeRow(label, labelsByRow)
+  return rowOfLabel
 }
 
-function claimRow(label: LabelHorizontalBounds, taken: readonly LabelHorizontalBounds[][]): number {
-  const row = taken.findLastIndex((others) => !others.some((other) => overlap(label, other)))
-  taken[row]?.push(label)
+/** Adds a label to the bottommost row that has space for it. Returns that row, or `null` if there is none. */
+function addToFreeRow(
+  label: LabelHorizontalBounds,
+  labelsByRow: readonly LabelHorizontalBounds[][],
+): number | null {
+  const row = labelsByRow.findLastIndex((placed) => !placed.some((other) => overlap(label, other)))
+  if (row === -1) return null
+  labelsByRow[row]?.push(label)
   return row
 }
 

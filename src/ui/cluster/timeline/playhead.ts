@@ -1,17 +1,23 @@
+// The playhead is the vertical line on the timeline at the current simulated time. It is drawn on the canvas, and an
+// invisible slider element on top of it serves the keyboard and screen readers.
+
 import type { Run } from '#engine/client/run/run.ts'
 import { updateSliderAriaTime } from '../playback/time-slider.ts'
+import { clamp } from '../scene/geometry.ts'
 import { timelineCamera } from './camera.ts'
 
 /** The distance beyond the timeline's edge at which the playhead is fully hidden. */
 const OFFSCREEN_MARGIN_PX = 14
+/** During playback, the time that the slider reports to screen readers changes at most this often. */
 const ARIA_UPDATE_INTERVAL_MS = 500
 
 /**
  * Returns the playhead's x coordinate at a simulated time (µs). If out of view, it is put just past the edge.
  */
 export function getPlayheadX(now: number): number {
+  // Snap to a device pixel, which keeps the line sharp.
   const x = Math.round(timelineCamera.xOf(now) * devicePixelRatio) / devicePixelRatio
-  return Math.max(-OFFSCREEN_MARGIN_PX, Math.min(timelineCamera.width + OFFSCREEN_MARGIN_PX, x))
+  return clamp(x, -OFFSCREEN_MARGIN_PX, timelineCamera.width + OFFSCREEN_MARGIN_PX)
 }
 
 /**
@@ -21,27 +27,31 @@ export function getPlayheadX(now: number): number {
 export class PlayheadSlider {
   private readonly run: Run
   private readonly slider: HTMLElement
-  private readonly contrast = matchMedia('(forced-colors: active)')
-  private lastAriaUpdate = 0
-  private x = Number.NaN
+  private readonly forcedColors = matchMedia('(forced-colors: active)')
+  private lastAriaUpdateMs = 0
+  /** Where the slider was last put, or `null` before the first update. */
+  private x: number | null = null
 
   constructor(run: Run, slider: HTMLElement) {
     this.run = run
     this.slider = slider
   }
 
-  update(now: number, time: number, isHovered: boolean): void {
+  /** Moves the slider to simulated time `now` (µs). `isHovered` says whether the pointer is over the timeline. */
+  update(now: number, wallClockMs: number, isHovered: boolean): void {
     const { run, slider } = this
     const { playing } = run.state.getState()
-    const isDue = !playing || time - this.lastAriaUpdate >= ARIA_UPDATE_INTERVAL_MS
-    if (isDue && updateSliderAriaTime(run, slider, now)) this.lastAriaUpdate = time
+    const isAriaUpdateDue = !playing || wallClockMs - this.lastAriaUpdateMs >= ARIA_UPDATE_INTERVAL_MS
+    if (isAriaUpdateDue && updateSliderAriaTime(run, slider, now)) this.lastAriaUpdateMs = wallClockMs
     const x = getPlayheadX(now)
-    if (x === this.x || (playing && !isHovered && !this.isVisible())) return
+    if (x === this.x) return
+    if (playing && !isHovered && !this.isVisible()) return
     this.x = x
     slider.style.transform = `translateX(${x}px)`
   }
 
+  /** The slider can be seen only in forced-colors mode, or while it has a focus ring. */
   private isVisible(): boolean {
-    return this.contrast.matches || this.slider.matches(':focus-visible')
+    return this.forcedColors.matches || this.slider.matches(':focus-visible')
   }
 }

@@ -1,10 +1,13 @@
+// Paints the timeline, which has a horizontal lane for each server and a line for each message. The picture has three
+// layers: the messages, the annotations (guide lines, labeled marks and the axis) and the lanes. Each layer is cached
+// in tiles that cover fixed periods, so a paint only copies tiles and adds the highlights and the playhead.
+
 import { shallow } from 'zustand/shallow'
 import type { ServerId } from '#core/base/ids.ts'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { timelineCamera } from './camera.ts'
-import type { TimelineSurface } from './canvas/context.ts'
-import { getContext2D } from './canvas/context.ts'
+import { getContext2D, type TimelineSurface } from './canvas/context.ts'
 import {
   drawInterventionMarks,
   drawPlayhead,
@@ -16,8 +19,7 @@ import { drawHighlightedMessageLine, drawMessageLines } from './canvas/draw-mess
 import type { TimelinePalette } from './canvas/palette.ts'
 import { TileLayer, type TileScale } from './canvas/tile-layer.ts'
 import { ServerStatusHistory } from './model/lane-indexes.ts'
-import type { TimelineLayout } from './model/layout.ts'
-import { isSameTimelineLayout } from './model/layout.ts'
+import { isSameTimelineLayout, type TimelineLayout } from './model/layout.ts'
 import { MessageIntervalIndex } from './model/message-index.ts'
 import { listMessageLines, placeMessageLine } from './model/message-lines.ts'
 
@@ -29,21 +31,24 @@ interface Appearance {
   readonly height: number
   readonly layout: TimelineLayout
   readonly palette: TimelinePalette
+  /** The labeled lines for outside actions, such as crashes and client commands. */
   readonly marks: readonly TimelineInterventionMark[]
   /** The server whose messages are drawn, or `null` for all. */
   readonly server: ServerId | null
 }
 
-/** What changes without affecting the tiles. `hovered` and `selected` are message serial numbers, or −1. */
+/** What changes without affecting the tiles. */
 interface Overlay {
   /** The time (µs) up to which the run has been simulated. */
   readonly simulatedUntil: number
   /** The playhead's position, in CSS pixels from the left edge. */
   readonly playhead: number
-  readonly hovered: number
-  readonly selected: number
+  /** The serial numbers of the messages to highlight, or `null` for none. */
+  readonly hovered: number | null
+  readonly selected: number | null
 }
 
+/** Everything that the size of the canvas and the content of the tiles depend on, apart from the run's records. */
 type Config = Appearance & TileScale & { readonly width: number }
 
 /** Owns the timeline's canvas. It indexes the run's records, draws them into tiles, and shows the visible ones. */
@@ -59,7 +64,7 @@ export class TimelineCanvas {
   }
   private config: Config | null = null
   /** The overlay and the start time that were last painted, used to skip redundant paints. */
-  private painted: unknown = null
+  private lastPainted: (Overlay & { readonly start: number }) | null = null
 
   constructor(run: Run, host: HTMLElement) {
     this.run = run
@@ -75,7 +80,7 @@ export class TimelineCanvas {
     const { messages, lanes } = this.layers
     this.messages.update(this.run.records, (from, to) => messages.invalidate(from, to))
     const changedFrom = this.statuses.update(this.run.records.statusChanges)
-    if (changedFrom < Infinity) lanes.invalidate(changedFrom, Infinity, true)
+    if (changedFrom !== null) lanes.invalidate(changedFrom, Infinity, true)
   }
 
   /** Paints what the camera sees, unless it is unchanged. `time` is the wall-clock time in milliseconds. */
@@ -83,13 +88,15 @@ export class TimelineCanvas {
     const { start, span, microsPerPixel, width } = timelineCamera
     this.configure({ ...appearance, width, ratio: devicePixelRatio, microsPerPixel })
     const hasNewTiles = this.redrawTiles(appearance, time)
-    const shown = { ...overlay, start, simulatedUntil: Math.min(overlay.simulatedUntil, start + span) }
-    if (!hasNewTiles && shallow(shown, this.painted)) return
-    this.painted = shown
+    // Limit `simulatedUntil` to the view, so that progress beyond the right edge does not cause a paint.
+    const toPaint = { ...overlay, start, simulatedUntil: Math.min(overlay.simulatedUntil, start + span) }
+    if (!hasNewTiles && shallow(toPaint, this.lastPainted)) return
+    this.lastPainted = toPaint
     const context = getContext2D(this.canvas)
-    if (context !== null) this.paint(context, appearance, shown)
+    if (context !== null) this.paint(context, appearance, toPaint)
   }
 
+  /** Resizes the canvas and discards all tiles, unless the configuration is unchanged. */
   private configure(config: Config): void {
     if (this.config !== null && isSameConfig(config, this.config)) return
     this.config = config
@@ -102,7 +109,7 @@ export class TimelineCanvas {
     for (const layer of Object.values(this.layers)) layer.reset(config)
   }
 
-  /** Returns whether any tile was drawn. */
+  /** Draws the visible tiles that are missing or due for a redraw. Returns whether there were any. */
   private redrawTiles({ layout, palette, marks, server }: Appearance, time: number): boolean {
     const { messages, annotations, lanes } = this.layers
     const redraw = (layer: TileLayer, draw: (surface: TimelineSurface) => void) =>
@@ -121,6 +128,7 @@ export class TimelineCanvas {
         drawLanes(surface, this.statuses.within(start, start + width * microsPerPixel, layout.servers))
       }),
     ]
+    // A tile whose redraw was postponed needs another animation frame, even if playback is paused.
     if (messages.hasPending) requestRedraw()
     return drawn.includes(true)
   }
@@ -135,12 +143,14 @@ export class TimelineCanvas {
     context.clearRect(0, 0, width + 1, height + 1)
     this.layers.messages.copyTo(context, start)
     for (const kind of ['hovered', 'selected'] as const) {
-      const record = this.run.records.message(overlay[kind])
+      const serial = overlay[kind]
+      const record = serial === null ? undefined : this.run.records.message(serial)
       if (record === undefined) continue
       const line = placeMessageLine(record, layout, timelineCamera)
       drawHighlightedMessageLine(surface, line, HIGHLIGHT_WIDTH_PX[kind])
     }
     this.layers.annotations.copyTo(context, start)
+    // The tiles extend each lane's last status without end, so cut the lanes off where the simulation has got to.
     context.save()
     context.beginPath()
     const simulatedWidth = Math.round(timelineCamera.xOf(overlay.simulatedUntil))

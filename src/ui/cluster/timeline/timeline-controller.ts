@@ -1,3 +1,7 @@
+// The timeline shows a run (one execution of the cluster) with a lane per server and a line per message. This file
+// connects its parts: the camera, which holds the pan and zoom; the canvas; the playhead at the current time, which
+// the user can drag ("scrub"); and the marks, which are labeled lines for outside actions such as a crash.
+
 import { shallow } from 'zustand/shallow'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -19,19 +23,18 @@ import { isMessageSelected, listUndelivered } from '../selectors/messages.ts'
 import { timelineCamera } from './camera.ts'
 import type { TimelineSurface } from './canvas/context.ts'
 import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
-import type { TimelinePalette } from './canvas/palette.ts'
-import { onThemeChange, readTimelinePalette } from './canvas/palette.ts'
+import { onThemeChange, readTimelinePalette, type TimelinePalette } from './canvas/palette.ts'
 import { StickyTermLabel } from './canvas/term-label.ts'
 import { attachTimelineGestures } from './gestures.ts'
 import { findMessageLineAt, formatTimelineTooltip, showTimelineTooltip } from './hover.ts'
 import { findInterventionMarkAt, layOutInterventionMarks } from './intervention-marks.ts'
-import type { TimelineLayout } from './model/layout.ts'
-import { computeTimelineLayout } from './model/layout.ts'
+import { computeTimelineLayout, INITIAL_TIMELINE_HEIGHT_PX, type TimelineLayout } from './model/layout.ts'
 import { getPlayheadX, PlayheadSlider } from './playhead.ts'
 import { TimelineCanvas } from './timeline-canvas.ts'
 
 /** The DOM elements that `TimelineController` manages. */
 export interface TimelineElements {
+  /** The area that holds all the others, and receives the gestures. */
   readonly plot: HTMLElement
   /** The container for the canvas. */
   readonly canvas: HTMLElement
@@ -44,6 +47,8 @@ export interface TimelineElements {
 
 /** The distance from the timeline's edge within which dragging the playhead scrolls the view. */
 const AUTO_PAN_MARGIN_PX = 28
+/** The view then scrolls by the pointer's depth in that margin once per this period. */
+const AUTO_PAN_PERIOD_MS = 40
 
 /**
  * Drives the timeline outside React: handles gestures, and updates the camera, canvas and tooltip on each
@@ -52,7 +57,7 @@ const AUTO_PAN_MARGIN_PX = 28
 export class TimelineController {
   private readonly run: Run
   private readonly elements: TimelineElements
-  private readonly onLanes: (count: number) => void
+  private readonly onLaneCountChange: (count: number) => void
   private readonly canvas: TimelineCanvas
   private readonly playhead: PlayheadSlider
   private readonly term: StickyTermLabel
@@ -61,20 +66,22 @@ export class TimelineController {
   private readonly reducedMotion = reducedMotionQuery()
   private readonly disposers: (() => void)[]
   private palette: TimelinePalette = readTimelinePalette()
-  private layout: TimelineLayout = computeTimelineLayout(190, 0)
+  private layout: TimelineLayout = computeTimelineLayout(INITIAL_TIMELINE_HEIGHT_PX, 0)
   private height = 0
   private marks: readonly TimelineInterventionMark[] = []
+  /** Where the pointer hovers over the plot, or `null` if it is elsewhere or is dragging. */
   private pointer: { readonly x: number; readonly y: number } | null = null
-  private hovered = -1
-  private selected = -1
+  /** The serial numbers of the hovered and the selected message, or `null` for none. */
+  private hovered: number | null = null
+  private selected: number | null = null
+  /** The pointer's x coordinate while it drags the playhead, and otherwise `null`. */
   private dragX: number | null = null
-  private wasPlaying = false
+  private wasPlayingBeforeDrag = false
   /** The inputs from which `marks` was computed. */
   private markInputs: readonly unknown[] = []
 
-  /** @param onLanes Called when the number of lanes changes. */
-  constructor(run: Run, elements: TimelineElements, onLanes: (count: number) => void) {
-    this.onLanes = onLanes
+  constructor(run: Run, elements: TimelineElements, onLaneCountChange: (count: number) => void) {
+    this.onLaneCountChange = onLaneCountChange
     this.elements = elements
     this.run = run
     this.canvas = new TimelineCanvas(run, elements.canvas)
@@ -134,7 +141,7 @@ export class TimelineController {
         this.dragX = null
         timelineCamera.isScrubbing = false
         timelineCamera.follow(true)
-        if (this.wasPlaying) resumePlayback(this.run)
+        if (this.wasPlayingBeforeDrag) resumePlayback(this.run)
       },
       pan: (pixels: number) => timelineCamera.pan(pixels, this.run.records.knownTo),
       zoom: (factor: number, x: number) => timelineCamera.zoom(factor, x),
@@ -142,32 +149,38 @@ export class TimelineController {
   }
 
   private startScrubbing(): void {
-    this.wasPlaying = isPlayingOn(this.run)
+    this.wasPlayingBeforeDrag = isPlayingOn(this.run)
     timelineCamera.isScrubbing = true
     pausePlayback(this.run)
     this.elements.playhead.focus({ preventScroll: true })
   }
 
+  /** Handles a click on a mark's label, or else on a message's line, or else seeks to the time that was clicked. */
   private click(x: number, y: number): void {
-    const marker = this.markAt(x, y)
-    const message = marker === null ? this.messageNear(x, y) : -1
-    if (message >= 0) return this.activateMessage(message)
+    const mark = this.markAt(x, y)
+    const serial = mark === null ? this.messageNear(x, y) : null
+    if (serial !== null) return this.activateMessage(serial)
     timelineCamera.follow(true)
-    seekToTime(this.run, marker?.at ?? timelineCamera.timeAt(x))
+    seekToTime(this.run, mark?.at ?? timelineCamera.timeAt(x))
   }
 
-  /** Selects the message if it is in flight, and otherwise seeks to when it was sent. */
-  private activateMessage(message: number): void {
+  /** Selects the message if it is in flight, and otherwise seeks to just after the event that sent it. */
+  private activateMessage(serial: number): void {
     const { frame } = this.run.state.getState()
-    const flight = (frame === null ? [] : listUndelivered(frame)).find(({ serial }) => serial === message)
-    if (flight === undefined)
-      return seekToEvent(this.run, (this.run.records.message(message)?.event ?? 0) + 1)
-    this.selected = message
-    selectAndOpenSidePanel(this.run, { kind: 'message', message: flight.name })
+    const undelivered = frame === null ? [] : listUndelivered(frame)
+    const inFlight = undelivered.find((message) => message.serial === serial)
+    if (inFlight === undefined) {
+      const sendingEvent = this.run.records.message(serial)?.event ?? 0
+      return seekToEvent(this.run, sendingEvent + 1)
+    }
+    this.selected = serial
+    selectAndOpenSidePanel(this.run, { kind: 'message', message: inFlight.name })
   }
 
-  private messageNear(x: number, y: number): number {
-    if (y > this.layout.bandTop) return -1
+  /** Returns the serial number of the message whose line is at a point, or `null` if there is none. */
+  private messageNear(x: number, y: number): number | null {
+    const isBelowLanes = y > this.layout.bandTop
+    if (isBelowLanes) return null
     return findMessageLineAt(
       this.canvas.messages,
       this.layout,
@@ -178,47 +191,54 @@ export class TimelineController {
     )
   }
 
-  private tick(now: number, frame: Frame, elapsed: number): void {
-    const time = performance.now()
-    this.moveCamera(now, elapsed)
+  /** Runs in every animation frame. `now` is the playhead's simulated time (µs), and `frame` the cluster's state. */
+  private tick(now: number, frame: Frame, elapsedMs: number): void {
+    const wallClockMs = performance.now()
+    this.moveCamera(now, elapsedMs)
     const mayThrottle = this.run.state.getState().playing && this.pointer === null
     if (mayThrottle && this.throttle.shouldSkip(Number(document.timeline.currentTime))) return
     this.canvas.update()
     const servers = Math.max(frame.servers.length, this.canvas.statuses.servers)
-    if (servers !== this.layout.servers) this.onLanes(servers)
+    if (servers !== this.layout.servers) this.onLaneCountChange(servers)
     this.layout = computeTimelineLayout(this.height, servers, isPresenting())
     this.updateMarks()
     this.updateHighlights(frame)
-    this.show(now, time)
-    this.playhead.update(now, time, this.pointer !== null)
+    this.show(now, wallClockMs)
+    this.playhead.update(now, wallClockMs, this.pointer !== null)
     this.updateTooltip()
   }
 
-  private moveCamera(now: number, elapsed: number): void {
-    const x = this.dragX
-    const { width, span } = timelineCamera
-    const beyond = x === null ? 0 : x - clamp(x, AUTO_PAN_MARGIN_PX, width - AUTO_PAN_MARGIN_PX)
-    if (x !== null && beyond !== 0) {
-      const speed = clamp(beyond, -AUTO_PAN_MARGIN_PX, AUTO_PAN_MARGIN_PX) / 40
-      timelineCamera.pan(speed * elapsed, this.run.records.knownTo + span)
-      seekToTime(this.run, timelineCamera.timeAt(clamp(x, 0, width)))
-    }
+  private moveCamera(now: number, elapsedMs: number): void {
+    if (this.dragX !== null) this.panIfDraggingNearEdge(this.dragX, elapsedMs)
     const { start } = timelineCamera
-    timelineCamera.advance(now, elapsed, this.run.state.getState().playing, this.reducedMotion.matches)
-    // Overlays drawn earlier in this frame used the previous position.
+    timelineCamera.advance(now, elapsedMs, this.run.state.getState().playing, this.reducedMotion.matches)
+    // Markers that were placed earlier in this animation frame used the camera's previous position, so draw again.
     if (timelineCamera.start !== start) requestRedraw()
+  }
+
+  /** Scrolls while the playhead is dragged near or past an edge, and keeps the playhead under the pointer. */
+  private panIfDraggingNearEdge(x: number, elapsedMs: number): void {
+    const { width, span } = timelineCamera
+    // This is negative at the left edge and positive at the right.
+    const depthInMargin = x - clamp(x, AUTO_PAN_MARGIN_PX, width - AUTO_PAN_MARGIN_PX)
+    if (depthInMargin === 0) return
+    const pixelsPerMs = clamp(depthInMargin, -AUTO_PAN_MARGIN_PX, AUTO_PAN_MARGIN_PX) / AUTO_PAN_PERIOD_MS
+    timelineCamera.pan(pixelsPerMs * elapsedMs, this.run.records.knownTo + span)
+    seekToTime(this.run, timelineCamera.timeAt(clamp(x, 0, width)))
   }
 
   /** Determines the hovered and the selected message. */
   private updateHighlights({ inFlightMessages }: Frame): void {
     const { selection } = this.run.state.getState()
     const { pointer } = this
-    this.hovered = pointer === null ? -1 : this.messageNear(pointer.x, pointer.y)
+    this.hovered = pointer === null ? null : this.messageNear(pointer.x, pointer.y)
+    if (selection?.kind !== 'message') {
+      this.selected = null
+      return
+    }
     // Only in-flight messages can be looked up, so keep the previous serial number after delivery.
-    if (selection?.kind !== 'message') this.selected = -1
-    else
-      this.selected =
-        inFlightMessages.find(({ name }) => isMessageSelected(selection, name))?.serial ?? this.selected
+    const inFlight = inFlightMessages.find(({ name }) => isMessageSelected(selection, name))
+    this.selected = inFlight?.serial ?? this.selected
   }
 
   /** The surface on which labels are measured. */
@@ -235,14 +255,14 @@ export class TimelineController {
     this.markInputs = inputs
   }
 
-  private show(now: number, time: number): void {
+  private show(now: number, wallClockMs: number): void {
     const simulatedUntil = Math.max(this.run.records.knownTo, now)
     const { canvas, palette, layout, height, marks, hovered, selected } = this
 
     canvas.show(
       { layout, palette, marks, height, server: getServerFilter(this.run.state.getState()) },
       { simulatedUntil, playhead: getPlayheadX(now), hovered, selected },
-      time,
+      wallClockMs,
     )
     this.term.update(this.surface, canvas.statuses.termStarts, { now, simulatedUntil })
   }
@@ -250,7 +270,7 @@ export class TimelineController {
   private updateTooltip(): void {
     const { pointer, height } = this
     const { tooltip, plot } = this.elements
-    // Even a redundant assignment would trigger a style recalculation.
+    // Set `hidden` only if it changes, because even a redundant assignment triggers a style recalculation.
     const hidden = pointer === null
     if (tooltip.hidden !== hidden) tooltip.hidden = hidden
     if (pointer === null) return
@@ -258,9 +278,9 @@ export class TimelineController {
     const text = formatTimelineTooltip(
       timelineCamera.timeAt(pointer.x),
       mark,
-      this.run.records.message(this.hovered),
+      this.hovered === null ? undefined : this.run.records.message(this.hovered),
     )
-    plot.style.cursor = this.hovered >= 0 || mark !== null ? 'pointer' : 'default'
+    plot.style.cursor = this.hovered !== null || mark !== null ? 'pointer' : 'default'
     showTimelineTooltip(tooltip, pointer, text, timelineCamera.width, height)
   }
 
@@ -269,39 +289,47 @@ export class TimelineController {
   }
 }
 
-/** The gap between animation frames above which a frame counts as late. Slow displays get a higher limit. */
+/** The gap between animation frames above which a frame counts as late. */
 const LATE_FRAME_MS = 25
+/** To allow for slow displays, a late frame's gap must also exceed the shortest gap so far by this factor. */
+const LATE_FRAME_FACTOR = 1.5
 /** The timeline lowers its frame rate if three animation frames are late within this period. */
 const DETECTION_WINDOW_MS = 2000
 const THROTTLE_DURATION_MS = 10_000
 const THROTTLED_INTERVAL_MS = 50
 
 /**
- * Limits the timeline to 20 fps when frames are late, so that the ring stays smooth. Without a GPU, a
- * scrolling timeline doubles the cost of a frame.
+ * Limits the timeline to 20 fps when frames are late, so that the animated diagram of the servers stays smooth.
+ * Without a GPU, a scrolling timeline doubles the cost of a frame.
  */
 export class TimelineFrameRateLimiter {
-  private last = -Infinity
-  private shortest = Infinity
-  /** The timestamps (ms) of the last two animation frames that came late. */
-  private lateAt: readonly [number, number] = [-Infinity, -Infinity]
-  private until = -Infinity
+  // These are timestamps in ms. Until something has happened, it counts as infinitely long ago.
+  private previousFrameAt = -Infinity
+  private lastLateFrameAt = -Infinity
+  private secondLastLateFrameAt = -Infinity
+  private throttledUntil = -Infinity
+
+  private shortestGapMs = Infinity
 
   /** Whether to skip the frame with timestamp `time` (ms). Must be called on every frame during playback. */
   shouldSkip(time: number): boolean {
-    const before = this.last
-    const gap = time - before
-    if (gap === 0) return false
-    this.last = time
-    this.shortest = Math.min(this.shortest, gap)
-    if (gap > Math.max(LATE_FRAME_MS, 1.5 * this.shortest)) {
-      if (time - this.lateAt[0] < DETECTION_WINDOW_MS) this.until = time + THROTTLE_DURATION_MS
-      this.lateAt = [this.lateAt[1], time]
-    }
-    // Aligned to the clock, so that side-by-side timelines skip the same frames.
-    return (
-      time < this.until &&
-      Math.floor(time / THROTTLED_INTERVAL_MS) === Math.floor(before / THROTTLED_INTERVAL_MS)
-    )
+    const { previousFrameAt } = this
+    const gapMs = time - previousFrameAt
+    if (gapMs === 0) return false
+    this.previousFrameAt = time
+    this.shortestGapMs = Math.min(this.shortestGapMs, gapMs)
+    const isLate = gapMs > Math.max(LATE_FRAME_MS, LATE_FRAME_FACTOR * this.shortestGapMs)
+    if (isLate) this.recordLateFrame(time)
+    // Draw only the first frame of each interval of the clock, so that side-by-side timelines skip the same frames.
+    const isInSameInterval =
+      Math.floor(time / THROTTLED_INTERVAL_MS) === Math.floor(previousFrameAt / THROTTLED_INTERVAL_MS)
+    return time < this.throttledUntil && isInSameInterval
+  }
+
+  private recordLateFrame(time: number): void {
+    const isThirdInWindow = time - this.secondLastLateFrameAt < DETECTION_WINDOW_MS
+    if (isThirdInWindow) this.throttledUntil = time + THROTTLE_DURATION_MS
+    this.secondLastLateFrameAt = this.lastLateFrameAt
+    this.lastLateFrameAt = time
   }
 }

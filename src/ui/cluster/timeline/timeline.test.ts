@@ -279,16 +279,18 @@ describe('labels', () => {
   test('take the bottommost free row, or are dropped if there is none', () => {
     expect(
       assignTimelineLabelsToRows([label(0, 50), label(20, 50), label(30, 50), label(60, 50)], 2),
-    ).toEqual([1, 0, -1, 1])
+    ).toEqual([1, 0, null, 1])
   })
 
   test('faults take priority over client commands', () => {
-    expect(assignTimelineLabelsToRows([label(0, 50, 2), label(20, 50)], 1)).toEqual([-1, 0])
+    expect(assignTimelineLabelsToRows([label(0, 50, 2), label(20, 50)], 1)).toEqual([null, 0])
   })
 
   test('storage loss takes priority over everything else', () => {
     expect(assignTimelineLabelsToRows([label(0, 50), label(20, 50), label(40, 50, 0)], 1)).toEqual([
-      -1, -1, 0,
+      null,
+      null,
+      0,
     ])
   })
 
@@ -336,7 +338,8 @@ describe('message lines', () => {
       getCandidateIdFromMessageRecord(message(0, 10, { kind, tone, from: 3 as ServerId, to: 4 as ServerId }))
     expect([candidate('RequestVote'), candidate('RequestVoteReply', 'accepted')]).toEqual([3, 4])
     expect([candidate('RequestVoteReply', 'refused'), candidate('AppendEntriesReply', 'accepted')]).toEqual([
-      0, 0,
+      null,
+      null,
     ])
   })
 
@@ -376,7 +379,7 @@ describe('message lines', () => {
     index.update(records([message(0, 10_000), message(8000, 18_000)]), () => undefined)
     const y = (serverLaneY(layout, 1) + serverLaneY(layout, 2)) / 2
     expect(findMessageLineAt(index, layout, 13_000, y, 500)).toBe(8000)
-    expect(findMessageLineAt(index, layout, 40_000, y, 500)).toBe(-1)
+    expect(findMessageLineAt(index, layout, 40_000, y, 500)).toBe(null)
   })
 
   test('narrowed to a server, draws and picks only the messages from or to it', () => {
@@ -392,7 +395,7 @@ describe('message lines', () => {
     expect(lines.map(({ record }) => record.serial)).toEqual([1, 2])
     const pickAtS2 = (server: ServerId) =>
       findMessageLineAt(index, layout, 10_000, serverLaneY(layout, 2), 100, server)
-    expect([pickAtS2(serverId(1)), pickAtS2(s3), pickAtS2(serverId(4))]).toEqual([0, 2, -1])
+    expect([pickAtS2(serverId(1)), pickAtS2(s3), pickAtS2(serverId(4))]).toEqual([0, 2, null])
   })
 })
 

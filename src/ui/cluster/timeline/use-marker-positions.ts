@@ -5,11 +5,11 @@ import { timelineCamera } from './camera.ts'
 
 /**
  * Keeps each child of `container` positioned on the timeline at the time in its `data-at` attribute (µs),
- * hiding it when out of view.
+ * hiding it when out of view. The children are moved directly in every animation frame, without a React render.
  */
 export function useTimelineMarkerPositions(container: RefObject<HTMLElement | null>): void {
   const run = useRun()
-  // Any render may add marks that have no position yet.
+  // Request an animation frame after every render, because the render may have added children without a position.
   useEffect(requestRedraw)
   useEffect(
     () =>

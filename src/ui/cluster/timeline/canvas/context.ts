@@ -1,7 +1,9 @@
+// What the functions that draw the timeline on a canvas have in common.
+
 import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
 import type { TimelinePalette } from './palette.ts'
 
-/** What every part of the timeline is drawn with: a context, and the range of time that it shows. */
+/** What every part of the timeline is drawn with: a context, the layout, the colors and the visible period. */
 export interface TimelineSurface {
   readonly context: CanvasRenderingContext2D
   readonly layout: TimelineLayout
@@ -24,7 +26,7 @@ export function strokeSegments(context: CanvasRenderingContext2D, segments: read
 
 /**
  * Returns a software-rendered 2D context, or `null` if unavailable. The GPU does not help with small canvases
- * that change every frame.
+ * that change every frame, and `willReadFrequently` is the option that makes the browser render without it.
  */
 export const getContext2D = (canvas: HTMLCanvasElement): CanvasRenderingContext2D | null =>
   canvas.getContext('2d', { willReadFrequently: true })

@@ -1,3 +1,7 @@
+// Draws what surrounds the servers' lanes on the timeline: the marks of interventions (outside actions such as a crash
+// or a client command), the time axis and the playhead. From top to bottom, the timeline has the lanes, the rows of
+// intervention labels, a colored band that shows the terms, and the axis.
+
 import { range, tickStep } from 'd3-array'
 import { formatMillisWithoutUnit } from '../../../components/format.ts'
 import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
@@ -10,12 +14,19 @@ import type { TimelinePalette } from './palette.ts'
 export interface TimelineInterventionMark {
   readonly at: number
   readonly text: string
+  /** The width of the text, in CSS pixels. */
   readonly width: number
   /** Whether all interventions that this timeline mark stands for are client commands. */
   readonly isCommand: boolean
-  /** The label's row, or −1 if the label does not fit. */
-  readonly row: number
+  /** The label's row, or `null` if the label does not fit. */
+  readonly row: number | null
 }
+
+/** Returns the y coordinate of the baseline of a mark's label, or `undefined` if the label is not shown. */
+export const findLabelBaseline = (
+  { row }: TimelineInterventionMark,
+  layout: TimelineLayout,
+): number | undefined => (row === null ? undefined : layout.labelRows[row])
 
 /** The gap between an intervention's line and its label. */
 export const INTERVENTION_LABEL_INSET_PX = 5
@@ -25,6 +36,16 @@ export const interventionLabelFont = ({ fontSize }: TimelineLayout, palette: Tim
   `600 ${fontSize}px ${palette['font-ui']}`
 
 const LABEL_HALO_PX = 4
+/** The y coordinate at which a mark's line starts. */
+const MARK_TOP_PX = 4
+/** How far above the labels the line of a mark without a label ends, and how far above them the dimming ends. */
+const GAP_ABOVE_LABELS_PX = { line: 1.5, dimming: 1 }
+
+/** Returns the y coordinate `gap` pixels above the intervention labels, or the term band's top if there are none. */
+function findBottomOfLanes({ labelRows, bandTop, fontSize }: TimelineLayout, gap: number): number {
+  const [topBaseline] = labelRows
+  return topBaseline === undefined ? bandTop : topBaseline - fontSize - gap
+}
 
 /** Draws a dashed vertical line and a label for each intervention mark in the viewport. */
 export function drawInterventionMarks(
@@ -35,24 +56,28 @@ export function drawInterventionMarks(
   context.font = interventionLabelFont(layout, palette)
   context.textAlign = 'left'
   context.textBaseline = 'alphabetic'
-  const first = start - LABEL_HALO_PX * microsPerPixel
-  const last = start + (width + LABEL_HALO_PX) * microsPerPixel
+  const fromTime = start - LABEL_HALO_PX * microsPerPixel
+  const toTime = start + (width + LABEL_HALO_PX) * microsPerPixel
+  const labelEndTime = (mark: TimelineInterventionMark) =>
+    mark.at + (INTERVENTION_LABEL_INSET_PX + mark.width) * microsPerPixel
   const inView = marks
-    .filter(
-      (mark) =>
-        mark.at <= last && mark.at + (INTERVENTION_LABEL_INSET_PX + mark.width) * microsPerPixel >= first,
-    )
-    .map((mark) => ({ ...mark, x: (mark.at - start) / microsPerPixel, baseline: layout.labelRows[mark.row] }))
+    .filter((mark) => mark.at <= toTime && labelEndTime(mark) >= fromTime)
+    .map((mark) => ({
+      ...mark,
+      x: (mark.at - start) / microsPerPixel,
+      baseline: findLabelBaseline(mark, layout),
+    }))
   const colorOf = (isCommand: boolean) => (isCommand ? palette['msg-client'] : palette.bad)
-  const [labels] = layout.labelRows
-  const lanes = labels === undefined ? layout.bandTop : labels - layout.fontSize - 1.5
+  const lanesBottom = findBottomOfLanes(layout, GAP_ABOVE_LABELS_PX.line)
+
   context.lineWidth = 1.2
   context.setLineDash([3, 3])
   for (const { x, baseline, isCommand } of inView) {
     context.strokeStyle = colorOf(isCommand)
-    strokeSegments(context, [[x, 4, x, baseline ?? lanes]])
+    strokeSegments(context, [[x, MARK_TOP_PX, x, baseline ?? lanesBottom]])
   }
   context.setLineDash([])
+
   // A halo in the background color keeps labels readable where lines cross them.
   context.strokeStyle = palette.surface
   context.lineWidth = LABEL_HALO_PX
@@ -67,14 +92,18 @@ export function drawInterventionMarks(
 
 /** The preferred distance between ticks on the time axis, at the default font size. */
 const TICK_SPACING_PX = 110
+/** Where a tick starts and ends, measured down from the term band. */
+const TICK_PX = { top: 2, bottom: 5 }
 
 /** Returns round tick times (µs) within the viewport, roughly `spacing` pixels apart. */
 export function computeAxisTicks(
   { start, microsPerPixel, width }: TimelineViewport,
   spacing: number = TICK_SPACING_PX,
 ): number[] {
-  const step = Math.max(1, Math.round(tickStep(0, spacing * microsPerPixel, 1)))
-  return range(Math.max(0, Math.ceil(start / step)) * step, start + width * microsPerPixel + 1, step)
+  const interval = Math.max(1, Math.round(tickStep(0, spacing * microsPerPixel, 1)))
+  const firstTick = Math.max(0, Math.ceil(start / interval)) * interval
+  const end = start + width * microsPerPixel
+  return range(firstTick, end + 1, interval)
 }
 
 /** Draws the timeline's ticks and millisecond labels. Does nothing if the layout has no axis. */
@@ -86,42 +115,53 @@ export function drawTimeAxis({ context, layout, palette, view }: TimelineSurface
   context.fillStyle = palette['ink-3']
   context.strokeStyle = palette['line-strong']
   context.lineWidth = 1
-  const top = layout.bandTop + layout.bandHeight
+  const bandBottom = layout.bandTop + layout.bandHeight
   const { start, microsPerPixel, width } = view
   const spacing = TICK_SPACING_PX * (layout.fontSize / TIMELINE_FONT_SIZE_PX)
-  const wider = { start: start - (spacing / 2) * microsPerPixel, microsPerPixel, width: width + spacing }
-  for (const tick of computeAxisTicks(wider, spacing)) {
+  // Include the ticks just outside the viewport, because their labels reach into it.
+  const widerView = { start: start - (spacing / 2) * microsPerPixel, microsPerPixel, width: width + spacing }
+  for (const tick of computeAxisTicks(widerView, spacing)) {
+    // A line that is 1 pixel wide is sharp only if it runs through the middle of a pixel.
     const x = Math.round((tick - start) / microsPerPixel) + 0.5
-    strokeSegments(context, [[x, top + 2, x, top + 5]])
+    strokeSegments(context, [[x, bandBottom + TICK_PX.top, x, bandBottom + TICK_PX.bottom]])
     context.textAlign = tick === 0 ? 'left' : 'center'
     context.fillText(formatTick(tick), x, axis)
   }
 }
 
+/** Formats a time (µs) in milliseconds, without the ".0" of a whole number. */
 function formatTick(tick: number): string {
   const text = formatMillisWithoutUnit(tick)
-  return `${tick % 1000 === 0 ? text.slice(0, -2) : text} ms`
+  const isWholeMillis = tick % 1000 === 0
+  return `${isWholeMillis ? text.slice(0, -'.0'.length) : text} ms`
 }
 
 /** The opacity of the overlay that dims the timeline to the right of the playhead. */
 export const TIMELINE_FUTURE_DIMMING_OPACITY = 0.55
 const KNOB_SIZE_PX = 12
+const PLAYHEAD_WIDTH_PX = 2
+/** How far the playhead extends below the term band. */
+const PLAYHEAD_OVERHANG_PX = 3
 
 /** Draws the playhead at `x` CSS pixels, and dims the timeline to the right of it. */
 export function drawPlayhead(
   { context, layout, palette, view: { width } }: TimelineSurface,
   x: number,
 ): void {
-  const { labelRows, bandTop, bandHeight, fontSize } = layout
-  const [labels] = labelRows
+  const { bandTop, bandHeight } = layout
   context.fillStyle = palette.surface
   context.globalAlpha = TIMELINE_FUTURE_DIMMING_OPACITY
   // Leave the intervention labels undimmed, since they can straddle the playhead.
-  context.fillRect(x, 0, width - x, labels === undefined ? bandTop : labels - fontSize - 1)
+  context.fillRect(x, 0, width - x, findBottomOfLanes(layout, GAP_ABOVE_LABELS_PX.dimming))
   context.fillRect(x, bandTop, width - x, bandHeight)
   context.globalAlpha = 1
   context.fillStyle = palette.accent
-  context.fillRect(x - 1, 0, 2, bandTop + bandHeight + 3)
+  context.fillRect(
+    x - PLAYHEAD_WIDTH_PX / 2,
+    0,
+    PLAYHEAD_WIDTH_PX,
+    bandTop + bandHeight + PLAYHEAD_OVERHANG_PX,
+  )
   context.beginPath()
   const radius = KNOB_SIZE_PX / 2
   context.roundRect(x - radius, 0, KNOB_SIZE_PX, KNOB_SIZE_PX, [0, 0, radius, radius])

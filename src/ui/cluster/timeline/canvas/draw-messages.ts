@@ -1,3 +1,6 @@
+// Draws the messages on the timeline. Each is a line from the sender's lane, at the time it was sent, to the
+// recipient's lane, at the time it arrives. Lines that look the same are stroked together as one path.
+
 import { group } from 'd3-array'
 import {
   getCandidateIdFromMessageRecord,
@@ -6,10 +9,8 @@ import {
   type MessageLineStyle,
   type PlacedMessageLine,
 } from '../model/message-lines.ts'
-import type { Segment, TimelineSurface } from './context.ts'
-import { strokeSegments } from './context.ts'
-import type { TimelinePalette } from './palette.ts'
-import { timelineTermColor } from './palette.ts'
+import { type Segment, strokeSegments, type TimelineSurface } from './context.ts'
+import { type TimelinePalette, timelineTermColor } from './palette.ts'
 
 interface Stroke {
   readonly color: keyof TimelinePalette
@@ -34,33 +35,38 @@ const STROKES: Readonly<Record<MessageLineStyle, Stroke>> = {
 }
 
 const CROSS_RADIUS_PX = 3
+const CROSS_LINE_WIDTH_PX = 1.3
+const MIN_CROSS_ALPHA = 0.7
 /** The spacing between server lanes below which message lines are drawn thinner. */
 const TIGHT_LANE_GAP_PX = 15
+const TIGHT_WIDTH_FACTOR = 0.75
 
 /** Draws messages as lines between the timeline's lanes. A lost message ends in a cross. */
 export function drawMessageLines(
   { context, layout, palette }: TimelineSurface,
   lines: readonly PlacedMessageLine[],
 ): void {
-  const widthFactor = layout.gap < TIGHT_LANE_GAP_PX && layout.servers > 1 ? 0.75 : 1
-  const byStyle = group(
+  const areLanesTight = layout.gap < TIGHT_LANE_GAP_PX && layout.servers > 1
+  const widthFactor = areLanesTight ? TIGHT_WIDTH_FACTOR : 1
+  const byStyleAndCandidate = group(
     lines,
     ({ record }) => getMessageLineStyle(record),
     ({ record }) => getCandidateIdFromMessageRecord(record),
   )
   for (const style of MESSAGE_LINE_STYLES) {
     const { color, width, alpha, dash } = STROKES[style]
-    for (const [candidate, alike] of byStyle.get(style) ?? []) {
-      // Votes use their candidate's color, which makes split votes visible.
-      context.strokeStyle = candidate === 0 ? palette[color] : timelineTermColor(palette, candidate)
+    for (const [candidate, batch] of byStyleAndCandidate.get(style) ?? []) {
+      // Votes and their requests get a color per candidate, which makes split votes visible. The candidate's ID picks
+      // one of the term colors.
+      context.strokeStyle = candidate === null ? palette[color] : timelineTermColor(palette, candidate)
       context.lineWidth = width * widthFactor
       context.globalAlpha = alpha
       context.setLineDash([...dash])
-      strokeSegments(context, alike.map(toSegment))
+      strokeSegments(context, batch.map(toSegment))
       context.setLineDash([])
-      context.globalAlpha = Math.max(alpha, 0.7)
-      context.lineWidth = 1.3
-      strokeSegments(context, alike.filter(({ record }) => record.lost).flatMap(toCross))
+      context.globalAlpha = Math.max(alpha, MIN_CROSS_ALPHA)
+      context.lineWidth = CROSS_LINE_WIDTH_PX
+      strokeSegments(context, batch.filter(({ record }) => record.lost).flatMap(toCross))
     }
   }
   context.globalAlpha = 1
@@ -68,8 +74,11 @@ export function drawMessageLines(
 
 const toSegment = ({ x1, y1, x2, y2 }: PlacedMessageLine): Segment => [x1, y1, x2, y2]
 
-const toCross = ({ x2: x, y2: y }: PlacedMessageLine): Segment[] =>
-  [CROSS_RADIUS_PX, -CROSS_RADIUS_PX].map((dx) => [x - dx, y - CROSS_RADIUS_PX, x + dx, y + CROSS_RADIUS_PX])
+/** Returns the two diagonals of a cross at the end of a line. */
+const toCross = ({ x2: x, y2: y }: PlacedMessageLine): Segment[] => [
+  [x - CROSS_RADIUS_PX, y - CROSS_RADIUS_PX, x + CROSS_RADIUS_PX, y + CROSS_RADIUS_PX],
+  [x + CROSS_RADIUS_PX, y - CROSS_RADIUS_PX, x - CROSS_RADIUS_PX, y + CROSS_RADIUS_PX],
+]
 
 /** Draws over a hovered or selected message's line in the accent color. */
 export function drawHighlightedMessageLine(

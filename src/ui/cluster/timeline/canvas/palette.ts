@@ -1,3 +1,5 @@
+// A canvas cannot use CSS custom properties, so the timeline reads the theme's values and draws with those.
+
 import { TERM_COLOR_TOKENS, termColorToken } from '../../../components/term-colors.ts'
 
 const CSS_VARIABLES = [
@@ -38,6 +40,6 @@ export function onThemeChange(listener: () => void): () => void {
   return () => observer.disconnect()
 }
 
-/** Returns the canvas color for a term. Term 0 is neutral. */
+/** Returns the canvas color for a term. Term 0, before the first election, gets a neutral gray. */
 export const timelineTermColor = (palette: TimelinePalette, term: number): string =>
   term === 0 ? palette.edge : palette[termColorToken(term)]

@@ -1,3 +1,7 @@
+// Caches the timeline's drawing in tiles: off-screen canvases of a fixed width, where tile 0 starts at time 0. To
+// scroll, the tiles are copied to the screen at a new position. A tile is drawn only when it comes into view or when
+// its content has changed.
+
 import type { TimelineViewport } from '../model/layout.ts'
 import {
   getVisibleTimelineTileRange,
@@ -6,14 +10,16 @@ import {
 } from '../model/tiles.ts'
 import { getContext2D } from './context.ts'
 
+/** A tile whose content keeps changing is redrawn at most this often, unless the change must show immediately. */
 const MIN_REDRAW_INTERVAL_MS = 80
 /** Tiles retained beyond each edge of the viewport. */
 const OVERSCAN_TILES = 1
 
 interface Tile {
   readonly canvas: HTMLCanvasElement
-  /** The wall-clock time (ms) of its last drawing. */
-  drawnAt: number
+  /** The wall-clock time (ms) of its last drawing, or `null` if the next redraw must not be delayed. */
+  drawnAt: number | null
+  /** Whether its content has changed since it was drawn. */
   isStale: boolean
 }
 
@@ -28,7 +34,7 @@ export interface TileScale {
 export class TileLayer {
   private readonly tiles = new Map<number, Tile>()
   /** Canvases available for reuse. Browsers take seconds to free a discarded one. */
-  private readonly spare: HTMLCanvasElement[] = []
+  private readonly spareCanvases: HTMLCanvasElement[] = []
   private scale: TileScale = { height: 0, ratio: 1, microsPerPixel: 1 }
   /** Whether a visible tile is out of date because its redraw was postponed. */
   hasPending = false
@@ -44,13 +50,13 @@ export class TileLayer {
     for (const [index, tile] of this.tiles) {
       if (!timelineTileOverlapsTimeRange(index, from, to, this.scale.microsPerPixel)) continue
       tile.isStale = true
-      if (immediately) tile.drawnAt = -Infinity
+      if (immediately) tile.drawnAt = null
     }
   }
 
   /**
-   * Calls `draw` for each visible tile that is missing or due at wall-clock `time` (ms), with a blank context and
-   * the tile's own viewport. Returns whether there was any.
+   * Calls `draw` for each visible tile that is missing or due for a redraw at wall-clock `time` (ms), with a blank
+   * context and the tile's own viewport. Returns whether any tile was drawn.
    */
   redraw(
     { start, width }: Pick<TimelineViewport, 'start' | 'width'>,
@@ -64,11 +70,11 @@ export class TileLayer {
     this.hasPending = false
     for (let index = first; index <= last; index++) {
       const tile = this.tiles.get(index)
-      if (tile !== undefined && !(tile.isStale && time - tile.drawnAt >= MIN_REDRAW_INTERVAL_MS)) {
+      if (tile !== undefined && !isDueForRedraw(tile, time)) {
         this.hasPending ||= tile.isStale
         continue
       }
-      const canvas = tile?.canvas ?? this.spare.pop() ?? document.createElement('canvas')
+      const canvas = tile?.canvas ?? this.spareCanvases.pop() ?? document.createElement('canvas')
       this.tiles.set(index, { canvas, drawnAt: time, isStale: false })
       const context = this.clear(canvas)
       const tileStart = index * TIMELINE_TILE_WIDTH_PX * microsPerPixel
@@ -78,17 +84,15 @@ export class TileLayer {
     return hasDrawn
   }
 
-  /** Copies the tiles to a context whose left edge is at `start` (µs), snapped to device pixels to keep lines sharp. */
+  /** Copies the tiles to a context whose left edge is at `start` (µs). Snapping to device pixels keeps them sharp. */
   copyTo(context: CanvasRenderingContext2D, start: number): void {
     const { ratio, microsPerPixel } = this.scale
     context.save()
     context.resetTransform()
-    for (const [index, { canvas }] of this.tiles)
-      context.drawImage(
-        canvas,
-        Math.round((index * TIMELINE_TILE_WIDTH_PX - start / microsPerPixel) * ratio),
-        0,
-      )
+    for (const [index, { canvas }] of this.tiles) {
+      const x = index * TIMELINE_TILE_WIDTH_PX - start / microsPerPixel
+      context.drawImage(canvas, Math.round(x * ratio), 0)
+    }
     context.restore()
   }
 
@@ -106,7 +110,12 @@ export class TileLayer {
     for (const [index, { canvas }] of this.tiles) {
       if (!shouldDiscard(index)) continue
       this.tiles.delete(index)
-      this.spare.push(canvas)
+      this.spareCanvases.push(canvas)
     }
   }
+}
+
+function isDueForRedraw({ isStale, drawnAt }: Tile, time: number): boolean {
+  if (!isStale) return false
+  return drawnAt === null || time - drawnAt >= MIN_REDRAW_INTERVAL_MS
 }

@@ -1,3 +1,7 @@
+// The timeline has a lane for each server, which shows its status (role, term, and whether it is up) over time, and a
+// band that shows the cluster's highest term. A run records all status changes in one list. This file sorts them into
+// a list per lane and a list of term starts, which can be searched by time.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 
@@ -17,56 +21,65 @@ export interface TimelineLaneData {
 /** Incrementally indexes a run's status changes by server, and tracks when each term started. */
 export class ServerStatusHistory {
   readonly termStarts: TimelineTermStart[] = []
-  private readonly lanes: ServerStatusChange[][] = []
-  private count = 0
-  private last: ServerStatusChange | undefined
+  /** Indexed by server ID. IDs start at 1, so the first element is unused. */
+  private readonly changesByServer: ServerStatusChange[][] = []
+  private indexedCount = 0
+  private lastIndexed: ServerStatusChange | undefined
 
   /** The highest server ID recorded, including servers that join after the playhead. */
   get servers(): number {
-    return Math.max(0, this.lanes.length - 1)
+    return Math.max(0, this.changesByServer.length - 1)
   }
 
   /** Returns one server's status changes in chronological order. */
   forServer(server: number): readonly ServerStatusChange[] {
-    return this.lanes[server] ?? []
+    return this.changesByServer[server] ?? []
   }
 
   /**
    * Returns the servers' status changes during a period (µs), plus the nearest change on either side of it.
    */
   within(from: number, to: number, servers: number): TimelineLaneData {
-    const cut = <T extends { readonly at: number }>(list: readonly T[]) =>
-      list.slice(findLastIndexAtOrBeforeTime(list, from), findLastIndexAtOrBeforeTime(list, to) + 2)
-    const lanes = Array.from({ length: servers }, (_, i) => cut(this.forServer(i + 1)))
-    return { lanes, termStarts: cut(this.termStarts) }
+    const sliceToPeriod = <T extends { readonly at: number }>(list: readonly T[]) => {
+      const inEffectAtStart = findLastIndexAtOrBeforeTime(list, from)
+      const firstAfterEnd = findLastIndexAtOrBeforeTime(list, to) + 1
+      return list.slice(inEffectAtStart, firstAfterEnd + 1)
+    }
+    const lanes = Array.from({ length: servers }, (_, i) => sliceToPeriod(this.forServer(i + 1)))
+    return { lanes, termStarts: sliceToPeriod(this.termStarts) }
   }
 
-  /** Indexes new records. Returns the earliest time (µs) affected, or Infinity if nothing changed. */
-  update(changes: readonly ServerStatusChange[]): number {
+  /**
+   * Takes all of the run's status changes and indexes the new ones. Returns the earliest time (µs) affected, or `null`
+   * if nothing changed.
+   */
+  update(changes: readonly ServerStatusChange[]): number | null {
     // Records are only truncated at the end, so if the last one seen is unchanged, all earlier ones are too.
-    const wasTruncated = changes[this.count - 1] !== this.last
+    const wasTruncated = changes[this.indexedCount - 1] !== this.lastIndexed
     if (wasTruncated) this.clear()
-    const changedFrom = wasTruncated ? 0 : (changes[this.count]?.at ?? Infinity)
-    for (; this.count < changes.length; this.count++) this.add(changes[this.count] as ServerStatusChange)
-    this.last = changes[this.count - 1]
+    const changedFrom = wasTruncated ? 0 : (changes[this.indexedCount]?.at ?? null)
+    for (; this.indexedCount < changes.length; this.indexedCount++)
+      this.add(changes[this.indexedCount] as ServerStatusChange)
+    this.lastIndexed = changes[this.indexedCount - 1]
     return changedFrom
   }
 
   private add(change: ServerStatusChange): void {
     const { server, at, term } = change
-    const lane = this.lanes[server]
-    if (lane === undefined) this.lanes[server] = [change]
+    const lane = this.changesByServer[server]
+    if (lane === undefined) this.changesByServer[server] = [change]
     else lane.push(change)
-    const latest = this.termStarts.at(-1)
-    if (latest !== undefined && latest.term >= term) return
-    if (latest?.at === at) this.termStarts.pop()
+    const latestStart = this.termStarts.at(-1)
+    if (latestStart !== undefined && latestStart.term >= term) return
+    // Of several terms that start at the same instant, keep only the highest.
+    if (latestStart?.at === at) this.termStarts.pop()
     this.termStarts.push({ at, term })
   }
 
   private clear(): void {
-    this.lanes.length = 0
+    this.changesByServer.length = 0
     this.termStarts.length = 0
-    this.count = 0
+    this.indexedCount = 0
   }
 }
 

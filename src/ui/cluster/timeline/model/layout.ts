@@ -1,11 +1,17 @@
+// The geometry of the timeline, on which time runs from left to right. From top to bottom, it has a horizontal lane for
+// each server, rows of labels for interventions (outside actions such as a crash), a band that shows the terms, and
+// the time axis.
+
 /** The vertical layout of the timeline, in CSS pixels. */
 export interface TimelineLayout {
   /** The y coordinate of the first lane. Further lanes are `gap` apart. */
   readonly top: number
   readonly gap: number
+  /** The number of lanes. */
   readonly servers: number
-  /** The baseline of each row of intervention labels. */
+  /** The baseline of each row of intervention labels, from the top. */
   readonly labelRows: readonly number[]
+  /** The y coordinate of the term band's top edge. */
   readonly bandTop: number
   readonly bandHeight: number
   /** The baseline of the axis labels, or `null` if there is no axis. */
@@ -13,11 +19,29 @@ export interface TimelineLayout {
   readonly fontSize: number
 }
 
+/** The height to assume until the timeline has been measured. */
+export const INITIAL_TIMELINE_HEIGHT_PX = 190
 const MAX_LANE_GAP_PX = 30
+/** The space above the first lane. */
+const TOP_MARGIN_PX = { normal: 18, compact: 15 }
+const BAND_HEIGHT_PX = { normal: 14, compact: 12 }
+/** The vertical distances between the parts, from the top down. Text is measured at its baseline. */
+const SPACING_PX = {
+  lanesToLabels: 18,
+  upperLabelsToBand: 18,
+  lowerLabelsToBand: 5,
+  bandToAxis: 14,
+  axisToBottom: 5,
+}
 /** The timeline height below which intervention labels get one row instead of two. */
 const COMPACT_HEIGHT_PX = 170
 /** The timeline's minimum height in presentation mode. Must match Timeline.css. */
 const PRESENTATION_BASE_HEIGHT_PX = 150
+/** The font size at that height. It grows in proportion to the height. */
+const PRESENTATION_BASE_FONT_SIZE_PX = 20
+/** Sizes in presentation mode. `laneMargin` is the least space above the first lane and below the last. */
+const PRESENTATION_EM = { bandHeight: 1.2, laneMargin: 0.6, maxLaneGap: 2 }
+const PRESENTATION_BOTTOM_MARGIN_PX = 2
 /** The font size of timeline labels, outside presentation mode. */
 export const TIMELINE_FONT_SIZE_PX = 10.5
 
@@ -28,29 +52,35 @@ export function computeTimelineLayout(height: number, servers: number, presentin
 
 /** Lays out the timeline for presentation mode: only the lanes and the term band, with large text. */
 function presentationLayout(height: number, servers: number): TimelineLayout {
-  const fontSize = (20 * height) / PRESENTATION_BASE_HEIGHT_PX
-  const bandHeight = 1.2 * fontSize
-  const bandTop = height - bandHeight - 2
-  const edge = 0.6 * fontSize
-  const gap = servers > 1 ? Math.min(2 * fontSize, (bandTop - 2 * edge) / (servers - 1)) : 0
+  const fontSize = (PRESENTATION_BASE_FONT_SIZE_PX * height) / PRESENTATION_BASE_HEIGHT_PX
+  const bandHeight = PRESENTATION_EM.bandHeight * fontSize
+  const bandTop = height - bandHeight - PRESENTATION_BOTTOM_MARGIN_PX
+  const margin = PRESENTATION_EM.laneMargin * fontSize
+  const gap = chooseLaneGap(servers, bandTop - 2 * margin, PRESENTATION_EM.maxLaneGap * fontSize)
   const top = (bandTop - gap * (servers - 1)) / 2
   return { top, gap, servers, labelRows: [], bandTop, bandHeight, axis: null, fontSize }
 }
 
+/** Stacks the axis, the term band and the labels from the bottom up. The lanes get the height that is left. */
 function defaultLayout(height: number, servers: number): TimelineLayout {
-  const isCompact = height < COMPACT_HEIGHT_PX
-  const axis = height - 5
-  const bandHeight = isCompact ? 12 : 14
-  const bandTop = axis - 14 - bandHeight
-  const labelRows = isCompact ? [bandTop - 5] : [bandTop - 18, bandTop - 5]
-  const top = isCompact ? 15 : 18
-  const bottom = (labelRows[0] ?? bandTop) - 18
-  const gap = servers > 1 ? Math.min(MAX_LANE_GAP_PX, (bottom - top) / (servers - 1)) : 0
+  const size = height < COMPACT_HEIGHT_PX ? 'compact' : 'normal'
+  const axis = height - SPACING_PX.axisToBottom
+  const bandHeight = BAND_HEIGHT_PX[size]
+  const bandTop = axis - SPACING_PX.bandToAxis - bandHeight
+  const lowerRow = bandTop - SPACING_PX.lowerLabelsToBand
+  const labelRows = size === 'compact' ? [lowerRow] : [bandTop - SPACING_PX.upperLabelsToBand, lowerRow]
+  const top = TOP_MARGIN_PX[size]
+  const bottom = (labelRows[0] ?? bandTop) - SPACING_PX.lanesToLabels
+  const gap = chooseLaneGap(servers, bottom - top, MAX_LANE_GAP_PX)
   // Center the lanes if they do not fill the height.
-  const free = Math.max(0, bottom - top - gap * (servers - 1))
+  const spareHeight = Math.max(0, bottom - top - gap * (servers - 1))
   const fontSize = TIMELINE_FONT_SIZE_PX
-  return { top: top + free / 2, gap, servers, labelRows, bandTop, bandHeight, axis, fontSize }
+  return { top: top + spareHeight / 2, gap, servers, labelRows, bandTop, bandHeight, axis, fontSize }
 }
+
+/** Returns the distance between lanes that spreads them over `height`, up to `maxGap`. It is 0 for a single lane. */
+const chooseLaneGap = (servers: number, height: number, maxGap: number): number =>
+  servers > 1 ? Math.min(maxGap, height / (servers - 1)) : 0
 
 /** Returns the y coordinate of a server's timeline lane, in CSS pixels. */
 export const serverLaneY = ({ top, gap }: TimelineLayout, server: number): number => top + (server - 1) * gap

@@ -1,9 +1,12 @@
+// The geometry and style of the lines that stand for messages on the timeline. Time runs from left to right, and each
+// server has a horizontal lane. A message's line runs from the sender's lane to the recipient's, or ends between them
+// if the message is lost. Clients have no lane, so their messages are short lines ("stubs") above the server's.
+
 import { isServer, type ServerId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { clamp } from '../../scene/geometry.ts'
-import type { TimelineLayout, TimelineViewport } from './layout.ts'
-import { serverLaneY, timeToViewportX } from './layout.ts'
+import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from './layout.ts'
 import type { MessageIntervalIndex } from './message-index.ts'
 
 /** The styles of message lines in drawing order, so that the most important end up on top. */
@@ -51,19 +54,19 @@ export function getMessageLineStyle({ kind, tone, routine }: MessageRecord): Mes
   if (tone === 'refused') return 'refuse'
   if (kind === 'ClientRequest' || kind === 'ClientReply') return 'client'
   if (kind === 'PreVoteReply') return 'preAccept'
+  // A routine message is a heartbeat or a successful reply to one.
   if (tone === 'accepted') return routine ? 'heartbeatReply' : 'accept'
   return REQUEST_STYLES[kind] ?? 'append'
 }
 
-/**
- * Returns the ID of the candidate that a message requests or grants a vote (or pre-vote) for, otherwise 0.
- */
-export function getCandidateIdFromMessageRecord({ kind, tone, from, to }: MessageRecord): number {
+/** Returns the ID of the candidate for which a message requests or grants a vote or pre-vote, or else `null`. */
+export function getCandidateIdFromMessageRecord({ kind, tone, from, to }: MessageRecord): number | null {
   if (kind === 'RequestVote' || kind === 'PreVote') return from
-  return (kind === 'RequestVoteReply' || kind === 'PreVoteReply') && tone === 'accepted' ? to : 0
+  const isVoteReply = kind === 'RequestVoteReply' || kind === 'PreVoteReply'
+  return isVoteReply && tone === 'accepted' ? to : null
 }
 
-/** Whether a message is drawn while the timeline is narrowed to `server`. With `null`, every message is. */
+/** Whether a message is drawn while the timeline is filtered to `server`. With `null`, every message is. */
 export const passesServerFilter = ({ from, to }: MessageRecord, server: ServerId | null): boolean =>
   server === null || from === server || to === server
 
@@ -107,6 +110,7 @@ interface TimelineMessageLine {
   readonly y2: number
 }
 
+/** A record's `place` says how far the message gets, in millionths of the distance to its recipient. */
 const PARTS_PER_MILLION = 1_000_000
 /** The height of the short line drawn above a server's lane for a client message. Clients have no lane. */
 const CLIENT_STUB_PX = 10
@@ -117,22 +121,23 @@ export function computeMessageLine(record: MessageRecord, layout: TimelineLayout
   // A message without an end time is drawn at its send time.
   const t2 = Number.isFinite(endsAt) ? endsAt : sentAt
   if (!isServer(from)) {
-    const y = serverLaneY(layout, to)
-    const fraction = stubFraction(layout)
-    return { t1: t2 - (t2 - sentAt) * fraction, y1: y - CLIENT_STUB_PX, t2, y2: y }
+    // From a client: only the end of the line, which comes down to the server's lane.
+    const y2 = serverLaneY(layout, to)
+    return { t1: t2 - (t2 - sentAt) * stubFraction(layout), y1: y2 - CLIENT_STUB_PX, t2, y2 }
   }
   const y1 = serverLaneY(layout, from)
-  if (!isServer(to))
+  if (!isServer(to)) {
+    // To a client: only the start of the line, which goes up from the server's lane.
     return { t1: sentAt, y1, t2: sentAt + (t2 - sentAt) * stubFraction(layout), y2: y1 - CLIENT_STUB_PX }
+  }
   const dy = serverLaneY(layout, to) - y1
   // If an imported trace records only the arrival, draw only the second half.
-  const begin = unseen === 'sending' ? dy / 2 : 0
-  return { t1: sentAt, y1: y1 + begin, t2, y2: y1 + (dy * place) / PARTS_PER_MILLION }
+  const skippedDy = unseen === 'sending' ? dy / 2 : 0
+  return { t1: sentAt, y1: y1 + skippedDy, t2, y2: y1 + (dy * place) / PARTS_PER_MILLION }
 }
 
-/** Returns the height of a client message's short line, as a fraction of the distance between two lanes. */
-const stubFraction = ({ gap }: TimelineLayout): number =>
-  Math.min(1, CLIENT_STUB_PX / Math.max(gap, CLIENT_STUB_PX))
+/** Returns the height of a client message's short line, as a fraction of the distance between two lanes, up to 1. */
+const stubFraction = ({ gap }: TimelineLayout): number => CLIENT_STUB_PX / Math.max(gap, CLIENT_STUB_PX)
 
 /**
  * Returns the distance in pixels from the point (`time`, `y`) to a message's line, at `microsPerPixel` µs per
@@ -148,7 +153,8 @@ export function distanceToMessageLine(
   const dy = line.y2 - line.y1
   const px = (time - line.t1) / microsPerPixel
   const py = y - line.y1
-  const length = dx * dx + dy * dy
-  const along = length === 0 ? 0 : clamp((px * dx + py * dy) / length, 0, 1)
+  const lengthSquared = dx * dx + dy * dy
+  // Project the point onto the line, which gives the nearest point as a fraction of the line's length.
+  const along = lengthSquared === 0 ? 0 : clamp((px * dx + py * dy) / lengthSquared, 0, 1)
   return Math.hypot(px - along * dx, py - along * dy)
 }

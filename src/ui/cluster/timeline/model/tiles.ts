@@ -1,7 +1,7 @@
-/**
- * The width of a timeline tile. Each tile caches the drawing of a fixed time range, so scrolling only moves
- * tiles.
- */
+// The timeline caches its drawing in tiles of equal width, so that scrolling only moves them. This file converts
+// between simulated time and tile indexes. Tile 0 starts at time 0, and the period that a tile covers depends on the
+// zoom, which is given in µs per CSS pixel.
+
 export const TIMELINE_TILE_WIDTH_PX = 512
 /** How far a message line can extend beyond its time range into a neighboring tile. */
 const TIMELINE_TILE_OVERHANG_PX = 8
@@ -15,8 +15,8 @@ export function getVisibleTimelineTileRange(
   width: number,
   microsPerPixel: number,
 ): [first: number, last: number] {
-  const span = TIMELINE_TILE_WIDTH_PX * microsPerPixel
-  return [Math.floor(start / span), Math.floor((start + width * microsPerPixel) / span)]
+  const microsPerTile = TIMELINE_TILE_WIDTH_PX * microsPerPixel
+  return [Math.floor(start / microsPerTile), Math.floor((start + width * microsPerPixel) / microsPerTile)]
 }
 
 /** Whether content between `from` and `to` (µs) can appear on the tile at `index`. */
@@ -26,7 +26,7 @@ export function timelineTileOverlapsTimeRange(
   to: number,
   microsPerPixel: number,
 ): boolean {
-  const span = TIMELINE_TILE_WIDTH_PX * microsPerPixel
-  const overhang = TIMELINE_TILE_OVERHANG_PX * microsPerPixel
-  return from - overhang < (index + 1) * span && to + overhang >= index * span
+  const microsPerTile = TIMELINE_TILE_WIDTH_PX * microsPerPixel
+  const overhangMicros = TIMELINE_TILE_OVERHANG_PX * microsPerPixel
+  return from - overhangMicros < (index + 1) * microsPerTile && to + overhangMicros >= index * microsPerTile
 }
