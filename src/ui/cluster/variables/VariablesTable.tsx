@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { listRuleVariables } from '#content/algorithm/rule-highlights.ts'
+import { listRuleVariables, type RuleVariable } from '#content/algorithm/rule-highlights.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -15,43 +15,43 @@ import { buildVariableCells, listVariableGroups, type VariableGroup } from './ta
 import { ServerHeader, StateTable, useTableSource, ValueCell, VariableHeader } from './table-parts.tsx'
 
 /**
- * Shows the variables of Figure 2 with a row per server, grouped by whether they survive a crash, and marks
- * those that the last event changed or its deciding rule used.
- * Its size follows the surrounding font size. While the run is paused, the simulator and present mode let the
- * values be edited. They share one tab stop, and the arrow keys move between them.
+ * Shows the variables of the Raft paper's Figure 2, with a row per server. The columns are grouped by whether they
+ * survive a crash. A leader's nextIndex and matchIndex for a follower are in that follower's row.
+ *
+ * The table marks the values that the last event changed, and those that the deciding rule (the rule of Figure 2 that
+ * determined the event's outcome) compared or wrote. Its size follows the surrounding font size.
+ *
+ * While the run is paused, the simulator and present mode let the values be edited. The editable values share one tab
+ * stop, and the arrow keys move between them.
  */
 export function VariablesTable() {
   const { isRecorded } = useRun()
-  const [isInWorkbench, presenting, canEdit] = [
-    useIsInWorkbench(),
-    useUiState(isPresenting),
-    useCanEditState(),
-  ]
+  const isInWorkbench = useIsInWorkbench()
+  const presenting = useUiState(isPresenting)
+  const canEdit = useCanEditState()
   const [focused, setFocused] = useState(FIRST_CELL)
   const source = useTableSource()
-  const deciding = useDecidingRule()
+  const decidingRule = useDecidingRule()
   if (source === null) return null
+
   const { servers, settings } = source
   const groups = listVariableGroups(source, isRecorded)
-  const hasRivals = groups.filter(({ leader }) => leader !== null).length > 1
-  const columns = groups.flatMap(({ names, leader }) => names.map((name) => ({ name, leader })))
-  const used = deciding === null ? [] : listRuleVariables(deciding)
-  const isUsedByRule = (row: ServerId, column: number) =>
-    used.some(
-      ({ server, name, peer }) =>
-        name === columns[column]?.name &&
-        (peer ?? server) === row &&
-        (peer === null || server === columns[column].leader?.id),
-    )
-  const variables =
-    canEdit && (isInWorkbench || presenting)
-      ? servers.map((server) => columns.map((column) => findEditableVariable(server, column)))
-      : []
-  const tabStop = variables[focused.row]?.[focused.column] ?? variables[0]?.[0]
+  const hasSeveralLeaders = groups.filter(({ leader }) => leader !== null).length > 1
+  const columns = groups.flatMap(({ names, leader }) => names.map((name): Column => ({ name, leader })))
+  const ruleVariables = decidingRule === null ? [] : listRuleVariables(decidingRule)
+  const isUsedByRule = (rowServer: ServerId, column: number) =>
+    ruleVariables.some((variable) => isInCell(variable, rowServer, columns[column]))
+
+  const isEditable = canEdit && (isInWorkbench || presenting)
+  const editableByRow = isEditable
+    ? servers.map((server) => columns.map((column) => findEditableVariable(server, column)))
+    : []
+  const tabStop = editableByRow[focused.row]?.[focused.column] ?? editableByRow[0]?.[0]
   const findEditable = (row: number, column: number) => {
-    const variable = variables[row]?.[column]
+    const variable = editableByRow[row]?.[column]
     return variable && { variable, isTabStop: variable === tabStop }
   }
+
   // The legend depends on the disks, not on the values, so that it does not come and go during playback.
   const hasSlowDisk = servers.some(
     ({ diskLatency, writing }) => (diskLatency ?? settings.diskLatency) > 0 || writing !== null,
@@ -72,7 +72,7 @@ export function VariablesTable() {
           </th>
           {groups.map((group, i) => (
             <th key={i} scope="colgroup" colSpan={group.names.length} data-durability={group.durability}>
-              <span>{describeGroup(group, hasRivals)}</span>
+              <span>{describeGroup(group, hasSeveralLeaders)}</span>
             </th>
           ))}
         </tr>
@@ -103,11 +103,26 @@ export function VariablesTable() {
 
 const FIRST_CELL = { row: 0, column: 0 }
 
+interface Column {
+  readonly name: VariableGroup['names'][number]
+  /** For nextIndex and matchIndex, the leader that keeps them, if there is one. */
+  readonly leader: ServerViewModel | null
+}
+
+/** Whether a variable is the one that the table shows in a server's row and the given column. */
+function isInCell(
+  { server, name, peer }: RuleVariable,
+  rowServer: ServerId,
+  column: Column | undefined,
+): boolean {
+  if (name !== column?.name) return false
+  if (peer === null) return server === rowServer
+  // This is nextIndex or matchIndex, which the leader `server` keeps about the follower `peer`.
+  return peer === rowServer && server === column.leader?.id
+}
+
 /** Returns the variable in a server's row and the given column, unless it has no value there. */
-function findEditableVariable(
-  server: ServerViewModel,
-  { name, leader }: { name: VariableGroup['names'][number]; leader: ServerViewModel | null },
-): ServerVariable | undefined {
+function findEditableVariable(server: ServerViewModel, { name, leader }: Column): ServerVariable | undefined {
   if (name !== 'nextIndex' && name !== 'matchIndex')
     return isLostInCrash(server, name) ? undefined : { server, name }
   return leader?.peers.some(({ id }) => id === server.id)
@@ -115,13 +130,14 @@ function findEditableVariable(
     : undefined
 }
 
-function describeGroup({ durability, names, leader }: VariableGroup, hasRivals: boolean): string {
+/** Returns the heading above a group of columns. A group of one column gets a shorter heading. */
+function describeGroup({ durability, names, leader }: VariableGroup, hasSeveralLeaders: boolean): string {
   if (durability === 'persistent') return names.length > 1 ? t('Survives a crash') : t('Survives')
   if (durability === 'forgotten') return names.length > 1 ? t('Bug: lost on restart') : t('Bug: lost')
   if (!names.includes('nextIndex')) return t('Lost in a crash')
   if (leader === null) return t('No leader')
   const server = formatServerName(leader.id)
-  return hasRivals
+  return hasSeveralLeaders
     ? t('On {server}, term {term}', { server, term: leader.currentTerm })
     : t('In {server}’s memory', { server })
 }

@@ -1,4 +1,5 @@
-// What the variables table shows, as plain data.
+// Computes the columns and cells of the variables table, which shows the state of Figure 2 with a row per server.
+// `isRecorded` means that the state comes from an imported trace instead of a simulation, so some values are unknown.
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -9,7 +10,7 @@ import type { LeaderVariableName, ServerVariableName } from '#core/simulation/hi
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 
-/** The parts of a frame that the table shows. */
+/** What the table needs of a frame (the cluster's current state). `changes` lists what the last event changed. */
 export type TableSource = Pick<Frame, 'servers' | 'changes' | 'settings'>
 
 /** One value in a table. */
@@ -32,26 +33,33 @@ const LOST = t('lost')
 export const UNKNOWN = '?'
 
 const placeholder = (text: string): StateCell => ({ text, isPlaceholder: true })
+const notApplicable = (): StateCell => placeholder('')
 const valueCell = (value: string | number): StateCell => ({ text: `${value}`, isPlaceholder: false })
 
-/** Adjacent columns of the variables table whose values fare alike in a crash. */
+/** Adjacent columns of the variables table that a crash affects in the same way. */
 export interface VariableGroup {
+  /** `forgotten` variables should be persistent, but a deliberate bug loses them in a restart. */
   readonly durability: 'persistent' | 'forgotten' | 'volatile'
   readonly names: readonly (ServerVariableName | LeaderVariableName)[]
   /** The leader that keeps these variables, or `null` if there is none or if every server has its own. */
   readonly leader: ServerViewModel | null
 }
 
-/** Returns the column groups of the variables table, with one group for each leader, highest term first. */
+/**
+ * Returns the column groups of the variables table. Each leader gets a group for its nextIndex and matchIndex, highest
+ * term first. In a trace, only the first leader does.
+ */
 export function listVariableGroups({ servers, settings }: TableSource, isRecorded: boolean): VariableGroup[] {
   const persistent = listPersistentVariables(settings)
   const forgotten = (['currentTerm', 'votedFor'] as const).filter((name) => !persistent.includes(name))
-  const leaders = listLeaders(servers).slice(0, isRecorded ? 1 : undefined)
+  const leaders = isRecorded ? listLeaders(servers).slice(0, 1) : listLeaders(servers)
+  // Without a leader, nextIndex and matchIndex still get their columns, which are then empty.
+  const leadersOfGroups = leaders.length === 0 ? [null] : leaders
   const groups: VariableGroup[] = [
     { durability: 'persistent', names: persistent, leader: null },
     { durability: 'forgotten', names: forgotten, leader: null },
     { durability: 'volatile', names: ['commitIndex', 'lastApplied'], leader: null },
-    ...(leaders.length === 0 ? [null] : leaders).map(
+    ...leadersOfGroups.map(
       (leader): VariableGroup => ({ durability: 'volatile', names: ['nextIndex', 'matchIndex'], leader }),
     ),
   ]
@@ -68,7 +76,7 @@ export function buildVariableCells(
   return groups.flatMap(({ names, leader }) =>
     names.map((name) => {
       if (name !== 'nextIndex' && name !== 'matchIndex') return serverCell(source, server, name, isRecorded)
-      if (leader === null || leader === server) return placeholder('')
+      if (leader === null || leader === server) return notApplicable()
       return isRecorded ? placeholder(UNKNOWN) : leaderCell(source, leader, server.id, name)
     }),
   )
@@ -81,8 +89,10 @@ const VARIABLE_FORMATS = {
   lastApplied: displayIndex,
 }
 
+/** The names under which a server's `unknown` lists the variables that a trace lacks. No trace has lastApplied. */
 const TRACE_FIELDS = { currentTerm: 'term', votedFor: 'vote', commitIndex: 'commit' } as const
 
+/** Returns the cell for a variable that every server has. */
 function serverCell(
   { changes }: TableSource,
   server: ServerViewModel,
@@ -97,7 +107,7 @@ function serverCell(
     if (value === null) return placeholder(isVolatile ? LOST : NO_VALUE)
     return valueCell(VARIABLE_FORMATS[name](value))
   }
-  const change = changes.find((other) => other.server === server.id && other.name === name)
+  const change = changes.find((candidate) => candidate.server === server.id && candidate.name === name)
   return {
     ...format(isLost ? null : server[name]),
     ...(change !== undefined && change.name !== 'store' && { before: format(change.before).text }),
@@ -105,6 +115,7 @@ function serverCell(
   }
 }
 
+/** Whether a variable differs from its value on disk, because a disk write is still in progress. */
 function isUnwritten({ writing, currentTerm, votedFor }: ServerViewModel, name: ServerVariableName): boolean {
   if (writing === null) return false
   const isNewTerm = writing.durableTerm !== currentTerm
@@ -113,6 +124,7 @@ function isUnwritten({ writing, currentTerm, votedFor }: ServerViewModel, name: 
   return name === 'votedFor' && (writing.durableVote !== votedFor || (isNewTerm && votedFor !== null))
 }
 
+/** Returns the cell for the nextIndex or matchIndex that a leader keeps about a follower. */
 function leaderCell(
   { changes }: TableSource,
   leader: ServerViewModel,
@@ -120,9 +132,9 @@ function leaderCell(
   name: LeaderVariableName,
 ): StateCell {
   const peer = leader.peers.find(({ id }) => id === follower)
-  if (peer === undefined) return placeholder('')
+  if (peer === undefined) return notApplicable()
   const change = changes.find(
-    (other) => other.server === leader.id && other.name === name && other.peer === follower,
+    (candidate) => candidate.server === leader.id && candidate.name === name && candidate.peer === follower,
   )
   return { ...valueCell(peer[name]), ...(change !== undefined && { before: `${change.before ?? ''}` }) }
 }

@@ -1,4 +1,4 @@
-// The hook and components that make up the variables table.
+// The hook and components that make up the variables table, which shows each server's Raft state in a row.
 
 import { Crown, Pause, PowerOff } from 'lucide-react'
 import { memo, type ReactNode, useRef } from 'react'
@@ -12,7 +12,7 @@ import { useServersSelectorIgnoringTimers } from '../selectors/stable-servers.ts
 import { NO_VALUE, type StateCell, type TableSource, UNKNOWN } from './table-model.ts'
 import './state-table.css'
 
-/** Returns what the table shows, or `null` before the first frame. Heartbeats do not cause a render. */
+/** Returns what the table shows, or `null` until the simulation has started. Heartbeats do not cause a render. */
 export function useTableSource(): TableSource | null {
   const servers = useThrottledRunState(useServersSelectorIgnoringTimers())
   const changes = useThrottledRunState(({ frame }) => frame?.changes)
@@ -26,13 +26,18 @@ interface StateTableProps {
   readonly children: ReactNode
 }
 
+const OVERFLOW_TOLERANCE_PX = 1
+
 /** A table with a row per server. If it does not fit, it scrolls and can be focused to do so. */
 export function StateTable({ legend, children }: StateTableProps) {
   const label = t('Variables')
   const viewport = useRef<HTMLElement>(null)
   const table = useRef<HTMLTableElement>(null)
-  const [content, visible] = [useElementSize(table, {}), useElementSize(viewport, {})]
-  const isScrollable = content.width > visible.width + 1 || content.height > visible.height + 1
+  const content = useElementSize(table, {})
+  const visible = useElementSize(viewport, {})
+  const isScrollable =
+    content.width > visible.width + OVERFLOW_TOLERANCE_PX ||
+    content.height > visible.height + OVERFLOW_TOLERANCE_PX
   return (
     <div className="state-table">
       <section
@@ -75,12 +80,14 @@ export function ServerHeader({ server: { id, state, role, currentTerm } }: { ser
   )
 }
 
+/** What a screen reader says for the symbols that stand in for a value. */
 const PLACEHOLDER_LABELS: Readonly<Record<string, string>> = {
   [NO_VALUE]: t('none'),
   [UNKNOWN]: t('unknown'),
 }
 
 interface ValueCellProps extends StateCell {
+  /** Whether the Raft rule that decided the last event compared or wrote this value. */
   readonly isUsedByRule: boolean
   /** Set while the value can be edited. */
   readonly editable?: { readonly variable: ServerVariable; readonly isTabStop: boolean } | undefined
@@ -92,7 +99,7 @@ export const ValueCell = memo(function ValueCell(cell: ValueCellProps) {
   const label = isPlaceholder ? PLACEHOLDER_LABELS[text] : undefined
   const value = (
     <span className={isPlaceholder ? 'state-placeholder' : 'state-value'}>
-      {label === undefined ? text : <Glyph text={text} label={label} />}
+      {label === undefined ? text : <LabeledSymbol text={text} label={label} />}
     </span>
   )
   return (
@@ -104,17 +111,18 @@ export const ValueCell = memo(function ValueCell(cell: ValueCellProps) {
         {before && (
           <>
             <del>{before}</del>
-            <Glyph text="→" label={t('changed to')} />
+            <LabeledSymbol text="→" label={t('changed to')} />
           </>
         )}
         {editable === undefined ? value : <EditableVariable {...editable}>{value}</EditableVariable>}
-        {isUnwritten && <Glyph text="*" label={t('not yet on disk')} />}
+        {isUnwritten && <LabeledSymbol text="*" label={t('not yet on disk')} />}
       </span>
     </td>
   )
 })
 
-const Glyph = ({ text, label }: { text: string; label: string }) => (
+/** A symbol that a screen reader reads as `label`. */
+const LabeledSymbol = ({ text, label }: { text: string; label: string }) => (
   <span role="img" aria-label={label}>
     {text}
   </span>
