@@ -1,3 +1,7 @@
+// The debugger's Algorithm panel: the rules of Figure 2 and of Raft's extensions, as one event ran them.
+// In an event, servers handle *inputs*, such as a message or a timeout, and evaluate rules for each. The
+// panel shows one input at a time. The *deciding* rule is the one that best explains what the server did.
+
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { findDecidingRule } from '#content/algorithm/deciding-rule.ts'
@@ -30,55 +34,57 @@ type ShownEvent = Frame['lastEvent']
  */
 export function AlgorithmPanel({ compact = false }: { compact?: boolean }) {
   const [isPointedAt, pointerHandlers] = usePointerActivity()
-  const isHeld = !compact && isPointedAt
-  const event = useShownEvent(isHeld)
+  // While the user reaches for a control, playback must not move it by showing another event.
+  const isFrozen = !compact && isPointedAt
+  const event = useShownEvent(isFrozen)
+  // Set if playback stopped for one rule: at its breakpoint, or after a jump to where it took effect.
   const ruleStop = useRunState((state) => state.ruleStop)
   const inputs = useMemo(
     () => event?.inputs?.filter(({ evaluations }) => evaluations.length > 0) ?? [],
     [event],
   )
-  const [picked, setPicked] = useState<HandledInput | null>(null)
-  const deciding = findDecidingRule(
-    picked !== null && inputs.includes(picked) ? [picked] : inputs,
-    ruleStop?.rule,
-  )
+  const [pickedInput, setPickedInput] = useState<HandledInput | null>(null)
+  const isPickCurrent = pickedInput !== null && inputs.includes(pickedInput)
+  const deciding = findDecidingRule(isPickCurrent ? [pickedInput] : inputs, ruleStop?.rule)
   const handled = deciding?.handled
   const results = useMemo(() => collectResults(handled), [handled])
   const settings = useThrottledRunState(({ frame, scenario }) => frame?.settings ?? scenario.settings)
   const breakpoints = useRunState((state) => state.breakpoints)
-  const marked = useStepRules()
-  // A rule of an extension that has been turned off can still run, or still have a breakpoint to remove.
-  const rules = compact
-    ? [...results.keys()]
-    : RULE_IDS.filter(
-        (id) => (RULE_TEXT[id].isEnabled?.(settings) ?? true) || results.has(id) || breakpoints.includes(id),
-      )
+  const lessonRules = useStepRules()
+  // The rules of an extension that is turned off are hidden, unless they ran anyway or still have a
+  // breakpoint that the user may want to remove.
+  const isListed = (id: RuleId) =>
+    (RULE_TEXT[id].isEnabled?.(settings) ?? true) || results.has(id) || breakpoints.includes(id)
+  const rules = compact ? [...results.keys()] : RULE_IDS.filter(isListed)
+  const isAtBreakpoint =
+    ruleStop?.isBreakpoint === true &&
+    ruleStop.event === event?.event &&
+    ruleStop.rule === deciding?.evaluation.rule
   return (
     <div className="algorithm" data-compact={compact || undefined} {...pointerHandlers}>
       <div className="algorithm-heading">
         <EventHeading event={event} handled={handled} />
         {!compact && handled !== undefined && inputs.length > 1 && (
-          <InputPicker inputs={inputs} handled={handled} onPick={setPicked} />
+          <InputPicker inputs={inputs} handled={handled} onPick={setPickedInput} />
         )}
       </div>
       <RuleList
         rules={rules}
-        marked={marked}
+        marked={lessonRules}
         results={results}
         deciding={deciding?.evaluation.rule ?? null}
-        isAtBreakpoint={
-          ruleStop?.isBreakpoint === true &&
-          ruleStop.event === event?.event &&
-          ruleStop.rule === deciding?.evaluation.rule
-        }
+        isAtBreakpoint={isAtBreakpoint}
         compact={compact}
       />
-      {!compact && <BreakpointSummary count={breakpoints.length} isHeld={isHeld} />}
+      {!compact && <BreakpointSummary count={breakpoints.length} isFrozen={isFrozen} />}
     </div>
   )
 }
 
-/** Groups an input's evaluations by rule, in order of first evaluation. A leader evaluates some once per follower. */
+/**
+ * Groups an input's evaluations by rule, in order of first evaluation. A rule can have several results,
+ * because a leader evaluates some rules once per follower.
+ */
 function collectResults(handled: HandledInput | undefined): ReadonlyMap<RuleId, readonly RuleResult[]> {
   const results = new Map<RuleId, RuleResult[]>()
   for (const evaluation of handled?.evaluations ?? []) {
@@ -88,6 +94,7 @@ function collectResults(handled: HandledInput | undefined): ReadonlyMap<RuleId, 
   return results
 }
 
+/** Names the input that the server handled, with the time and the input's arguments. */
 function EventHeading({ event, handled }: { event: ShownEvent; handled: HandledInput | undefined }) {
   if (event === null)
     return (
@@ -97,6 +104,8 @@ function EventHeading({ event, handled }: { event: ShownEvent; handled: HandledI
       </>
     )
   const time = t('at {time}', { time: describeDuration(event.at) })
+  // A failed invariant (`Impossible`) is always described. Otherwise, a sentence about the event is needed
+  // only if no rule was evaluated.
   const failure = event.facts.find(({ kind }) => kind === 'Impossible')
   const fact = failure ?? (handled === undefined ? findMostImportantFact(event.facts) : undefined)
   const sentence = fact && formatEventSentenceAsText({ ...describeFact(fact), rule: null })
@@ -122,21 +131,25 @@ interface InputPickerProps {
 /** Pages through the inputs of an event that has several, such as the queue of a resumed server. */
 function InputPicker({ inputs, handled, onPick }: InputPickerProps) {
   const index = inputs.indexOf(handled)
-  const pick = (by: number) => () => onPick(inputs.at((index + by) % inputs.length) ?? null)
+  // Paging wraps around at both ends.
+  const pickNext = (direction: 1 | -1) => onPick(inputs.at((index + direction) % inputs.length) ?? null)
   return (
     <p className="algorithm-actions">
-      <button type="button" aria-label={t('Previous input')} onClick={pick(-1)}>
+      <button type="button" aria-label={t('Previous input')} onClick={() => pickNext(-1)}>
         <ChevronLeft aria-hidden="true" />
       </button>
       {t('Input {number} of {count} in this event', { number: index + 1, count: inputs.length })}
-      <button type="button" aria-label={t('Next input')} onClick={pick(1)}>
+      <button type="button" aria-label={t('Next input')} onClick={() => pickNext(1)}>
         <ChevronRight aria-hidden="true" />
       </button>
     </p>
   )
 }
 
-function BreakpointSummary({ count, isHeld }: { count: number; isHeld: boolean }) {
+/**
+ * The footer: how many breakpoints are set, or how to set one, and whether the panel has stopped updating.
+ */
+function BreakpointSummary({ count, isFrozen }: { count: number; isFrozen: boolean }) {
   const run = useRun()
   const playing = useRunState((state) => state.playing)
   return (
@@ -157,7 +170,7 @@ function BreakpointSummary({ count, isHeld }: { count: number; isHeld: boolean }
         </span>
       )}
       <span className="algorithm-footer-end">
-        {isHeld && playing ? <span>{t('Updates paused')}</span> : <PaperSectionLink rule="Fig. 2" />}
+        {isFrozen && playing ? <span>{t('Updates paused')}</span> : <PaperSectionLink rule="Fig. 2" />}
       </span>
     </div>
   )

@@ -1,3 +1,6 @@
+// The list of Raft's rules in the Algorithm panel. The *deciding* rule is the one that best explains what a
+// server did in the current event. A rule is *broken* if the user has turned on a deliberate bug in it.
+
 import { ChevronRight } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
@@ -12,19 +15,27 @@ import './algorithm.css'
 
 interface RuleListProps {
   readonly rules: readonly RuleId[]
-  /** The rules that were evaluated, in order. The list scrolls to the deciding rule when this changes. */
+  /** The results of each rule that was evaluated, in order. A new map scrolls the deciding rule into view. */
   readonly results: ReadonlyMap<RuleId, readonly RuleResult[]>
   readonly deciding: RuleId | null
-  /** The rules that a lesson step is about. */
+  /** The rules that the current lesson step asks to highlight. */
   readonly marked?: readonly RuleId[]
+  /** Whether playback is paused at the deciding rule's breakpoint. */
   readonly isAtBreakpoint?: boolean
   /** Lists `rules` as given, without sections or controls. */
   readonly compact?: boolean
 }
 
 /**
- * Lists rules in collapsible sections. The deciding rule's section comes first and is open. A collapsed section
- * still shows the rules that were evaluated, have a breakpoint, or are marked, broken or expanded.
+ * The user's choice for one section. An opened section stays open. A closed one remembers the results that
+ * were shown, so that it can open again when it comes first for another event.
+ */
+type SectionChoice =
+  { readonly isOpen: true } | { readonly isOpen: false; readonly results: RuleListProps['results'] }
+
+/**
+ * Lists rules in collapsible sections. The deciding rule's section comes first and is open. A collapsed
+ * section still shows the rules that were evaluated, have a breakpoint, or are marked, broken or expanded.
  */
 export function RuleList({
   rules,
@@ -36,21 +47,24 @@ export function RuleList({
 }: RuleListProps) {
   const breakpoints = useRunState((state) => state.breakpoints)
   const bugs = useThrottledRunState(useShallow(selectActiveBugs))
-  const brokenBy = (id: RuleId) =>
+  const formatBugsIn = (id: RuleId) =>
     formatList(bugs.filter((bug) => affectsRule(bug, id)).map(({ label }) => label))
-  // A section that the user opens stays open. One that the user closes stays closed for the same results only.
-  const [choices, setChoices] = useState<Readonly<Record<string, true | typeof results>>>({})
+  const [choices, setChoices] = useState<Readonly<Record<string, SectionChoice>>>({})
   const [expanded, setExpanded] = useState<RuleId | null>(null)
-  // An event without rules, such as breaking one, must not move the row that the user is working in.
+
+  // The sections are ordered by the current event. If that event has no deciding rule, as when the user has
+  // just turned on a bug, keep the old order, so that the row that the user has expanded does not move.
   const [ordering, setOrdering] = useState({ deciding, results })
-  if (ordering.results !== results || ordering.deciding !== deciding) {
-    if (deciding !== null || expanded === null) setOrdering({ deciding, results })
-  }
+  const isOrderingOutdated = ordering.results !== results || ordering.deciding !== deciding
+  const mayReorder = deciding !== null || expanded === null
+  if (isOrderingOutdated && mayReorder) setOrdering({ deciding, results })
+
   const scroller = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     if (scroller.current !== null && results.size > 0 && deciding !== null)
       revealDecidingRule(scroller.current)
   }, [results, deciding])
+
   const renderRows = (ids: readonly RuleId[], onKeyboardFocus?: () => void) => (
     <ul onFocusCapture={({ target }) => target.matches(':focus-visible') && onKeyboardFocus?.()}>
       {ids.map((id) => (
@@ -58,7 +72,7 @@ export function RuleList({
           key={id}
           id={id}
           results={results.get(id)}
-          brokenBy={brokenBy(id)}
+          brokenBy={formatBugsIn(id)}
           isMarked={marked.includes(id)}
           isDeciding={id === deciding}
           isAtBreakpoint={isAtBreakpoint && id === deciding}
@@ -74,38 +88,33 @@ export function RuleList({
         {renderRows(rules)}
       </div>
     )
-  const sections = groupRulesIntoSections(rules, [
-    ...(ordering.deciding === null ? [] : [ordering.deciding, ...ordering.results.keys()]),
-    ...marked,
-  ])
+
+  const evaluatedRules = ordering.deciding === null ? [] : [ordering.deciding, ...ordering.results.keys()]
+  const sections = groupRulesIntoSections(rules, [...evaluatedRules, ...marked])
+  const isShownWhenCollapsed = (id: RuleId) =>
+    id === expanded ||
+    results.has(id) ||
+    marked.includes(id) ||
+    breakpoints.includes(id) ||
+    formatBugsIn(id) !== ''
   return (
     <div className="algorithm-rules" ref={scroller}>
-      {sections.map(({ title, rules: all }, i) => {
-        const isOpen = choices[title] === true || (i === 0 && choices[title] !== results)
-        const shown = isOpen
-          ? all
-          : all.filter(
-              (id) =>
-                id === expanded ||
-                results.has(id) ||
-                marked.includes(id) ||
-                breakpoints.includes(id) ||
-                brokenBy(id) !== '',
-            )
+      {sections.map(({ title, rules: sectionRules }, i) => {
+        const choice = choices[title]
+        const isOpen = choice?.isOpen || (i === 0 && choice?.results !== results)
+        const visibleRules = isOpen ? sectionRules : sectionRules.filter(isShownWhenCollapsed)
+        const open = () => setChoices({ ...choices, [title]: { isOpen: true } })
+        const close = () => setChoices({ ...choices, [title]: { isOpen: false, results } })
         return (
           <div key={title} className="algorithm-section">
             <h3>
-              <button
-                type="button"
-                aria-expanded={isOpen}
-                onClick={() => setChoices({ ...choices, [title]: isOpen ? results : true })}
-              >
+              <button type="button" aria-expanded={isOpen} onClick={isOpen ? close : open}>
                 <ChevronRight aria-hidden="true" />
                 {title}
               </button>
             </h3>
-            {/* Keeping the section open steps playback from removing the focused rule. */}
-            {shown.length > 0 && renderRows(shown, () => setChoices({ ...choices, [title]: true }))}
+            {/* Keyboard focus opens the section, so that playback cannot remove the focused rule. */}
+            {visibleRules.length > 0 && renderRows(visibleRules, open)}
           </div>
         )
       })}
@@ -113,9 +122,13 @@ export function RuleList({
   )
 }
 
-/** Scrolls as little from the top as shows the deciding rule. `scrollIntoView` would also scroll the page. */
+/**
+ * Scrolls the list just far enough from its top to show the whole deciding rule, or the rule's start if it is
+ * taller than the list. `scrollIntoView` would also scroll the page.
+ */
 function revealDecidingRule(scroller: HTMLElement): void {
   const row = scroller.querySelector<HTMLElement>('[aria-current]')
-  if (row !== null)
-    scroller.scrollTop = Math.min(row.offsetTop, row.offsetTop + row.offsetHeight - scroller.clientHeight)
+  if (row === null) return
+  const scrollTopToShowEnd = row.offsetTop + row.offsetHeight - scroller.clientHeight
+  scroller.scrollTop = Math.min(row.offsetTop, scrollTopToShowEnd)
 }

@@ -1,3 +1,6 @@
+// One rule of Raft in the debugger's Algorithm panel. From its row, the user can set a breakpoint on the
+// rule, jump to the other times that it took effect, or *break* it by turning on a deliberate bug.
+
 import { Check, ChevronDown, ChevronLeft, ChevronRight, Play, TriangleAlert } from 'lucide-react'
 import { memo, useState } from 'react'
 import type { EvaluationText } from '#content/algorithm/describe-evaluation.ts'
@@ -23,13 +26,18 @@ interface RuleRowProps {
   readonly results: readonly RuleResult[] | undefined
   /** The labels of the enabled unsafe settings that affect this rule, or an empty string. */
   readonly brokenBy: string
-  /** Whether a lesson step is about this rule. */
+  /** Whether the current lesson step highlights this rule. */
   readonly isMarked: boolean
+  /**
+   * Whether this is the *deciding* rule: the one that best explains what the server did in the current event.
+   */
   readonly isDeciding: boolean
   readonly isAtBreakpoint: boolean
   /** Whether the rule's links are shown. The deciding rule always shows them. */
   readonly isExpanded: boolean
-  /** `null` for a row without controls. */
+  /**
+   * Expands a rule, or collapses the expanded one if given `null`. It is `null` for a read-only row.
+   */
   readonly onExpand: ((id: RuleId | null) => void) | null
 }
 
@@ -41,6 +49,7 @@ export const RuleRow = memo(function RuleRow(props: RuleRowProps) {
   const { id, results = [], brokenBy, isMarked, isDeciding, isAtBreakpoint, isExpanded, onExpand } = props
   const run = useRun()
   const [showsBugs, setShowsBugs] = useState(false)
+  // An imported trace is only a recording, so it offers no breakpoints, jumps or bugs.
   const hasControls = onExpand !== null && !run.isRecorded
   const showsLinks = isDeciding || isExpanded
   if (showsBugs && !isExpanded) setShowsBugs(false)
@@ -49,7 +58,8 @@ export const RuleRow = memo(function RuleRow(props: RuleRowProps) {
     void seekToRuleEffect(run, id, direction)
   }
   const toggleBugs = () => {
-    // Breaking the rule is an event of its own, after which this row is no longer the deciding one.
+    // Expand the row so that it keeps its links. Turning on a bug is an event of its own, after which this
+    // rule is no longer the deciding one.
     onExpand?.(id)
     setShowsBugs(!showsBugs)
   }
@@ -153,8 +163,9 @@ function RuleControls({ id, showsBugs, onJump, onToggleBugs }: RuleControlsProps
   )
 }
 
+/** Lists a rule's results, and says how many it leaves out. */
 function RuleResults({ results, isExpanded }: { results: readonly RuleResult[]; isExpanded: boolean }) {
-  // The results that had an effect matter most, so they are never the ones left out.
+  // If there are too many results, prefer those that had an effect.
   const effective = results.filter(({ outcome }) => outcome !== 'none')
   const relevant = results.length > MAX_RESULTS && effective.length > 0 ? effective : results
   const listed = isExpanded ? relevant : relevant.slice(0, MAX_RESULTS)
@@ -171,13 +182,13 @@ function RuleResults({ results, isExpanded }: { results: readonly RuleResult[]; 
 }
 
 const OUTCOME_ICONS = {
-  none: [Check, t('Checked, with no effect:')],
-  effect: [Play, t('Took effect:')],
-  broken: [TriangleAlert, t('Broken:')],
+  none: { Icon: Check, label: t('Checked, with no effect:') },
+  effect: { Icon: Play, label: t('Took effect:') },
+  broken: { Icon: TriangleAlert, label: t('Broken:') },
 } as const
 
 function ResultLine({ outcome, condition, action }: RuleResult) {
-  const [Icon, label] = OUTCOME_ICONS[outcome]
+  const { Icon, label } = OUTCOME_ICONS[outcome]
   return (
     <p className="algorithm-result" data-outcome={outcome}>
       <Icon role="img" aria-label={label} />

@@ -1,65 +1,87 @@
+// Chooses the event whose rules the Algorithm panel shows. During playback, the panel changes only as often
+// as the caption, and not at all while the user is reaching for one of its controls.
+
 import { type PointerEvent, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { getCaptionStore } from '../caption/use-caption.ts'
 
-type Shown = Pick<Frame, 'epoch' | 'lastEvent'>
+/** An event's index identifies it only within one revision of the scenario, so the two are kept together. */
+interface ShownEvent {
+  /** The revision, which every edit increases. `null` before anything has been shown. */
+  readonly epoch: number | null
+  readonly lastEvent: Frame['lastEvent']
+}
 
-const isSameEvent = (a: Shown, b: Shown) => a.epoch === b.epoch && a.lastEvent?.event === b.lastEvent?.event
+const isSameEvent = (a: ShownEvent, b: ShownEvent) =>
+  a.epoch === b.epoch && a.lastEvent?.event === b.lastEvent?.event
 
 /**
- * Returns the event whose rules to show. While paused, that is the latest event. During playback it is the one
- * that the caption describes, which changes slowly enough to read. The result keeps its identity for as long as
- * it is the same event.
- * @param isHeld Keeps returning the same event during playback, so that controls stay in place.
+ * Returns the event whose rules to show. While paused, that is the latest event. During playback it is the
+ * one that the caption describes, which changes slowly enough to read. The result keeps its identity for as
+ * long as it is the same event.
+ * @param isFrozen Keeps returning the same event during playback, so that controls stay in place.
  */
-export function useShownEvent(isHeld: boolean): Frame['lastEvent'] {
+export function useShownEvent(isFrozen: boolean): Frame['lastEvent'] {
   const run = useRun()
   const playing = useRunState((state) => state.playing)
-  const pausedAt = useThrottledRunState((state) => (state.playing ? null : state.frame))
-  const record = useStore(getCaptionStore(run), (caption) => caption.record)
-  const [shown, setShown] = useState<Shown>({ epoch: -1, lastEvent: null })
-  if (pausedAt !== null && !isSameEvent(pausedAt, shown)) setShown(pausedAt)
+  const pausedFrame = useThrottledRunState((state) => (state.playing ? null : state.frame))
+  const captionRecord = useStore(getCaptionStore(run), (caption) => caption.record)
+  const [shown, setShown] = useState<ShownEvent>({ epoch: null, lastEvent: null })
+  if (pausedFrame !== null && !isSameEvent(pausedFrame, shown)) setShown(pausedFrame)
   useEffect(() => {
     const { frame } = run.state.getState()
-    if (!playing || isHeld || frame === null) return
+    if (!playing || isFrozen || frame === null) return
     let isCurrent = true
     const show = (lastEvent: Frame['lastEvent']) => {
       const next = { epoch: frame.epoch, lastEvent }
       if (isCurrent) setShown((before) => (isSameEvent(before, next) ? before : next))
     }
-    if (record === null) show(null)
-    else if (record.event === frame.lastEvent?.event) show(frame.lastEvent)
-    else
-      void run.request({ kind: 'event', event: record.event }).then((found) => show(found?.executed ?? null))
+    if (captionRecord === null) show(null)
+    else if (captionRecord.event === frame.lastEvent?.event) show(frame.lastEvent)
+    else {
+      // The page has the details of only the latest event, so ask the simulation worker for an earlier one.
+      void run
+        .request({ kind: 'event', event: captionRecord.event })
+        .then((reply) => show(reply?.executed ?? null))
+    }
     return () => {
       isCurrent = false
     }
-  }, [run, playing, isHeld, record])
+  }, [run, playing, isFrozen, captionRecord])
   return shown.lastEvent
 }
 
-/** How long a resting pointer keeps the panel from updating. */
-const HOLD_MS = 2500
+/** How long after its last move a pointer still counts as active. */
+const IDLE_AFTER_MS = 2500
 
 /**
- * Tracks whether the user is reaching for something with the pointer. A pointer that has come to rest does not
- * count, since its owner is probably just watching. Spread the handlers on the element.
+ * Tracks whether the user is reaching for something with the pointer. A pointer that has stopped moving does
+ * not count, since the user is probably just watching. Returns that state, and the handlers to spread on the
+ * element.
  */
 export function usePointerActivity() {
   const [isActive, setActive] = useState(false)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => () => clearTimeout(timer.current), [])
-  const hold = () => {
+  const markActive = () => {
     setActive(true)
     clearTimeout(timer.current)
-    timer.current = setTimeout(() => setActive(false), HOLD_MS)
+    timer.current = setTimeout(() => setActive(false), IDLE_AFTER_MS)
   }
-  // A finger leaves after every tap, so it releases the panel only by staying away.
-  const release = ({ pointerType }: PointerEvent) => pointerType === 'mouse' && setActive(false)
+  const onPointerLeave = ({ pointerType }: PointerEvent) => {
+    // A finger "leaves" after every tap, so only the timer ends its activity.
+    if (pointerType === 'mouse') setActive(false)
+  }
   return [
     isActive,
-    { onPointerMove: hold, onPointerDown: hold, onWheel: hold, onTouchMove: hold, onPointerLeave: release },
+    {
+      onPointerMove: markActive,
+      onPointerDown: markActive,
+      onWheel: markActive,
+      onTouchMove: markActive,
+      onPointerLeave,
+    },
   ] as const
 }
