@@ -1,3 +1,6 @@
+// The list that the "Why?" button opens: an event and the chain of earlier events that caused it, latest
+// first. Selecting a cause moves playback there. The list comes as a popover and as a plain panel.
+
 import { Popover } from '@base-ui/react/popover'
 import { X } from 'lucide-react'
 import { type RefObject, useContext, useLayoutEffect, useState } from 'react'
@@ -14,6 +17,9 @@ import { CausePaneContext } from './cause-pane-context.ts'
 import { useCauseList } from './use-cause-list.ts'
 import './why.css'
 
+/** The space that the floating list keeps from its button's bar and from the edges of the window. */
+const POPUP_MARGIN_PX = 8
+
 interface CauseListPopoverProps {
   /** The button that opened the list, and that gets the focus back. */
   readonly trigger: RefObject<HTMLElement | null>
@@ -21,7 +27,10 @@ interface CauseListPopoverProps {
   readonly onClose: () => void
 }
 
-/** The open list of causes in the font size of its button. It fills the layout's pane for it, or else floats. */
+/**
+ * Shows the list in the font size of its button. If the layout reserves a pane for the list, it covers that
+ * pane. Otherwise, it floats above the button.
+ */
 export function CauseListPopover({ trigger, list: { event, topic }, onClose }: CauseListPopoverProps) {
   const pane = useContext(CausePaneContext)
   const [fontSize, setFontSize] = useState<string>()
@@ -33,7 +42,8 @@ export function CauseListPopover({ trigger, list: { event, topic }, onClose }: C
     <Popover.Root
       open
       onOpenChange={(_, { reason }) => {
-        // The user needs the rest of the page to examine each cause.
+        // Stay open when the user clicks or tabs outside the list, since examining a cause takes the rest of
+        // the page.
         if (reason !== 'outside-press' && reason !== 'focus-out') onClose()
       }}
     >
@@ -67,6 +77,7 @@ export function CauseListPopover({ trigger, list: { event, topic }, onClose }: C
   )
 }
 
+/** Covers the pane exactly, by placing the popover below it and then moving it up by the pane's height. */
 const placeOverPane = (pane: HTMLElement): Popover.Positioner.Props => ({
   anchor: pane,
   side: 'bottom',
@@ -78,23 +89,23 @@ const placeAboveButton = (button: CauseListPopoverProps['trigger']): Popover.Pos
   anchor: () => button.current && atWindowEdge(button.current),
   side: 'top',
   align: 'end',
-  sideOffset: 8,
-  collisionPadding: 8,
+  sideOffset: POPUP_MARGIN_PX,
+  collisionPadding: POPUP_MARGIN_PX,
 })
 
 /**
- * Returns an anchor at the right edge of the window, level with the top of the button's bar. A list above it
- * covers the side panel instead of the cluster and the logs.
+ * Returns a virtual anchor at the right edge of the window, level with the caption bar that holds the button.
+ * A list above that anchor covers the side panel instead of the cluster and the logs.
  */
 const atWindowEdge = (button: HTMLElement) => ({
   contextElement: button,
   getBoundingClientRect() {
     const { top, height } = (button.closest('.live-caption') ?? button).getBoundingClientRect()
-    return new DOMRect(document.documentElement.clientWidth - 8, top, 0, height)
+    return new DOMRect(document.documentElement.clientWidth - POPUP_MARGIN_PX, top, 0, height)
   },
 })
 
-/** The open list of causes as a panel, for views in which a popup would cover the ring. */
+/** The open list of causes as a panel, for views in which a popup would cover the cluster diagram. */
 export function CauseListPanel() {
   const { list } = useCauseList()
   return (
@@ -127,23 +138,27 @@ function ReturnButton() {
 /** How many causes are shown at each end of a long chain until it is expanded. */
 const CAUSES_AT_EACH_END = 3
 
+/** Lists the causes of the event with index `event`. The middle of a long chain is folded into one button. */
 function Causes({ event, topic }: { event: number; topic: CauseTopic }) {
   const chain = useCausalChain(event, topic)
   const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
   const [showAll, setShowAll] = useState(false)
   if (chain === null) return <p>{t('Looking for the causes…')}</p>
-  const hidden = showAll ? 0 : chain.length - 2 * CAUSES_AT_EACH_END
-  const current = Math.max(...chain.map((link) => link.event).filter((other) => other < eventCount))
+  const hiddenCount = showAll ? 0 : chain.length - 2 * CAUSES_AT_EACH_END
+  const reachedEvents = chain.map((link) => link.event).filter((index) => index < eventCount)
+  const latestReachedEvent = Math.max(...reachedEvents)
   const items = chain.map((link, i) => (
-    <CausalChainItem key={i} link={link} isAtPlayhead={link.event === current} />
+    <CausalChainItem key={i} link={link} isAtPlayhead={link.event === latestReachedEvent} />
   ))
-  if (hidden > 1)
+  // A complete chain ends at an origin: an outside action, a setting or the initial state.
+  const isCutShort = chain.at(-1)?.origin === undefined
+  if (hiddenCount > 1)
     items.splice(
       CAUSES_AT_EACH_END,
-      hidden,
+      hiddenCount,
       <li key="hidden">
         <button type="button" className="why-more" onClick={() => setShowAll(true)}>
-          {t('Show {count} more causes', { count: hidden })}
+          {t('Show {count} more causes', { count: hiddenCount })}
         </button>
       </li>,
     )
@@ -152,7 +167,7 @@ function Causes({ event, topic }: { event: number; topic: CauseTopic }) {
       <ol className="causal-chain" aria-label={t('The event and its causes, latest first')}>
         {items}
       </ol>
-      {chain.at(-1)?.origin === undefined && <p>{t('Earlier causes, if any, are not listed.')}</p>}
+      {isCutShort && <p>{t('Earlier causes, if any, are not listed.')}</p>}
     </>
   )
 }

@@ -1,3 +1,7 @@
+// The caption below the cluster diagram, which narrates the run: a bold headline, a detail sentence, an
+// optional technical line and the "Why?" button. Before anything has happened, it shows an *opening*, a
+// sentence that introduces the cluster.
+
 import type { ReactNode } from 'react'
 import { currentLeader, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -20,6 +24,7 @@ const LESSON_LINK_LABELS: Readonly<Record<CaptionLessonId, string>> = {
   'timeout-too-short': t('Learn about timeouts'),
   'two-ask-at-once': t('Learn about split votes'),
 }
+/** The average width of a letter, for estimating a caption's width without measuring it. */
 const LETTER_WIDTH_EM = 0.5
 /** A longer caption may not fit on a phone at the usual size. */
 const LONG_CAPTION_EM = 52
@@ -27,15 +32,24 @@ const LONG_CAPTION_EM = 52
 interface Props {
   /** Replaces the button that lists the causes in a popup. */
   readonly whyButton?: ReactNode
-  /** Whether to add the technical line. By default, it comes with the workbench's debugger. */
+  /**
+   * Whether to add the line that has the event's time and Raft terms. By default, only if the debugger is
+   * open.
+   */
   readonly isDetailed?: boolean
-  /** Whether the view has the controls to act on a cluster in which nothing is happening, and may link to a lesson. */
+  /**
+   * Whether the view has controls for acting on the cluster. If so, the caption of an idle cluster suggests
+   * an action, and a caption may link to a lesson.
+   */
   readonly invitesAction?: boolean
-  /** False if the view shows `useEventHeadline` elsewhere. */
+  /** False if the view shows the headline elsewhere, by using `useEventHeadline`. */
   readonly hasHeadline?: boolean
 }
 
-/** The caption below the ring. Describes the latest key event and offers a list of its causes. */
+/**
+ * Describes the latest important event and offers a list of its causes. While too few servers are running for
+ * a quorum, it also shows the buttons that features offer for recovering from that.
+ */
 export function EventCaption({ whyButton = <WhyButton />, isDetailed, ...props }: Props) {
   const hasLostQuorum = useRunState(({ frame }) => frame !== null && findRunningVoterShortage(frame) !== null)
   const isDebuggerOpen = useIsDebuggerOpen()
@@ -87,16 +101,21 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
   )
 }
 
-/** Returns the caption's text or, before anything has happened, an opening without an event. `null` while loading. */
-function useCaptionOrOpening(): (Omit<CaptionText, 'event'> & { readonly event: string | null }) | null {
+/** Like `CaptionText`, but an opening has no technical line. */
+type CaptionOrOpening = Omit<CaptionText, 'event'> & { readonly event: string | null }
+
+/** Returns the caption's text or, before anything has happened, the opening. Returns `null` while loading. */
+function useCaptionOrOpening(): CaptionOrOpening | null {
   const { record, text, isLoading } = useCaption()
   const { isRecorded } = useRun()
   const isAtStart = useRunState(({ frame, scenario }) => (frame?.time ?? scenario.view.at) === 0)
-  const servers = useRunState(({ scenario }) => scenario.servers)
+  const serverCount = useRunState(({ scenario }) => scenario.servers)
   const leader = useRunState(({ frame }) => currentLeader(frame?.servers ?? [])?.id)
-  if (record !== null || (!isAtStart && isLoading)) return text
+  // Past the start, a caption that is still loading probably has an event, so the opening must not flash up.
+  const mayHaveEvent = record !== null || (!isAtStart && isLoading)
+  if (mayHaveEvent) return text
   const headline = isRecorded
     ? t('Play or step through your trace.')
-    : formatOpening(chooseOpening(servers, leader))
+    : formatOpening(chooseOpening(serverCount, leader))
   return { headline, detail: '', event: null, rule: null }
 }

@@ -2,7 +2,10 @@ import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
 import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 
-/** A `ScreenReaderAnnouncer` that loads once there is something to announce, so that its sentences do not delay startup. */
+/**
+ * Loads `ScreenReaderAnnouncer` once there is something to announce: an event, a selection, or a tool other
+ * than the default. Its sentences would otherwise delay startup.
+ */
 export function LazyScreenReaderAnnouncer() {
   const isNeeded = useThrottledRunState(
     ({ frame, selection, tool }) =>

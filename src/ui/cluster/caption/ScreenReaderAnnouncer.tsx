@@ -1,3 +1,7 @@
+// Reads the caption below the cluster diagram to users of screen readers. The visible caption changes too
+// often to be a live region itself, so four subscriptions choose what is announced. Each returns a function
+// that unsubscribes.
+
 import { useEffect, useState } from 'react'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
@@ -7,23 +11,24 @@ import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import type { Stage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { useRun } from '../../hooks/run-context.ts'
+import type { CaptionText } from './caption-text.ts'
 import { SelectionAnnouncer } from './SelectionAnnouncer.tsx'
 import { getCaptionStore } from './use-caption.ts'
 
-/** Roughly the time that a screen reader needs for one sentence. Auto speed leaves more between its captions. */
+/**
+ * Roughly the time that a screen reader needs for one sentence. The default speed leaves more than this
+ * between captions.
+ */
 const MIN_INTERVAL_MS = 1500
 
-/**
- * ARIA live regions that announce the selection, each manual step and, during playback, each group of key events and what
- * they leave unsettled, once.
- */
+/** Renders the ARIA live regions for the run's events and for the selection. */
 export function ScreenReaderAnnouncer() {
   const run = useRun()
   const [text, setText] = useState('')
-  useEffect(() => announceCaptions(run, setText), [run])
-  useEffect(() => announceUnsettled(run, setText), [run])
-  useEffect(() => announceEvents(run, setText), [run])
-  useEffect(() => announceRests(run, setText), [run])
+  useEffect(() => announceDuringPlayback(run, setText), [run])
+  useEffect(() => announceClusterStatus(run, setText), [run])
+  useEffect(() => announceAfterSeeking(run, setText), [run])
+  useEffect(() => announceAfterStepping(run, setText), [run])
   return (
     <>
       <p className="visually-hidden" aria-live="polite" aria-atomic="true">
@@ -34,20 +39,25 @@ export function ScreenReaderAnnouncer() {
   )
 }
 
+/** What distinguishes one caption from the next. */
+interface CaptionIdentity {
+  /** The index of the first of the events that share the caption. */
+  readonly firstEvent: number | null
+  /** An event that is shown one rule at a time has a caption for each of these stages. */
+  readonly stage?: Stage | undefined
+  /** The index of the event in the headline. */
+  readonly event?: number | undefined
+  /** The revision of the scenario, which every edit increases. */
+  readonly epoch?: number | undefined
+}
+
 /**
- * At higher speeds, it skips the captions that come while the last is being read. It never skips the first one after an
- * edit, which does not wait for its turn and answers what the user did. Returns a function that stops.
+ * Announces each caption about an event once. At higher speeds, it skips the captions that come while the
+ * last is being read. It never skips the first caption after an edit, which describes what the user did.
  */
-function announceCaptions(run: Run, announce: (text: string) => void): () => void {
+function announceDuringPlayback(run: Run, announce: (text: string) => void): () => void {
   const captions = getCaptionStore(run)
-  let seen: {
-    firstEvent: number | null
-    stage?: Stage | undefined
-    event?: number | undefined
-    epoch?: number | undefined
-  } = {
-    firstEvent: null,
-  }
+  let seen: CaptionIdentity = { firstEvent: null }
   let spokenAt = -Infinity
   const update = () => {
     const { firstEvent, stage, record, text } = captions.getState()
@@ -57,24 +67,24 @@ function announceCaptions(run: Run, announce: (text: string) => void): () => voi
     const followsEdit = frame?.epoch !== seen.epoch && record?.event !== seen.event
     if (firstEvent === seen.firstEvent && stage === seen.stage && !followsEdit) return
     seen = { firstEvent, stage, event: record?.event, epoch: frame?.epoch }
+
+    // The other subscriptions cover these cases.
+    if (!playing || stepping !== null || text === null || text.isStatus) return
     const now = performance.now()
-    if (
-      !playing ||
-      stepping !== null ||
-      text === null ||
-      text.isStatus ||
-      (!followsEdit && now - spokenAt < MIN_INTERVAL_MS)
-    )
-      return
+    const isStillSpeaking = now - spokenAt < MIN_INTERVAL_MS
+    if (isStillSpeaking && !followsEdit) return
     spokenAt = now
-    announce(joinSentences(...[text.headline, text.detail].filter(Boolean)))
+    announce(formatCaption(text))
   }
   update()
   return captions.subscribe(update)
 }
 
-/** Announces each caption about what is unsettled once, however often they take turns. Returns a function that stops. */
-function announceUnsettled(run: Run, announce: (text: string) => void): () => void {
+/**
+ * When nothing new happens, captions about the cluster's problems take turns. Announces each of them once,
+ * however often it comes around. The caption of an idle, healthy cluster is not announced.
+ */
+function announceClusterStatus(run: Run, announce: (text: string) => void): () => void {
   const spoken = new Set<string>()
   return getCaptionStore(run).subscribe(({ text }) => {
     if (!text?.isStatus) spoken.clear()
@@ -85,24 +95,26 @@ function announceUnsettled(run: Run, announce: (text: string) => void): () => vo
   })
 }
 
-/** Announces the whole caption of a step once it has come to rest. Returns a function that stops. */
-function announceRests(run: Run, announce: (text: string) => void): () => void {
+/** Announces the caption at which playback stops after the user presses ‹ or ›. */
+function announceAfterStepping(run: Run, announce: (text: string) => void): () => void {
   const captions = getCaptionStore(run)
   return getThrottledRunStores(run).live.subscribe(({ playing, stepping }) => {
     const { text } = captions.getState()
-    if (!playing && stepping !== null && text !== null)
-      announce(joinSentences(...[text.headline, text.detail].filter(Boolean)))
+    if (!playing && stepping !== null && text !== null) announce(formatCaption(text))
   })
 }
 
-/** Announces the single event that a seek arrives at while paused. Returns a function that stops. */
-function announceEvents(run: Run, announce: (text: string) => void): () => void {
+const formatCaption = ({ headline, detail }: CaptionText): string =>
+  joinSentences(...[headline, detail].filter(Boolean))
+
+/** Announces the single event that a seek arrives at while paused. */
+function announceAfterSeeking(run: Run, announce: (text: string) => void): () => void {
   const { throttled } = getThrottledRunStores(run)
-  let spokenEvents = -1
+  let seenEventCount: number | null = null
   const update = () => {
     const { frame, playing, stepping } = throttled.getState()
-    if (frame === null || frame.eventCount === spokenEvents) return
-    spokenEvents = frame.eventCount
+    if (frame === null || frame.eventCount === seenEventCount) return
+    seenEventCount = frame.eventCount
     const text = playing || stepping !== null ? '' : describeLastEvent(frame)
     if (text !== '') announce(text)
   }
@@ -110,6 +122,7 @@ function announceEvents(run: Run, announce: (text: string) => void): () => void 
   return throttled.subscribe(update)
 }
 
+/** Describes the notable things that happened in the last event, or else the first thing. May be empty. */
 function describeLastEvent({ lastEvent }: Frame): string {
   const sentences = (lastEvent?.facts ?? []).map(describeFact)
   const notable = sentences.filter(({ importance }) => importance === 'notable')

@@ -8,8 +8,9 @@ import { useRun } from '../../hooks/run-context.ts'
 import { formatTarget } from '../selectors/target-names.ts'
 
 /**
- * An ARIA live region that announces the selection and the active tool, which shortcuts change without moving the focus.
- * It is separate from that of the captions, because selecting a message also pauses at an event, which is announced too.
+ * An ARIA live region that announces the selection and the active tool, because keyboard shortcuts change
+ * them without moving the focus. The captions have a separate region: selecting a message also pauses at an
+ * event, and both must be announced.
  */
 export function SelectionAnnouncer() {
   const { state } = useRun()
@@ -18,7 +19,8 @@ export function SelectionAnnouncer() {
     setText(describeSelection(state.getState()) ?? '')
     return state.subscribe((current, before) => {
       if (ANNOUNCED_FIELDS.every((field) => current[field] === before[field])) return
-      setText((spoken) => describeSelection(current) ?? (spoken && t('Nothing is selected.')))
+      // Report an empty selection only if something has been announced before.
+      setText((previous) => describeSelection(current) ?? (previous && t('Nothing is selected.')))
     })
   }, [state])
   return (
@@ -37,7 +39,10 @@ const TOOL_PROMPTS: Partial<Record<ClusterDiagramTool, string>> = {
   partition: t('Press the numbers of the servers to split off.'),
 }
 
-/** Describes the sides of a partition that is being chosen, or else the tool, or else the selection. `null` if there is none. */
+/**
+ * Describes the sides of a partition that is being chosen, or else the tool, or else the selection. Returns
+ * `null` if there is none of these.
+ */
 function describeSelection(state: RunState): string | null {
   const { frame, tool, draftPartition } = state
   const sides = tool === 'partition' ? toPartitionGroups(draftPartition) : null
@@ -47,8 +52,8 @@ function describeSelection(state: RunState): string | null {
         t('Side {number}: {servers}.', { number: i + 1, servers: formatNodeList(side) }),
       ),
     )
+  const prompt = TOOL_PROMPTS[tool]
+  if (prompt !== undefined) return prompt
   const target = findSelectedTarget(state)
-  return (
-    TOOL_PROMPTS[tool] ?? (frame && target && t('Selected: {name}.', { name: formatTarget(frame, target) }))
-  )
+  return frame && target && t('Selected: {name}.', { name: formatTarget(frame, target) })
 }

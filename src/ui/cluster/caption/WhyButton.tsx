@@ -13,19 +13,20 @@ const CauseListPopover = lazyComponent(() =>
 
 /**
  * The "Why?" button, which lists the causes of the event in the caption without moving the playhead. The list
- * stays open while its causes are visited. Both follow the surrounding font size. Renders nothing before the
- * first caption.
- * @param props.onlyWhileOpen Hides the button until a command or the event list opens the list.
+ * stays open while the user visits the causes. The button and the list follow the surrounding font size.
+ * Renders nothing before the first caption.
+ * @param props.onlyWhileOpen Hides the button until something else, such as the event list, opens the list.
  */
 export function WhyButton({ onlyWhileOpen = false }: { onlyWhileOpen?: boolean }) {
   const run = useRun()
-  const { list, captioned, topic } = useCauseList()
+  const { list, captionEvent, topic } = useCauseList()
   const trigger = useRef<HTMLButtonElement>(null)
   useLayoutEffect(() => {
-    if (list?.event === null && captioned === null) toggleCauseList(run)
-  }, [run, list, captioned])
-  if (list === null && (captioned === null || onlyWhileOpen)) return null
-  const toggle = () => toggleCauseList(run, captioned, topic)
+    // Close a list that was opened for the caption's event if the caption has no event to explain.
+    if (list?.event === null && captionEvent === null) toggleCauseList(run)
+  }, [run, list, captionEvent])
+  if (list === null && (captionEvent === null || onlyWhileOpen)) return null
+  const toggle = () => toggleCauseList(run, captionEvent, topic)
   return (
     <>
       <button

@@ -1,6 +1,11 @@
-// Chooses what a caption is about. An event of the simulation reports facts, of which the *notable* ones are listed in
-// the debugger. *Key* events are the few at which Auto speed holds, in groups (see `engine/client/schedule`). When
-// they repeat too often it stops holding, and they count as *routine*.
+// Chooses the *subject* of the caption below the cluster diagram: the events that it describes.
+//
+// Each simulated event records *facts*, such as "S2 voted for S1". *Key events* are those that playback slows
+// down for, and similar ones form a *group* with one caption, such as a round of votes. The subject is
+// normally the latest group. When a topic repeats too often, its events are no longer key events but
+// *routine*, and the caption only samples them.
+//
+// A *moment* is one instant of playback. Ages are in *viewing time*: milliseconds at the default speed.
 
 import { listServersWithQuorum } from '#analysis/queries/cluster.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
@@ -24,35 +29,46 @@ export type DisplayedEvent = NonNullable<Frame['lastEvent']>
 
 /** What a caption is about. */
 export interface CaptionSubject {
-  /** The index of the first of the events that share the caption. It identifies the subject as more of them happen. */
+  /**
+   * The index of the first of the events that share the caption. It stays the same as more of them happen.
+   */
   readonly firstEvent: number
-  /** The fact that the headline is about, or a routine event, such as a heartbeat, whose facts are not recorded. */
+  /** The fact in the headline, or else an event whose facts are not recorded, such as a heartbeat. */
   readonly record: FactRecord | DisplayedEvent
-  /** The facts of all of those events so far. */
+  /** The facts of all the events that share the caption, as far as they have happened. */
   readonly neighbors: readonly FactRecord[]
-  /** Set if `record` is one of many like it: for how much viewing time such routine work has been going on. */
+  /** Set if `record` is routine: for how much viewing time such routine events have been going on. */
   readonly routineMs?: number
-  /** Set if a step has stopped exactly at this event, which must then be described and not summarized. */
+  /**
+   * Set if the user paused at these events or stepped to them with ‹ or ›. The caption must then describe the
+   * events, and not replace them with the state of the cluster.
+   */
   readonly isPausedHere?: true
-  /** Set if a step has found that nothing more will happen, so that the state of the cluster is all there is to tell. */
-  readonly isOver?: true
-  /** Set if a step rests after these events at a state that will not change by itself. */
+  /**
+   * Set if the user pressed › and only heartbeats lie ahead, so that the cluster's state is all there is to
+   * report.
+   */
+  readonly hasNothingAhead?: true
+  /** Set if stepping has stopped after these events at a problem that will not go away by itself. */
   readonly isStuck?: true
-  /** Set if the events are told as a stage of a command or a repair. */
+  /** Set if the caption covers one stage of a command or a log repair, such as the deletion of entries. */
   readonly stage?: Stage
 }
 
-/** How often the caption moves on while Auto speed hurries through routine work, in milliseconds of viewing time. */
+/** How often the caption samples a new event while only routine events happen. */
 const ROUTINE_INTERVAL_MS = 3000
 
-/** Routine work takes over the caption once the latest group is this old. */
+/** Routine events take over the caption once the latest group is this old. */
 const ROUTINE_DELAY_MS = 6000
-/** What happens this soon after a group is its consequence, and not routine work. */
+/** An event this soon after a group counts as the group's consequence, and is not sampled as routine. */
 const AFTERMATH_MS = 3000
 
-const COMMAND_FATES: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
+const COMMAND_OUTCOMES: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
 
-/** The faults of single servers that `combineSimultaneousFacts` has no sentence for. */
+/**
+ * The faults that a caption lists server by server if they strike at once. Crashes and restarts are not among
+ * them, because `combineSimultaneousFacts` merges those into one fact.
+ */
 const SERVER_FAULTS: readonly FactKind[] = [
   'ServerPaused',
   'ServerResumed',
@@ -64,40 +80,61 @@ const SERVER_FAULTS: readonly FactKind[] = [
 
 interface SubjectOptions {
   readonly schedule: PlaybackSchedule
-  /** A step can stop exactly at an event that playback would pass without a caption. That event is then the subject. */
+  /**
+   * Playback can be paused exactly at an event that it would pass without a caption. That event is then the
+   * subject.
+   */
   readonly isPaused: boolean
-  /** What the current step shows, if the user is stepping. */
+  /** What the ‹ or › button leads to, or `null` if the user is not stepping. */
   readonly stepping?: RestKind | null
 }
 
 /**
- * Returns the subject of the caption at a position: the single event at which playback is paused, or else the latest step
- * or group of key events. It is `null` before the first.
+ * Returns the subject of the caption at a moment: the single event at which playback is paused, or else the
+ * latest group of key events. Returns `null` if nothing worth a caption has happened yet.
  */
 export function findCaptionSubject(
   moment: PlaybackMoment,
   { schedule, isPaused, stepping = null }: SubjectOptions,
 ): CaptionSubject | null {
-  const step = schedule.findKeyEventGroup(moment.position)
-  const event = isPaused ? findEventJustShown(moment) : null
-  if (event === null && (stepping === null || stepping === 'heartbeats')) {
+  const group = schedule.findKeyEventGroup(moment.position)
+  const pausedEvent = isPaused ? findEventJustShown(moment) : null
+
+  // Playback is running, is paused between events, or has only heartbeats to step through.
+  if (pausedEvent === null && (stepping === null || stepping === 'heartbeats')) {
     const latest = findLatestSubject(moment, schedule) ?? findSubjectWithoutKeyEvent(moment)
-    return latest && stepping === 'heartbeats' ? { ...latest, isOver: true } : latest
+    return latest && stepping === 'heartbeats' ? { ...latest, hasNothingAhead: true } : latest
   }
-  const subject = step && findSubjectOfGroup(step, moment)
-  if (subject !== null && stepping === 'stuck' && isPaused)
-    return { ...subject, isPausedHere: true, isStuck: true }
-  const isOfStep =
-    event === null ||
-    subject?.record.event === event.event ||
-    (step !== null &&
-      (stepping !== null || step.stage !== undefined) &&
-      comparePositions(moment.position, step.rest) <= 0)
-  if (!isOfStep) return { ...findSubjectOfEvent(event, moment), isPausedHere: true }
-  return subject && { ...subject, isPausedHere: true }
+
+  const groupSubject = group && findSubjectOfGroup(group, moment)
+  if (groupSubject !== null && stepping === 'stuck' && isPaused)
+    return { ...groupSubject, isPausedHere: true, isStuck: true }
+
+  const isPausedOutsideGroup =
+    pausedEvent !== null &&
+    groupSubject?.record.event !== pausedEvent.event &&
+    !keepsCaptionWhilePaused(group, moment, stepping)
+  if (isPausedOutsideGroup) return { ...findSubjectOfEvent(pausedEvent, moment), isPausedHere: true }
+  return groupSubject && { ...groupSubject, isPausedHere: true }
 }
 
-/** Lists the facts that a caption tells, in order. It passes over the others of its group. */
+/**
+ * Whether a group keeps the caption although playback is paused at another event than the headline's. If the
+ * user is stepping or the group is a stage, it does so up to its `rest`, where stepping stops to show it.
+ */
+function keepsCaptionWhilePaused(
+  group: KeyEventGroup | null,
+  { position }: PlaybackMoment,
+  stepping: RestKind | null,
+): boolean {
+  if (group === null) return false
+  return (stepping !== null || group.stage !== undefined) && comparePositions(position, group.rest) <= 0
+}
+
+/**
+ * Lists the facts that a caption describes, in order: the headline's, those like it, and the essential ones,
+ * such as a change of role. For a stage, it lists all the facts.
+ */
 export function listDescribedFacts({
   record,
   neighbors,
@@ -111,15 +148,18 @@ export function listDescribedFacts({
   )
 }
 
-/** Whether a fact does to another server what the headline's does: a vote for a rival, or the same fault at that instant. */
+/**
+ * Whether a fact mirrors the headline's: a vote for a rival, or the same fault on another server at the same
+ * instant.
+ */
 function isCounterpart({ fact, at }: FactRecord, headline: FactRecord): boolean {
-  const other = headline.fact
-  if (fact.kind === 'VoteGranted' && other.kind === 'VoteGranted') return fact.candidate !== other.candidate
-  const isSameFault = fact.kind === other.kind && at === headline.at && SERVER_FAULTS.includes(fact.kind)
-  return isSameFault && 'server' in fact && 'server' in other && fact.server !== other.server
+  const main = headline.fact
+  if (fact.kind === 'VoteGranted' && main.kind === 'VoteGranted') return fact.candidate !== main.candidate
+  const isSameFault = fact.kind === main.kind && at === headline.at && SERVER_FAULTS.includes(fact.kind)
+  return isSameFault && 'server' in fact && 'server' in main && fact.server !== main.server
 }
 
-/** Returns the subject during playback: the latest group of key events, unless routine work has gone on since. */
+/** Returns the subject during playback: the latest group, unless routine events have gone on since. */
 function findLatestSubject(moment: PlaybackMoment, schedule: PlaybackSchedule): CaptionSubject | null {
   const group = schedule.findKeyEventGroup(moment.position)
   if (group === null) return null
@@ -129,67 +169,81 @@ function findLatestSubject(moment: PlaybackMoment, schedule: PlaybackSchedule): 
   // Elections that cannot succeed are routine from the second one on.
   const repeat = findFirstFutileRepeat(moment, schedule)
   if (repeat) return { ...subject, firstEvent: repeat.event, routineMs: moment.ageOf(repeat) }
-  return routine ?? { ...subject, neighbors: [...subject.neighbors, ...listInterruptedFates(group, moment)] }
+  if (routine !== null) return routine
+  return { ...subject, neighbors: [...subject.neighbors, ...listInterruptedOutcomes(group, moment)] }
 }
 
 /**
- * The user's action takes the caption at once, even while playback holds at the fate of an earlier command. Returns the
- * fates from that instant, so that they can still be read.
+ * A request or a fault takes over the caption at once, even while playback is showing the outcome of an
+ * earlier command. For such a group, returns the outcomes that came just before it at the same instant, so
+ * that the new caption can repeat them.
  */
-function listInterruptedFates({ topic, event, at }: KeyEventGroup, { facts }: PlaybackMoment): FactRecord[] {
+function listInterruptedOutcomes(
+  { topic, event, at }: KeyEventGroup,
+  { facts }: PlaybackMoment,
+): FactRecord[] {
   if (topic !== 'request' && !isFaultTopic(topic)) return []
   const first = countLeadingMatches(facts, (record) => record.at < at)
   const end = countLeadingMatches(facts, (record) => record.event < event)
   return facts
     .slice(first, end)
-    .filter(({ fact }) => COMMAND_FATES.includes(fact.kind) && isEssentialFact(fact))
+    .filter(({ fact }) => COMMAND_OUTCOMES.includes(fact.kind) && isEssentialFact(fact))
 }
 
-/** If the latest key events are all elections that no majority can hear, returns the start of the second one. */
+/**
+ * If the latest groups are all futile elections, held by servers that cannot reach a quorum, returns the
+ * first group of the second such election.
+ */
 function findFirstFutileRepeat(
   { frame, position }: PlaybackMoment,
   schedule: PlaybackSchedule,
 ): KeyEventGroup | undefined {
-  const withQuorum = listServersWithQuorum(frame)
+  const serversWithQuorum = listServersWithQuorum(frame)
   const isInMinority = ({ fact }: FactRecord) =>
-    'server' in fact && !withQuorum.some(({ id }) => id === fact.server)
-  // Candidates of one term share a group, even across a partition.
+    'server' in fact && !serversWithQuorum.some(({ id }) => id === fact.server)
+  // Candidates of one term share a group, even across a partition, so check every server in the group.
   const isFutile = ({ topic, facts }: KeyEventGroup) =>
     ELECTION_TOPICS.includes(topic) &&
     facts.filter(({ event, fact }) => event < frame.eventCount && 'server' in fact).every(isInMinority)
   const groups = schedule.keyEventGroups.slice(0, schedule.countGroupsUpTo(position))
-  const futile = groups.slice(groups.findLastIndex((group) => !isFutile(group)) + 1)
-  const firstTerm = futile.find(({ term }) => term !== undefined)?.term ?? Infinity
-  return futile.find(({ term }) => term !== undefined && term > firstTerm)
+  const trailingFutileGroups = groups.slice(groups.findLastIndex((group) => !isFutile(group)) + 1)
+  const firstTerm = trailingFutileGroups.find(({ term }) => term !== undefined)?.term
+  if (firstTerm === undefined) return undefined
+  return trailingFutileGroups.find(({ term }) => term !== undefined && term > firstTerm)
 }
 
-/** Returns the last event if its transition has finished and no simulated time has passed since. */
+/** Returns the last event if its animation has finished and no simulated time has passed since. */
 const findEventJustShown = ({ frame, now, transition }: PlaybackMoment): DisplayedEvent | null =>
   transition === 1 && now === frame.at ? frame.lastEvent : null
 
+/** Before the first key event, the subject is the latest notable fact. */
 function findSubjectWithoutKeyEvent({ facts, factCount }: PlaybackMoment): CaptionSubject | null {
   const record = findCaptionFact(facts, factCount)
-  // What sets a scenario up, such as its sites, does not replace the opening caption.
+  // Facts at time 0 only set the scenario up, so they do not replace the sentence that introduces the
+  // cluster.
   return record === null || record.at === 0 ? null : { firstEvent: record.event, record, neighbors: [record] }
 }
 
-function findSubjectOfEvent(step: DisplayedEvent, { facts, factCount }: PlaybackMoment): CaptionSubject {
-  const first = countLeadingMatches(facts, ({ event }) => event < step.event)
+/** Returns the subject that consists of the last event alone. */
+function findSubjectOfEvent(lastEvent: DisplayedEvent, { facts, factCount }: PlaybackMoment): CaptionSubject {
+  const first = countLeadingMatches(facts, ({ event }) => event < lastEvent.event)
   const neighbors = facts.slice(first, factCount)
-  return { firstEvent: step.event, record: pickRecord(neighbors, facts, factCount) ?? step, neighbors }
+  const record = pickHeadlineRecord(neighbors, facts, factCount) ?? lastEvent
+  return { firstEvent: lastEvent.event, record, neighbors }
 }
 
 /**
- * Returns the latest notable event as of the last whole interval since `group`, or `null` if nothing has happened
- * apart from the group's aftermath. It keeps the group's identity, so that screen readers do not announce it.
+ * Samples the routine events after `group`, once every `ROUTINE_INTERVAL_MS`. Returns the notable event that
+ * was the latest at the last sampling, or `null` if the group is still recent or only its aftermath has
+ * happened. The result keeps the group's `firstEvent`, so that screen readers do not announce every sample.
  */
 function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): CaptionSubject | null {
   const { frame, facts, factCount } = moment
   const groupAgeMs = moment.ageOf(group.facts.findLast(({ event }) => event < frame.eventCount) ?? group)
   if (groupAgeMs < ROUTINE_DELAY_MS) return null
   const sampleAgeMs = groupAgeMs % ROUTINE_INTERVAL_MS
-  const count = countLeadingMatches(facts, (record) => moment.ageOf(record) > sampleAgeMs)
-  const record = findCaptionFact(facts, Math.min(count, factCount))
+  const factCountAtSample = countLeadingMatches(facts, (record) => moment.ageOf(record) > sampleAgeMs)
+  const record = findCaptionFact(facts, Math.min(factCountAtSample, factCount))
   if (record === null || groupAgeMs - moment.ageOf(record) < AFTERMATH_MS) return null
   return {
     firstEvent: group.event,
@@ -205,39 +259,43 @@ export function findSubjectOfGroup(
   { frame, facts, factCount }: PlaybackMoment,
 ): CaptionSubject | null {
   const neighbors = group.facts.filter(({ event }) => event < frame.eventCount)
-  const keys = neighbors.filter(({ fact }) => fact.kind === group.kind)
-  const [first] = keys
+  const keyRecords = neighbors.filter(({ fact }) => fact.kind === group.kind)
+  const [first] = keyRecords
+  if (first === undefined) return null
   const { stage } = group
-  if (first !== undefined && stage !== undefined)
-    return { firstEvent: group.event, record: first, neighbors, stage }
-  // The sentence stays with what happened first, so that it can be read. Of several faults, it shows the
-  // latest, because the user has just caused that one.
-  const followsLatest = isFaultTopic(group.topic)
-  const key = keys.findLast(
-    (other) => followsLatest || (first !== undefined && canShareSentence(other, first)),
+  if (stage !== undefined) return { firstEvent: group.event, record: first, neighbors, stage }
+
+  // The headline stays with what happened first, and with facts like it, so that there is time to read it. Of
+  // several faults, it shows the latest, because the user has just caused that one.
+  const isFault = isFaultTopic(group.topic)
+  const keyRecord = keyRecords.findLast((record) => isFault || canShareSentence(record, first)) ?? first
+
+  // A more important fact of the same event, such as a bug, becomes the headline. Adopting a term never does,
+  // because it only precedes the vote or the append that the group is about.
+  const sameEventRecords = neighbors.filter(
+    ({ event, fact }) => event === keyRecord.event && fact.kind !== 'TermAdopted',
   )
-  if (key === undefined) return null
-  // A more important fact of the same event, such as a bug, becomes the headline. Adopting a term never does, because
-  // it only precedes the vote or the append that the group is about.
-  const others = neighbors.filter(({ event, fact }) => event === key.event && fact.kind !== 'TermAdopted')
-  const record = pickRecord([key, ...others], facts, factCount)
+  const record = pickHeadlineRecord([keyRecord, ...sameEventRecords], facts, factCount)
   return record && { firstEvent: group.event, record, neighbors }
 }
 
 /**
- * Picks the most important thing that happened in the latest notable event, or `null` if there is none. Similar changes
- * made at the same instant are combined.
+ * Picks the most important fact of the latest event that has a notable one, which is a fact that the debugger
+ * lists. Similar changes made at the same instant are combined. Returns `null` if there is no such event.
  * @param end How many of `facts` have happened.
  */
 export function findCaptionFact(facts: readonly FactRecord[], end: number): FactRecord | null {
   let last = end - 1
   while (last >= 0 && factImportance((facts[last] as FactRecord).fact) !== 'notable') last--
   const first = countLeadingMatches(facts, ({ event }) => event < (facts[last]?.event ?? 0))
-  return pickRecord(facts.slice(first, last + 1), facts, end)
+  return pickHeadlineRecord(facts.slice(first, last + 1), facts, end)
 }
 
-/** Returns the most important of `candidates`, combined with similar changes among the first `count` facts. */
-function pickRecord(
+/**
+ * Returns the most important of `candidates`, combined with the similar changes of the same instant among the
+ * first `count` facts. Returns `null` if there is none.
+ */
+function pickHeadlineRecord(
   candidates: readonly FactRecord[],
   facts: readonly FactRecord[],
   count: number,

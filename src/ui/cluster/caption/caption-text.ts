@@ -1,3 +1,9 @@
+// Puts the caption below the cluster diagram into words. A caption describes its *subject*, a few related
+// events, while they are new. After that, it shows the cluster's *status*: who leads, or what is wrong.
+//
+// Events are known by their *facts*, the records of what happened in them. Sentences are chosen as *claims*,
+// an ID with values, and translated last. Ages are in *viewing time*: milliseconds at the default speed.
+
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import {
   describeEventWithoutFacts,
@@ -7,7 +13,7 @@ import {
 } from '#content/narration/facts/describe-fact.ts'
 import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'
 import { describeDuration, type EventSentence, formatSentenceParts } from '#content/narration/sentence.ts'
-import type { Micros } from '#core/base/ids.ts'
+import type { Micros, ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
@@ -30,13 +36,15 @@ import { type Caption, describeClusterStatus, describeRepeatedElections } from '
 import { describeObstacle } from './status/election-causes.ts'
 import { isElectionDue } from './status/unsettled.ts'
 
-/** The text of the caption below the ring. */
+/** A translated caption. */
 export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
   /** The main sentence. It is in the past tense if it may no longer be true. */
   readonly headline: string
-  /** What follows the headline: what else happened with it, or a sentence that elaborates on it. May be empty. */
+  /** What else happened with the headline's event, or a sentence that elaborates on it. May be empty. */
   readonly detail: string
-  /** In an idle cluster, what a view with the controls shows in place of the empty `detail`. */
+  /**
+   * Set for an idle cluster, whose `detail` is empty: a suggestion to act, for views that have the controls.
+   */
   readonly invitation?: string
   /** The technical line: the event's time and its description in Raft terminology. */
   readonly event: string
@@ -52,23 +60,35 @@ export interface ChosenCaption extends Caption {
 
 /** Where a run comes from, which limits what can be said about it. */
 interface RunSource {
-  /** A trace may not show every server's role, so its caption never describes the whole cluster. */
+  /**
+   * Whether the run is an imported trace. It may lack some servers' roles, so playback does not switch to the
+   * status.
+   */
   readonly isTrace?: boolean
-  /** Raft's guarantees are not promised for the user's own program, nor for a trace. */
+  /**
+   * Whether the servers run the user's own program. As for a trace, Raft's guarantees are then not promised.
+   */
   readonly hasProgram?: boolean
-  /** A timeout that a lesson has scripted is not said to be forced. */
+  /**
+   * Whether the subject has a timeout that a lesson scripted. The caption does not call that timeout forced.
+   */
   readonly isScripted?: boolean
 }
 
-/** The viewing time after which a caption gives way to the state of the cluster. */
+/** The age at which a caption about events expires and is replaced by the status. */
 const LIFETIME_MS = MAX_READING_MS
-/** The same while an election is due, which would interrupt the state of the cluster before it could be read. */
+/**
+ * The longer lifetime while an election is due, because the election would replace the status before it could
+ * be read.
+ */
 const LIFETIME_BEFORE_ELECTION_MS = 12_000
-/** If several things are unsettled, they take turns of this much viewing time. */
+/** If the status has several captions, each is shown for this long in turn. */
 const STATUS_TURN_MS = 7000
 /** How many facts back to look for the latest commit, or for the first candidate of a term. */
 const MAX_LOOKBACK = 100
-/** When these keep repeating, as under load or without a majority, the state of the cluster sums them up. */
+/**
+ * When events on these topics keep repeating, as under load or without a majority, the status replaces them.
+ */
 const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
   ...ELECTION_TOPICS,
   'append',
@@ -79,8 +99,8 @@ const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
   'gaveUp',
 ]
 
-/** Of what happens while elections keep repeating, only these and the user's own commands get a caption. */
-const TOLD_AMID_ELECTIONS: readonly (KeyEventTopic | undefined)[] = [
+/** While elections keep repeating, only these topics and the user's own commands interrupt the status. */
+const TOPICS_SHOWN_AMID_ELECTIONS: readonly (KeyEventTopic | undefined)[] = [
   'violation',
   'erasure',
   'lostWrite',
@@ -97,18 +117,18 @@ export function buildCaptionText(
   const [headline = '', ...details] = claims.map(formatClaim)
   const { record } = subject
   const sentence = 'fact' in record ? describeFact(record.fact) : describeRoutineEvent(record).sentence
-  const rest = joinSentences(...details)
+  const detail = joinSentences(...details)
   return {
     ...caption,
     headline,
-    ...(caption.isIdle ? { detail: '', invitation: rest } : { detail: rest }),
+    ...(caption.isIdle ? { detail: '', invitation: detail } : { detail }),
     ...formatTechnicalLine(record.at, sentence),
   }
 }
 
 /**
- * Returns the sentences about a subject, as they are true at a moment. While elections keep repeating, they name the
- * cause instead. Once nothing new has happened for a while, they say who leads or what is still unsettled.
+ * Returns the sentences about a subject, as they are true at a moment of playback. While elections keep
+ * repeating, they name the cause instead. Once nothing new has happened for a while, they give the status.
  */
 export function chooseCaption(
   subject: CaptionSubject,
@@ -129,19 +149,31 @@ export function chooseCaption(
   return stage ? { ...caption, claims: describeStage(stage, neighbors, moment, caption.claims) } : caption
 }
 
-/** After a stage of a command that cannot be committed, says why. Otherwise, sums up the state of the cluster. */
+/**
+ * Describes a problem at which stepping has stopped. If the subject is a stage of a command that cannot be
+ * committed, says why. Otherwise, returns the first status caption that is not about the steady workload.
+ */
 function describeStuckState(
   { fact }: FactRecord,
   { stage }: CaptionSubject,
   { frame }: PlaybackMoment,
 ): Caption | undefined {
-  const leader = fact.kind === 'EntriesAppended' ? fact.leader : 'server' in fact ? fact.server : null
+  const leader = findLeaderOfStage(fact)
   const claims = stage !== undefined && leader !== null ? describeStuckWrite(leader, frame) : null
   if (claims !== null) return { claims, isCutOff: true }
   return describeClusterStatus(frame).find((status) => status.claims[0]?.id !== 'workload')
 }
 
-/** Returns the caption about the state of the cluster whose turn it is, or `undefined` while the subject is news. */
+/**
+ * Returns the server that may be the leader in a stage: the sender of appended entries, or else the fact's
+ * server.
+ */
+function findLeaderOfStage(fact: Fact): ServerId | null {
+  if (fact.kind === 'EntriesAppended') return fact.leader
+  return 'server' in fact ? fact.server : null
+}
+
+/** Returns the status caption whose turn it is, or `undefined` if the subject should be described instead. */
 function chooseStatus(
   record: FactRecord,
   subject: CaptionSubject,
@@ -149,22 +181,28 @@ function chooseStatus(
   source: RunSource,
 ): Caption | undefined {
   if (source.isTrace || subject.isPausedHere) return undefined
-  const restMs = measureRest(record, subject, moment)
+  const expiredMs = measureTimeSinceExpiry(record, subject, moment)
   const repeatedElections = describeRepeatedElections(moment.frame)
-  if (repeatedElections !== null)
-    return restMs <= 0 && (subject.stage || subject.neighbors.some(isToldAmidElections))
-      ? undefined
-      : repeatedElections
-  if (restMs <= 0) return undefined
-  const turns = listCaptionsAtRest(moment, source)
-  return turns[Math.floor(restMs / STATUS_TURN_MS) % turns.length]
+  const isSubjectNew = expiredMs <= 0
+  if (repeatedElections !== null) {
+    const interruptsStatus = isSubjectNew && (subject.stage || subject.neighbors.some(isShownAmidElections))
+    return interruptsStatus ? undefined : repeatedElections
+  }
+  if (isSubjectNew) return undefined
+  const turns = listStatusCaptions(moment, source)
+  return turns[Math.floor(expiredMs / STATUS_TURN_MS) % turns.length]
 }
 
-const isToldAmidElections = (record: FactRecord): boolean =>
-  isUserCommandMilestone(record.fact) || TOLD_AMID_ELECTIONS.includes(findKeyEventSubject([record])?.topic)
+const isShownAmidElections = (record: FactRecord): boolean =>
+  isUserCommandMilestone(record.fact) ||
+  TOPICS_SHOWN_AMID_ELECTIONS.includes(findKeyEventSubject([record])?.topic)
 
-/** The user's duplicate stays in the caption until the next commit, so that there is time to follow its link. */
-function listCaptionsAtRest(moment: PlaybackMoment, source: RunSource): Caption[] {
+/**
+ * Lists the captions that take turns once the subject has expired. If one of the user's commands was
+ * committed twice, a caption about that stays among them until the next commit, so that there is time to
+ * follow its link to a lesson.
+ */
+function listStatusCaptions(moment: PlaybackMoment, source: RunSource): Caption[] {
   const statuses = describeClusterStatus(moment.frame, source)
   const latest = moment.facts
     .slice(Math.max(0, moment.factCount - MAX_LOOKBACK), moment.factCount)
@@ -173,20 +211,26 @@ function listCaptionsAtRest(moment: PlaybackMoment, source: RunSource): Caption[
   return [describeEvents(latest, [latest], moment, source), ...statuses.filter(({ isIdle }) => !isIdle)]
 }
 
-/** Returns for how much viewing time there has been nothing new to tell. It is not positive while the subject is news. */
-function measureRest(
+/**
+ * Returns how many milliseconds ago the subject's caption expired, or at most 0 if it has not expired yet.
+ */
+function measureTimeSinceExpiry(
   record: FactRecord,
-  { neighbors, routineMs, isOver }: CaptionSubject,
+  { neighbors, routineMs, hasNothingAhead }: CaptionSubject,
   moment: PlaybackMoment,
 ): number {
   if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventSubject([record])?.topic))
     return routineMs
   const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
-  if (isOver) return ageMs
+  if (hasNothingAhead) return ageMs
   return ageMs - (isElectionDue(moment.frame) ? LIFETIME_BEFORE_ELECTION_MS : LIFETIME_MS)
 }
 
-/** A lost majority matters more than the reason for an event, but not more than what else happened. */
+/**
+ * Describes what happened in the subject's events, and adds at most one explanation. In order of preference,
+ * that is a warning that the majority is lost, the cause of an election, the role of random timeouts, or the
+ * main fact's own second sentence.
+ */
 function describeEvents(
   record: FactRecord,
   neighbors: readonly FactRecord[],
@@ -195,22 +239,26 @@ function describeEvents(
 ): Caption {
   const { statements, detail } = describeSubject(record, neighbors, moment)
   // A trace or the user's own program may choose its timeouts in any way.
-  const chance =
-    detail === undefined || source.isTrace || source.hasProgram
-      ? null
-      : explainByRandomTimeouts(
-          neighbors.filter((other) => canShareSentence(other, record)),
-          moment,
-        )
-  const reason =
+  const mayCreditChance = detail !== undefined && !source.isTrace && !source.hasProgram
+  const chance = mayCreditChance
+    ? explainByRandomTimeouts(
+        neighbors.filter((other) => canShareSentence(other, record)),
+        moment,
+      )
+    : null
+  const explanation =
     findNoQuorumWarning(moment.frame) ?? findElectionCause(record, neighbors, moment) ?? chance ?? detail
   return {
-    claims: reason && canBeSaid(reason, source) ? [...statements, reason] : statements,
+    claims: explanation && appliesToSource(explanation, source) ? [...statements, explanation] : statements,
     ...(statements.some(({ id }) => id === 'committedAgain') && { lesson: 'carried-out-twice' }),
   }
 }
 
-/** Says what was in the way, if a record is of a timer that ran out. The diagnosis is about the first of several rivals. */
+/**
+ * If a record is the start of an election, says why the server's timer ran out, such as a cut link. The
+ * simulation diagnoses only the first candidate of a term, so this returns `null` if that candidate belongs
+ * to another caption.
+ */
 function findElectionCause(
   { fact, cause }: FactRecord,
   neighbors: readonly FactRecord[],
@@ -218,16 +266,19 @@ function findElectionCause(
 ): Claim | null {
   if (fact.kind !== 'BecameCandidate' && fact.kind !== 'PreVoteStarted') return null
   if (!diagnosis?.obstacle || diagnosis.term !== fact.term) return null
-  const first = facts
+  // `cause` is the event that set the timer.
+  const firstCandidacy = facts
     .slice(Math.max(0, factCount - MAX_LOOKBACK), factCount)
     .find(
       (other) =>
         other.event > cause && other.fact.kind === 'BecameCandidate' && other.fact.term === fact.term,
     )
-  return first === undefined || neighbors.includes(first) ? describeObstacle(diagnosis.obstacle) : null
+  const isDiagnosed = firstCandidacy === undefined || neighbors.includes(firstCandidacy)
+  return isDiagnosed ? describeObstacle(diagnosis.obstacle) : null
 }
 
-function canBeSaid({ id }: Claim, { isTrace, hasProgram, isScripted }: RunSource): boolean {
+/** Whether a sentence may be shown for a run from this source. `RunSource` gives the reasons. */
+function appliesToSource({ id }: Claim, { isTrace, hasProgram, isScripted }: RunSource): boolean {
   if (id === 'neverLost') return !isTrace && !hasProgram
   return !(id === 'wasForcedToTimeOut' && isScripted)
 }
@@ -240,9 +291,12 @@ const formatTechnicalLine = (
   rule,
 })
 
-/** Describes an event that only a step stops at, such as a heartbeat or the reply to one. */
+/**
+ * Describes an event that gets a caption only if playback is paused at it, such as a heartbeat or its reply.
+ */
 function describeRoutineEvent({ what, facts: [fact] }: DisplayedEvent) {
-  // A trace has no `what`, but each of its events has a fact.
+  // An event without facts is described by its trigger, `what`. A trace lacks triggers, but each of its
+  // events has a fact.
   return fact === undefined && what !== undefined
     ? { sentence: describeEventWithoutFacts(what), statement: listClaimsWithoutFacts(what).statement }
     : { sentence: describeFact(fact as Fact), statement: listFactClaims(fact as Fact).statement }

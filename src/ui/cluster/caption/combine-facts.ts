@@ -1,5 +1,6 @@
-// One action, such as cutting a link, can add several interventions, each with its own event and fact. The event
-// list shows them one by one, but a caption has room for only one fact.
+// Merges simultaneous changes into one caption. A single action of the user, such as cutting a link in both
+// directions, can cause several events, each with its own *fact*, the record of what happened. The event list
+// shows them one by one, but a caption's headline needs one fact, such as "S1 and S2 crash".
 
 import { dequal } from 'dequal'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -7,7 +8,7 @@ import type { CombinedFact, Fact, FactKind, FactOfKind } from '#core/simulation/
 
 type CutOrRestoration = FactOfKind<'LinkCut' | 'LinkRestored'>
 
-/** These may undo the cuts and restorations that came before them. */
+/** The facts that change many links at once, and so may undo earlier cuts and restorations. */
 const SETS_MANY_LINKS: readonly FactKind[] = [
   'Healed',
   'Partitioned',
@@ -16,12 +17,12 @@ const SETS_MANY_LINKS: readonly FactKind[] = [
   'SiteReconnected',
 ]
 
-/** The combined records, by their last part. Callers compare records by identity. */
+/** Caches each combined record under the last record in it, because callers compare records by identity. */
 const combinedRecords = new WeakMap<FactRecord, FactRecord>()
 
 /**
- * Returns a record that sums up `record` and the like changes made at the same instant, or `record` itself if there
- * are none.
+ * Returns a record that sums up `record` and the similar changes made at the same instant, or `record`
+ * itself if there are none.
  * @param simultaneous The records of that instant so far, in order, including `record`.
  */
 export function combineSimultaneousFacts(
@@ -32,35 +33,41 @@ export function combineSimultaneousFacts(
   const last = parts.at(-1)
   const fact = parts.length > 1 && parts.includes(record) ? combine(parts.map(({ fact }) => fact)) : null
   if (last === undefined || fact === null) return record
-  const known = combinedRecords.get(last)
-  const combined = known !== undefined && dequal(known.fact, fact) ? known : { ...last, fact }
+  const cached = combinedRecords.get(last)
+  const combined = cached !== undefined && dequal(cached.fact, fact) ? cached : { ...last, fact }
   combinedRecords.set(last, combined)
   return combined
 }
 
-/** Lists the records that belong with `fact`. A change that was reversed within the instant is left out. */
+/** Lists the records to combine with `fact`. A change that was reversed within the instant is left out. */
 function listParts(fact: Fact, records: readonly FactRecord[]): readonly FactRecord[] {
   if (fact.kind === 'ServerAdded') return records.filter((other) => other.fact.kind === fact.kind)
   if (isCrashOrRestart(fact))
-    return keepLast(records, (other) => (isCrashOrRestart(other) ? other.server : null)).filter(
-      (other) => other.fact.kind === fact.kind,
-    )
-  if (isCutOrRestoration(fact)) {
-    const lastReset = records.findLastIndex((other) => SETS_MANY_LINKS.includes(other.fact.kind))
-    return keepLast(records.slice(lastReset + 1), (other) =>
-      isCutOrRestoration(other) && other.from !== other.to ? `${other.from} ${other.to}` : null,
-    )
-  }
-  if (fact.kind !== 'LinkChanged') return []
-  const ends = [fact.from, fact.to]
-  return keepLast(records, (other) =>
-    other.kind === 'LinkChanged' &&
-    other.from !== other.to &&
-    ends.includes(other.from) &&
-    ends.includes(other.to)
-      ? other.from
-      : null,
+    return listLastPerServer(records).filter((other) => other.fact.kind === fact.kind)
+  if (isCutOrRestoration(fact)) return listLastPerLink(records)
+  if (fact.kind === 'LinkChanged') return listLastPerDirection(fact, records)
+  return []
+}
+
+/** Lists the last crash or restart of each server. */
+const listLastPerServer = (records: readonly FactRecord[]): FactRecord[] =>
+  keepLast(records, (fact) => (isCrashOrRestart(fact) ? fact.server : null))
+
+/** Lists the last cut or restoration of each directed link, since the last change to many links at once. */
+function listLastPerLink(records: readonly FactRecord[]): FactRecord[] {
+  const lastReset = records.findLastIndex(({ fact }) => SETS_MANY_LINKS.includes(fact.kind))
+  return keepLast(records.slice(lastReset + 1), (fact) =>
+    isCutOrRestoration(fact) && fact.from !== fact.to ? `${fact.from} ${fact.to}` : null,
   )
+}
+
+/** Lists the last change of settings in each direction of one link. */
+function listLastPerDirection(link: FactOfKind<'LinkChanged'>, records: readonly FactRecord[]): FactRecord[] {
+  const ends = [link.from, link.to]
+  return keepLast(records, (fact) => {
+    if (fact.kind !== 'LinkChanged' || fact.from === fact.to) return null
+    return ends.includes(fact.from) && ends.includes(fact.to) ? fact.from : null
+  })
 }
 
 const isCrashOrRestart = (fact: Fact) => fact.kind === 'ServerCrashed' || fact.kind === 'ServerRestarted'
@@ -76,6 +83,7 @@ function keepLast(
   return [...last.values()].sort((a, b) => a.event - b.event)
 }
 
+/** Builds the one fact that sums up `facts`, or returns `null` if there is no such kind of fact. */
 function combine(facts: readonly Fact[]): CombinedFact | null {
   const listServers = (matches: (fact: Fact) => boolean) =>
     facts.flatMap((fact) => ('server' in fact && matches(fact) ? [fact.server] : [])).sort((a, b) => a - b)
@@ -86,6 +94,7 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
       return {
         kind: 'ServersCrashed',
         servers,
+        // The servers that lost entries on their way to disk, and those that lost changes in the page cache.
         unwritten: listServers((fact) => fact.kind === 'ServerCrashed' && Boolean(fact.unwritten)),
         unsynced: listServers((fact) => fact.kind === 'ServerCrashed' && fact.unsynced === true),
       }
@@ -97,9 +106,9 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
     case 'LinkRestored':
       return combineCuts(first, facts.filter(isCutOrRestoration))
     case 'LinkChanged': {
-      const [, back] = facts
-      if (back?.kind !== 'LinkChanged' || back.from !== first.to) return null
-      const reverse = dequal(back.settings, first.settings) ? {} : { reverse: back.settings }
+      const [, opposite] = facts
+      if (opposite?.kind !== 'LinkChanged' || opposite.from !== first.to) return null
+      const reverse = dequal(opposite.settings, first.settings) ? {} : { reverse: opposite.settings }
       return { ...first, kind: 'LinkChangedBothWays', ...reverse }
     }
     default:
@@ -107,6 +116,9 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
   }
 }
 
+/**
+ * Sums up cuts and restorations: as the state of one link if only two servers are involved, or else as lists.
+ */
 function combineCuts(first: CutOrRestoration, facts: readonly CutOrRestoration[]): CombinedFact {
   const listLinks = (kind: FactKind) =>
     facts
@@ -118,10 +130,6 @@ function combineCuts(first: CutOrRestoration, facts: readonly CutOrRestoration[]
     return { kind: 'LinksSet', cut: listLinks('LinkCut'), restored: listLinks('LinkRestored') }
   const cuts = facts.filter((fact) => fact.kind === 'LinkCut')
   const { from, to } = cuts[0] ?? first
-  return {
-    kind: 'LinkSetBothWays',
-    from,
-    to,
-    cut: cuts.length === 0 ? 'none' : cuts.length === 1 ? 'forward' : 'both',
-  }
+  if (cuts.length === 0) return { kind: 'LinkSetBothWays', from, to, cut: 'none' }
+  return { kind: 'LinkSetBothWays', from, to, cut: cuts.length === 1 ? 'forward' : 'both' }
 }

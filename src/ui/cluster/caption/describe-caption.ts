@@ -1,3 +1,8 @@
+// Keeps a caption accurate while it stays on screen. A *fact*, the record of something that happened, has a
+// summary of one or two sentences (*claims*) in the present tense. This file updates the second sentence to
+// fit the *frame*, the cluster's current state. After a leader appends an entry, for example, that sentence
+// may go from saying that the entry can be lost to saying that it is on a majority.
+
 import {
   canServerReachQuorum,
   compareLogRecency,
@@ -22,8 +27,8 @@ import { getLastIndexOnDisk } from '../selectors/storage.ts'
 import { findServer, isSummaryStillTrue } from './still-true.ts'
 
 /**
- * Returns the headline and the detail, if any, that a caption states in the present tense. Empty if the fact has no
- * summary, or if the summary may no longer be true in `frame`.
+ * Returns the headline and the second sentence, if any, that a caption states in the present tense. Empty if
+ * the fact has no summary, or if the summary may no longer be true in `frame`.
  */
 export function listCurrentClaims(record: FactRecord, frame: Frame): readonly Claim[] {
   const { fact } = record
@@ -36,17 +41,18 @@ export function listCurrentClaims(record: FactRecord, frame: Frame): readonly Cl
   return [describeCopying(fact.server, fact.command), CAPTION_UPDATES.entryNeedsMajority]
 }
 
-/** Whether a leader's new entry, whose state is `progress`, only has to reach a simple majority that is in reach. */
+/**
+ * Whether a leader's new entry is being replicated in the ordinary way: it needs one plain majority, which
+ * includes other servers and which the leader can reach.
+ * @param progress What `describeReplication` says about the entry.
+ */
 function isBeingCopied(id: ServerId, progress: Claim, frame: Frame): boolean {
   const { entryCanBeLost, entryIsUncommitted, entryIsOnMajority } = CAPTION_UPDATES
   const leader = findServer(frame, id)
-  return (
-    [entryCanBeLost, entryIsUncommitted, entryIsOnMajority].includes(progress) &&
-    !isBugEffectActive(frame.settings, 'shrinksQuorum') &&
-    leader?.members.next === null &&
-    leader.members.voters.length > 1 &&
-    canServerReachQuorum(frame, leader)
-  )
+  if (![entryCanBeLost, entryIsUncommitted, entryIsOnMajority].includes(progress)) return false
+  if (leader === undefined || isBugEffectActive(frame.settings, 'shrinksQuorum')) return false
+  const isInJointConsensus = leader.members.next !== null
+  return !isInJointConsensus && leader.members.voters.length > 1 && canServerReachQuorum(frame, leader)
 }
 
 /**
@@ -57,7 +63,8 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
   switch (fact.kind) {
     case 'CommandAppended':
     case 'EntryAdded':
-      // What becomes of the entry follows from Log Matching, which an edit may have broken.
+      // `describeReplication` relies on Log Matching, which the user may have broken by editing a server's
+      // state.
       if (frame.safety.hasUnsafeEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
       return describeReplication(fact, frame)
     case 'CommitHeld':
@@ -65,7 +72,7 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
         ? CAPTION_UPDATES.nobodyKnowsCommit
         : null
     case 'Committed':
-      // A second sentence says what was wrong with the commit.
+      // If the summary already has a second sentence, it says what was wrong with the commit, and must stay.
       return listFactClaims(fact).summary?.length === 1 ? describeGuarantee(fact, frame) : null
     case 'ServerCrashed':
       return fact.unwritten === 0 ? describeEntryLeftBehind(fact.server, frame) : null
@@ -82,14 +89,17 @@ function describeEntryLeftBehind(id: ServerId, { servers, inFlightMessages }: Fr
   const isElsewhere = servers.some(
     (other) => other.id !== id && other.lastIndex >= lastIndex && other.lastTerm >= lastTerm,
   )
-  const isOnItsWay = inFlightMessages.some(
+  const isInFlight = inFlightMessages.some(
     ({ message, lost }) =>
       lost === null && message.kind === 'AppendEntries' && message.entries.at(-1)?.index === lastIndex,
   )
-  return isElsewhere || isOnItsWay ? null : describeOnlyCopy(command)
+  return isElsewhere || isInFlight ? null : describeOnlyCopy(command)
 }
 
-/** Promises that the committed entries are safe (§5.4), or says which of Raft's assumptions the run has broken. */
+/**
+ * Promises that the committed entries are safe (§5.4), or says which of Raft's assumptions the run has
+ * broken.
+ */
 function describeGuarantee(
   { first, last, committedBefore = logIndex(first - 1) }: FactOfKind<'Committed'>,
   { safety, settings, servers }: Frame,
@@ -103,7 +113,10 @@ function describeGuarantee(
   return last - committedBefore === 1 ? CAPTION_UPDATES.entryIsNeverLost : CAPTION_UPDATES.entriesAreNeverLost
 }
 
-/** Describes an entry's replication progress. `entry.server` must still lead the entry's term, and not have committed it. */
+/**
+ * Says how far an entry has been replicated. `entry.server` must still lead the entry's term, and must not
+ * have committed the entry.
+ */
 function describeReplication(entry: { server: ServerId; index: LogIndex; term: Term }, frame: Frame): Claim {
   const { index, term } = entry
   const leader = findServer(frame, entry.server) as ServerViewModel
@@ -116,15 +129,18 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
     return canServerReachQuorum(frame, leader)
       ? CAPTION_UPDATES.leaderWasSuperseded(id)
       : CAPTION_UPDATES.leaderLacksMajority(id)
-  if (writing !== null && writing.durableIndex < index && !frame.settings.parallelWrite)
+  // Unless it writes in parallel, a leader sends an entry only once the entry is on its own disk.
+  const isUnwritten = writing !== null && writing.durableIndex < index
+  if (isUnwritten && !frame.settings.parallelWrite)
     return stalledUntil === null ? CAPTION_UPDATES.entryAwaitsDisk : CAPTION_UPDATES.entryAwaitsStalledDisk
   if (frame.violation?.kind === 'LogMatching') return CAPTION_UPDATES.entryIsUncommitted
   // By Log Matching (§5.3), a log that ends in this term at or after the index contains the entry.
   const holders = frame.servers.filter(({ lastTerm, lastIndex }) => lastTerm === term && lastIndex >= index)
-  const stores = (voter: ServerId) =>
+  const hasEntryOnDisk = (voter: ServerId) =>
     holders.some((holder) => holder.id === voter && getLastIndexOnDisk(holder) >= index)
-  if (hasQuorum(members, stores)) return CAPTION_UPDATES.entryIsOnMajority
-  // Losing it takes a leader without it (§5.4.1), which half of an even cluster cannot elect.
+  if (hasQuorum(members, hasEntryOnDisk)) return CAPTION_UPDATES.entryIsOnMajority
+  // The entry can be lost only if the servers without it can elect a leader (§5.4.1). They may be too few
+  // even though the entry is not on a majority, as when each side is half of the cluster.
   const others = frame.servers.filter((server) => !holders.includes(server))
   return canElectLeaderAmong(others) ? CAPTION_UPDATES.entryCanBeLost : CAPTION_UPDATES.entryIsUncommitted
 }

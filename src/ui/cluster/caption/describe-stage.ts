@@ -1,4 +1,9 @@
-// The captions of the stages of a command and of a log repair (§5.3). See `engine/client/schedule/stages.ts`.
+// Playback shows a client's command and a log repair (§5.3) in *stages*, one Raft rule at a time. This file
+// words the caption of each stage, as a list of *claims*: sentences that are kept as an ID and values.
+//
+// A command's stages are append, send, store, commit and learn (of the commit). A repair's are reject,
+// backUp, match, delete, copy and apply. The input is the stage's *facts*, the records of what happened in
+// it, and the *frame*, the cluster's current state.
 
 import { greatest } from 'd3-array'
 import { dequal } from 'dequal'
@@ -21,9 +26,10 @@ import { doGuaranteesHold } from './status/cluster-status.ts'
 const MAX_NAMED_COMMANDS = 3
 
 /**
- * Returns the sentences about one stage.
- * @param records The facts that the stage tells. The first is the one that makes it this stage.
- * @param ordinary The caption that these facts would have outside a stage. It stays where an unusual case needs it.
+ * Returns the sentences about one stage, headline first.
+ * @param records The stage's facts. The first one determines which stage it is.
+ * @param ordinary The caption that these facts would have outside a stage. It is the fallback for unusual
+ * cases.
  */
 export function describeStage(
   stage: Stage,
@@ -40,6 +46,7 @@ export function describeStage(
   const servers = listServersWith(fact.kind, records)
   switch (fact.kind) {
     case 'CommandAppended':
+      // Copying is a later stage, so go back to the sentences that describe only the append.
       return ordinary[0]?.id === 'isCopyingCommand' ? (listFactClaims(fact).summary ?? ordinary) : ordinary
     case 'Committed':
       return describeCommit(fact, frame, ordinary)
@@ -59,7 +66,10 @@ export function describeStage(
   }
 }
 
-/** Says why the last entry of a leader without a majority stays uncommitted. Returns `null` for any other server. */
+/**
+ * Says why the last entry of a leader without a majority stays uncommitted. Returns `null` for any other
+ * server.
+ */
 export function describeStuckWrite(id: ServerId, frame: Frame): Claim[] | null {
   const leader = runningLeaders(frame.servers).find((server) => server.id === id)
   if (leader === undefined || !hasStuckWrite(frame, leader)) return null
@@ -71,17 +81,18 @@ export function describeStuckWrite(id: ServerId, frame: Frame): Claim[] | null {
   const { count: copyCount, needed } = countVotersTowardQuorum(members, frame.settings, hasCopy)
   if (copyCount >= needed) return null
   const values = { leader: id, ...nameEntries({ server: id, first: last, last }, frame), copyCount, needed }
-  return [
-    stageClaim('writeIsStuck', values),
-    ...(members.next === null ? [stageClaim('tooFewCopies', values)] : []),
-  ]
+  const headline = stageClaim('writeIsStuck', values)
+  return isInJointConsensus(members) ? [headline] : [headline, stageClaim('tooFewCopies', values)]
 }
 
-/** Returns `null` if the records of the event's messages are no longer at hand. */
+/**
+ * Says which followers the leader asks to store its newest entries. Returns `null` if the event's messages
+ * are no longer on record.
+ */
 function describeSending({ event }: FactRecord, { frame, messages }: PlaybackMoment): Claim[] | null {
-  const countUpTo = (end: number) => countLeadingMatches(messages, (message) => message.event < end)
+  const countMessagesBefore = (end: number) => countLeadingMatches(messages, (message) => message.event < end)
   const requests = messages
-    .slice(countUpTo(event), countUpTo(event + 1))
+    .slice(countMessagesBefore(event), countMessagesBefore(event + 1))
     .flatMap(({ from, to, entries }) => (entries ? { from, to, ...entries } : []))
   // A follower that lags is sent older entries, which are not what this stage is about.
   const newest = greatest(requests, (a, b) => a.last - b.last || a.first - b.first)
@@ -90,18 +101,16 @@ function describeSending({ event }: FactRecord, { frame, messages }: PlaybackMom
   const leader = frame.servers[newest.from - 1] as ServerViewModel
   const servers = [...new Set(requests.filter((request) => request.last === last).map(({ to }) => to))]
   const values = { leader: leader.id, servers, ...nameEntries({ server: leader.id, first, last }, frame) }
-  const headline = stageClaim(
-    leader.peers.length > 1 && leader.peers.every(({ id }) => servers.includes(id))
-      ? 'asksAllToStore'
-      : 'asksSomeToStore',
-    values,
-  )
+  const asksAll = leader.peers.length > 1 && leader.peers.every(({ id }) => servers.includes(id))
+  const headline = stageClaim(asksAll ? 'asksAllToStore' : 'asksSomeToStore', values)
   if (!canServerReachQuorum(frame, leader)) return [headline, CAPTION_UPDATES.leaderLacksMajority(leader.id)]
+  const isOneUncommittedEntry = first === last && last > leader.commitIndex
   const needsOneMajority =
-    first === last && last > leader.commitIndex && leader.members.next === null && doGuaranteesHold(frame)
+    isOneUncommittedEntry && !isInJointConsensus(leader.members) && doGuaranteesHold(frame)
   return needsOneMajority ? [headline, CAPTION_UPDATES.entryNeedsMajority] : [headline]
 }
 
+/** Says that followers store the entries, and adds that they cannot apply them yet if that is so. */
 function describeStoring(
   fact: FactOfKind<'EntriesAppended'>,
   servers: ServerId[],
@@ -112,9 +121,10 @@ function describeStoring(
   const entries = nameEntries(fact, frame)
   const values = { servers, count: servers.length, leader: fact.leader, ...entries }
   const isWriting = followers.some(({ writing }) => writing !== null && writing.durableIndex < fact.last)
-  // A request that comes late may already say that its entries are committed, which is then the next stage.
-  const next = moment.position.stage && moment.facts[moment.factCount]?.fact
-  const isAboutToApply = next?.kind === 'CommitLearned' && next.last >= fact.first
+  // A late request may already say that its entries are committed. Playback is then inside the event, and the
+  // next fact is that the follower learns of the commit.
+  const nextFact = moment.position.stage && moment.facts[moment.factCount]?.fact
+  const isAboutToApply = nextFact?.kind === 'CommitLearned' && nextFact.last >= fact.first
   const isUnapplied = !isAboutToApply && followers.every(({ lastApplied }) => lastApplied < fact.first)
   return [
     stageClaim(isWriting ? 'writeBeforeReplying' : 'storeAndReply', values),
@@ -122,7 +132,11 @@ function describeStoring(
   ]
 }
 
-/** Adds the count and the applying to the caption of a commit by one plain majority. */
+/**
+ * Adds how many servers confirmed the entry to the caption of a commit. It keeps the ordinary caption where a
+ * count would mislead: around a membership change, with a single voter, or if Raft's guarantees may be
+ * broken.
+ */
 function describeCommit(
   fact: FactOfKind<'Committed'>,
   frame: Frame,
@@ -130,16 +144,19 @@ function describeCommit(
 ): readonly Claim[] {
   const [headline, ...others] = ordinary
   const { members } = frame.servers[fact.server - 1] as ServerViewModel
-  const { command, commands = command === undefined ? [] : [command] } = headline?.values ?? {}
-  const isPlain = headline?.id === 'commandIsCommitted' || headline?.id === 'commandsAreCommitted'
-  const hasSameVoters = members.next === null && members.index < fact.first
-  if (!isPlain || !hasSameVoters || members.voters.length === 1 || !doGuaranteesHold(frame)) return ordinary
+  const isAboutCommands = headline?.id === 'commandIsCommitted' || headline?.id === 'commandsAreCommitted'
+  const hasSameVoters = !isInJointConsensus(members) && members.index < fact.first
+  if (!isAboutCommands || !hasSameVoters || members.voters.length === 1 || !doGuaranteesHold(frame))
+    return ordinary
+  const commands = listCommandsIn(headline)
   const values = { ...nameEntries(fact, frame), length: commands.length, leader: fact.server }
   const copyCount = fact.storedOn.filter((id) => members.voters.includes(id)).length
   const counted = { ...values, commands, index: fact.last, copyCount, total: members.voters.length }
   const applying = stageClaim('serversApply', { ...values, servers: [fact.server], count: 1 })
-  if (fact.earlier === 0) return [stageClaim('committedByCount', counted), applying, ...others]
-  // Copies of an entry from an earlier term are never what commits it (§5.4.2).
+  const isAllFromCurrentTerm = fact.earlier === 0
+  if (isAllFromCurrentTerm) return [stageClaim('committedByCount', counted), applying, ...others]
+  // An entry from an earlier term is not committed by counting its copies (§5.4.2), so give the count for the
+  // leader's own entry.
   return [
     headline,
     stageClaim('committedByOwnEntry', counted),
@@ -147,6 +164,13 @@ function describeCommit(
   ]
 }
 
+/** Lists the commands that a sentence names, whether it has one or several. */
+function listCommandsIn({ values: { command, commands } }: Claim) {
+  if (commands !== undefined) return commands
+  return command === undefined ? [] : [command]
+}
+
+/** Says that followers learn of a commit and apply the entries: one follower in a repair, or else several. */
 function describeApplying(
   stage: Stage,
   fact: FactOfKind<'CommitLearned'>,
@@ -161,6 +185,7 @@ function describeApplying(
   ]
 }
 
+/** Says that a follower rejects an AppendEntries, and how its log fails the consistency check. */
 function describeRejection({ server, leader, why }: FactOfKind<'AppendRefused'>): Claim[] {
   const claims = [stageClaim('failsCheck', { server, leader })]
   if (why.kind === 'LogTooShort')
@@ -178,7 +203,10 @@ function describeRejection({ server, leader, why }: FactOfKind<'AppendRefused'>)
   return claims
 }
 
-/** A leader that backs up by more than one entry uses the follower's hint (end of §5.3), so the caption says how. */
+/**
+ * Says that the leader lowers nextIndex. If by more than one entry, it used the follower's hint (end of
+ * §5.3), and a second sentence says what it skipped.
+ */
 function describeBackingUp(fact: FactOfKind<'NextBackedUp'>, frame: Frame): Claim[] {
   const { server: leader, follower: server, from, to, why, conflictTerm: term } = fact
   const values = { leader, server, from, to }
@@ -190,7 +218,10 @@ function describeBackingUp(fact: FactOfKind<'NextBackedUp'>, frame: Frame): Clai
   return claims
 }
 
-/** One equal entry makes the logs equal up to it only while Log Matching holds (§5.3). */
+/**
+ * Says that the consistency check passes. It concludes that the logs agree up to that entry only if Log
+ * Matching (§5.3) is sure to hold.
+ */
 function describeMatch({ server, leader, first }: FactOfKind<'EntriesAppended'>, frame: Frame): Claim[] {
   const values = { server, leader, index: first - 1 }
   if (!doGuaranteesHold(frame)) return [stageClaim('passesCheck', values)]
@@ -204,6 +235,10 @@ function describeMatch({ server, leader, first }: FactOfKind<'EntriesAppended'>,
   return [evidence, stageClaim('logsAgree', values)]
 }
 
+/**
+ * Says that a follower deletes conflicting entries, that they were never committed, and which commands are
+ * lost.
+ */
 function describeDeletion(
   record: FactRecord & { readonly fact: FactOfKind<'EntriesErased'> },
   frame: Frame,
@@ -212,7 +247,8 @@ function describeDeletion(
   const { server, first, last } = record.fact
   const values = { server, index: first, length: last - first + 1 }
   const headline = stageClaim('deletesConflict', values)
-  // A delayed request can delete an entry that the leader of a later term has committed without this follower.
+  // Do not call the entries uncommitted if that may be false. A delayed request can delete an entry that the
+  // leader of a later term has committed without this follower.
   const { currentTerm } = frame.servers[server - 1] as ServerViewModel
   const mayBeCommitted =
     frame.committed >= first && frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)
@@ -221,6 +257,7 @@ function describeDeletion(
   return [headline, describeErasedMajority(record) ?? stageClaim('neverCommitted', values), ...losses]
 }
 
+/** Says that a follower under repair stores the leader's entries, and whether it has now caught up. */
 function describeCopy(fact: FactOfKind<'EntriesAppended'>, frame: Frame): Claim[] {
   const { server, leader, catchUp } = fact
   return [
@@ -232,7 +269,10 @@ function describeCopy(fact: FactOfKind<'EntriesAppended'>, frame: Frame): Claim[
   ]
 }
 
-/** The ordinary caption of a deletion tells of the new entries only if they complete a catch-up. This adds any others. */
+/**
+ * Describes, in one caption, the repair of a follower other than the one being shown in stages. The ordinary
+ * caption mentions the new entries only if they complete a catch-up, so this adds them if they do not.
+ */
 function describeOtherRepair(
   records: readonly FactRecord[],
   frame: Frame,
@@ -243,12 +283,19 @@ function describeOtherRepair(
   return [...ordinary.filter(({ id }) => id !== 'entryConflicted'), ...describeCopy(copy, frame)]
 }
 
+/** Lists the servers that report a fact of one kind, in order of ID. */
 const listServersWith = (kind: FactKind, records: readonly FactRecord[]): ServerId[] =>
   records
     .flatMap(({ fact }) => (fact.kind === kind && 'server' in fact ? fact.server : []))
     .sort((a, b) => a - b)
 
-/** Returns the values of `contents` and `length`. A few entries are named by their commands, and others by their indexes. */
+/** Whether a configuration needs a majority of both the old and the new voters (§6). */
+const isInJointConsensus = ({ next }: ServerViewModel['members']): boolean => next !== null
+
+/**
+ * Returns the values for a sentence's `{contents}` and `{length}`, for a range of one server's entries. A few
+ * distinct commands are named, as in "x←3". Any other range is given by its indexes.
+ */
 function nameEntries(
   { server, first, last }: Record<'server' | 'first' | 'last', number>,
   { servers }: Frame,

@@ -1,4 +1,9 @@
-// One message can depose a leader, erase its entry and lose a command. A caption tells all of it, in causal order.
+// Words a caption about one or more related events. A single message can depose a leader, erase its entry and
+// lose a command, and the caption reports all of that in causal order.
+//
+// 1. Choose the *facts*, or records of what happened, that must be described.
+// 2. Group similar facts, such as votes for one candidate, so that each group gets one sentence (a *claim*).
+// 3. Drop the sentences that others already imply.
 
 import { dequal } from 'dequal'
 import { CAPTION_UPDATES, describeErasedMajority } from '#content/narration/facts/caption-updates.ts'
@@ -17,7 +22,7 @@ import { canShareSentence } from './similar-facts.ts'
 interface SubjectSentences {
   /** What must be said, in causal order. Never empty. */
   readonly statements: readonly Claim[]
-  /** A reason or a consequence, if a single statement leaves room for it. */
+  /** An optional reason or consequence. Only a caption about a single group of facts has space for one. */
   readonly detail: Claim | undefined
 }
 
@@ -27,7 +32,8 @@ type Group = ReturnType<typeof groupSimilarFacts>
 const NEEDS_DETAIL: readonly FactKind[] = ['BugTriggered', 'Impossible', 'CommandDuplicated', 'VoteSplit']
 
 /**
- * Describes a caption's main fact and every essential fact that came with it, as they are true at a moment.
+ * Describes a caption's main fact and the essential facts that came with it, such as a change of role, as
+ * they are true at a moment of playback.
  * @param neighbors The facts of the events that share the caption, in order.
  */
 export function describeSubject(
@@ -38,21 +44,27 @@ export function describeSubject(
   const groups = chooseFacts(record, neighbors).map((chosen) =>
     groupSimilarFacts(chosen, neighbors, moment.facts),
   )
-  const told = groups
+  const descriptions = groups
     .filter((group) => !isImplied(group, groups))
     .map((group) => describeGroup(group, moment))
-  const statements = told.flatMap((sentences) => sentences.statements)
+  const statements = descriptions.flatMap((sentences) => sentences.statements)
   return {
-    statements: statements.filter((own, i) => i === statements.findLastIndex((other) => dequal(other, own))),
-    detail: told.length === 1 ? told[0]?.detail : undefined,
+    statements: removeEarlierDuplicates(statements),
+    detail: descriptions.length === 1 ? descriptions[0]?.detail : undefined,
   }
 }
 
-/** Chooses one fact for each sentence, in the order in which they first happened. */
+const removeEarlierDuplicates = (claims: readonly Claim[]): Claim[] =>
+  claims.filter((claim, i) => i === claims.findLastIndex((other) => dequal(other, claim)))
+
+/**
+ * Chooses one fact to represent each sentence, in the order in which they first happened. That is the first
+ * of the similar facts, except that the main fact, `record`, represents its own sentence.
+ */
 function chooseFacts(record: FactRecord, neighbors: readonly FactRecord[]): FactRecord[] {
-  const toTell = listDescribedFacts({ record, neighbors })
-  return toTell
-    .filter((own) => own === toTell.find((other) => canShareSentence(other, own)))
+  const described = listDescribedFacts({ record, neighbors })
+  return described
+    .filter((candidate) => candidate === described.find((other) => canShareSentence(other, candidate)))
     .map((first) => (canShareSentence(first, record) ? record : first))
 }
 
@@ -67,34 +79,45 @@ function isImplied({ fact, servers, commands }: Group, groups: readonly Group[])
     )
   switch (fact.kind) {
     case 'EntriesAppended':
+      // The sentence about erasing entries also says that the same servers have caught up.
       return groups.some((other) => other.hasCaughtUp && dequal(other.servers, servers))
     case 'Committed':
+      // Saying that a command is committed twice implies that it is committed.
       return commands.length > 0 && commands.every((command) => isDuplicate(command, 2))
     case 'CommandDuplicated':
+      // Only the highest number of copies is reported.
       return isDuplicate(fact.command, fact.copyCount + 1)
     default:
       return false
   }
 }
 
-/** What several did together is preferred to what one did, and the present tense to the past. */
+/**
+ * Words one group. The headline is the first of these that exists: a sentence about all of the group's
+ * servers and commands, the main fact's present-tense summary, or its past-tense statement.
+ */
 function describeGroup(group: Group, { frame }: PlaybackMoment): SubjectSentences {
   const { fact, records } = group
   const [groupHeadline, groupDetail] = summarizeFactGroup(group)
-  const [ownHeadline, ownDetail] = listCurrentClaims(
-    records.find((own) => own.fact === fact) as FactRecord,
+  const [factHeadline, factDetail] = listCurrentClaims(
+    records.find((record) => record.fact === fact) as FactRecord,
     frame,
   )
-  const headline = groupHeadline ?? ownHeadline ?? listFactClaims(fact).statement
+  const headline = groupHeadline ?? factHeadline ?? listFactClaims(fact).statement
+  // If an erased entry was on a majority (Figure 8), the caption must say so.
   const erasedMajority = records.map(describeErasedMajority).find((claim) => claim !== null)
   if (erasedMajority) return { statements: [headline, erasedMajority], detail: undefined }
-  const detail = groupDetail ?? (ownDetail && adaptDetail(ownDetail, group))
+  const detail = groupDetail ?? (factDetail && adaptDetail(factDetail, group))
   return detail !== undefined && NEEDS_DETAIL.includes(fact.kind)
     ? { statements: [headline, detail], detail: undefined }
     : { statements: [headline], detail }
 }
 
-/** Makes one fact's second sentence agree with a headline that names commands, or drops it if it is about only one. */
+/**
+ * Adapts one fact's second sentence to a headline that names the whole group's commands. The promise that
+ * entries are never lost becomes singular or plural to match. A sentence about just one of several commands
+ * is dropped.
+ */
 function adaptDetail(detail: Claim, { fact, commands }: Group): Claim | undefined {
   const { entryIsNeverLost, entriesAreNeverLost } = CAPTION_UPDATES
   if (commands.length > 0 && detail.id === entryIsNeverLost.id)

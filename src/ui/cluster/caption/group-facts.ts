@@ -1,3 +1,7 @@
+// Collects what one sentence of a caption needs in order to cover several similar *facts*, the records of
+// what happened: the servers that did the same thing, and the commands involved. A fact often identifies a
+// log entry only by its index, so the command is looked up in the leader's earlier append.
+
 import { dequal } from 'dequal'
 import type { FactGroup } from '#content/narration/facts/groups.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -22,19 +26,21 @@ export function groupSimilarFacts(
 ): Omit<FactGroup, 'records'> & { readonly records: readonly FactRecord[] } {
   const records = [...new Set([...neighbors, record])].filter((other) => canShareSentence(other, record))
   const servers = new Set(records.flatMap(({ fact }) => ('server' in fact ? fact.server : [])))
-  const lists = records.map((member) => listCommands(member, facts))
+  const commandLists = records.map((member) => listCommands(member, facts))
   const isErasure = record.fact.kind === 'EntriesErased'
+  const catchesUpInSameEvent = ({ event }: FactRecord) =>
+    neighbors.some((other) => other.event === event && isCatchUp(other.fact))
   return {
     fact: record.fact,
     records,
     servers: [...servers].sort((a, b) => a - b),
-    commands: isErasure ? findCommonList(lists) : lists.flat(),
-    hasCaughtUp:
-      isErasure &&
-      records.every(({ event }) => neighbors.some((other) => other.event === event && isCatchUp(other.fact))),
+    // Servers that erase entries share a sentence, which can name commands only if all erase the same ones.
+    commands: isErasure ? findCommonList(commandLists) : commandLists.flat(),
+    hasCaughtUp: isErasure && records.every(catchesUpInSameEvent),
   }
 }
 
+/** Returns the list of commands if all the lists are equal, and otherwise an empty list. */
 const findCommonList = ([first = [], ...others]: readonly FactGroup['commands'][]): FactGroup['commands'] =>
   others.every((other) => dequal(other, first)) ? first : []
 
@@ -44,16 +50,20 @@ function listCommands(record: FactRecord, facts: readonly FactRecord[]): FactGro
   if ('command' in fact) return [fact.command]
   if (fact.kind === 'Committed' && fact.commands && isPlainCommit(fact)) return fact.commands
   if (fact.kind === 'EntriesErased') {
-    const sent = (fact.removed ?? []).flatMap(({ command, request }) =>
+    const clientCommands = (fact.removed ?? []).flatMap(({ command, request }) =>
       request !== null && isKeyValueCommand(command) ? command : [],
     )
-    if (sent.length === fact.last - fact.first + 1) return sent
+    const erasedCount = fact.last - fact.first + 1
+    if (clientCommands.length === erasedCount) return clientCommands
   }
   const command = findCommand(record, facts)
   return command === null ? [] : [command]
 }
 
-/** Returns the command in the only entry that a fact is about, if its leader's append is on record. */
+/**
+ * If a fact concerns a single entry, returns its command, which is only text in an imported trace. Returns
+ * `null` if the leader's append is not on record.
+ */
 function findCommand(record: FactRecord, facts: readonly FactRecord[]): ClientCommand | string | null {
   const entry = identifyOnlyEntry(record.fact)
   if (entry === null) return null
@@ -62,7 +72,7 @@ function findCommand(record: FactRecord, facts: readonly FactRecord[]): ClientCo
   if (append.kind === 'EntryAdded') return append.text || null
   const { command } = append
   if (!isKeyValueCommand(command)) return null
-  // An edit may have changed the command since.
+  // The user may have edited the entry since it was appended, so check it against what was really erased.
   const removed = record.fact.kind === 'EntriesErased' ? record.fact.removed?.[0] : undefined
   return removed === undefined || isSamePayload(command, removed.command) ? command : null
 }
@@ -74,12 +84,16 @@ interface EntryQuery {
   readonly leader?: ServerId
 }
 
+/**
+ * Identifies the entry of a fact that erases or newly commits exactly one. Returns `null` for any other fact.
+ */
 function identifyOnlyEntry(fact: Fact): EntryQuery | null {
   if (!('first' in fact && 'last' in fact) || fact.first !== fact.last) return null
   const index = fact.last
+  // `mine` is the term of the erased entry.
   if (fact.kind === 'EntriesErased') return { index, term: fact.mine }
-  const isNew = fact.kind === 'Committed' && isPlainCommit(fact) && fact.committedBefore === undefined
-  return isNew ? { index, leader: fact.server } : null
+  const isFirstCommit = fact.kind === 'Committed' && isPlainCommit(fact) && fact.committedBefore === undefined
+  return isFirstCommit ? { index, leader: fact.server } : null
 }
 
 /** Searches back from the event with index `lastEvent` for the leader's append of an entry. */
@@ -91,7 +105,7 @@ function findAppend(
   const end = countLeadingMatches(facts, ({ event }) => event <= lastEvent)
   for (let i = end - 1; i >= Math.max(0, end - MAX_LOOKBACK); i--) {
     const { fact } = facts[i] as FactRecord
-    // What the leader appended at this index in an earlier term may have been replaced.
+    // Stop at the start of the leader's term: what it appended at this index earlier may have been replaced.
     if (fact.kind === 'BecameLeader' && fact.server === leader) return null
     const isAppend = fact.kind === 'CommandAppended' || fact.kind === 'EntryAdded'
     if (isAppend && fact.index === index && (fact.server === leader || fact.term === term)) return fact

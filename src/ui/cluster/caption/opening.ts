@@ -1,3 +1,7 @@
+// The *opening* is the caption before anything has happened in a run: one sentence that introduces the
+// cluster. Like other captions, it is chosen as a `Claim`, an ID with values that tests can check, and
+// translated later.
+
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { OPENING_MESSAGES, type OpeningClaimId } from '#content/narration/opening.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
@@ -9,8 +13,9 @@ interface OpeningClaim extends Claim {
 }
 
 /**
- * Returns the caption before the first event. It has little more than two seconds to be read.
- * @param leader A scenario can start with a leader, which no event has made one.
+ * Chooses the opening. It must be short, because the first event replaces it after little more than two
+ * seconds.
+ * @param leader The leader, if the scenario starts with one.
  */
 export function chooseOpening(serverCount: number, leader?: ServerId): OpeningClaim {
   if (leader !== undefined) return openingClaim('leads', { server: leader })
@@ -18,7 +23,9 @@ export function chooseOpening(serverCount: number, leader?: ServerId): OpeningCl
   return openingClaim(serverCount === 5 ? 'fiveSurviveCrashes' : 'serversSurviveCrashes')
 }
 
-/** Translates an opening without `formatClaim`, which would bring every value's formatter into the main script. */
+/**
+ * Translates an opening. The general `formatClaim` would bring every value's formatter into the main script.
+ */
 export const formatOpening = ({ message, values }: OpeningClaim): string =>
   t(message, { ...values, ...(values.server && { server: formatNodeName(values.server) }) })
 

@@ -1,10 +1,11 @@
-// Election timeouts are random (§5.2). The captions say so twice in a run: when that first decides who starts an
-// election, and when it first ends a split vote.
+// Election timeouts are random (§5.2). The captions say so at most twice in a run: when chance first decides
+// who starts an election, and when it first ends a split vote. This file finds those two places among the
+// run's *facts*, the records of what happened.
 
 import { CAPTION_UPDATES, describeFirstTimeouts } from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
+import { type Fact, type FactOfKind, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { findKeyEventSubject, isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -13,8 +14,9 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 const MAX_EVENTS_BEFORE_FIRST_ELECTION = 1000
 
 /**
- * Returns the sentence that credits random timeouts with a candidacy or a victory, or `null` if it is not due.
- * @param records The like facts that share the headline, in order.
+ * Returns the sentence that credits random timeouts with a candidacy or a victory, or `null` if the caption
+ * is at neither of the two places.
+ * @param records The similar facts that share the caption's headline, in order.
  */
 export function explainByRandomTimeouts(
   records: readonly FactRecord[],
@@ -27,10 +29,9 @@ export function explainByRandomTimeouts(
       ? CAPTION_UPDATES.randomTimeoutsEndedSplit
       : null
   const servers = records.flatMap(({ fact }) =>
-    isCampaign(fact) && !fact.again && ('why' in fact ? fact.why === 'TimedOut' : !fact.forced)
-      ? fact.server
-      : [],
+    isCampaign(fact) && isFirstNaturalTimeout(fact) ? fact.server : [],
   )
+  // Chance has picked nobody if all the running servers timed out together.
   const isFirstRace =
     servers.length === records.length &&
     servers.length < frame.servers.filter(({ state }) => state === 'up').length &&
@@ -46,7 +47,16 @@ const doesChanceDecide = ({ settings, servers }: Frame): boolean =>
 
 const isCampaign = (fact: Fact) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted'
 
-/** Whether an intervention may have decided an election in place of chance. Setting up a scenario does not count. */
+/** Whether a campaign began because a timer ran out by itself, and is not the retry of a failed campaign. */
+function isFirstNaturalTimeout(fact: FactOfKind<'BecameCandidate' | 'PreVoteStarted'>): boolean {
+  if (fact.again) return false
+  return 'why' in fact ? fact.why === 'TimedOut' : !fact.forced
+}
+
+/**
+ * Whether an outside action, such as a fault or a forced timeout, may have decided an election in place of
+ * chance. Faults at time 0 only set the scenario up, and do not count.
+ */
 function isInterference(record: FactRecord): boolean {
   if (isForcedTimeout(record.fact) || record.fact.kind === 'TimerEdited') return true
   const topic = findKeyEventSubject([record])?.topic
@@ -54,8 +64,9 @@ function isInterference(record: FactRecord): boolean {
 }
 
 /**
- * Finds the first candidacy that chance decided. That is the run's first one, unless a server was forced to time out.
- * Then it is the one that follows the crash of that server as the leader. Any other intervention rules both out.
+ * Finds the first candidacy that chance decided. That is the run's first one, unless a server was forced to
+ * time out. In that case, it is the first one after that server crashes as the leader. Returns `undefined` if
+ * anything else interferes before then.
  */
 function findFirstRace(facts: readonly FactRecord[]): FactRecord | undefined {
   let forcedServer: number | null = null
@@ -72,15 +83,29 @@ function findFirstRace(facts: readonly FactRecord[]): FactRecord | undefined {
   return undefined
 }
 
-/** Finds the first victory of a server that was the first to time out after a split vote, without interference. */
+/**
+ * Finds the first victory of a server that was the first to time out after a split vote, with no interference
+ * in between.
+ */
 function findFirstWinAfterSplit(facts: readonly FactRecord[]): FactRecord | undefined {
-  let nextTerm: number | null = null
+  let termAfterSplit: number | null = null
   let firstCandidate: number | null = null
-  return facts.find((record) => {
+  for (const record of facts) {
     const { fact } = record
-    if (fact.kind === 'VoteSplit') [nextTerm, firstCandidate] = [fact.term + 1, null]
-    else if (nextTerm !== null && isInterference(record)) nextTerm = null
-    else if (fact.kind === 'BecameCandidate' && fact.term === nextTerm) firstCandidate ??= fact.server
-    return fact.kind === 'BecameLeader' && fact.term === nextTerm && fact.server === firstCandidate
-  })
+    if (fact.kind === 'VoteSplit') {
+      termAfterSplit = fact.term + 1
+      firstCandidate = null
+    } else if (termAfterSplit !== null && isInterference(record)) {
+      termAfterSplit = null
+    } else if (fact.kind === 'BecameCandidate' && fact.term === termAfterSplit) {
+      firstCandidate ??= fact.server
+    } else if (
+      fact.kind === 'BecameLeader' &&
+      fact.term === termAfterSplit &&
+      fact.server === firstCandidate
+    ) {
+      return record
+    }
+  }
+  return undefined
 }

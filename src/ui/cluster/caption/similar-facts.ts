@@ -1,3 +1,6 @@
+// Decides which *facts*, the records of what happened in a run, are alike enough to share one sentence of a
+// caption, as in "S2 and S3 vote for S1". Facts do so if they have the same kind and equal grouping keys.
+
 import { dequal } from 'dequal'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
@@ -11,8 +14,12 @@ export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
   return key !== null && dequal(key, getGroupingKey(b.fact))
 }
 
-/** Returns what facts of one kind must have in common to share a sentence, or `null` if this one stands alone. */
+/**
+ * Returns the values that facts of one kind must have in common to share a sentence. An empty key groups them
+ * all. `null` means that this fact needs its own sentence, usually because it is a special case.
+ */
 function getGroupingKey(fact: Fact): readonly unknown[] | null {
+  // A retry or a repeated vote that makes up for a dropped message.
   if ('afterDrop' in fact) return ['afterDrop', fact.kind === 'VoteGranted' ? fact.candidate : fact.server]
   switch (fact.kind) {
     case 'BecameCandidate':
@@ -20,12 +27,15 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
     case 'VoteSplit':
       return [fact.term]
     case 'VoteGranted':
+      // A vote that broke a rule, or that may be the server's second in this term, stands alone.
       return fact.broke?.length || fact.mayHaveVoted ? null : [fact.candidate, fact.term]
     case 'VoteRefused':
       return [fact.candidate, fact.term, fact.why.kind]
     case 'AppendRefused':
+      // `staleMatchIndex` is set if the follower has lost entries that the leader still counts.
       return fact.why.kind === 'StaleTerm' || fact.staleMatchIndex !== undefined ? null : [fact.leader]
     case 'EntriesErased':
+      // `theirs` is the term of the leader's conflicting entry, or `null` if the leader sent none.
       return fact.theirs === null ? null : [fact.leader]
     case 'EntriesAppended':
       return isCatchUp(fact) ? [fact.leader] : null
@@ -40,10 +50,16 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
   }
 }
 
-/** The user's commands share a sentence at each stage. Those of a steady workload would keep changing it. */
+/**
+ * The grouping key for facts about commands. Commands that the user sent by hand share a sentence as they are
+ * sent, appended, committed and answered. Those of the automatic workload do not, because they would keep
+ * changing the sentence.
+ */
 function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
   if (fact.kind === 'Committed') return fact.commands && isPlainCommit(fact) ? [fact.server] : null
-  if (!('command' in fact && fact.client === MANUAL_CLIENT_ID && isKeyValueCommand(fact.command))) return null
+  const isUserCommand =
+    'command' in fact && fact.client === MANUAL_CLIENT_ID && isKeyValueCommand(fact.command)
+  if (!isUserCommand) return null
   switch (fact.kind) {
     case 'ClientSent':
       return fact.attempt === 1 ? [fact.server] : null
@@ -60,7 +76,10 @@ function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
   }
 }
 
-/** Whether a leader's commit is real, as opposed to the result of a wrong count or an edit. */
+/**
+ * Whether a commit is an ordinary one: no server that was counted has lost the entry, and neither an unsafe
+ * edit nor differing logs put it in doubt.
+ */
 export const isPlainCommit = ({ lostBy, afterEdit, logsDiffer }: FactOfKind<'Committed'>): boolean =>
   lostBy === undefined && !afterEdit && !logsDiffer
 

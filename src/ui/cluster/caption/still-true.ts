@@ -1,4 +1,8 @@
-// A caption stays on screen while the run goes on. This file decides whether it may keep the present tense.
+// A caption stays on screen while the run goes on. This file decides whether it may keep the present tense:
+// "S1 is a candidate" must change to the past tense once S1 has won or lost.
+//
+// A caption summarizes a *fact*, the record of something that happened. Each case below checks one kind of
+// summary against the *frame*, the cluster's current state.
 
 import { dequal } from 'dequal'
 import {
@@ -15,7 +19,10 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
-/** Whether a fact's summary is true in `frame`. One that the frame cannot confirm lasts only until the next event. */
+/**
+ * Whether a fact's summary is true in `frame`. If the frame cannot confirm or refute it, the summary counts
+ * as true only until the next event.
+ */
 export function isSummaryStillTrue({ fact, event }: FactRecord, frame: Frame): boolean {
   const verdict = holdsInFrame(fact, frame)
   return verdict === 'unknown' ? event === frame.eventCount - 1 : verdict
@@ -24,10 +31,14 @@ export function isSummaryStillTrue({ fact, event }: FactRecord, frame: Frame): b
 /** Whether a summary is true, or `unknown` if the frame lacks the data to decide. */
 type Verdict = boolean | 'unknown'
 
-/** Checks a fact about clients, faults or the network. Any other holds only while its server is running. */
+/** The verdict of a check that can confirm a summary, but cannot refute it. */
+const trueOrUnknown = (isConfirmed: boolean): Verdict => (isConfirmed ? true : 'unknown')
+
+/**
+ * Checks a fact about clients, faults or the network. Any other fact holds only while its server is running,
+ * and is passed on to `holdsForServer`.
+ */
 function holdsInFrame(fact: Fact, frame: Frame): Verdict {
-  const ids = frame.servers.map(({ id }) => id)
-  const isConnected = () => ids.every((from) => ids.every((to) => canSendMessage(frame, from, to)))
   switch (fact.kind) {
     // Nothing that happens later changes these.
     case 'Committed':
@@ -55,17 +66,11 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
     case 'VoteSplit':
       return dequal(fact.tallies, countVotes(fact.term, frame))
     case 'Healed':
-      return isConnected()
-    case 'Partitioned': {
-      const sideOf = (id: ServerId) => fact.groups.findIndex((group) => group.includes(id))
-      if (fact.groups.filter((group) => group.length > 0).length < 2) return isConnected()
-      return (
-        frame.cuts.length > 0 &&
-        ids.every((a) => ids.every((b) => sideOf(a) === sideOf(b) || isCut(frame, a, b)))
-      )
-    }
+      return isFullyConnected(frame)
+    case 'Partitioned':
+      return isStillPartitioned(fact, frame)
     case 'Isolated':
-      return ids.every((id) => id === fact.server || isCut(frame, fact.server, id))
+      return frame.servers.every(({ id }) => id === fact.server || isCut(frame, fact.server, id))
     case 'LinkCut':
       return isCut(frame, fact.from, fact.to)
     case 'LinkRestored':
@@ -73,7 +78,8 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
     case 'LinkSetBothWays': {
       const { from, to, cut } = fact
       if (cut === 'none') return areConnected(frame, from, to)
-      return isCut(frame, from, to) && isCut(frame, to, from) === (cut === 'both')
+      if (!isCut(frame, from, to)) return false
+      return cut === 'both' ? isCut(frame, to, from) : !isCut(frame, to, from)
     }
     case 'LinksSet':
       return (
@@ -101,25 +107,43 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
         (id) => findServer(frame, id)?.state !== 'down',
       )
     case 'SiteDisconnected':
+      return frame.topology.disconnected.includes(fact.site)
     case 'SiteReconnected':
-      return frame.topology.disconnected.includes(fact.site) === (fact.kind === 'SiteDisconnected')
+      return !frame.topology.disconnected.includes(fact.site)
     case 'ClientPlaced':
       return dequal(frame.topology.clients[fact.client] ?? null, fact.place)
     case 'ServerCrashed':
       return findServer(frame, fact.server)?.state === 'down'
     case 'DiskStalled':
+      return findServer(frame, fact.server)?.stalledUntil !== null
     case 'DiskRecovered':
-      return (findServer(frame, fact.server)?.stalledUntil !== null) === (fact.kind === 'DiskStalled')
+      return findServer(frame, fact.server)?.stalledUntil === null
     case 'ServerPaused':
       return findServer(frame, fact.server)?.state === 'paused'
     default: {
       const server = 'server' in fact ? findServer(frame, fact.server) : undefined
-      return server === undefined ? 'unknown' : server.state === 'up' && holdsForServer(fact, server, frame)
+      if (server === undefined) return 'unknown'
+      return server.state === 'up' && holdsForServer(fact, server, frame)
     }
   }
 }
 
-/** Returns the votes of each member that has run in a term, as far as the servers are still in that term. */
+/** Whether every link between the sides of a partition is still cut. */
+function isStillPartitioned({ groups }: FactOfKind<'Partitioned'>, frame: Frame): boolean {
+  // A partition with only one side has healed the network.
+  if (groups.filter((group) => group.length > 0).length < 2) return isFullyConnected(frame)
+  const ids = frame.servers.map(({ id }) => id)
+  const sideOf = (id: ServerId) => groups.findIndex((group) => group.includes(id))
+  return (
+    frame.cuts.length > 0 &&
+    ids.every((from) => ids.every((to) => sideOf(from) === sideOf(to) || isCut(frame, from, to)))
+  )
+}
+
+const isFullyConnected = (frame: Frame): boolean =>
+  frame.servers.every((from) => frame.servers.every((to) => canSendMessage(frame, from.id, to.id)))
+
+/** Counts the votes for each candidate of a term. Servers that have moved on to a later term are left out. */
 function countVotes(term: number, { servers }: Frame) {
   const configuration = clusterConfiguration(servers)
   const inTerm = servers.filter(({ currentTerm }) => currentTerm === term)
@@ -136,6 +160,7 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
     case 'ServerResumed':
       return true
     case 'ServerRestarted':
+      // The log must still be empty if it was at the restart, and not empty if it was not.
       return role === 'follower' && (lastIndex === 0) === (fact.lastIndex === 0)
     case 'ServerAdded':
       return lastIndex === 0 && frame.servers.every((other) => !listMembers(other.members).includes(id))
@@ -182,8 +207,9 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
       )
     case 'EntriesAppended':
     case 'EntriesErased':
-      return server.leaderId === fact.leader || 'unknown'
+      return trueOrUnknown(server.leaderId === fact.leader)
     case 'ReadHeld':
+      // A read gets its index only once the leader has committed an entry in its term (§8).
       return (
         leaderState?.hasCommittedInTerm === false &&
         leaderState.reads.some(({ client, index }) => client === fact.client && index === null)
@@ -215,6 +241,10 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
   }
 }
 
+/**
+ * Whether the voter's reason for refusing still applies. In a reason, `mine` is the voter's value and
+ * `theirs` is the candidate's.
+ */
 function voteRefusalHolds(
   fact: FactOfKind<'VoteRefused' | 'PreVoteRefused'>,
   voter: ServerViewModel,
@@ -238,7 +268,9 @@ function voteRefusalHolds(
   }
 }
 
-/** Whether a leader still has an earlier term's entry on a majority without being able to commit it (§5.4.2). */
+/**
+ * Whether a leader still has an earlier term's entry on a majority without being able to commit it (§5.4.2).
+ */
 function isCommitStillHeld(
   { index, alreadyCommitted }: FactOfKind<'CommitHeld'>,
   leader: ServerViewModel,
@@ -250,11 +282,15 @@ function isCommitStillHeld(
   if (getCommitStateAtIndex(frame, index).isCommitted) return alreadyCommitted === true
   // Once a later leader has written entries, a log's length does not show whether it has this one.
   if (frame.servers.some(({ lastTerm }) => lastTerm > leader.currentTerm)) return 'unknown'
-  return (
-    hasQuorum(leader.members, (voter) => (findServer(frame, voter)?.lastIndex ?? 0) >= index) || 'unknown'
+  return trueOrUnknown(
+    hasQuorum(leader.members, (voter) => (findServer(frame, voter)?.lastIndex ?? 0) >= index),
   )
 }
 
+/**
+ * Whether the follower's reason for rejecting an AppendEntries still applies. In a reason, `mine` is the
+ * follower's term and `theirs` is the leader's.
+ */
 function appendRefusalHolds(
   fact: FactOfKind<'AppendRefused'>,
   follower: ServerViewModel,
@@ -265,16 +301,18 @@ function appendRefusalHolds(
   if (leader === undefined) return 'unknown'
   if (why.kind === 'StaleTerm') return leader.role !== 'leader' || leader.currentTerm === why.theirs
   if (leader.role !== 'leader' || leader.currentTerm !== follower.currentTerm) return false
+  // The follower has lost entries that the leader's matchIndex still covers.
   if (staleMatchIndex !== undefined) {
     const isCounted = leader.peers.some(
       ({ id, matchIndex }) => id === follower.id && matchIndex >= staleMatchIndex,
     )
-    return (isCounted && follower.lastIndex < staleMatchIndex) || 'unknown'
+    return trueOrUnknown(isCounted && follower.lastIndex < staleMatchIndex)
   }
   if (why.kind === 'LogTooShort') return follower.lastIndex < why.prevLogIndex
+  // `tail` has the terms of the last few entries, so it is indexed from its end.
   const hasConflictingEntry =
     why.index <= follower.lastIndex && follower.tail.at(why.index - follower.lastIndex - 1) === why.mine
-  return hasConflictingEntry || 'unknown'
+  return trueOrUnknown(hasConflictingEntry)
 }
 
 /** Returns a server's state in a frame, or `undefined` if it has not been added yet. */

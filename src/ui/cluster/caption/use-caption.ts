@@ -1,3 +1,7 @@
+// Keeps the caption below the cluster diagram up to date with playback, in one store per run. An update picks
+// the *subject*, the events that the caption is about, and then puts it into words. The code for the wording
+// is downloaded separately.
+
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
 import { memoizePerRun } from '#engine/client/run/run.ts'
@@ -11,12 +15,17 @@ import { useRun } from '../../hooks/run-context.ts'
 import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
 import type { CaptionText } from './caption-text.ts'
 
-/** What the caption below the cluster diagram describes, and its text. All are `null` before the first key event. */
+/**
+ * What the caption describes, and its text. The fields are `null` until something worth a caption happens.
+ */
 interface Caption {
+  /** The fact or event in the headline. A fact is a record of one thing that happened during an event. */
   readonly record: CaptionSubject['record'] | null
-  /** Stays the same while similar events share the caption. */
+  /**
+   * The index of the first of the events that share the caption. It stays the same as more of them happen.
+   */
   readonly firstEvent: number | null
-  /** Tells the captions of one event apart. */
+  /** An event that is shown one Raft rule at a time has a caption for each of these stages. */
   readonly stage?: Stage | undefined
   /** Also `null` until `loadCaptionSentences` has finished. */
   readonly text: CaptionText | null
@@ -29,8 +38,8 @@ const LOADING_CAPTION: Caption = { record: null, firstEvent: null, text: null, i
 let sentences: typeof import('./caption-text.ts') | undefined
 
 /**
- * Downloads the sentences that describe events, which are too many for the main script. The first caption calls it,
- * but a page can do so earlier. A failure is shown in a toast.
+ * Downloads the sentences that describe events, which are too many for the main script. Creating the first
+ * caption store calls this function, but a page can call it earlier. A failure is shown in a toast.
  */
 export async function loadCaptionSentences(): Promise<void> {
   sentences ??= await import('./caption-text.ts').catch(() => void notifyChunkLoadError())
@@ -45,7 +54,7 @@ export const getCaptionStore = memoizePerRun((run) => {
 
   const update = (): void => {
     const moment = run.player.getMoment()
-    // After an edit, the caption stands still with the picture until the new frame arrives.
+    // After an edit, keep the old caption, like the old picture, until the worker has sent the new state.
     if (moment === null || !run.isCurrentFrame(moment.frame)) return
     if (run.records.lacksFactsUpTo(moment.frame.eventCount)) {
       if (!caption.getState().isLoading) caption.setState(LOADING_CAPTION)
@@ -58,9 +67,10 @@ export const getCaptionStore = memoizePerRun((run) => {
       stepping,
     })
     const { record = null, firstEvent = null, stage } = subject ?? {}
-    const isScripted = [record ?? [], subject?.neighbors ?? []]
-      .flat()
-      .some((one) => 'fact' in one && isScriptedTimeout(getLessonStore(run).getState(), one))
+    const subjectRecords = [record ?? [], subject?.neighbors ?? []].flat()
+    const isScripted = subjectRecords.some(
+      (item) => 'fact' in item && isScriptedTimeout(getLessonStore(run).getState(), item),
+    )
     const source = { isTrace: run.isRecorded, hasProgram: run.hasProgram, isScripted }
     const text = subject && (sentences?.buildCaptionText(subject, moment, source) ?? null)
     const before = caption.getState()
@@ -69,7 +79,9 @@ export const getCaptionStore = memoizePerRun((run) => {
   }
   if (sentences === undefined) void loadCaptionSentences().then(update)
   onThrottledTick(run, update)
-  // A step or a seek gets its caption together with its frame.
-  getThrottledRunStores(run).live.subscribe(({ playing }) => playing || update())
+  // While paused, update without waiting for the next tick, so that the caption changes with the picture.
+  getThrottledRunStores(run).live.subscribe(({ playing }) => {
+    if (!playing) update()
+  })
   return caption
 })

@@ -5,16 +5,21 @@ import { getCauseListStore } from '#services/actions/causes.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { useCaption } from './use-caption.ts'
 
-/** Returns the open list and the caption's event and topic. A list that has no event yet is given those. */
+/**
+ * Returns the state behind the "Why?" button: the open `list` of causes, or `null`, and the event index and
+ * `topic` that the button would explain. A list can be opened without an event. This hook then gives it the
+ * caption's.
+ */
 export function useCauseList() {
   const store = getCauseListStore(useRun())
   const { list } = useStore(store)
   const { record, text } = useCaption()
-  const captioned = record?.event ?? null
+  const captionEvent = record?.event ?? null
+  // If the caption says that a server is cut off from its quorum, explain that instead of the event.
   const topic: CauseTopic = text?.isCutOff ? 'quorum' : 'event'
   useLayoutEffect(() => {
-    if (list?.event === null && captioned !== null)
-      store.setState({ list: { ...list, event: captioned, topic } })
-  }, [store, list, captioned, topic])
-  return { list, captioned, topic }
+    if (list?.event === null && captionEvent !== null)
+      store.setState({ list: { ...list, event: captionEvent, topic } })
+  }, [store, list, captionEvent, topic])
+  return { list, captionEvent, topic }
 }

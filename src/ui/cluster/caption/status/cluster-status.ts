@@ -1,4 +1,9 @@
-// When nothing new happens, the caption explains what is still unsettled, and what would settle it.
+// When nothing new happens in a run, the caption below the cluster diagram shows the cluster's status: each
+// *problem* that is still open, such as a missing majority or a log that differs, and what would fix it. If
+// there is none, it says who leads.
+//
+// The input is a *frame*, the cluster's state at one instant. A *claim* is a sentence, kept as an ID and
+// values.
 
 import { greatest, range } from 'd3-array'
 import {
@@ -25,7 +30,10 @@ import { listToleratedFaults } from './tolerated-faults.ts'
 export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
   /** The first is the headline. */
   readonly claims: readonly Claim[]
-  /** Set if one leader has a quorum, and nothing is unsettled. The rest of `claims` then invites the user to act. */
+  /**
+   * Set if one leader has a quorum and there is no problem. The sentences after the headline then invite the
+   * user to act.
+   */
   readonly isIdle?: true
 }
 
@@ -33,8 +41,8 @@ export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
 const DETAILS_PER_CAPTION = 2
 
 /**
- * Returns the captions that explain what is unsettled, most important first, or else one that says who leads. Returns
- * none while the leadership is in doubt, which is too uncertain a state to sum up.
+ * Returns the captions that explain the open problems, most important first, or else those that say who
+ * leads. Returns none while the leader is about to change, which is too uncertain a state to sum up.
  * @param options.hasProgram Whether the servers run the user's own program, about which nothing is predicted.
  */
 export function describeClusterStatus(frame: Frame, { hasProgram = false } = {}): Caption[] {
@@ -62,10 +70,8 @@ export function describeClusterStatus(frame: Frame, { hasProgram = false } = {})
 /** Returns the one caption that stays for as long as elections keep repeating, or `null` if they do not. */
 export function describeRepeatedElections(frame: Frame): Caption | null {
   const cause = frame.diagnosis?.standingCause
-  const problem =
-    cause && !frame.safety.hasHadUnsafeSetting && !frame.safety.hasUnsafeEdit
-      ? describeStandingCause(cause, frame)
-      : null
+  if (!cause || frame.safety.hasHadUnsafeSetting || frame.safety.hasUnsafeEdit) return null
+  const problem = describeStandingCause(cause, frame)
   return problem && (splitIntoCaptions(problem, frame)[0] ?? null)
 }
 
@@ -73,12 +79,15 @@ export function describeRepeatedElections(frame: Frame): Caption | null {
 export const doGuaranteesHold = ({ safety }: Frame): boolean =>
   !safety.hasHadUnsafeSetting && safety.brokenAssumption === null
 
-/** Whether a paused leader is about to be replaced, or a leader with a quorum to be deposed. */
+/**
+ * Whether some leader's future is uncertain: it is paused and the others can elect a new one, or it reaches a
+ * quorum but has not been found unchallenged. Leaders of earlier terms than `unchallenged` do not matter.
+ */
 function isLeadershipInDoubt(frame: Frame, unchallenged: ServerViewModel | undefined): boolean {
-  const isChallenged = (leader: ServerViewModel) =>
+  const isUncertain = (leader: ServerViewModel) =>
     leader.state === 'paused' ? canElectLeader(frame) : canServerReachQuorum(frame, leader)
   return listLeaders(frame.servers).some(
-    (leader) => isChallenged(leader) && leader.currentTerm > (unchallenged?.currentTerm ?? 0),
+    (leader) => isUncertain(leader) && leader.currentTerm > (unchallenged?.currentTerm ?? 0),
   )
 }
 
@@ -113,23 +122,32 @@ const findUnchallengedLeader = (frame: Frame): ServerViewModel | undefined =>
   runningLeaders(frame.servers).find(
     (leader) =>
       canServerReachQuorum(frame, leader) &&
-      frame.servers.every(
-        ({ id, currentTerm, lastTerm }) =>
-          (listMembers(leader.members).includes(id) && areConnected(frame, id, leader.id)
-            ? currentTerm
-            : lastTerm) <= leader.currentTerm,
-      ),
+      !frame.servers.some((server) => challengesLeader(server, leader, frame)),
   )
 
-/** The first caption has the main finding and the remedy. Further findings follow, with the remedy again if it fits. */
+/**
+ * Whether a server shows that a leader's term is over. A member that the leader reaches will depose it with
+ * any later term. Any other server counts only if it has an entry from a later term.
+ */
+function challengesLeader(server: ServerViewModel, leader: ServerViewModel, frame: Frame): boolean {
+  const isInContact =
+    listMembers(leader.members).includes(server.id) && areConnected(frame, server.id, leader.id)
+  return (isInContact ? server.currentTerm : server.lastTerm) > leader.currentTerm
+}
+
+/**
+ * Spreads a problem's sentences over as many captions as they need, each with the same headline. The first
+ * has the main finding and the remedy. Further findings follow, with the remedy again if there is space.
+ */
 function splitIntoCaptions(problem: Problem, frame: Frame): Caption[] {
   const { headline, findings = [], isCutOff = false, lesson } = problem
   const remedy = completeRemedy(problem.remedy, frame)
   const advice = remedy === null ? [] : [remedy]
-  const details = findings.toSpliced(1, 0, ...advice)
-  return range(0, Math.max(1, details.length), DETAILS_PER_CAPTION).map((first) => ({
-    claims: [...new Set([headline, ...details.slice(first), ...advice])].slice(0, 1 + DETAILS_PER_CAPTION),
-    isCutOff,
-    ...(lesson && { lesson }),
-  }))
+  const details = [...findings.slice(0, 1), ...advice, ...findings.slice(1)]
+  // A problem without details still gets one caption, for its headline.
+  const captionStarts = range(0, Math.max(1, details.length), DETAILS_PER_CAPTION)
+  return captionStarts.map((start) => {
+    const distinctClaims = [...new Set([headline, ...details.slice(start), ...advice])]
+    return { claims: distinctClaims.slice(0, 1 + DETAILS_PER_CAPTION), isCutOff, ...(lesson && { lesson }) }
+  })
 }

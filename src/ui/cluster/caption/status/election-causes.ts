@@ -1,4 +1,6 @@
-// Puts the worker's diagnosis of the elections into words.
+// Words the captions that say why elections happen. The simulation has already diagnosed them: an *obstacle*
+// is what kept heartbeats or votes from arriving before a timer ran out, such as a cut link, and a *standing
+// cause* is an obstacle that makes elections repeat. A *claim* is one sentence, kept as an ID and values.
 
 import { greatest } from 'd3-array'
 import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-obstacles.ts'
@@ -7,8 +9,9 @@ import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Problem } from './problem.ts'
-import { areTiesChance, chooseTimeouts } from './timing.ts'
+import { areSplitVotesMereChance, chooseTimeouts } from './timing.ts'
 
+/** The sentence for each obstacle, by the kind of message that was missed. */
 const OBSTACLE_CLAIMS: Record<
   ElectionObstacle['missed'],
   Partial<Record<ElectionObstacle['kind'], StateClaimId>>
@@ -38,15 +41,22 @@ const OBSTACLE_CLAIMS: Record<
   },
 }
 
+/** Loss rates are stored in parts per million. */
 const PPM_PER_PERCENT = 10_000
 
-/** Says what led to one election, or returns `null` for a split vote, which has had its own caption. */
+/**
+ * Says what led to one election. Returns `null` for an obstacle that has no sentence, such as a split vote,
+ * which has had its own caption.
+ */
 export function describeObstacle({ kind, missed, server, to }: ElectionObstacle): Claim | null {
   const id = OBSTACLE_CLAIMS[missed][kind]
   return id === undefined ? null : stateClaim(id, { server: kind === 'RecipientPaused' ? to : server })
 }
 
-/** Names repeated elections, their cause and what would end them. `null` if the cause was a passing one. */
+/**
+ * Says that elections keep repeating, why, and what would end them. Returns `null` if the cause has passed or
+ * is temporary.
+ */
 export function describeStandingCause(cause: StandingCause, frame: Frame): Problem | null {
   const { server, from, to, link } = cause
   const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency, loss } = frame.settings
@@ -54,7 +64,8 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Probl
     ...describeRepetition(finding, suggestTimeouts(frame)),
     lesson: 'timeout-too-short',
   })
-  // No other remedy can end the elections while timers run out between two heartbeats.
+  // If timers can run out between two heartbeats, report that whatever the diagnosis: no other remedy would
+  // work.
   const kind = heartbeatInterval >= timeout ? 'RareHeartbeats' : cause.kind
   switch (kind) {
     case 'Cut':
@@ -94,7 +105,7 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Probl
   }
 }
 
-/** Says that the network loses messages, or else that its worst link does. Empty if none does. */
+/** Says that the network loses messages, or else that its worst link does. Empty if there is no loss. */
 export function describeLoss({ settings, links }: Frame): Claim[] {
   if (settings.loss > 0) return [stateClaim('networkLoses', { percent: settings.loss / PPM_PER_PERCENT })]
   const worst = greatest(links, (link) => link.settings.loss)
@@ -109,30 +120,34 @@ const describeRepetition = (finding: Claim, remedy: Claim | null): Problem => ({
   remedy,
 })
 
+/**
+ * Explains elections that repeat because messages from `from` do not reach `to`. Two servers that cannot hear
+ * each other and keep winning get their own headline. Returns `null` if `to` hears everyone again.
+ */
 function describeCutLink({ from, to, winners }: StandingCause, { cuts }: Frame): Problem | null {
-  const unheard = cuts.flatMap(([sender, recipient]) => (recipient === to ? sender : []))
-  if (unheard.length === 0) return null
+  const unheardServers = cuts.flatMap(([sender, recipient]) => (recipient === to ? sender : []))
+  if (unheardServers.length === 0) return null
   const pair = { servers: [from, to].sort((a, b) => a - b) }
-  const isOnlyLink = cuts.flat().every((id) => pair.servers.includes(id))
+  const isOnlyCutLink = cuts.flat().every((id) => pair.servers.includes(id))
   const isCutBothWays = cuts.some(([sender, recipient]) => sender === to && recipient === from)
-  const takeTurns = new Set(winners).size === 2 && winners.every((id) => pair.servers.includes(id))
-  const remedy = isOnlyLink ? stateClaim('restoreLinkToSettle', pair) : stateClaim('healToSettle')
+  const doBothKeepWinning = new Set(winners).size === 2 && winners.every((id) => pair.servers.includes(id))
+  const remedy = isOnlyCutLink ? stateClaim('restoreLinkToSettle', pair) : stateClaim('healToSettle')
   const problem =
-    isCutBothWays && takeTurns
+    isCutBothWays && doBothKeepWinning
       ? {
           headline: stateClaim('deposeEachOther', pair),
           findings: [stateClaim('neitherHears', pair)],
           remedy,
         }
       : describeRepetition(
-          stateClaim('cannotHear', { server: to, servers: unheard, count: unheard.length }),
+          stateClaim('cannotHear', { server: to, servers: unheardServers, count: unheardServers.length }),
           remedy,
         )
   return { ...problem, lesson: 'partial-connectivity' }
 }
 
 function describeSplitVotes(frame: Frame): Problem {
-  const remedy = areTiesChance(frame) ? stateClaim('tieWillBreak') : suggestTimeouts(frame)
+  const remedy = areSplitVotesMereChance(frame) ? stateClaim('tieWillBreak') : suggestTimeouts(frame)
   return { ...describeRepetition(stateClaim('votesKeepSplitting'), remedy), lesson: 'two-ask-at-once' }
 }
 

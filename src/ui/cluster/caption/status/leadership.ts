@@ -1,4 +1,6 @@
-// Who leads, and why nobody can.
+// The sentences of the status caption that say who leads or, if no leader can commit, why not and what would
+// restore a majority. They describe a *frame*, the cluster's state at one instant. Each is a *claim*, a
+// sentence kept as an ID and values. A *remark* is a general statement that asserts nothing about this run.
 
 import { listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
@@ -36,7 +38,7 @@ export function describeLeadership(frame: Frame): Claim {
   return stateClaim(listOneWayLinks(frame).length === 0 ? 'leadsWithoutMajority' : 'leadsOneWay', values)
 }
 
-/** Explains a cluster in which no leader can commit. That holds up every command. */
+/** Explains a cluster in which no leader can commit, so that every unanswered command has to wait. */
 export function describeLackOfLeader(cluster: Cluster): Problem {
   const { frame, members, reference } = cluster
   const logs = describeLogs(members, cluster, Math.min(frame.committed, reference.lastIndex))
@@ -44,7 +46,7 @@ export function describeLackOfLeader(cluster: Cluster): Problem {
     headline: describeLeadership(frame),
     findings: [...explainLackOfMajority(frame), ...describeFutileElections(cluster), ...logs.findings],
     commands: listCommands(listUnansweredCommands(frame.clients)),
-    remedy: suggestWayToMajority(frame),
+    remedy: suggestRestoringMajority(frame),
     isCutOff: listOneWayLinks(frame).length > 0 || listLeadersWithoutQuorum(frame).length > 0,
   }
 }
@@ -52,16 +54,19 @@ export function describeLackOfLeader(cluster: Cluster): Problem {
 const listLeadersWithoutQuorum = (frame: Frame) =>
   runningLeaders(frame.servers).filter((leader) => !canServerReachQuorum(frame, leader))
 
+/** Says that too few servers are running, or else names the one-way links and the message loss. */
 function explainLackOfMajority(frame: Frame): Claim[] {
-  const running = findRunningVoterShortage(frame)
-  if (running === null)
+  const shortage = findRunningVoterShortage(frame)
+  if (shortage === null)
     return [...listOneWayLinks(frame).flatMap(describeOneWayLinks), ...describeLoss(frame)]
-  const { count, size: total, needed } = running
-  const members = { ...running, serverCount: frame.servers.length }
+  const { count, size: total, needed } = shortage
+  const members = { ...shortage, serverCount: frame.servers.length }
   return [stateClaim('tooFewUp', { members, count, total, needed })]
 }
 
-/** Returns a sentence for each direction in which a server has one-way links. */
+/**
+ * Returns a sentence for the peers that a server reaches but does not hear, and one for the reverse, if any.
+ */
 export const describeOneWayLinks = ({ server, ...peers }: OneWayLinks): Claim[] =>
   (['onlyReaches', 'onlyHears'] as const)
     .filter((direction) => peers[direction].length > 0)
@@ -69,14 +74,16 @@ export const describeOneWayLinks = ({ server, ...peers }: OneWayLinks): Claim[] 
       stateClaim(direction, { server, peers: peers[direction], count: peers[direction].length }),
     )
 
-function suggestWayToMajority(frame: Frame): Claim | null {
+/** Suggests what would let a leader commit again. If there is no fault to repair, states the general rule. */
+function suggestRestoringMajority(frame: Frame): Claim | null {
   const shortage = findRunningVoterShortage(frame)
   if (shortage !== null) return suggestRestarting(shortage.needed - shortage.count, frame)
+  // If healing every cut link would not give anyone a quorum, message loss must be the cause.
   if (listServersWithQuorum({ ...frame, cuts: [] }).length === 0) return stateClaim('stopLossToSettle')
   if (frame.cuts.length > 0 && listServersWithQuorum(frame).length === 0) return suggestHealing(frame)
   const stranded = listLeadersWithoutQuorum(frame)
   if (frame.cuts.length > 0 && stranded.length > 0) return stateClaim('healToRejoin', nameServers(stranded))
-  // A bug may do without a majority.
+  // The remarks below may be false after a deliberate bug, which can let a leader do without a majority.
   if (frame.safety.hasHadUnsafeSetting) return null
   return runningLeaders(frame.servers).length > 0
     ? remark('A leader needs a majority to commit a command.')
@@ -94,15 +101,18 @@ export function suggestHealing({ servers }: Frame): Claim {
   return down.length === 0 ? stateClaim('healForMajority') : stateClaim('healAndRestart', nameServers(down))
 }
 
-/** Names the voters that hear from no leader and cannot elect one, once one of them has tried. */
+/**
+ * Names the voters that keep timing out because they hear from no leader and cannot elect one. Empty until
+ * one of them has started an election.
+ */
 export function describeFutileElections({ frame }: Cluster): Claim[] {
   // With CheckQuorum or PreVote, the followers of a working leader refuse every candidate.
   const { checkQuorum, preVote } = frame.settings
-  const isLeaderKept =
+  const areCandidatesRefused =
     (checkQuorum || preVote) &&
     runningLeaders(frame.servers).some((leader) => canServerReachQuorum(frame, leader))
   const stranded = listVotersWithoutLeader(frame).filter(
-    (server) => isLeaderKept || !canServerReachQuorum(frame, server),
+    (server) => areCandidatesRefused || !canServerReachQuorum(frame, server),
   )
   return stranded.every(({ role }) => role === 'follower')
     ? []

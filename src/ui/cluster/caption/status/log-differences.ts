@@ -1,15 +1,30 @@
+// The sentences of the status caption that say how logs differ, such as "S3 lacks x←1". Logs are compared
+// with that of the *reference* server: the leader, or else the server with the most up-to-date log. Each
+// sentence is a *claim*, kept as an ID and values until it is shown.
+
 import { compareLogRecency } from '#analysis/queries/cluster.ts'
 import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
+import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Cluster, listCommands, nameEntrySet, nameServers } from './problem.ts'
 import { type EntrySet, listExtraEntries, listMissingEntries } from './unsettled.ts'
 
-/** Says how logs differ from the first `length` entries of the reference, which include all the committed ones. */
+interface LogDifferences {
+  readonly findings: Claim[]
+  /** The commands in the uncommitted entries that the findings name. */
+  readonly commands: ClientCommand[]
+}
+
+/**
+ * Says which entries `servers` have beyond the reference's first `length` entries, and which of those first
+ * entries they lack. `length` must cover all the committed entries.
+ */
 export function describeLogs(
   servers: readonly ServerViewModel[],
   { frame, reference, isSound }: Cluster,
   length: number,
-) {
+): LogDifferences {
+  // If Raft's invariants may be broken, equal terms do not imply equal entries, so say only who differs.
   if (!isSound) {
     const differing = servers.filter((server) => compareLogRecency(server, reference) !== 0)
     const values = { ...nameServers(differing), server: reference.id }
@@ -26,6 +41,9 @@ export function describeLogs(
   }
 }
 
+/**
+ * Here and below, `set.entries` is empty if the commands cannot be named. The sentence then says "entries".
+ */
 const describeUncommitted = (set: EntrySet, frame: Frame): Claim =>
   stateClaim(
     set.entries.length === 0 ? 'uncommittedEntries' : 'uncommittedCommands',

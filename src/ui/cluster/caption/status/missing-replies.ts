@@ -1,3 +1,6 @@
+// Adds the user's unanswered commands to the status caption, which lists the cluster's open *problems*, such
+// as a missing majority, each with sentences of detail (*findings*) and a remedy.
+
 import { groups, least } from 'd3-array'
 import { dequal } from 'dequal'
 import { listUnansweredCommands } from '#analysis/queries/clients.ts'
@@ -7,33 +10,42 @@ import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { findOfferedRetry } from '#services/actions/suggestions.ts'
 import { type Cluster, listCommands, nameCommands, type Problem } from './problem.ts'
-import { type CommandFate, getCommandFate } from './unsettled.ts'
+import { type CommandOutcome, getCommandOutcome } from './unsettled.ts'
 
-/** A missing reply is told with the shortest problem that holds up its command, or else by itself. */
+/**
+ * Returns `problems` with the missing replies added. A command that some problems block is mentioned in the
+ * one with the fewest findings. The other commands become new problems, one for each outcome, such as "lost".
+ */
 export function addMissingReplies(
   problems: readonly Problem[],
   { frame, reference, isSound }: Cluster,
 ): Problem[] {
   const unanswered = listUnansweredCommands(frame.clients)
-  const findProblem = (command: ClientCommand) =>
+  const findBlockingProblem = (command: ClientCommand) =>
     least(
       problems.filter(({ commands = [] }) => commands.some((other) => dequal(other, command))),
       ({ findings = [] }) => findings.length,
     )
-  const extended = problems.map((problem) =>
+  const extendedProblems = problems.map((problem) =>
     addWaitingClient(
       problem,
-      listCommands(unanswered).filter((command) => findProblem(command) === problem),
+      listCommands(unanswered).filter((command) => findBlockingProblem(command) === problem),
       frame,
     ),
   )
-  const byFate = groups(
-    unanswered.filter(({ command }) => findProblem(command) === undefined),
-    (operation) => (isSound || !operation.once ? getCommandFate(operation, reference, frame) : 'unknown'),
+  const byOutcome = groups(
+    unanswered.filter(({ command }) => findBlockingProblem(command) === undefined),
+    // If Raft's invariants may be broken, the logs do not show what became of a command that is sent only
+    // once.
+    (operation) => (isSound || !operation.once ? getCommandOutcome(operation, reference, frame) : 'unknown'),
   )
-  return [...extended, ...byFate.map(([fate, operations]) => describeFate(fate, listCommands(operations)))]
+  return [
+    ...extendedProblems,
+    ...byOutcome.map(([outcome, operations]) => describeOutcome(outcome, listCommands(operations))),
+  ]
 }
 
+/** Adds the finding that the client has no reply for `commands`, unless there are none. */
 function addWaitingClient(problem: Problem, commands: readonly ClientCommand[], frame: Frame): Problem {
   if (commands.length === 0) return problem
   const isRetryOffered = findOfferedRetry(frame) !== null
@@ -41,7 +53,8 @@ function addWaitingClient(problem: Problem, commands: readonly ClientCommand[], 
   return { ...problem, findings: [...(problem.findings ?? []), finding] }
 }
 
-const FATE_CLAIMS: Readonly<Record<CommandFate, { headline: StateClaimId; remedy: StateClaimId }>> = {
+/** The IDs of the two sentences about an unanswered command, by what became of it. */
+const OUTCOME_CLAIMS: Readonly<Record<CommandOutcome, { headline: StateClaimId; remedy: StateClaimId }>> = {
   committed: { headline: 'committedWithoutReply', remedy: 'retryWouldDuplicate' },
   lost: { headline: 'lostWithoutReply', remedy: 'mustRetryLostCommand' },
   undelivered: { headline: 'undelivered', remedy: 'mustRetry' },
@@ -49,8 +62,8 @@ const FATE_CLAIMS: Readonly<Record<CommandFate, { headline: StateClaimId; remedy
   unknown: { headline: 'noReply', remedy: 'mayWaitOrRetry' },
 }
 
-function describeFate(fate: CommandFate, commands: readonly ClientCommand[]): Problem {
-  const { headline, remedy } = FATE_CLAIMS[fate]
+function describeOutcome(outcome: CommandOutcome, commands: readonly ClientCommand[]): Problem {
+  const { headline, remedy } = OUTCOME_CLAIMS[outcome]
   const values = nameCommands(commands)
   return { headline: stateClaim(headline, values), remedy: stateClaim(remedy, values) }
 }

@@ -1,3 +1,7 @@
+// The types and helpers that the parts of the status caption share. That caption appears when nothing new
+// happens in a run, and explains the cluster's open problems. Its sentences are *claims*: an ID, and the
+// values for placeholders such as `{servers}`.
+
 import { dequal } from 'dequal'
 import type { LoggedCommand } from '#content/narration/command-list.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
@@ -6,15 +10,20 @@ import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { EntrySet } from './unsettled.ts'
 
-/** Something unsettled, its consequences, and what would settle it. */
+/** Something that is wrong with the cluster, its consequences, and what would fix it. */
 export interface Problem {
   readonly headline: Claim
-  /** Whether it is about a leader or a candidate that lacks a quorum. */
+  /**
+   * Whether a leader or a candidate lacks a quorum. The "Why?" button then explains that instead of an event.
+   */
   readonly isCutOff?: boolean
+  /** The sentences that give causes and consequences, most important first. */
   readonly findings?: readonly Claim[]
-  /** The commands that it holds up. */
+  /** The client commands that the problem keeps from completing. */
   readonly commands?: readonly ClientCommand[]
+  /** Advice, or what will happen next. `null` if there is nothing reliable to say. */
   readonly remedy: Claim | null
+  /** A lesson about this kind of problem, for the caption to link to. */
   readonly lesson?: CaptionLessonId
 }
 
@@ -24,9 +33,13 @@ export type CaptionLessonId =
 
 /** The members of a cluster, and the one against whose log the others are compared. */
 export interface Cluster {
+  /** The state of the whole simulation at the instant being described. */
   readonly frame: Frame
   readonly members: readonly ServerViewModel[]
-  /** The leader that has a quorum, or else the server with the most up-to-date log. It has all the committed entries. */
+  /**
+   * The leader that has a quorum, or else the server with the most up-to-date log. It has all the committed
+   * entries.
+   */
   readonly reference: ServerViewModel
   /** False if a bug, an edit, a lost disk or the user's own program may have broken Raft's invariants. */
   readonly isSound: boolean
@@ -45,17 +58,21 @@ export const nameCommands = (commands: readonly (ClientCommand | LoggedCommand)[
   count: commands.length,
 })
 
-/** Returns the values of `servers`, and those of `nameCommands` for the entries. */
+/**
+ * Returns the placeholder values for a sentence about some servers' entries: `servers`, and those of
+ * `nameCommands`. A command is marked ambiguous if a different entry on any server has an equal command.
+ */
 export function nameEntrySet({ servers, entries }: EntrySet, frame: Frame) {
-  const others = frame.servers
+  const otherEntries = frame.servers
     .flatMap((server) => server.entries)
     .filter((other) => !entries.some(({ index, term }) => index === other.index && term === other.term))
   const commands = entries.map((entry) => ({
     ...entry,
-    isAmbiguous: others.some(({ command }) => dequal(command, entry.command)),
+    isAmbiguous: otherEntries.some(({ command }) => dequal(command, entry.command)),
   }))
   return { servers, ...nameCommands(commands) }
 }
 
+/** Lists the commands of log entries or of client operations. */
 export const listCommands = (holders: readonly { readonly command: ClientCommand }[]): ClientCommand[] =>
   holders.map(({ command }) => command)

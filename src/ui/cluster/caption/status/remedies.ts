@@ -1,4 +1,6 @@
-// A problem's remedy removes one fault, but the run may have others that would keep it from working.
+// Makes sure that the advice in a status caption works. A problem's *remedy*, such as "Heal the network",
+// removes one fault, but the run may have others. In that case, the remedy is replaced by a sentence that
+// lists every *repair* that is needed. Sentences are *claims*, which are identified by their IDs.
 
 import { clusterConfiguration, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { type Claim, type ClaimId, stateClaim } from '#content/narration/facts/claim.ts'
@@ -36,25 +38,29 @@ const NEED_LASTING_LEADER: readonly ClaimId[] = [
   'tieWillBreak',
 ]
 
-/** A loss of this many parts per million hardly ever takes enough heartbeats in a row to start an election. */
+/** A loss rate of up to 5% hardly ever drops enough heartbeats in a row to start an election. */
 const HARMLESS_LOSS_PPM = 50_000
 
 /**
- * Returns `remedy` if no other fault stands in its way. Otherwise returns advice that lists the repairs for all of them,
- * most urgent first, or `null` if one of them cannot be made.
+ * Returns `remedy` if no other fault would keep it from working. Otherwise, returns advice that lists the
+ * repairs for all the faults, most urgent first, or `null` if one of those repairs cannot be made.
  */
 export function completeRemedy(remedy: Claim | null, frame: Frame): Claim | null {
+  // A sentence without an ID is a general remark, and promises nothing.
   if (remedy === null || remedy.id === null) return remedy
   const disruptions = listRepairsForDisruptions(frame)
-  const needed = [...listRepairsForReach(frame), ...disruptions]
+  const needed = [...listRepairsForConnectivity(frame), ...disruptions]
   if (NEED_LASTING_LEADER.includes(remedy.id)) {
-    // Loss can strike at any time. A leader that the other faults have not disturbed lately is likely to last.
+    // Message loss can depose a leader at any time. The other faults count only if a fault has caused a
+    // recent election, because a leader that they have not disturbed lately is likely to last.
     const isLeaderAtRisk = frame.diagnosis?.obstacle
       ? disruptions.length > 0
       : disruptions.includes('stopLoss')
     if (!isLeaderAtRisk) return remedy
+    // A remedy with a `state` asks to bring back stopped servers, which the new advice must still ask for.
     const { state } = remedy.values
-    return suggestRepairs(state ? [state === 'down' ? 'restart' : 'resume', ...needed] : needed, frame)
+    if (!state) return suggestRepairs(needed, frame)
+    return suggestRepairs([state === 'down' ? 'restart' : 'resume', ...needed], frame)
   }
   const asked = REPAIRS_BY_ADVICE[remedy.id]
   if (asked === undefined) return remedy
@@ -62,8 +68,8 @@ export function completeRemedy(remedy: Claim | null, frame: Frame): Claim | null
   return isEnough ? remedy : suggestRepairs([...asked, ...needed], frame)
 }
 
-/** Lists what it takes for a majority to run, and for every running server to hear it. */
-function listRepairsForReach(frame: Frame): RepairKind[] {
+/** Lists the repairs that it takes for a majority to be running and for no link to be cut. */
+function listRepairsForConnectivity(frame: Frame): RepairKind[] {
   const kinds: RepairKind[] = frame.cuts.length > 0 ? ['heal'] : []
   if (findRunningVoterShortage(frame) === null) return kinds
   if (listMembersIn('down', frame).length > 0) kinds.push('restart')
@@ -75,7 +81,8 @@ function listRepairsForReach(frame: Frame): RepairKind[] {
 function listRepairsForDisruptions(frame: Frame): RepairKind[] {
   const { settings, links } = frame
   const kinds: RepairKind[] = []
-  if ([frame, ...links].some((link) => link.settings.loss > HARMLESS_LOSS_PPM)) kinds.push('stopLoss')
+  const lossRates = [settings.loss, ...links.map((link) => link.settings.loss)]
+  if (lossRates.some((loss) => loss > HARMLESS_LOSS_PPM)) kinds.push('stopLoss')
   const areCandidatesIgnored = settings.preVote || settings.checkQuorum
   if (!areCandidatesIgnored && (hasRemovedCandidate(frame) || isRemovalPending(frame)))
     kinds.push('usePreVote')
@@ -84,16 +91,26 @@ function listRepairsForDisruptions(frame: Frame): RepairKind[] {
   return kinds
 }
 
-/** "Restart a server" misleads if a server that is down does not count, and resetting one clock if several are wrong. */
+/**
+ * Whether the usual advice is too vague, so that it must name the servers to repair. "Restart a server"
+ * misleads if restarting some server would not count toward the majority. Advice to reset one clock falls
+ * short if several are wrong.
+ */
 function mustNameServers(asked: readonly RepairKind[], frame: Frame): boolean {
   if (asked.includes('resetClocks')) return listWrongClocks(frame).length > 1
   const { voters, next } = clusterConfiguration(frame.servers)
-  const counts = ({ id }: ServerViewModel) => next === null && voters.includes(id)
+  // During joint consensus (`next` is set), it matters which server is restarted.
+  const countsTowardMajority = ({ id }: ServerViewModel) => next === null && voters.includes(id)
   return (
-    asked.includes('restart') && frame.servers.some((server) => server.state === 'down' && !counts(server))
+    asked.includes('restart') &&
+    frame.servers.some((server) => server.state === 'down' && !countsTowardMajority(server))
   )
 }
 
+/**
+ * Lists the given repairs in one sentence. Returns `null` if none applies, or if the timeouts cannot be
+ * raised enough.
+ */
 function suggestRepairs(kinds: readonly RepairKind[], frame: Frame): Claim | null {
   const timeouts = chooseTimeouts(frame)
   if (timeouts === null && kinds.includes('raiseTimeouts')) return null
@@ -120,7 +137,9 @@ function hasRemovedCandidate({ servers }: Frame): boolean {
   )
 }
 
-/** Whether a client is still asking to remove a running server, which will happen once the cluster can commit. */
+/**
+ * Whether a client is still asking to remove a running server, which will happen once the cluster can commit.
+ */
 const isRemovalPending = ({ clients, servers }: Frame): boolean =>
   clients
     .flatMap(({ open }) => open)

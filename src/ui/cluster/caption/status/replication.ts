@@ -1,4 +1,8 @@
-// What stays unsettled although a leader has a quorum.
+// Finds the problems that remain although a leader has a quorum, for the caption that shows the cluster's
+// status: entries that are not yet copied or committed, and servers that are cut off, down or paused.
+//
+// Each problem has a headline, details (*findings*) and a remedy, all as *claims*: sentences kept as an ID
+// and values. Predictions are made only if the cluster `isSound`, so that Raft's invariants are sure to hold.
 
 import {
   areConnected,
@@ -27,7 +31,7 @@ export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
   const connected = members.filter(({ id }) => areConnected(frame, leader.id, id))
   const cutOff = members.filter((server) => server.state === 'up' && !connected.includes(server))
   return [
-    // Under load, some entry is always on its way.
+    // Under a steady workload, some entry is always being replicated, so describe the workload instead.
     ...(frame.settings.clientRate > 0
       ? [describeWorkload(cluster)]
       : listReplicationProblems(connected, cluster)),
@@ -42,12 +46,12 @@ const describeWorkload = ({ reference, isSound }: Cluster): Problem => ({
   remedy: isSound ? remark('Each write is appended, copied to a majority, and only then committed.') : null,
 })
 
-/** Lists what is unsettled among the leader and the followers that it reaches. */
+/** Lists the problems among the leader and the followers that it reaches. */
 function listReplicationProblems(connected: readonly ServerViewModel[], cluster: Cluster): Problem[] {
   const { frame, reference: leader, isSound } = cluster
-  const isReplicating =
-    listMissingEntries(connected, leader).length > 0 ||
-    (leader.lastTerm === leader.currentTerm && leader.commitIndex < leader.lastIndex)
+  const hasUncommittedOwnEntry =
+    leader.lastTerm === leader.currentTerm && leader.commitIndex < leader.lastIndex
+  const isReplicating = listMissingEntries(connected, leader).length > 0 || hasUncommittedOwnEntry
   if (isSound && !isReplicating)
     return [
       ...listExtraEntries(connected, leader).map((strays) => describeStrayEntries(strays, cluster)),
@@ -55,13 +59,17 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
     ]
   const headline = describeLeadership(frame)
   const { findings, commands } = describeLogs(connected, cluster, frame.committed)
-  // Who has which entry changes too fast to be read.
+  // During normal replication, the findings would change too fast to be read, so say only that the leader is
+  // still copying.
   const remedy = connected.length > 1 ? stateClaim('stillCopying', { leader: leader.id }) : null
   if (isSound) return [{ headline, commands, remedy }]
   return findings.length === 0 ? [] : [{ headline, findings, remedy: null }]
 }
 
-/** A follower deletes an entry only when it conflicts with one of the leader's (§5.3), and this leader has none there. */
+/**
+ * Explains *stray* entries, which followers have beyond the end of the leader's log. They stay because a
+ * follower deletes an entry only when it conflicts with one of the leader's (§5.3).
+ */
 function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cluster): Problem {
   const values = { ...nameEntrySet(strays, frame), leader: id }
   return {
@@ -72,8 +80,13 @@ function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cl
   }
 }
 
-/** A leader commits an entry from an earlier term only along with one of its own (§5.4.2). */
+/**
+ * Explains entries from an earlier term at the end of the leader's log, which it can commit only along with
+ * an entry of its own (§5.4.2). Empty if the leader knows its whole log to be committed.
+ */
 function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Problem[] {
+  // `frame.committed` is the highest commitIndex that any server has had. Entries up to there are committed,
+  // even if this leader does not know it.
   const uncommitted = listEntriesToName(leader, frame.committed, leader.lastIndex)
   const entries = uncommitted ?? listEntriesToName(leader, leader.commitIndex, leader.lastIndex)
   if (entries === null) return []
@@ -92,6 +105,7 @@ function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Pr
   return [{ headline, findings, commands: listCommands(entries), remedy }]
 }
 
+/** Describes the running members that cannot exchange messages with the leader, as one problem or none. */
 function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Cluster): Problem[] {
   const { frame, reference: leader } = cluster
   if (servers.length === 0) return []
@@ -117,7 +131,10 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
   ]
 }
 
-/** A server that is not running is a problem only if its log differs from the leader's, or if it is a stale leader. */
+/**
+ * Describes the members that are down, or those that are paused. Such a server is a problem only if its log
+ * differs from the leader's, or if it still considers itself the leader.
+ */
 function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Problem[] {
   const { members, reference: leader, isSound } = cluster
   const hasOtherLog = (server: ServerViewModel) => compareLogRecency(server, leader) !== 0
@@ -135,6 +152,7 @@ function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Pro
   ]
 }
 
+/** Suggests restarting or resuming servers. If their link to the leader is cut, that alone would not help. */
 function suggestBringingBack(
   servers: readonly ServerViewModel[],
   state: 'down' | 'paused',

@@ -1,4 +1,5 @@
-// Whether the election timeouts suit the network and the disks (§5.6), and which timeouts would. All times are in µs.
+// Judges whether the election timeouts suit the network and the disks (§5.6), and finds timeouts that would.
+// Captions use this to give advice when elections keep repeating. All times are in µs.
 
 import { millis } from '#core/base/ids.ts'
 import { MAX_ELECTION_TIMEOUT } from '#core/scenario/settings/table.ts'
@@ -6,31 +7,39 @@ import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import { toLatencyRange } from '#core/simulation/model/topology.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
-/** Election timeouts should be well above the time that heartbeats and replies take: this many times. */
+/** How many times longer than a round trip or a heartbeat interval an election timeout should be. */
 const TIMEOUT_MARGIN = 3
-const SUGGESTED_TIMEOUT_STEP = millis(50)
+/** Suggested timeouts are rounded up to a multiple of this. */
+const TIMEOUT_ROUNDING = millis(50)
 
-/** Whether a timer can run out before a heartbeat or a vote arrives, or the timers are too alike to break a tie. */
+/**
+ * Whether a timer can run out before a heartbeat or a vote arrives, or the timeouts vary too little to break
+ * a tie.
+ */
 export function areTimeoutsTooTight(frame: Frame): boolean {
   const { electionTimeoutMin, electionTimeoutMax, heartbeatInterval } = frame.settings
   const delay = getLongestDelay(frame)
-  return (
-    electionTimeoutMin <= delay + Math.max(delay, heartbeatInterval) ||
-    electionTimeoutMax - electionTimeoutMin < delay
-  )
+  // A vote takes two delays. The next heartbeat takes one interval and one delay.
+  const longestWait = delay + Math.max(delay, heartbeatInterval)
+  const spread = electionTimeoutMax - electionTimeoutMin
+  return electionTimeoutMin <= longestWait || spread < delay
 }
 
 /** Whether the range of timeouts is so wide that a series of split votes is mere chance (§5.2). */
-export const areTiesChance = (frame: Frame): boolean =>
+export const areSplitVotesMereChance = (frame: Frame): boolean =>
   frame.settings.electionTimeoutMax - frame.settings.electionTimeoutMin >=
   TIMEOUT_MARGIN * getRoundTrip(frame)
 
-/** Returns a range that leaves room for a heartbeat interval and for a round trip, or `null` if none can be set. */
+/**
+ * Suggests a range of election timeouts that is well above both a heartbeat interval and a round trip, and
+ * that starts no lower than the current range ends. Returns `null` if the settings do not allow timeouts that
+ * long.
+ */
 export function chooseTimeouts(frame: Frame): { timeout: number; longestTimeout: number } | null {
   const { settings } = frame
   const needed = TIMEOUT_MARGIN * Math.max(getRoundTrip(frame), settings.heartbeatInterval)
-  const steps = Math.ceil(Math.max(needed, settings.electionTimeoutMax) / SUGGESTED_TIMEOUT_STEP)
-  const timeout = steps * SUGGESTED_TIMEOUT_STEP
+  const unrounded = Math.max(needed, settings.electionTimeoutMax)
+  const timeout = Math.ceil(unrounded / TIMEOUT_ROUNDING) * TIMEOUT_ROUNDING
   const longestTimeout = 2 * timeout
   return longestTimeout > MAX_ELECTION_TIMEOUT ? null : { timeout, longestTimeout }
 }

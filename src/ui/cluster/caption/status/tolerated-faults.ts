@@ -1,4 +1,7 @@
-// A fault that no longer disturbs the leader is still worth a sentence: coping with it is what Raft is for.
+// Describes the faults that a working cluster copes with, such as message loss or a slow disk, for the
+// caption that is shown when nothing new happens. They are worth a sentence because coping with them is what
+// Raft is for. Each function returns its sentences as *claims*, an ID with values, or none if the fault is
+// absent.
 
 import { greatest, sort } from 'd3-array'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
@@ -7,12 +10,15 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'
 import type { Cluster } from './problem.ts'
 
-/** A delay of the network or of all disks is worth mentioning from this length on, in µs. */
+/** The shortest delay of the network, or of all disks, that is worth mentioning, in µs. */
 const NOTABLE_DELAY = 3 * DEFAULT_SETTINGS.latencyMax
 /** The rate of an accurate clock, in thousandths. */
 export const NORMAL_CLOCK_RATE = 1000
 
-/** Lists the lasting faults of a cluster whose leader reaches every running member. Each has one or two sentences. */
+/**
+ * Lists the lasting faults of a cluster whose leader reaches every running member, in one or two sentences
+ * each.
+ */
 export function listToleratedFaults(cluster: Cluster): Claim[][] {
   const { frame } = cluster
   return [
@@ -25,18 +31,23 @@ export function listToleratedFaults(cluster: Cluster): Claim[][] {
   ].filter((claims) => claims.length > 0)
 }
 
+/**
+ * Describes a cut between running followers: the one link that is cut both ways, or else whom one server
+ * cannot hear.
+ */
 function describeCutLinks({ frame, members }: Cluster): Claim[] {
   const running = members.filter(({ state }) => state === 'up').map(({ id }) => id)
   const cuts = frame.cuts.filter((link) => link.every((id) => running.includes(id)))
-  const server = cuts[0]?.[1]
-  if (server === undefined) return []
-  const servers = cuts.flatMap(([sender, recipient]) => (recipient === server ? sender : []))
+  const [firstCut] = cuts
+  if (firstCut === undefined) return []
+  const [, server] = firstCut
+  const unheardServers = cuts.flatMap(([sender, recipient]) => (recipient === server ? sender : []))
   const ends = sort(new Set(cuts.flat()))
   const isOneLink = ends.length === 2 && cuts.length === 2
   return [
     isOneLink
       ? stateClaim('linkStaysCut', { servers: ends })
-      : stateClaim('cannotHear', { server, servers, count: servers.length }),
+      : stateClaim('cannotHear', { server, servers: unheardServers, count: unheardServers.length }),
     remark('Followers talk to each other only in elections.'),
   ]
 }
@@ -58,6 +69,10 @@ function describeClock({ members }: Cluster): Claim[] {
   ]
 }
 
+/**
+ * Names the slowest disk if it is slower than the cluster's setting. Otherwise, says so if all disks are
+ * slow.
+ */
 function describeDisk({ frame, members }: Cluster): Claim[] {
   const slowest = greatest(members, ({ diskLatency }) => diskLatency ?? 0)
   const delay = slowest?.diskLatency ?? 0

@@ -1,4 +1,6 @@
-// What is still open in a frame: where the logs differ, who is about to time out, and what became of commands without a reply.
+// Queries for the caption that explains a cluster's open problems: where the logs differ, who is about to
+// time out, and what became of commands without a reply. They read a *frame*, the cluster's state at one
+// instant, which has only part of each log: a window of entries, and the terms of the last few (`tail`).
 
 import { groups } from 'd3-array'
 import { dequal } from 'dequal'
@@ -14,14 +16,17 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 /** Entries that some servers have, or lack. */
 export interface EntrySet {
   readonly servers: readonly ServerId[]
-  /** Empty if the entries are too many to name, hold no command, or lie outside the frame's window. */
+  /**
+   * The entries whose commands a sentence can name. Empty if they are too many, hold no command, or lie
+   * outside the frame's window.
+   */
   readonly entries: readonly (EntryId & { readonly command: KeyValueCommand })[]
 }
 
 /** The most entries that are named by their commands. */
 const MAX_NAMED_ENTRIES = 4
 
-/** Lists what `servers` have beyond the first `length` entries of `reference`, which may be fewer than it has. */
+/** Lists the entries of `servers` that are not among the first `length` entries of `reference`. */
 export const listExtraEntries = (
   servers: readonly ServerViewModel[],
   reference: ServerViewModel,
@@ -31,7 +36,7 @@ export const listExtraEntries = (
     listEntriesToName(server, Math.min(length, countMatchingEntries(server, reference)), server.lastIndex),
   )
 
-/** Lists what `servers` lack of the first `length` entries of `reference`. */
+/** Lists which of the first `length` entries of `reference` each of `servers` lacks. */
 export const listMissingEntries = (
   servers: readonly ServerViewModel[],
   reference: ServerViewModel,
@@ -41,18 +46,24 @@ export const listMissingEntries = (
     listEntriesToName(reference, countMatchingEntries(server, reference), length),
   )
 
-/** Groups the servers that have equal results, and leaves out those with none. */
+/**
+ * Groups the servers for which `findEntries` gives equal results, and leaves out those for which it gives
+ * `null`.
+ */
 function collectEntries(
   servers: readonly ServerViewModel[],
   findEntries: (server: ServerViewModel) => EntrySet['entries'] | null,
 ): EntrySet[] {
-  return groups(servers, (server) => JSON.stringify(findEntries(server))).flatMap(([, alike]) => {
-    const entries = findEntries(alike[0] as ServerViewModel)
-    return entries === null ? [] : { servers: alike.map(({ id }) => id), entries }
+  return groups(servers, (server) => JSON.stringify(findEntries(server))).flatMap(([, similarServers]) => {
+    const entries = findEntries(similarServers[0] as ServerViewModel)
+    return entries === null ? [] : { servers: similarServers.map(({ id }) => id), entries }
   })
 }
 
-/** Returns `EntrySet.entries` for a server's entries after index `after` through `last`, or `null` if there are none. */
+/**
+ * Lists the commands in a server's log after index `after`, up to and including index `last`. Returns `null`
+ * if that range is empty, and an empty list if it has entries that cannot be named (see `EntrySet`).
+ */
 export function listEntriesToName(
   { entries }: ServerViewModel,
   after: number,
@@ -63,24 +74,28 @@ export function listEntriesToName(
   const commands = known.flatMap(({ index, term, command }) =>
     isKeyValueCommand(command) ? { index, term, command } : [],
   )
-  return known.length === last - after && commands.length <= MAX_NAMED_ENTRIES ? commands : []
+  const isWholeRangeKnown = known.length === last - after
+  return isWholeRangeKnown && commands.length <= MAX_NAMED_ENTRIES ? commands : []
 }
 
 /**
- * Returns the length of the common prefix of two logs. By Log Matching (§5.3), it ends at the last index where their
- * terms agree. A frame has only the last few terms, so this is an upper bound if the logs part before those.
+ * Returns the length of the common prefix of two logs. By Log Matching (§5.3), it ends at the last index
+ * where their terms agree. A frame has only the last few terms, so this is an upper bound if the logs diverge
+ * before those.
  */
 function countMatchingEntries(a: ServerViewModel, b: ServerViewModel): number {
   for (let index = Math.min(a.lastIndex, b.lastIndex); ; index--) {
-    const [own, other] = [findTermAt(a, index), findTermAt(b, index)]
-    if (own === other || own === undefined || other === undefined) return index
+    const termInA = findTermAt(a, index)
+    const termInB = findTermAt(b, index)
+    if (termInA === termInB || termInA === undefined || termInB === undefined) return index
   }
 }
 
+/** Returns the term of an entry, or `undefined` if it is not among the log's last few. */
 const findTermAt = ({ tail, lastIndex }: ServerViewModel, index: number): number | undefined =>
   tail[tail.length - 1 - (lastIndex - index)]
 
-/** Lists the running voters that no leader's heartbeats reach, and whose election timers will therefore run out. */
+/** Lists the running voters that no leader's heartbeats reach, and whose timers will therefore run out. */
 export const listVotersWithoutLeader = (frame: Frame): ServerViewModel[] =>
   frame.servers.filter(
     ({ id, state, members }) =>
@@ -89,22 +104,31 @@ export const listVotersWithoutLeader = (frame: Frame): ServerViewModel[] =>
       !runningLeaders(frame.servers).some((leader) => canSendMessage(frame, leader.id, id)),
   )
 
-/** Whether such a voter will time out within one election timeout. A slow clock can put that off. */
+/**
+ * Whether a voter without a leader will time out within one election timeout. A slow clock can take longer.
+ */
 export const isElectionDue = (frame: Frame): boolean =>
   listVotersWithoutLeader(frame).some(
     ({ electionDue }) => electionDue <= frame.at + frame.settings.electionTimeoutMax,
   )
 
 /** What the simulator knows about a command that has no reply. */
-export type CommandFate = 'committed' | 'lost' | 'undelivered' | 'retrying' | 'unknown'
+export type CommandOutcome = 'committed' | 'lost' | 'undelivered' | 'retrying' | 'unknown'
 
-/** Returns the fate of a command, over all the attempts at it. `reference` must have all the committed entries. */
-export function getCommandFate(
+/**
+ * Returns what became of an unanswered command, over all the attempts to send it.
+ * @param reference A server that has all the committed entries.
+ */
+export function getCommandOutcome(
   { command, once, state }: ClientOperation,
   reference: ServerViewModel,
   { committed, clients }: Frame,
-): CommandFate {
-  if (once ? state === 'backing off' : state !== 'given up') return 'retrying'
+): CommandOutcome {
+  // A command that is sent only `once` is not resent for lack of a reply, but may still be waiting to retry.
+  const willRetry = once ? state === 'backing off' : state !== 'given up'
+  if (willRetry) return 'retrying'
+
+  // The log entries that leaders appended for the unanswered attempts.
   const appended = listUserOperations(clients).flatMap(({ entry, lostIn, ...attempt }) =>
     entry && attempt.result === null && dequal(attempt.command, command)
       ? { ...entry, isLost: lostIn !== undefined }
@@ -112,7 +136,8 @@ export function getCommandFate(
   )
   if (appended.some(({ index, term }) => index <= committed && findTermAt(reference, index) === term))
     return 'committed'
-  // The simulator follows the entries of only those commands that are sent once.
+  // The simulator tracks entries only for commands that are sent once. An entry that is not lost may yet be
+  // committed.
   if (!once || appended.some(({ isLost }) => !isLost)) return 'unknown'
   return appended.length === 0 ? 'undelivered' : 'lost'
 }
