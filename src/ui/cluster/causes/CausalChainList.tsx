@@ -1,3 +1,6 @@
+// Shows a *causal chain*: the events that led to a safety violation, each of which is a *link* that the user
+// can jump to. The "Why?" list, which explains any event, reuses the hook and the list item.
+
 import { useEffect, useRef, useState } from 'react'
 import type { CaptionedEvent } from '#content/counterexample/captions.ts'
 import { emphasizeLeadingName } from '#content/narration/sentence.ts'
@@ -14,59 +17,59 @@ import './causal-chain.css'
 type CausalChain = readonly CaptionedEvent[]
 
 interface Props {
+  /** The index of the event at which the violation was detected. */
   readonly event: number
   /** The number of events that have run at the current playback position. */
   readonly eventCount: number
 }
 
 /**
- * Lists the chain of events that caused event number `event`. Clicking one seeks to it. Renders nothing while
- * loading.
+ * Lists the events that led to a violation, oldest first. It starts with only the milestones, and has a
+ * button that shows the rest. Renders nothing while loading.
  */
 export function CausalChainList({ event, eventCount }: Props) {
-  const links = useCausalChain(event, 'violation')
+  const allLinks = useCausalChain(event, 'violation') ?? []
   const [showAll, setShowAll] = useState(false)
-  const all = links ?? []
-  const steps = all.filter(({ isMilestone }) => isMilestone)
-  const shown = showAll ? all : steps
-  if (shown.length === 0) return null
+  const milestones = allLinks.filter(({ isMilestone }) => isMilestone)
+  const listedLinks = showAll ? allLinks : milestones
+  if (listedLinks.length === 0) return null
+  const currentLink = listedLinks[currentLinkIndex(listedLinks, eventCount)]
   return (
     <>
       <h4 className="safety-chain-heading">
         {t('How it happened')}
-        <ChainNavigation links={shown} eventCount={eventCount} />
+        <ChainNavigation links={listedLinks} eventCount={eventCount} />
       </h4>
       <ol className="causal-chain" aria-label={t('How it happened')}>
-        {shown.map((link) => (
-          <CausalChainItem
-            key={link.event}
-            link={link}
-            isAtPlayhead={link.event === shown[currentLinkIndex(shown, eventCount)]?.event}
-          />
+        {listedLinks.map((link) => (
+          <CausalChainItem key={link.event} link={link} isAtPlayhead={link.event === currentLink?.event} />
         ))}
       </ol>
-      {all.length > steps.length && (
+      {allLinks.length > milestones.length && (
         <Button small onClick={() => setShowAll(!showAll)}>
-          {showAll ? t('Show only the main steps') : t('Show all {count} steps', { count: all.length })}
+          {showAll ? t('Show only the main steps') : t('Show all {count} steps', { count: allLinks.length })}
         </Button>
       )}
     </>
   )
 }
 
-/** Asks the worker for the causes of an event, or of the violation or missing quorum there. `null` until it answers. */
-export function useCausalChain(event: number, of: CauseTopic): CausalChain | null {
+/**
+ * Asks the simulation worker for the causes of the event with index `event`, or of the violation or missing
+ * quorum at that event, as `topic` says. Returns `null` until the worker answers.
+ */
+export function useCausalChain(event: number, topic: CauseTopic): CausalChain | null {
   const run = useRun()
   const [links, setLinks] = useState<CausalChain | null>(null)
   useEffect(() => {
     let isCurrent = true
-    void requestCauses(run, event, of).then((found) => {
-      if (isCurrent) setLinks(found ?? [])
+    void requestCauses(run, event, topic).then((causes) => {
+      if (isCurrent) setLinks(causes ?? [])
     })
     return () => {
       isCurrent = false
     }
-  }, [event, of, run])
+  }, [event, topic, run])
   return links
 }
 
@@ -74,10 +77,12 @@ export function useCausalChain(event: number, of: CauseTopic): CausalChain | nul
 const currentLinkIndex = (links: CausalChain, eventCount: number): number =>
   links.findLastIndex(({ event }) => event < eventCount)
 
+/** The buttons that move playback to the previous and the next link. */
 function ChainNavigation({ links, eventCount }: { links: CausalChain; eventCount: number }) {
   const run = useRun()
   const index = currentLinkIndex(links, eventCount)
   const isExactlyAtLink = links[index]?.event === eventCount - 1
+  // If playback is between two links, "Earlier" returns to the one just passed.
   const earlier = links[isExactlyAtLink ? index - 1 : index]
   const later = links[index + 1]
   const seekHandler = (link: CausalChain[number] | undefined) => () => {
@@ -95,6 +100,7 @@ function ChainNavigation({ links, eventCount }: { links: CausalChain; eventCount
   )
 }
 
+/** The badges for a root cause: an outside action such as a crash, a setting, or the state at the start. */
 const ORIGIN_LABELS = { intervention: t('Intervention'), setting: t('Setting'), start: t('Initial state') }
 
 /** One event in a chain of causes. Clicking it seeks to just after that event. */
