@@ -1,3 +1,7 @@
+// In some lesson steps, the user plays a server and decides what to do with one message, such as whether to
+// grant a vote. The *board* shows that message, the relevant logs and the possible answers. Once the answer
+// is revealed, it shows the *verdict*: the comparison by which Raft decides.
+
 import { Mail } from 'lucide-react'
 import { type CSSProperties, useRef } from 'react'
 import type { DecisionAnswer } from '#analysis/decisions/answers.ts'
@@ -25,26 +29,23 @@ interface Props {
   readonly minFontSize: number | undefined
 }
 
-/** In present mode, the text grows until the board measures this many ems, or has grown by the factor. */
+/** In present mode, the font grows until the board measures this many ems in one direction. */
 const SLIDE_EM = { width: 26, height: 16 } as const
+/** The largest font in present mode, as a multiple of the smallest. */
 const MAX_ENLARGEMENT = 1.4
-/** A board of this shape has its answer beside the logs instead of below them, unless they are too long. */
+/** A board whose width is more than this many times its height has the answers beside the logs, not below. */
 const MIN_WIDE_ASPECT = 2
+/** Logs with more entries than this need the full width, whatever the board's shape. */
 const MAX_COLUMNS_BESIDE_ANSWER = 6
 
-/** Shows a message and the logs that bear on it, lets the user answer in the receiver's place, and shows the result. */
+/** Shows the current step's decision, in a font size and layout that suit the available space. */
 export function DecisionBoard(props: Props) {
   const decision = useDecision()
   const box = useRef<HTMLElement>(null)
   const { width, height } = useElementSize(box, {})
   const { minFontSize } = props
-  const fontSize =
-    minFontSize &&
-    clamp(
-      Math.min(width / SLIDE_EM.width, height / SLIDE_EM.height),
-      minFontSize,
-      MAX_ENLARGEMENT * minFontSize,
-    )
+  const fittingFontSize = Math.min(width / SLIDE_EM.width, height / SLIDE_EM.height)
+  const fontSize = minFontSize && clamp(fittingFontSize, minFontSize, MAX_ENLARGEMENT * minFontSize)
   const isWide =
     width > MIN_WIDE_ASPECT * height &&
     decision !== null &&
@@ -68,12 +69,14 @@ export function DecisionBoard(props: Props) {
 
 function Contents({ decision, hasAudience, minFontSize }: Props & { readonly decision: Decision }) {
   const run = useRun()
+  // A step for beginners leaves out terms and the names from Figure 2.
   const isPlain = useLessonState(getOmittedDetails).includes('names')
   const chosen = useLessonState((state) => state.chosenAnswers[0])
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)
   const isPrediction = useLessonState(isPredictionStep)
   const board = buildBoard(decision, { chosen, isRevealed, isPlain, hasAudience })
   const { formatAnswer, entryPicker } = getAnswerForm(decision, isPlain)
+  // Some answers are given by selecting an entry in the user's own log, which makes those entries buttons.
   const getEntryButton = (entry: StaticEntry, row: number) => {
     if (entryPicker === null || isRevealed || row !== board.ownRow) return null
     const answer = entryPicker.getAnswer(entry)
@@ -84,9 +87,12 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
       onClick: () => chooseAnswer(run, chosen === answer ? entryPicker.deselectedAnswer : answer),
     }
   }
-  // A prediction is not graded, so it needs no confirmation.
+  // A prediction is not graded, so selecting an answer submits it at once, unless a class should see it
+  // first.
   const select = (answer: DecisionAnswer) =>
     isPrediction && !hasAudience ? submitAnswer(run, [answer]) : chooseAnswer(run, answer)
+  // An audience gets no hint that entries can be selected, so those answers get buttons too.
+  const options = listOptions(decision, chosen, hasAudience && entryPicker !== null)
   return (
     <>
       <Heading {...board} />
@@ -105,7 +111,7 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
         ) : (
           <>
             {entryPicker !== null && !hasAudience && <p>{entryPicker.hint}</p>}
-            {listOptions(decision, chosen, hasAudience && entryPicker !== null).map((answer, position) => (
+            {options.map((answer, position) => (
               <button
                 key={position}
                 type="button"
@@ -143,31 +149,39 @@ const Heading = ({ title, fields }: Board) => (
   </div>
 )
 
-/** The smallest font's share of the width. The terms beside the names can decide the answer, and without entries they do. */
-const FONT_SIZE_PER_WIDTH = { withEntries: 1 / 40, alone: 1 / 26 } as const
-const MAX_LOGS_ENLARGEMENT = { withEntries: MAX_ENLARGEMENT, alone: 2.2 } as const
+/**
+ * The logs' smallest font size, as a share of their width. It is larger if the logs are all empty, because
+ * the terms beside the servers' names then decide the answer alone.
+ */
+const FONT_SIZE_PER_WIDTH = { withEntries: 1 / 40, empty: 1 / 26 } as const
+/** In present mode, the logs' largest font as a multiple of the smallest. */
+const MAX_LOGS_ENLARGEMENT = { withEntries: MAX_ENLARGEMENT, empty: 2.2 } as const
 const FONT_SIZE_PX = { min: 12, max: 24 } as const
 /** A small screen fits five rows only with cells as small as WCAG 2.2 allows a target to be. */
 const MIN_TOUCH_CELL_PX = 24
 
-/** The logs, as large as fits in the room that the rest of the board leaves them. */
+/** The logs, as large as fits in the space that the rest of the board leaves them. */
 function Logs(props: Parameters<typeof StaticLogs>[0]) {
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(box, {})
   const isSmallScreen = useIsSmallScreen()
-  const { logs, minFontSize: min } = props
-  const contents = logs.some(({ entries }) => entries.length > 0) ? 'withEntries' : 'alone'
-  const minFontSize =
-    min === undefined
-      ? clamp(Math.round(FONT_SIZE_PER_WIDTH[contents] * width), FONT_SIZE_PX.min, FONT_SIZE_PX.max)
-      : fitStaticFontSize(logs, { width, height }, { min, max: MAX_LOGS_ENLARGEMENT[contents] * min })
+  const { logs, minFontSize: slideFontSize } = props
+  const isOnSlide = slideFontSize !== undefined
+  const contents = logs.some(({ entries }) => entries.length > 0) ? 'withEntries' : 'empty'
+  const minFontSize = isOnSlide
+    ? fitStaticFontSize(
+        logs,
+        { width, height },
+        { min: slideFontSize, max: MAX_LOGS_ENLARGEMENT[contents] * slideFontSize },
+      )
+    : clamp(Math.round(FONT_SIZE_PER_WIDTH[contents] * width), FONT_SIZE_PX.min, FONT_SIZE_PX.max)
   return (
     <div className="decision-logs" ref={box} style={{ '--rows': logs.length } as CSSProperties}>
       <StaticLogs
         {...props}
         minFontSize={minFontSize}
         maxHeight={height || undefined}
-        minCellSize={isSmallScreen && min === undefined ? MIN_TOUCH_CELL_PX : undefined}
+        minCellSize={isSmallScreen && !isOnSlide ? MIN_TOUCH_CELL_PX : undefined}
       />
     </div>
   )

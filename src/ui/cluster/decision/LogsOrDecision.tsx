@@ -9,7 +9,10 @@ interface Props {
   readonly hasAudience?: boolean
 }
 
-/** Shows the run's logs or, while the user is a server in a lesson, the board of that decision in their place. */
+/**
+ * Shows the servers' logs. In a lesson step where the user plays a server and decides what to do with a
+ * message, it shows that message and the possible answers instead.
+ */
 export function LogsOrDecision({ minFontSize, hasAudience = false }: Props) {
   return useShowsDecisionBoard() ? (
     <DecisionBoard minFontSize={minFontSize} hasAudience={hasAudience} />

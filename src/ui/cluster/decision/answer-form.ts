@@ -1,3 +1,7 @@
+// In a *decision*, a lesson has the user play a server and handle one message. This file says how the user
+// answers each kind: how the buttons are labeled, and whether selecting a log entry is also an answer. An
+// answer is a number. For a commit decision, it is the new commitIndex.
+
 import { APPEND_ANSWERS, acceptAndErase, type DecisionAnswer } from '#analysis/decisions/answers.ts'
 import type { Decision } from '#analysis/decisions/decision.ts'
 import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
@@ -7,11 +11,11 @@ import type { StaticEntry } from '../logs/static-scene.ts'
 /** How the user answers one kind of decision. */
 export interface AnswerForm {
   readonly formatAnswer: (answer: DecisionAnswer) => string
-  /** It is `null` if the buttons are the only way to answer. */
+  /** `null` if the buttons are the only way to answer. */
   readonly entryPicker: EntryPicker | null
 }
 
-/** Answering by selecting an entry of one's own log. */
+/** Lets the user answer by selecting an entry of their own log. */
 interface EntryPicker {
   readonly hint: string
   /** Returns the answer that selecting an entry gives, or `null` if it cannot be selected. */
@@ -20,7 +24,10 @@ interface EntryPicker {
   readonly deselectedAnswer: DecisionAnswer
 }
 
-/** @param isPlain Whether the step is for beginners, and leaves out the paper's names. */
+/**
+ * Returns the form for answering a decision.
+ * @param isPlain Whether the lesson step is for beginners, and leaves out the paper's names.
+ */
 export function getAnswerForm(decision: Decision, isPlain: boolean): AnswerForm {
   const { kind, server } = decision
   if (kind === 'commit') return getCommitForm(server.commitIndex)
@@ -40,12 +47,16 @@ const getCommitForm = (commitIndex: number): AnswerForm => ({
   },
 })
 
-/** Only entries after prevLogIndex can be erased. Without any, the question is just the consistency check. */
-const offersErasing = ({ message, server }: Decision, isPlain: boolean): boolean =>
-  message.kind === 'AppendEntries' &&
-  server.log.length > Math.max(server.log.base, message.prevLogIndex) &&
-  // Erasing for a request without entries is a classic bug, but it would only distract a beginner.
-  !(isPlain && message.entries.length === 0)
+/**
+ * Whether the user may choose to erase entries. That takes entries after both prevLogIndex and the snapshot.
+ * Without any, the question is just the consistency check.
+ */
+function offersErasing({ message, server: { log } }: Decision, isPlain: boolean): boolean {
+  if (message.kind !== 'AppendEntries') return false
+  // Erasing on a heartbeat is a classic bug, but offering it would only distract a beginner.
+  if (isPlain && message.entries.length === 0) return false
+  return log.length > Math.max(log.base, message.prevLogIndex)
+}
 
 const ERASING_FORM: AnswerForm = {
   formatAnswer: (answer) => formatDecisionAnswer('append', answer),

@@ -1,3 +1,14 @@
+// In a *decision*, a lesson has the user play a server and handle one message. This file builds the data for
+// its picture, the *board*. From top to bottom, the board's rows of log entries are:
+//
+// 1. The request's entries, or the candidate's log. A reply has no row.
+// 2. The user's own log, with a preview of the selected answer.
+// 3. If the user is a leader deciding what to commit, what each follower has confirmed.
+// 4. Once the answer is revealed, the user's log afterward, if it has changed.
+//
+// In a `Decision`, `server` is the receiver before it handles the message, and `after` is the receiver
+// afterward.
+
 import { range } from 'd3-array'
 import {
   APPEND_ANSWERS,
@@ -26,11 +37,11 @@ export interface Board {
   readonly logs: readonly StaticLog[]
   /** The position of the user's log in `logs`. */
   readonly ownRow: number
-  /** The first log index that bears on the decision. It is the same before and after the answer. */
+  /** The first log index that matters to the decision. It is the same before and after the answer. */
   readonly firstIndex: number
-  /** Says what the rows do not. */
+  /** A sentence below the logs, or an empty string. */
   readonly note: string
-  /** `null` until the answer is revealed. */
+  /** The comparison that settles the decision. `null` until the answer is revealed. */
   readonly verdict: Verdict | null
 }
 
@@ -41,14 +52,18 @@ export interface BoardState {
   readonly isRevealed: boolean
   /** Whether to leave out terms and the names of Figure 2, for a lesson that has not introduced them. */
   readonly isPlain: boolean
-  /** Whether a class watches. The server that decides is then called by its part, not "you". */
+  /** Whether a class is watching. The server that decides is then labeled with its role, not "you". */
   readonly hasAudience?: boolean
 }
 
-/** With more entries than this in a log, a phone has no room for their commands. */
+/** With more entries than this in a log, a phone has no space for their commands. */
 const MAX_LABELED_ENTRIES = 5
+/** The term of an entry that is drawn as a question mark. */
+const UNKNOWN_TERM = 0
+/** The commitIndex to pass for a log that should show no entry as committed. */
+const NOTHING_COMMITTED = 0
 
-/** Selects what bears on a decision. Until the answer is revealed, the result holds nothing of it. */
+/** Builds the board for a decision. Until the answer is revealed, nothing on the board gives it away. */
 export function buildBoard(decision: Decision, state: BoardState): Board {
   const { kind, message } = decision
   const { isPlain, isRevealed } = state
@@ -82,7 +97,10 @@ function findFirstIndex({ kind, server, message }: Decision): number {
   return server.log.length
 }
 
-/** Highlights the entry on which the verdict rests. A plain board keeps only the row's first note. */
+/**
+ * Highlights the entry that the verdict compares, unless its place is empty. A board for beginners
+ * (`isPlain`) keeps only the row's first note.
+ */
 function annotateLog(log: StaticLog, decisiveIndex: number | null | undefined, isPlain: boolean): StaticLog {
   const { entries, notes = [] } = log
   const mark = (entry: StaticEntry): StaticEntry =>
@@ -97,13 +115,16 @@ const buildResultingLog = ({ server, after }: Decision): StaticLog => ({
   notes: [t('afterward')],
 })
 
-/** Leaves out logs that do not bear on the decision, and commands that do not bear on it or do not fit. */
+/**
+ * Leaves out the logs if they do not matter to the decision, and their commands if those do not matter or
+ * fit.
+ */
 function omitNeedlessDetail({ kind, server, message }: Decision, logs: StaticLog[]): StaticLog[] {
   const needsLogs = kind !== 'reply' || (message.kind === 'AppendEntriesReply' && server.log.length > 0)
   if (!needsLogs) return []
   const needsCommands = kind === 'append' || kind === 'reply'
-  const hasRoom = logs.every(({ entries }) => entries.length <= MAX_LABELED_ENTRIES)
-  return needsCommands && hasRoom ? logs : logs.map(withoutCommands)
+  const doCommandsFit = logs.every(({ entries }) => entries.length <= MAX_LABELED_ENTRIES)
+  return needsCommands && doCommandsFit ? logs : logs.map(withoutCommands)
 }
 
 function formatTitle({ message }: Decision, isPlain: boolean): string {
@@ -132,11 +153,13 @@ export const countColumns = ({ server, message }: Decision): number =>
     message.kind === 'AppendEntries' ? message.prevLogIndex + message.entries.length : 0,
   )
 
+/** The most buttons that offer a higher commitIndex. */
 const MAX_COMMIT_OPTIONS = 3
 
 /**
- * Lists the answers that get a button, including one that was selected in the log. An audience is not told that entries
- * can be clicked, so it also gets the likeliest of those answers.
+ * Lists the answers that get a button, including one that the user has selected in the log.
+ * @param hasAudience Whether a class is watching. It gets no hint about selecting entries, so the
+ * likeliest of those answers get buttons too.
  */
 export function listOptions(
   decision: Decision,
@@ -146,18 +169,18 @@ export function listOptions(
   const { kind, server, message } = decision
   const { commitIndex, log } = server
   if (kind === 'commit') {
-    const later = hasAudience
-      ? range(commitIndex + 1, countColumns(decision) + 1).slice(-MAX_COMMIT_OPTIONS)
-      : []
-    return [...new Set([commitIndex, ...later, chosen ?? commitIndex])]
+    const laterIndexes = hasAudience ? range(commitIndex + 1, countColumns(decision) + 1) : []
+    return [...new Set([commitIndex, ...laterIndexes.slice(-MAX_COMMIT_OPTIONS), chosen ?? commitIndex])]
   }
   if (kind !== 'append' || message.kind !== 'AppendEntries') return DECISION_OPTIONS[kind]
+
   const { accept, reject } = APPEND_ANSWERS
-  const erasing = chosen !== undefined && getFirstErasedIndex(chosen) !== null ? chosen : undefined
   const { prevLogIndex } = message
-  return hasAudience && prevLogIndex >= log.base && prevLogIndex < log.length
-    ? [accept, erasing ?? acceptAndErase(prevLogIndex + 1), reject]
-    : [erasing ?? accept, reject]
+  const chosenErasure = chosen !== undefined && getFirstErasedIndex(chosen) !== null ? chosen : undefined
+  const hasEntriesToErase = prevLogIndex >= log.base && prevLogIndex < log.length
+  if (hasAudience && hasEntriesToErase)
+    return [accept, chosenErasure ?? acceptAndErase(prevLogIndex + 1), reject]
+  return [chosenErasure ?? accept, reject]
 }
 
 const withoutCommands = (log: StaticLog): StaticLog => ({
@@ -169,6 +192,9 @@ const changesLog = ({ kind, server, after, answer }: Decision): boolean =>
   kind === 'snapshot' ||
   (kind === 'append' && (after.log.length !== server.log.length || getFirstErasedIndex(answer) !== null))
 
+/**
+ * Lists a log's entries for drawing. A snapshot appears as one committed entry at its last index, `log.base`.
+ */
 const listEntries = (log: Log, commitIndex: number): StaticEntry[] =>
   range(Math.max(1, log.base), log.length + 1).map((index) => ({
     index,
@@ -181,7 +207,10 @@ const listEntries = (log: Log, commitIndex: number): StaticEntry[] =>
 
 const formatTerm = (term: number): string => t('term {term}', { term })
 
-/** A request's term is beside its row, where it can be compared with the receiver's. */
+/**
+ * Lists the message's arguments for the heading. A request's term is left out, because it is shown beside the
+ * request's row, where it can be compared with the receiver's.
+ */
 function listFields({ kind, message, server }: Decision): Board['fields'] {
   switch (message.kind) {
     case 'RequestVote': {
@@ -205,14 +234,14 @@ function listFields({ kind, message, server }: Decision): Board['fields'] {
         ['voteGranted', `${message.voteGranted}`],
         [t('request’s term'), message.requestTerm],
       ]
-    case 'AppendEntriesReply':
+    case 'AppendEntriesReply': {
+      const showsRequestTerm = kind === 'reply' || message.requestTerm !== message.term
       return [
         ['term', message.term],
         kind === 'commit' ? [t('up to index'), message.lastNewEntryIndex] : ['success', `${message.success}`],
-        ...(kind === 'reply' || message.requestTerm !== message.term
-          ? [[t('request’s term'), message.requestTerm] as const]
-          : []),
+        ...(showsRequestTerm ? [[t('request’s term'), message.requestTerm] as const] : []),
       ]
+    }
     default:
       return []
   }
@@ -224,7 +253,7 @@ function listIncomingLogs({ message, senderLog }: Decision): StaticLog[] {
   const isHeartbeat = message.kind === 'AppendEntries' && message.entries.length === 0
   const { term } = message
   const notes = [formatTerm(term), ...(isHeartbeat ? [t('no entries')] : [])]
-  const carry = (...entries: StaticEntry[]): StaticLog[] => [
+  const buildRequestRow = (...entries: StaticEntry[]): StaticLog[] => [
     {
       name: sender,
       disc: { role: 'leader', term },
@@ -244,7 +273,8 @@ function listIncomingLogs({ message, senderLog }: Decision): StaticLog[] {
         },
       ]
     case 'AppendEntries':
-      return carry(
+      // The first cell is the consistency check's question: does the entry at prevLogIndex have this term?
+      return buildRequestRow(
         {
           index: message.prevLogIndex,
           term: message.prevLogTerm,
@@ -258,23 +288,31 @@ function listIncomingLogs({ message, senderLog }: Decision): StaticLog[] {
         })),
       )
     case 'InstallSnapshot':
-      return carry({ index: message.lastIncludedIndex, term: message.lastIncludedTerm, isSnapshot: true })
+      return buildRequestRow({
+        index: message.lastIncludedIndex,
+        term: message.lastIncludedTerm,
+        isSnapshot: true,
+      })
     default:
       return []
   }
 }
 
-/** If the candidate's log has changed since it asked, only the last entry is known. */
+/**
+ * Lists the candidate's log as it was when it asked for the vote. If that log is unknown or has been
+ * overwritten since, only the last entry's term is known, from the request.
+ */
 function listCandidateEntries(
   { lastLogIndex, lastLogTerm }: RequestVote,
   log: Log | undefined,
 ): StaticEntry[] {
-  const entries = log === undefined ? [] : listEntries(log, 0).filter(({ index }) => index <= lastLogIndex)
+  const entries =
+    log === undefined ? [] : listEntries(log, NOTHING_COMMITTED).filter(({ index }) => index <= lastLogIndex)
   const last = entries.at(-1)
   if (last?.index === lastLogIndex && last.term === lastLogTerm) return entries
   return range(1, lastLogIndex + 1).map((index) => ({
     index,
-    term: index === lastLogIndex ? lastLogTerm : 0,
+    term: index === lastLogIndex ? lastLogTerm : UNKNOWN_TERM,
   }))
 }
 
@@ -285,12 +323,12 @@ function buildOwnLog(decision: Decision, { chosen, isRevealed, hasAudience }: Bo
   const { id, votedFor, currentTerm, role } = server
   const vote =
     votedFor === null ? t('no vote yet') : t('voted for {server}', { server: formatNodeName(votedFor) })
-  const part = kind === 'vote' ? t('voter') : ROLE_NAMES[role]
+  const roleName = kind === 'vote' ? t('voter') : ROLE_NAMES[role]
   return {
     name: formatNodeName(id),
     disc: { role, term: currentTerm },
     leaderTerm: role === 'leader' ? currentTerm : undefined,
-    notes: [hasAudience ? part : t('you'), formatTerm(currentTerm), ...(kind === 'vote' ? [vote] : [])],
+    notes: [hasAudience ? roleName : t('you'), formatTerm(currentTerm), ...(kind === 'vote' ? [vote] : [])],
     entries:
       kind === 'commit' ? previewCommit(decision, answer, isRevealed) : previewErasure(decision, answer),
   }
@@ -306,7 +344,7 @@ function previewCommit(
   const entries = listEntries(isRevealed ? after.log : log, answer ?? server.commitIndex)
   // A follower can commit entries that arrive with the same request.
   const arriving = message.kind === 'AppendEntries' && !isRevealed ? message.entries : []
-  const places = arriving
+  const arrivingPlaces = arriving
     .filter(({ index }) => index > log.length)
     .map(
       ({ index, term }): StaticEntry => ({
@@ -315,7 +353,7 @@ function previewCommit(
         look: index <= (answer ?? 0) ? 'committed' : 'expected',
       }),
     )
-  return [...entries, ...places]
+  return [...entries, ...arrivingPlaces]
 }
 
 /** Lists the user's entries, with those struck out that `answer` erases. */
@@ -324,28 +362,32 @@ function previewErasure({ kind, server }: Decision, answer: DecisionAnswer | und
   const firstErased = kind === 'append' ? getFirstErasedIndex(answer ?? APPEND_ANSWERS.reject) : null
   const strike = (entry: StaticEntry): StaticEntry =>
     erasesAll || (firstErased !== null && entry.index >= firstErased) ? { ...entry, look: 'erased' } : entry
-  // What is committed plays no part in a vote, and the candidate's row could not show it.
-  return listEntries(server.log, kind === 'vote' ? 0 : server.commitIndex).map(strike)
+  // A vote ignores what is committed, and the candidate's row could not show it, so neither row does.
+  return listEntries(server.log, kind === 'vote' ? NOTHING_COMMITTED : server.commitIndex).map(strike)
 }
 
-/** The leader's entries that each other voter has confirmed. Until it is handled, the reply is taken at its word. */
+/**
+ * Returns a row for each other voter, with the leader's entries that it has confirmed. Until the answer is
+ * revealed, the sender's row shows what its reply says, with the new entries highlighted, even if the leader
+ * should ignore that reply.
+ */
 function listFollowerLogs(
   { server, after }: Decision,
   reply: AppendEntriesReply,
   isRevealed: boolean,
 ): StaticLog[] {
   const { voters } = currentConfiguration(server)
-  const entries = listEntries(server.log, 0).map(({ index, term }) => ({ index, term }))
+  const entries = listEntries(server.log, NOTHING_COMMITTED).map(({ index, term }) => ({ index, term }))
   const { peers } = isRevealed ? after : server
   return peers
     .filter(({ id }) => voters.includes(id))
     .map(({ id, matchIndex }) => {
-      const claimed = id === reply.from && !isRevealed ? reply.lastNewEntryIndex : matchIndex
+      const confirmedIndex = id === reply.from && !isRevealed ? reply.lastNewEntryIndex : matchIndex
       return {
         name: formatNodeName(id),
         disc: { role: 'follower', term: server.currentTerm },
         entries: entries.map((entry): StaticEntry => {
-          if (entry.index > claimed) return { ...entry, look: 'expected' }
+          if (entry.index > confirmedIndex) return { ...entry, look: 'expected' }
           return entry.index > matchIndex ? { ...entry, outline: 'highlighted' } : entry
         }),
       }

@@ -1,19 +1,24 @@
+// In a *decision*, a lesson has the user play a server and handle one message. Once the answer is revealed, a
+// card shows the *verdict*: the comparisons by which Raft decides, and their result. The Raft core has
+// already handled the message, and `getRuleValues` returns the values that it reported for one rule.
+
 import { type Decision, findEvaluation, getRuleValues } from '#analysis/decisions/decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { termAt } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 
-/** The comparison that settled a decision. The values are those that the Raft core reported. */
+/** The comparisons that settled a decision. */
 export interface Verdict {
   /** What was compared, and how that came out, such as "length" and "2 < 3". The last one decides. */
   readonly checks: readonly (readonly [name: string, value: string])[]
-  /** What follows from them, in a few words. */
+  /** What follows from the checks, in a few words. */
   readonly reason: string
-  /** Whether the message passed them. */
+  /** Whether the outcome is positive, such as a granted vote or an advanced commitIndex. */
   readonly isPassed: boolean
-  /** The entries that were compared, in the sender's row and in the receiver's. */
+  /** The index of the entry to highlight in the sender's log, if one was compared. */
   readonly senderIndex?: number
+  /** The same for the log of the receiver, whom the user plays. */
   readonly ownIndex?: number
 }
 
@@ -47,14 +52,20 @@ export function findVerdict(decision: Decision): Verdict {
   }
 }
 
-/** The sender's value is always on the left. */
-const compare = (theirs: number, own: number): string =>
-  `${theirs} ${theirs === own ? '=' : theirs < own ? '<' : '>'} ${own}`
+/** Formats a comparison, such as "2 < 3", with the sender's value on the left. */
+function formatComparison(senderValue: number, ownValue: number): string {
+  if (senderValue === ownValue) return `${senderValue} = ${ownValue}`
+  return `${senderValue} ${senderValue < ownValue ? '<' : '>'} ${ownValue}`
+}
 
+/** Returns the check of a term against the receiver's current term. */
 const compareTerms = (term: number, { server }: Decision, name = t('term')) =>
-  [name, compare(term, server.currentTerm)] as const
+  [name, formatComparison(term, server.currentTerm)] as const
 
-/** Returns the verdict if the message is from an earlier term, or is a reply that shows the receiver to be. */
+/**
+ * Returns the verdict if a stale term settles the decision: a reply shows that the receiver's term is stale,
+ * or the request, or the request behind a reply, is from an earlier term. Otherwise, returns `null`.
+ */
 function findStaleTerm(decision: Decision): Verdict | null {
   const { message, server } = decision
   const isReply = 'requestTerm' in message
@@ -70,6 +81,10 @@ function findStaleTerm(decision: Decision): Verdict | null {
   return { checks: [check], reason: t('The request is from an earlier term'), isPassed: false }
 }
 
+/**
+ * A vote needs a voter that has not voted for a rival (§5.2), and a log that is at least as up-to-date
+ * (§5.4.1).
+ */
 function explainVote(decision: Decision): Verdict {
   const { term, candidateId, rival } = getRuleValues(decision, 'requestVote.votedFor')
   if (rival !== null)
@@ -97,37 +112,41 @@ function explainVote(decision: Decision): Verdict {
   }
 }
 
-/** Compares the last terms and, only if those are equal, the lengths (§5.4.1). An empty log has no last term. */
+/**
+ * Compares the last terms and, only if those are equal, the lengths (§5.4.1). An empty log has no last term.
+ */
 function compareLogs(decision: Decision): Verdict['checks'] {
   const { own, candidate } = getRuleValues(decision, 'requestVote.upToDate')
   if (own.index === 0 || candidate.index === 0) {
     const server = formatNodeName(own.index === 0 ? decision.server.id : decision.message.from)
     return [[t('{server}’s log', { server }), t('empty')]]
   }
-  const terms = [t('last term'), compare(candidate.term, own.term)] as const
-  return own.term === candidate.term ? [terms, [t('length'), compare(candidate.index, own.index)]] : [terms]
+  const terms = [t('last term'), formatComparison(candidate.term, own.term)] as const
+  return own.term === candidate.term
+    ? [terms, [t('length'), formatComparison(candidate.index, own.index)]]
+    : [terms]
 }
 
-/** Compares the terms at one index. What follows depends on why they are compared, so the caller gives the reason. */
+/**
+ * Compares the sender's term at one index with the receiver's, which is `null` if it has no entry there. The
+ * caller adds the reason, which depends on why they are compared.
+ */
 function compareEntries(index: number, term: number, ownTerm: number | null): Omit<Verdict, 'reason'> {
   const isPassed = term === ownTerm
-  return {
-    checks: [
-      [
-        t('term at index {index}', { index }),
-        ownTerm === null ? t('no entry') : `${term} ${isPassed ? '=' : '≠'} ${ownTerm}`,
-      ],
-    ],
-    isPassed,
-    senderIndex: index,
-    ownIndex: index,
-  }
+  const name = t('term at index {index}', { index })
+  const sign = isPassed ? '=' : '≠'
+  const result = ownTerm === null ? t('no entry') : `${term} ${sign} ${ownTerm}`
+  return { checks: [[name, result]], isPassed, senderIndex: index, ownIndex: index }
 }
 
-/** The consistency check. Returns `null` at the start of the log or inside a snapshot, where it compares nothing. */
+/**
+ * Explains the consistency check (§5.3). Returns `null` if it compares nothing, because prevLogIndex is at
+ * the start of the log or inside a snapshot.
+ */
 function explainPreviousEntry(decision: Decision): Verdict | null {
   const { prevLogIndex, prevLogTerm, ownTerm, lastIndex } = getRuleValues(decision, 'appendEntries.prevLog')
-  if (prevLogIndex === 0 || (ownTerm === null && prevLogIndex <= lastIndex)) return null
+  const isInsideSnapshot = ownTerm === null && prevLogIndex <= lastIndex
+  if (prevLogIndex === 0 || isInsideSnapshot) return null
   const compared = compareEntries(prevLogIndex, prevLogTerm, ownTerm)
   if (compared.isPassed)
     return { ...compared, reason: t('The previous entry matches, and no entry conflicts') }
@@ -136,6 +155,7 @@ function explainPreviousEntry(decision: Decision): Verdict | null {
   return { ...compared, reason }
 }
 
+/** Explains an AppendEntries: the consistency check, and then the first conflicting entry, if any. */
 function explainEntries(decision: Decision): Verdict {
   const previous = explainPreviousEntry(decision)
   const erased = findEvaluation(decision, 'appendEntries.truncate')?.values.erased
@@ -154,13 +174,19 @@ function explainEntries(decision: Decision): Verdict {
   }
 }
 
+/** A follower commits up to min(leaderCommit, index of last new entry), by Figure 2. */
 function explainFollowerCommit(decision: Decision): Verdict {
   const previous = explainPreviousEntry(decision)
   if (previous?.isPassed === false) return previous
-  const { leaderCommit, lastNewIndex, commitIndex, to } = getRuleValues(decision, 'appendEntries.commit')
+  const {
+    leaderCommit,
+    lastNewIndex,
+    commitIndex,
+    to: newCommitIndex,
+  } = getRuleValues(decision, 'appendEntries.commit')
   if (leaderCommit < commitIndex)
     return {
-      checks: [[t('leaderCommit vs. commitIndex'), compare(leaderCommit, commitIndex)]],
+      checks: [[t('leaderCommit vs. commitIndex'), formatComparison(leaderCommit, commitIndex)]],
       reason: t('commitIndex never moves back'),
       isPassed: false,
     }
@@ -170,27 +196,32 @@ function explainFollowerCommit(decision: Decision): Verdict {
       [t('logs are known to match up to'), `${lastNewIndex}`],
     ],
     reason: t('The lower index is the limit'),
-    isPassed: to > commitIndex,
+    isPassed: newCommitIndex > commitIndex,
     ownIndex: Math.min(leaderCommit, lastNewIndex),
   }
 }
 
+/** A leader commits an entry that is on a majority and from its current term (§5.3, §5.4.2). */
 function explainLeaderCommit(decision: Decision): Verdict {
   const { server, after } = decision
-  const { index: onMajority, commitIndex } = getRuleValues(decision, 'leader.commit')
-  const index = Math.max(onMajority, commitIndex + 1)
+  const { index: lastIndexOnMajority, commitIndex } = getRuleValues(decision, 'leader.commit')
+  // Explain the last entry on a majority or, if that is committed already, the first uncommitted entry.
+  const index = Math.max(lastIndexOnMajority, commitIndex + 1)
   const { voters } = currentConfiguration(server)
-  const count =
-    1 + after.peers.filter(({ id, matchIndex }) => voters.includes(id) && matchIndex >= index).length
+  const followersWithEntry = after.peers.filter(
+    ({ id, matchIndex }) => voters.includes(id) && matchIndex >= index,
+  )
+  // The leader's own copy counts too.
+  const count = followersWithEntry.length + 1
   const copies = [
     t('copies of entry {index}', { index }),
     t('{count} of {total}', { count, total: voters.length }),
   ] as const
-  if (index > onMajority)
+  if (index > lastIndexOnMajority)
     return { checks: [copies], reason: t('That is not a majority'), isPassed: false, ownIndex: index }
   const isPassed = decision.answer > commitIndex
   return {
-    checks: [copies, compareTerms(termAt(server.log, onMajority), decision, t('its term'))],
+    checks: [copies, compareTerms(termAt(server.log, lastIndexOnMajority), decision, t('its term'))],
     reason: isPassed ? t('A majority, and from the current term') : t('A majority, but from an earlier term'),
     isPassed,
     ownIndex: index,
