@@ -133,6 +133,14 @@ test('a minute of idle time passes within three seconds', async () => {
   expect([isPlaying(), readHeadline()]).toEqual([false, 'isDown'])
 })
 
+test('one press reaches the end of a disk stall that outlasts many election timeouts', async () => {
+  reduceMotion()
+  const stall = scriptItemAt(500, { kind: 'StallDisk', server: 1, duration: millis(6000) })
+  await open({ ...FRESH_SCENARIO, script: [stall] }, 600)
+  await press(1)
+  expect(run.player.now).toBe(millis(6500))
+})
+
 test('in an idle cluster, a press plays one round of heartbeats slowly, and the caption says who leads', async () => {
   await open()
   expect((await press(1, 4)).slice(2)).toEqual(['isLeader', 'leads'])
