@@ -1,0 +1,120 @@
+import { act } from '@testing-library/react'
+import { beforeEach, expect, test, vi } from 'vitest'
+import {
+  click,
+  isPlaying,
+  listInterventions,
+  press,
+  readTimeMs,
+  renderControls,
+  setReducedMotion,
+  wait,
+} from '#app/testing/render-controls.tsx'
+import { millis } from '#core/base/ids.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
+import { startComparison, useUiState } from '#services/ui-state/ui-store.ts'
+import { useRunState } from '#ui/hooks/run-context.ts'
+import { WhatIfView } from './WhatIfView.tsx'
+// Loaded on demand in the app. Here, that would count as the time of the first test.
+import '#ui/cluster/actions/ToolControls.tsx'
+
+// Drawing two rings and two sets of logs would take most of the time, so each pane only lists its crashed servers.
+vi.mock('./ComparisonPane.tsx', () => ({ ComparisonPane: CrashedServers }))
+
+function CrashedServers() {
+  const servers = useRunState(({ frame }) => frame?.servers) ?? []
+  return <p>{servers.flatMap(({ id, state }) => (state === 'down' ? `S${id}` : [])).join(' ')}</p>
+}
+
+beforeEach(() => setReducedMotion(true))
+
+function Page() {
+  const whatIf = useUiState(({ mode }) => mode.comparison)
+  return whatIf && <WhatIfView whatIf={whatIf} onExplore={null} />
+}
+
+/** Nothing else happens in these runs before the first timeout, which is after 150 ms. */
+const crashAt = (ms: number, server: number) => scriptItemAt(ms, { kind: 'Crash', server })
+const ORIGINAL: Scenario = { ...FRESH_SCENARIO, servers: 3, script: [crashAt(40, 1)] }
+const VARIANT: Scenario = {
+  ...ORIGINAL,
+  script: [crashAt(20, 2), scriptItemAt(60, { kind: 'Restart', server: 2 })],
+}
+
+/** Compares the two runs from `ms` on, and returns the original. */
+async function renderComparison(ms: number, scenario = VARIANT) {
+  const original = await renderControls(<Page />, ms, ORIGINAL)
+  act(() => startComparison({ scenario }))
+  await wait()
+  return original
+}
+
+async function listTimesAfter(count: number, move: () => Promise<void>): Promise<number[]> {
+  const times: number[] = []
+  while (times.length < count) {
+    await move()
+    times.push(readTimeMs())
+  }
+  return times
+}
+
+/** Lists the servers that are down in the original run, and those in the what-if run. */
+const listCrashed = () => [...document.querySelectorAll('main > p')].map(({ textContent }) => textContent)
+
+test('a step forward stops at whichever run has the next one', async () => {
+  await renderComparison(10)
+  expect(await listTimesAfter(3, () => click('Step forward'))).toEqual([20, 40, 60])
+})
+
+test('a step back stops at whichever run had the latest one', async () => {
+  await renderComparison(80)
+  expect(await listTimesAfter(3, () => click('Step back'))).toEqual([60, 40, 20])
+})
+
+test('Shift+→ moves to the next event of either run', async () => {
+  await renderComparison(10)
+  expect(await listTimesAfter(2, () => press('Shift+ArrowRight'))).toEqual([20, 40])
+})
+
+test('Shift+← takes back the latest event, in whichever run it happened', async () => {
+  await renderComparison(80)
+  await press('Shift+ArrowLeft')
+  expect(listCrashed()).toEqual(['S1', 'S2'])
+  await press('Shift+ArrowLeft')
+  expect(listCrashed()[0]).toBe('')
+})
+
+test('the playback keys move both runs', async () => {
+  const original = await renderComparison(50)
+  expect(listCrashed()).toEqual(['S1', 'S2'])
+  await press('Space', ']')
+  expect([isPlaying(), original.state.getState().autoRate]).toEqual([true, 2])
+  await press('Home')
+  expect([isPlaying(), listCrashed()]).toEqual([false, ['', '']])
+})
+
+test('an edit and its undo apply only to the what-if run', async () => {
+  const original = await renderComparison(50, ORIGINAL)
+  await press('2', 'x')
+  expect([listCrashed(), listInterventions(original).length]).toEqual([['S1', 'S1 S2'], 1])
+  await press('Control+z')
+  expect(listCrashed()).toEqual(['S1', 'S1'])
+})
+
+test('the buttons for the differences lead to the first and then to the next', async () => {
+  await renderComparison(80)
+  await click(/^First difference/)
+  expect(readTimeMs()).toBe(20)
+  await click(/^Next difference/)
+  expect(readTimeMs()).toBe(40)
+})
+
+test('Escape clears the selection first, and then leaves, paused where the comparison began', async () => {
+  const original = await renderComparison(80)
+  await press('Home', 'Space', '2', 'Escape')
+  expect(listCrashed()).toHaveLength(2)
+  await press('Escape')
+  expect(listCrashed()).toHaveLength(0)
+  expect([original.player.now, original.state.getState().playing]).toEqual([millis(80), false])
+})
