@@ -1,18 +1,29 @@
-import { act, cleanup, render, screen } from '@testing-library/react'
-import { afterEach, expect, test } from 'vitest'
-import { listScenes } from '#content/lessons/lesson.ts'
+import { act, render, screen } from '@testing-library/react'
+import { describe, expect, test } from 'vitest'
+import {
+  click,
+  isDisabled,
+  playUntilPaused,
+  press,
+  readToast,
+  renderControls,
+  wait,
+} from '#app/testing/render-controls.tsx'
+import { BLANK_LESSON, BLANK_STEP, listScenes } from '#content/lessons/lesson.ts'
 import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
+import { millis } from '#core/base/ids.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { getLessonStore, type LessonState } from '#services/lesson-player/lesson-state.ts'
+import { getLessonStore, type LessonState, startLesson } from '#services/lesson-player/lesson-state.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { resolveLessonStep } from '#services/lessons/load-lesson.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '../../hooks/run-context.ts'
+import { getPermissions, type LessonPermissions, STEP_LOCKED_MESSAGE } from '../lesson-mode.ts'
+import { ANSWER_REQUIRED_MESSAGE } from '../navigation/StepNavigation.tsx'
+import { useLessonKeys } from '../use-lesson-keys.ts'
 import { StepPanel } from './StepPanel.tsx'
-
-Element.prototype.scrollIntoView = () => {}
-afterEach(cleanup)
 
 const QUESTION = '### Who?\n\n- [x] Ann\n  Because.\n- [ ] Bob\n  Not quite.'
 const STEPS = [
@@ -77,4 +88,113 @@ test('a link finds a step by its ID, and says so if there is none', () => {
   expect(resolveLessonStep(LESSON, { stepNumber: 1, stepId: 'check' })).toEqual({ stepNumber: 3, notice: '' })
   expect(resolveLessonStep(LESSON, { stepNumber: 2 })).toEqual({ stepNumber: 2, notice: '' })
   expect(resolveLessonStep(LESSON, { stepNumber: 1, stepId: 'gone' }).notice).toContain('gone')
+})
+
+function Player({ permissions }: { permissions: LessonPermissions }) {
+  useLessonKeys(permissions, { hasTitleSlide: false, hasSummary: true })
+  return (
+    <StepPanel
+      endAction={null}
+      summary={<p>Well done.</p>}
+      requiresAnswer={!permissions.canSkipQuestions}
+      lastOpenStep={permissions.lastOpenIndex}
+    />
+  )
+}
+
+describe('moving through a lesson', () => {
+  const READING = getPermissions({ kind: 'reading', onRetry: () => {} }, { lesson: LESSON, index: 0 })
+  const PLAYED_LESSON = {
+    ...BLANK_LESSON,
+    steps: [0, 5, 10].map((ms) => ({ ...BLANK_STEP, scene: FRESH_SCENARIO, at: millis(ms) })),
+  }
+
+  async function renderLesson(lesson = LESSON, index = 0, limits: Partial<LessonPermissions> = {}) {
+    const run = await renderControls(<Player permissions={{ ...READING, ...limits }} />, 0)
+    act(() => void startLesson(run, lesson, index))
+    await wait()
+    return run
+  }
+
+  const readStep = () => document.querySelector('[aria-current=step]')?.ariaLabel
+  const isAnswerShown = () => document.body.textContent.includes('Because.')
+
+  test('the forward button shows the answer before it leaves a question, and Back returns to it', async () => {
+    await renderLesson()
+    expect(isDisabled('Back')).toBe(true)
+    await click('Show answer')
+    expect([readStep(), isAnswerShown()]).toEqual(['Step 1', true])
+    await click('Next')
+    expect(readStep()).toBe('Step 2')
+    await click('Back')
+    expect(readStep()).toBe('Step 1')
+  })
+
+  test.for([
+    ['ArrowRight', 3],
+    ['PageDown', 3],
+    ['Space', 3],
+    ['Enter', 3],
+    ['ArrowLeft', 1],
+    ['PageUp', 1],
+    ['3', 3],
+    ['4', 2],
+  ] as const)('at the second of three steps, %s leads to step %i', async ([key, step]) => {
+    await renderLesson(LESSON, 1)
+    await press(key)
+    expect(readStep()).toBe(`Step ${step}`)
+  })
+
+  test('a segment of the progress bar jumps to its step', async () => {
+    await renderLesson()
+    await click('Step 3')
+    expect(readStep()).toBe('Step 3')
+  })
+
+  test('Next plays to the next step, a second click skips ahead to it, and Back jumps', async () => {
+    const run = await renderLesson(PLAYED_LESSON)
+    const look = () => [run.player.now, run.state.getState().playing]
+    await click('Next')
+    await click('Skip ahead')
+    expect(look()).toEqual([millis(5), false])
+    await click('Next')
+    await playUntilPaused()
+    expect(look()).toEqual([millis(10), false])
+    await click('Back')
+    expect(look()).toEqual([millis(5), false])
+  })
+
+  test.for([
+    ['its button', () => click('Finish lesson')],
+    ['a key', () => press('ArrowRight')],
+  ] as const)('after %s has finished the lesson, Back returns to the last step', async ([, finish]) => {
+    await renderLesson(PLAYED_LESSON, 2)
+    await finish()
+    expect(isDisabled('The end')).toBe(true)
+    await click('Back')
+    expect([readStep(), isDisabled('Finish lesson')]).toEqual(['Step 3', false])
+  })
+
+  test('the simulator’s shortcuts do not change a lesson’s run', async () => {
+    const run = await renderLesson(PLAYED_LESSON, 1)
+    await press('Home', 'x')
+    expect([run.player.now, run.state.getState().tool]).toEqual([millis(5), 'select'])
+  })
+
+  test('where a question must be answered, neither a key nor the button reveals it', async () => {
+    await renderLesson(LESSON, 2, { canSkipQuestions: false })
+    await press('ArrowRight')
+    expect(readToast()).toBe(ANSWER_REQUIRED_MESSAGE)
+    await click('Check answer')
+    expect(isAnswerShown()).toBe(false)
+  })
+
+  test('a step that is locked opens neither by its digit nor from the progress bar', async () => {
+    await renderLesson(LESSON, 0, { lastOpenIndex: 1 })
+    await press('3')
+    expect([readStep(), readToast()]).toEqual(['Step 1', STEP_LOCKED_MESSAGE])
+    expect([isDisabled('Step 2'), isDisabled('Step 3')]).toEqual([false, true])
+    await press('2')
+    expect(readStep()).toBe('Step 2')
+  })
 })
