@@ -1,13 +1,31 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/react'
-import { afterEach, expect, test } from 'vitest'
+import { act, fireEvent, render, screen } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { useStore } from 'zustand'
+import {
+  click,
+  isDisabled,
+  isPlaying,
+  playUntilPaused,
+  press,
+  readTimeMs,
+  renderControls,
+  setReducedMotion,
+  wait,
+} from '#app/testing/render-controls.tsx'
 import { millis } from '#core/base/ids.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { getLinkIntroductionStore } from '#services/sharing/link-introduction.ts'
+import { parseScenarioLink } from '#services/routing/routes.ts'
+import { getLinkIntroductionStore, offerWalkthrough } from '#services/sharing/link-introduction.ts'
 import { getWalkthroughStore } from '#services/sharing/link-walkthrough.ts'
-import { RunContext } from '../hooks/run-context.ts'
+import { openScenarioLink } from '#services/sharing/open-link.ts'
+import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
+import { RunContext, useRun } from '../hooks/run-context.ts'
+import { useKeyboardCommands } from '../keyboard/use-keyboard-commands.ts'
+import { LinkNote } from './LinkNote.tsx'
 import { WalkthroughButtons } from './WalkthroughButtons.tsx'
-
-afterEach(cleanup)
 
 test('at the end of the walkthrough, one more click on the step button does not rewind', () => {
   const run = new Run()
@@ -24,4 +42,104 @@ test('at the end of the walkthrough, one more click on the step button does not 
   expect(getWalkthroughStore(run).getState().isFollowing).toBe(false)
   fireEvent.click(screen.getByText('Play from the start'))
   expect(getWalkthroughStore(run).getState()).toEqual({ isFollowing: true, hasArrived: false })
+})
+
+function Page() {
+  useKeyboardCommands()
+  const { walkthroughEnd } = useStore(getLinkIntroductionStore(useRun()))
+  return (
+    <>
+      <LinkNote />
+      {walkthroughEnd !== null && <WalkthroughButtons />}
+      <PlaybackBar hasClock={false} />
+    </>
+  )
+}
+
+/** S1 asks for votes at 1 ms, gets them at 11 ms and leads from 21 ms on. */
+const ELECTION = {
+  servers: 3,
+  settings: { ...FRESH_SCENARIO.settings, latencyMin: millis(10), latencyMax: millis(10) },
+  script: [scriptItemAt(1, { kind: 'TimeOut', server: 1 })],
+}
+
+/** Shows a link to the moment `sharedMs`. After a reload, the playhead can be elsewhere, at `shownMs`. */
+async function renderLink(scenario: Partial<Scenario>, sharedMs: number, shownMs = sharedMs) {
+  const run = await renderControls(<Page />, shownMs, scenario)
+  void offerWalkthrough(run, { at: millis(sharedMs), skip: null, selection: null })
+  await wait()
+  return run
+}
+
+const hasWalkthrough = () => screen.queryByText('Play from the start') !== null
+
+test('a link to a moment before the first key event has no walkthrough', async () => {
+  await renderLink({}, 50)
+  expect(hasWalkthrough()).toBe(false)
+})
+
+test.for([
+  [50, true],
+  [70, false],
+] as const)(
+  'the search for a walkthrough ends after a minute, so a first key event at %i s offers one: %s',
+  async ([seconds, isOffered]) => {
+    const timeouts = {
+      electionTimeoutMin: millis(1000 * seconds),
+      electionTimeoutMax: millis(1000 * seconds + 1),
+    }
+    await renderLink({ settings: { ...FRESH_SCENARIO.settings, ...timeouts } }, 80_000, 0)
+    expect(hasWalkthrough()).toBe(isOffered)
+  },
+)
+
+test('the walkthrough plays from the start and pauses at the shared position, also after a pause on the way', async () => {
+  await renderLink(ELECTION, 15)
+  await click('Play from the start')
+  expect(isPlaying()).toBe(true)
+  expect(readTimeMs()).toBeLessThanOrEqual(1)
+  await press('Space', 'Space')
+  await playUntilPaused()
+  expect(readTimeMs()).toBe(15)
+})
+
+test('stepping through the walkthrough ends at the shared position, and can start over once the playhead has left it', async () => {
+  setReducedMotion(true)
+  await renderLink(ELECTION, 15)
+  const times: number[] = []
+  for (const label of ['Step through', 'Next step', 'Next step']) {
+    await click(label)
+    times.push(readTimeMs())
+  }
+  expect([times, isDisabled('Step through')]).toEqual([[1, 11, 15], true])
+  await press('Home')
+  expect(isDisabled('Step through')).toBe(false)
+})
+
+test('an edit withdraws the walkthrough, and Undo offers it again', async () => {
+  await renderLink(ELECTION, 15)
+  expect(hasWalkthrough()).toBe(true)
+  await press('2', 'x')
+  expect(hasWalkthrough()).toBe(false)
+  await click('Undo')
+  expect(hasWalkthrough()).toBe(true)
+})
+
+test('a link with a lead-in plays up to its position at the sender’s speed, and can be watched again', async () => {
+  const shared = { ...FRESH_SCENARIO, ...ELECTION, view: { ...FRESH_SCENARIO.view, at: millis(15) } }
+  const link = await encodeScenarioLink(shared, null, { note: 'Look!', leadIn: millis(10), autoRate: 4 })
+  const run = await renderControls(<Page />, 0)
+  await act(() => openScenarioLink(run, parseScenarioLink(link)))
+  await wait()
+  const watch = async () => {
+    const startMs = Math.floor(readTimeMs())
+    await playUntilPaused()
+    return [startMs, readTimeMs()]
+  }
+  expect(await watch()).toEqual([5, 15])
+  expect(run.state.getState().autoRate).toBe(4)
+  await click('Watch again')
+  expect(await watch()).toEqual([5, 15])
+  await click('Hide the note')
+  expect(screen.queryByText('Look!')).toBeNull()
 })
