@@ -86,13 +86,18 @@ async function drawUntilWorkersAreIdle(): Promise<void> {
 }
 
 /**
- * Advances playback until it pauses. React renders only at the end.
+ * Advances playback until it pauses.
  * @throws If a minute of playback is not enough.
  */
 export async function playUntilPaused(): Promise<void> {
+  await playFor(MAX_PLAYBACK_MS)
+  if (run?.state.getState().playing) throw new Error('Playback never paused.')
+}
+
+/** Advances playback by `durationMs` of the viewer's time, or until it pauses. React renders only at the end. */
+export async function playFor(durationMs: number): Promise<void> {
   await act(async () => {
-    for (let ms = 0; run?.state.getState().playing; ms += FRAME_MS) {
-      if (ms > MAX_PLAYBACK_MS) throw new Error('Playback never paused.')
+    for (let ms = 0; ms < durationMs && run?.state.getState().playing; ms += FRAME_MS) {
       runAnimationFrame(FRAME_MS)
       if (WorkerStub.pendingMessages > 0) await vi.advanceTimersByTimeAsync(REPLY_MS)
     }

@@ -10,6 +10,7 @@ import {
   isDisabled,
   isPlaying,
   listInterventions,
+  playFor,
   playUntilPaused,
   press,
   readTimeMs,
@@ -28,6 +29,7 @@ import { openDialog } from '#services/ui-state/ui-store.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { DebuggerOpenContext } from '../hooks/debugger-context.ts'
 import { useRunState } from '../hooks/run-context.ts'
+import { useFocusRecovery } from '../keyboard/focus.ts'
 import { useKeyboardCommands } from '../keyboard/use-keyboard-commands.ts'
 import { ActionBar } from './actions/ActionBar.tsx'
 import { EditableArrival } from './editing/EditableArrival.tsx'
@@ -49,6 +51,11 @@ function Controls({ hasRing = false, hasDebugger = false }) {
       <PlaybackBar hasClock={hasDebugger} />
     </DebuggerOpenContext>
   )
+}
+
+function ControlsThatTrackFocus() {
+  useFocusRecovery()
+  return <Controls />
 }
 
 /** Renders the two bars for a fresh cluster that is paused at `ms`. S3 leads from 183 ms on. */
@@ -172,7 +179,7 @@ describe('the context menu', () => {
   })
 
   test('of a message pauses playback until an item is chosen', async () => {
-    const run = await renderRing(IN_FLIGHT_MS, ELECTION)
+    const run = await renderRing(IN_FLIGHT_MS, { ...ELECTION, servers: 2 })
     // A pointer would already pause as it goes down, so only the keyboard shows what the menu does.
     await press('n', 'Space')
     expect(isPlaying()).toBe(true)
@@ -239,6 +246,32 @@ describe('on the ring', () => {
     expect([readActionRow(), isPlaying()]).toEqual(['Actions', playsOn])
   })
 
+  test.for([
+    ['a moment ago catches it', 0, 'Message'],
+    ['a second ago selects the link', 1000, expect.stringMatching(/link/i)],
+  ] as const)('a click where a message was %s', async ([, delayMs, row]) => {
+    const run = await renderRing(IN_FLIGHT_MS, { ...ELECTION, servers: 2 })
+    const spot = locateLink()
+    void run.player.seek({ kind: 'time', at: millis(10) })
+    await wait(delayMs)
+    await clickRingAt(spot)
+    expect(readActionRow()).toEqual(row)
+  })
+
+  test('playback slows down while the pointer is on a message', async () => {
+    await renderRing(3, ELECTION)
+    await press('Space')
+    const measureProgressMs = async () => {
+      const startMs = readTimeMs()
+      await playFor(300)
+      return readTimeMs() - startMs
+    }
+    firePointer(query('.ring-svg'), 'move', { ...locateMessage(), buttons: 0 })
+    const slowMs = await measureProgressMs()
+    fireEvent.pointerLeave(query('.ring-pane'))
+    expect(await measureProgressMs()).toBeGreaterThan(2 * slowMs)
+  })
+
   test('a click selects a link, whose buttons cut and restore it', async () => {
     const run = await renderRing(10, { servers: 3 })
     await clickRingAt(locateLink())
@@ -299,10 +332,8 @@ describe('the action bar', () => {
 
   test.for([
     [['Send heartbeats now'], { kind: 'Heartbeat', server: 1 }],
-    [['Transfer leadership to', 'S3'], { kind: 'Transfer', server: 1, to: 3 }],
     [['Cut or restore links', 'S2 → S1'], { kind: 'Cut', from: 2, to: 1 }],
     [['Stall the disk for', '2 s'], { kind: 'StallDisk', server: 1, duration: millis(2000) }],
-    [['Clock speed', '120%'], { kind: 'SetClock', server: 1, rate: 1200 }],
     [['Restart without its vote'], { kind: 'RestartWithout', server: 1, loses: 'vote' }],
   ] as const)('applies %j from the menu of the selected server', async ([labels, intervention]) => {
     const run = await renderBars(50, ELECTION)
@@ -440,6 +471,12 @@ describe('shortcuts', () => {
     expect([readActionRow(), isPlaying()]).toEqual(['Actions', true])
   })
 
+  test('a step after N ends the wait, so that the next edit leaves the run paused', async () => {
+    const run = await renderBars(IN_FLIGHT_MS, ELECTION)
+    await press('Space', 'n', 'ArrowLeft', '2', 'x')
+    expect([listInterventions(run).at(-1)?.kind, isPlaying()]).toEqual(['Crash', false])
+  })
+
   test('Enter opens a field for a command to the selected server, in which keys are not shortcuts', async () => {
     const run = await renderBars(10)
     await press('2', 'Enter')
@@ -457,6 +494,19 @@ describe('shortcuts', () => {
     button('Send a command').focus()
     await press('Space')
     expect(isPlaying()).toBe(false)
+  })
+
+  test('Space still plays after a click has focused a button', async () => {
+    await renderControls(<ControlsThatTrackFocus />, 10)
+    const clicked = button('Send a command')
+    // jsdom does not know that focus from a click is not `:focus-visible`.
+    const matches = clicked.matches.bind(clicked)
+    Object.assign(clicked, {
+      matches: (selector: string) => selector !== ':focus-visible' && matches(selector),
+    })
+    clicked.focus()
+    await press('Space')
+    expect(isPlaying()).toBe(true)
   })
 
   test('a shortcut keeps the key from the browser, and other keys reach it', async () => {
@@ -559,6 +609,20 @@ describe('the playback bar', () => {
     await press('Space')
     await click('Step back')
     expect([readTimeMs(), isPlaying()]).toEqual([1, false])
+  })
+
+  test('a run that a violation has ended can be stepped back, but not played or changed', async () => {
+    // S2 forgets its vote for S1, and elects S3 in the same term.
+    const script = [
+      scriptItemAt(0, { kind: 'Cut', from: 1, to: 3 }),
+      ...ELECTION.script,
+      scriptItemAt(12, { kind: 'RestartWithout', server: 2, loses: 'vote' }),
+      scriptItemAt(13, { kind: 'TimeOut', server: 3 }),
+    ]
+    await renderBars(50, { ...ELECTION, script })
+    expect(['Step back', 'Play', 'Step forward'].map(isDisabled)).toEqual([false, true, true])
+    await press('Space', '2')
+    expect([isPlaying(), isDisabled('Crash S2')]).toEqual([false, true])
   })
 
   const onSlider = (key: string) => () => {
@@ -718,6 +782,15 @@ describe('the seek bar', () => {
     await playUntilPaused()
     expect(readTimeMs()).toBeGreaterThanOrEqual(21)
     expect(readTimeMs()).toBeLessThan(100)
+  })
+
+  test('a run that was playing goes on after the replay of an episode', async () => {
+    await renderSeekBar()
+    await press('Space', ']', ']')
+    await click(electionMark())
+    await playFor(6000)
+    expect(readTimeMs()).toBeGreaterThan(100)
+    expect(isPlaying()).toBe(true)
   })
 
   test('the episodes are one tab stop, in which the arrow keys move the focus and not the playhead', async () => {

@@ -90,11 +90,18 @@ test('a link finds a step by its ID, and says so if there is none', () => {
   expect(resolveLessonStep(LESSON, { stepNumber: 1, stepId: 'gone' }).notice).toContain('gone')
 })
 
-function Player({ permissions }: { permissions: LessonPermissions }) {
-  useLessonKeys(permissions, { hasTitleSlide: false, hasSummary: true })
+function Player({
+  permissions,
+  hasTitleSlide = false,
+}: {
+  permissions: LessonPermissions
+  hasTitleSlide?: boolean
+}) {
+  useLessonKeys(permissions, { hasTitleSlide, hasSummary: true })
   return (
     <StepPanel
       endAction={null}
+      hasTitleSlide={hasTitleSlide}
       summary={<p>Well done.</p>}
       requiresAnswer={!permissions.canSkipQuestions}
       lastOpenStep={permissions.lastOpenIndex}
@@ -144,6 +151,22 @@ describe('moving through a lesson', () => {
     await press(key)
     expect(readStep()).toBe(`Step ${step}`)
   })
+
+  test.for([
+    ['Back', () => click('Back')],
+    ['←', () => press('ArrowLeft')],
+  ] as const)(
+    '%s leads from the first step to a title slide, and → returns to that step',
+    async ([, goBack]) => {
+      const run = await renderControls(<Player permissions={READING} hasTitleSlide />, 0)
+      act(() => void startLesson(run, PLAYED_LESSON))
+      await wait()
+      await goBack()
+      expect(getLessonStore(run).getState().isAtTitle).toBe(true)
+      await press('ArrowRight')
+      expect(getLessonStore(run).getState()).toMatchObject({ isAtTitle: false, index: 0 })
+    },
+  )
 
   test('a segment of the progress bar jumps to its step', async () => {
     await renderLesson()
