@@ -30,7 +30,7 @@ vi.stubGlobal('Worker', WorkerStub)
 configure({ getElementError: (message) => new Error(message ?? '') })
 
 beforeEach(() => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] })
   setReducedMotion(false)
 })
 

@@ -104,6 +104,8 @@ test('an edit and its undo apply only to the what-if run', async () => {
 
 test('the buttons for the differences lead to the first and then to the next', async () => {
   await renderComparison(80)
+  // The search for differences runs on a timer.
+  await wait(1000)
   await click(/^First difference/)
   expect(readTimeMs()).toBe(20)
   await click(/^Next difference/)
