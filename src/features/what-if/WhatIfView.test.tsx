@@ -82,7 +82,7 @@ test('Shift+← takes back the latest event, in whichever run it happened', asyn
   await press('Shift+ArrowLeft')
   expect(listCrashed()).toEqual(['S1', 'S2'])
   await press('Shift+ArrowLeft')
-  expect(listCrashed()[0]).toBe('')
+  expect(listCrashed()).toEqual(['', 'S2'])
 })
 
 test('the playback keys move both runs', async () => {

@@ -53,9 +53,10 @@ export function stepComparedRunsByEvent({ original, variant }: RunComparison, by
     return variantFrame.until < originalFrame.until
       ? seekToTime(original, variantFrame.until)
       : stepPlaybackByEvent(original, 1)
-  return variantFrame.at > originalFrame.at
-    ? seekToTime(original, variantFrame.at - 1)
-    : stepPlaybackByEvent(original, -1)
+  if (variantFrame.at > originalFrame.at) return seekToTime(original, variantFrame.at - 1)
+  // Going to the original's previous event would also take back the what-if run's events since then.
+  const isOnlyLatestEvent = originalFrame.at > variantFrame.at && originalFrame.eventCountNow === 1
+  return isOnlyLatestEvent ? seekToTime(original, originalFrame.at - 1) : stepPlaybackByEvent(original, -1)
 }
 
 /** Moves a script item to time `at`. With `coalesce`, the move joins the previous undo step. */
