@@ -1,3 +1,8 @@
+// The bar of buttons with which the user acts on the simulated cluster. It shows one of three things:
+// - the controls of the active *tool*, a mode such as "click servers to crash them";
+// - otherwise, the actions for the selected server, message, link or site;
+// - otherwise, one-click actions such as "Crash the leader".
+
 import { type MouseEvent, useEffect, useRef } from 'react'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
@@ -20,20 +25,20 @@ interface Props {
 }
 
 /**
- * The one place for acting on the cluster. It shows the controls of the active tool, or the actions for whatever
- * is selected, or else the one-click actions. Its height never changes, so it never moves the picture. Renders
- * nothing for a read-only run.
+ * Renders the bar, or nothing for a read-only run. The bar's height never changes, so switching its contents does not
+ * move the cluster diagram.
  */
 export function ActionBar({ hasDetails = true }: Props) {
   const run = useRun()
   const tool = useRunState((state) => state.tool)
-  const isRunning = useRunState(({ frame }) => frame !== null)
+  const hasLoaded = useRunState(({ frame }) => frame !== null)
   // The tools' controls load once the cluster is drawn, so that they are ready when a tool is chosen.
   useEffect(() => {
-    if (isRunning) void trackWork(ToolControls.preload())
-  }, [isRunning])
+    if (hasLoaded) void trackWork(ToolControls.preload())
+  }, [hasLoaded])
   const lastClicked = useRef<Element | null>(null)
-  // The first click of a double-click may put another button under the pointer.
+  // The first click of a double-click may change the bar and put a different button under the pointer. Swallow the
+  // second click in that case. `event.detail` counts consecutive clicks.
   const ignoreStrayClick = (event: MouseEvent) => {
     const button = (event.target as Element).closest('button')
     if (event.detail > 1 && button !== lastClicked.current) event.stopPropagation()
@@ -53,6 +58,7 @@ export function ActionBar({ hasDetails = true }: Props) {
   )
 }
 
+/** The toolbar of whatever is selected. A selected server or message takes precedence over a link or a site. */
 function SelectionOrQuickActions({ hasDetails }: Required<Props>) {
   const server = useRunState(({ selection, frame }) =>
     selection?.kind === 'server' ? frame?.servers[selection.server - 1]?.id : undefined,
@@ -70,19 +76,22 @@ function SelectionOrQuickActions({ hasDetails }: Required<Props>) {
 }
 
 /**
- * Returns the selected message, if it has been in flight while selected. Unless the user has dropped or delivered it,
- * it is kept after it arrives, so that a late click on Drop does not land on another action.
+ * Returns the selected message, if it has been in flight at some time while selected.
+ *
+ * The message is still returned after it arrives. That keeps its toolbar in place, so that a click on Drop that comes
+ * too late does not land on a different action. The exception is a message that the user has just dropped or delivered.
  */
 function useSelectedMessage(): InFlightMessage | undefined {
-  const shown = useRef<InFlightMessage>(undefined)
+  const lastResult = useRef<InFlightMessage>(undefined)
   return useThrottledRunState(({ frame, selection, scenario }) => {
-    const act = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
-    const isDealtWith =
-      (act?.kind === 'Drop' || act?.kind === 'Deliver') && isMessageSelected(selection, act.message)
-    const kept = shown.current === undefined || isDealtWith ? [] : [shown.current]
-    shown.current = [...(frame?.inFlightMessages ?? []), ...kept].find(({ name }) =>
-      isMessageSelected(selection, name),
-    )
-    return shown.current
+    // The script lists the outside actions on the cluster. `scriptDone` counts those that have been applied.
+    const lastAction = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
+    const wasDroppedOrDelivered =
+      (lastAction?.kind === 'Drop' || lastAction?.kind === 'Deliver') &&
+      isMessageSelected(selection, lastAction.message)
+    const candidates = [...(frame?.inFlightMessages ?? [])]
+    if (lastResult.current !== undefined && !wasDroppedOrDelivered) candidates.push(lastResult.current)
+    lastResult.current = candidates.find(({ name }) => isMessageSelected(selection, name))
+    return lastResult.current
   })
 }

@@ -1,3 +1,6 @@
+// The action bar's form for changing the cluster's membership (Raft §6). The user can add a server, promote a learner
+// (a non-voting member), or check the servers that should be voters and request that change.
+
 import { dequal } from 'dequal'
 import { Plus } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
@@ -18,7 +21,7 @@ import { Button } from '../../components/Button.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { getLatestVoterIds } from '../selectors/members.ts'
 
-/** Controls for adding a server or choosing a new set of members. */
+/** Shows the form for the current `frame`, the displayed state of the cluster. Renders nothing until there is one. */
 export function MembershipControls() {
   const frame = useThrottledRunState((state) => state.frame)
   return frame === null ? null : <MembershipForm frame={frame} members={getLatestVoterIds(frame)} />
@@ -26,7 +29,8 @@ export function MembershipControls() {
 
 function MembershipForm({ frame, members }: { frame: Frame; members: readonly ServerId[] }) {
   const run = useRun()
-  const add = useAddServer(frame.servers.length)
+  const addServer = useAddServer(frame.servers.length)
+  // The servers whose checkboxes are checked, in ID order.
   const [draft, setDraft] = useState(members)
   const [previousMembers, setPreviousMembers] = useState(members)
   if (!dequal(previousMembers, members)) {
@@ -34,9 +38,9 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
     setPreviousMembers(members)
     setDraft(members)
   }
-  const next = getNextServerId(frame)
+  const nextServerId = getNextServerId(frame)
   const disabledReason = whyCannotChangeMembers(draft, members, frame)
-  const changed = !dequal(draft, members)
+  const isDraftChanged = !dequal(draft, members)
   const toggle = (id: ServerId) =>
     setDraft(
       draft.includes(id) ? draft.filter((member) => member !== id) : [...draft, id].sort((a, b) => a - b),
@@ -44,19 +48,19 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
   return (
     <fieldset className="members-box">
       <legend className="visually-hidden">{t('Members of the cluster')}</legend>
-      {next !== null && (
+      {nextServerId !== null && (
         <>
           <Button
-            variant={changed ? 'plain' : 'primary'}
+            variant={isDraftChanged ? 'plain' : 'primary'}
             title={t('The new server starts with an empty log and joins the cluster')}
-            onClick={() => add('voter')}
+            onClick={() => addServer('voter')}
           >
             <Plus aria-hidden="true" />
-            {t('Add {server}', { server: formatNodeName(next) })}
+            {t('Add {server}', { server: formatNodeName(nextServerId) })}
           </Button>
           <Button
             title={t('A learner receives the log but cannot vote until you promote it')}
-            onClick={() => add('learner')}
+            onClick={() => addServer('learner')}
           >
             {t('Add learner')}
           </Button>
@@ -80,13 +84,13 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
         ))}
       </span>
       <Button
-        variant={changed && disabledReason === null ? 'primary' : 'plain'}
+        variant={isDraftChanged && disabledReason === null ? 'primary' : 'plain'}
         disabledReason={disabledReason}
         onClick={() => requestMembershipChange(run, draft, members)}
       >
         {t('Change')}
       </Button>
-      {changed && disabledReason !== null && (
+      {isDraftChanged && disabledReason !== null && (
         <span className="action-bar-note" role="status">
           {disabledReason}{' '}
           {frame.settings.membership === 'single' && draft.length > 0 && (
@@ -104,26 +108,33 @@ function MembershipForm({ frame, members }: { frame: Frame; members: readonly Se
   )
 }
 
-/** Returns a callback that adds a server and focuses it, so that the next key press does not add another. */
-function useAddServer(servers: number): (as: 'voter' | 'learner') => void {
+/**
+ * Returns a callback that adds a server. Once the server is drawn, the keyboard focus moves to it from the Add button,
+ * so that pressing Enter again does not add a second server.
+ */
+function useAddServer(serverCount: number): (as: 'voter' | 'learner') => void {
   const run = useRun()
-  const before = useRef(Infinity)
+  // The number of servers when Add was pressed, or `null` if no new server is expected.
+  const countBeforeAdding = useRef<number | null>(null)
   useEffect(() => {
-    if (servers <= before.current) return
-    before.current = Infinity
-    // The new glyph appears only once the layout transition starts.
+    if (countBeforeAdding.current === null || serverCount <= countBeforeAdding.current) return
+    countBeforeAdding.current = null
+    // IDs count from 1, so the newest server's ID equals the number of servers.
+    const newServerId = serverCount
+    // The server is not drawn until the diagram starts to rearrange itself, so look for it in each animation frame.
+    // Returning 'done' unsubscribes the listener.
     return run.player.onTick(() => {
-      const glyph = findServerGlyph(servers)
+      const glyph = findServerGlyph(newServerId)
       glyph?.focus()
       return glyph === null ? requestRedraw() : 'done'
     })
-  }, [servers, run.player.onTick])
+  }, [serverCount, run.player.onTick])
   return (as) => {
-    before.current = servers
+    countBeforeAdding.current = serverCount
     addServerToCluster(run, as)
   }
 }
 
-/** Returns a server's element in the ring, or `null` if it is not drawn. */
+/** Returns a server's element in the cluster diagram, or `null` if it is not drawn. */
 const findServerGlyph = (id: number): SVGElement | null =>
   document.querySelector(`.ring-svg [data-server-id="${id}"]`)

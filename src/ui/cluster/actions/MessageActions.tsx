@@ -5,7 +5,7 @@ import { listMessageActions } from './target-actions.ts'
 
 interface Props {
   readonly message: MessageId
-  /** Leaves out the actions that it rejects. */
+  /** Whether to show the button for a kind of action, such as `'Drop'`. By default, all buttons are shown. */
   readonly isOffered?: (kind: Intervention['kind']) => boolean
 }
 
@@ -22,6 +22,7 @@ export function MessageActions({ message, isOffered = () => true }: Props) {
         variant="quiet"
         className={needsWideBar ? 'needs-wide-bar' : undefined}
         title={title}
+        // These actions take the message out of the network, so ignore the second click of a double-click.
         singleClick={kind === 'Drop' || kind === 'Deliver'}
         disabledReason={disabledReason}
         onClick={onSelect}

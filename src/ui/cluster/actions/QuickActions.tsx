@@ -1,3 +1,11 @@
+// The one-click actions that the action bar shows while nothing is selected:
+//
+//   [Send a command] [Crash the leader] [Split the network] [More]
+//
+// An *intervention* (an outside action on the cluster, such as a click on one of these) can bring up a *sequel*, a
+// button for the natural next action. Retry and Restart appear beside Send, and Split turns into Heal and then into
+// "Replay the repair". An action that needs a leader waits until there is one, and its button says so meanwhile.
+
 import { dequal } from 'dequal'
 import { ChevronDown } from 'lucide-react'
 import { useMemo } from 'react'
@@ -29,33 +37,34 @@ import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { useFrameAtLastIntervention, useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 
 /**
- * Three things to try, their sequels, and a menu with the rest. Retry and Restart take their room from the first
- * button, so that the others never move.
+ * Renders the row of one-click actions. Retry and Restart share a column with Send, so that the other buttons do not
+ * move when they appear.
  */
 export function QuickActions() {
-  const { buttons, down, interrupted, hasReplay } = useBarLayout()
-  const restart = buttons.find(({ kind }) => kind === 'restart')
-  const senders = buttons.filter(isSendButton)
-  const retryable = useThrottledRunState(useShallow(({ frame }) => frame && findOfferedRetry(frame)))
+  const { buttons, downServers, interruptedCommand, hasReplay } = useBarLayout()
+  const restartButton = buttons.find(({ kind }) => kind === 'restart')
+  const sendButtons = buttons.filter(isSendButton)
+  const firstColumnButtonCount =
+    sendButtons.length + (interruptedCommand === null ? 0 : 1) + (restartButton === undefined ? 0 : 1)
+  const retryableCommand = useThrottledRunState(useShallow(({ frame }) => frame && findOfferedRetry(frame)))
   return (
     <div className="action-row quick-actions" role="toolbar" aria-label={t('Actions')}>
       <div className="quick-actions-group">
-        {senders.map((button, i) => (
+        {sendButtons.map((button, i) => (
           // Keyed by position, so that the focus stays when a label changes.
-          <SendButton
-            key={String(i)}
-            button={button}
-            isNarrow={[...senders, interrupted, restart].filter(Boolean).length > 2}
-          />
+          <SendButton key={String(i)} button={button} isNarrow={firstColumnButtonCount > 2} />
         ))}
-        {interrupted !== null && (
-          <RetryButton command={interrupted} isOffered={dequal(interrupted, retryable)} />
+        {interruptedCommand !== null && (
+          <RetryButton
+            command={interruptedCommand}
+            canRetryNow={dequal(interruptedCommand, retryableCommand)}
+          />
         )}
-        <RestartButton button={restart} down={down} />
+        <RestartButton button={restartButton} downServers={downServers} />
       </div>
       <CrashButton />
       <NetworkButton isCut={buttons.some(({ kind }) => kind === 'heal')} hasReplay={hasReplay} />
-      <MoreMenu retry={retryable && { kind: 'retry', command: retryable }} />
+      <MoreMenu retry={retryableCommand && { kind: 'retry', command: retryableCommand }} />
     </div>
   )
 }
@@ -63,24 +72,25 @@ export function QuickActions() {
 /** Which action is where in the bar. */
 interface BarLayout {
   readonly buttons: readonly BarButton[]
-  /** The servers that Restart offers. */
-  readonly down: readonly ServerId[]
-  /** The command for which Retry has a button, if any. */
-  readonly interrupted: KeyValueCommand | null
-  /** Whether the network's button replays a repair. */
+  /** The crashed servers, which Restart offers. */
+  readonly downServers: readonly ServerId[]
+  /** A write that an intervention left unanswered, and that gets a Retry button. `null` if there is none. */
+  readonly interruptedCommand: KeyValueCommand | null
+  /** Whether Split is replaced by a button that replays how the leader repaired the logs after the network healed. */
   readonly hasReplay: boolean
 }
 
 const LAYOUT_WHILE_LOADING: BarLayout = {
   buttons: [{ kind: 'send' }],
-  down: [],
-  interrupted: null,
+  downServers: [],
+  interruptedCommand: null,
   hasReplay: false,
 }
 
 /**
- * The layout is chosen at each intervention, so that waiting never puts another action where the user is about to
- * click. In between, a button can only become available or unavailable, or gain a name.
+ * Chooses the layout from the cluster's state at the latest intervention. The mere passing of time therefore never puts
+ * a different action where the user is about to click. Between interventions, a button can only become enabled or
+ * disabled, or change its label.
  */
 function useBarLayout(): BarLayout {
   const run = useRun()
@@ -90,8 +100,8 @@ function useBarLayout(): BarLayout {
     const { scenario } = run.state.getState()
     return {
       buttons: listBarButtons(frame, scenario),
-      down: frame.servers.filter(({ state }) => state === 'down').map(({ id }) => id),
-      interrupted: findInterruptedCommand(frame, scenario),
+      downServers: frame.servers.filter(({ state }) => state === 'down').map(({ id }) => id),
+      interruptedCommand: findInterruptedCommand(frame, scenario),
       hasReplay: findRepairToReplay(frame, scenario, listEpisodes(run)) !== null,
     }
   }, [run, frame])
@@ -100,26 +110,34 @@ function useBarLayout(): BarLayout {
 const isSendButton = ({ kind }: BarButton): boolean =>
   kind === 'send' || kind === 'sendTo' || kind === 'sendToMajority'
 
-/** Send to majority names that side's leader while it has one. On a slide, a label cannot wrap, so Send may be short. */
+/**
+ * A button that sends a new client command. "Send to majority" becomes "Send to S3" while S3 leads the majority. In
+ * present mode (a slide show), labels cannot wrap, so a narrow "Send a command" is shortened to "Send".
+ */
 function SendButton({ button, isNarrow }: Pick<Required<ActionButtonProps>, 'button' | 'isNarrow'>) {
-  const server = useThrottledRunState(({ frame }) =>
+  const majorityLeader = useThrottledRunState(({ frame }) =>
     frame !== null && button.kind === 'sendToMajority' ? findWorkingLeader(frame) : null,
   )
   const isShort = useUiState(isPresenting) && isNarrow && button.kind === 'send'
   return (
     <ActionButton button={button} isNarrow={isNarrow}>
-      {isShort ? t('Send') : formatLabel(server === null ? button : { kind: 'sendTo', server })}
+      {isShort
+        ? t('Send')
+        : formatLabel(majorityLeader === null ? button : { kind: 'sendTo', server: majorityLeader })}
     </ActionButton>
   )
 }
 
-/** If a reply comes after all, it leaves a gap, so that a late click does not send a new command. */
+/**
+ * A button that resends an unanswered command. If a reply arrives after all, the button turns invisible but keeps its
+ * space. Otherwise, Send would grow into that space, and a late click on Retry would send a new command.
+ */
 function RetryButton({
   command,
-  isOffered,
+  canRetryNow,
 }: {
   readonly command: KeyValueCommand
-  readonly isOffered: boolean
+  readonly canRetryNow: boolean
 }) {
   const isUnanswered = useThrottledRunState(({ frame }) =>
     listUnansweredCommands(frame?.clients ?? []).some((operation) => dequal(operation.command, command)),
@@ -129,34 +147,43 @@ function RetryButton({
       className="sequel"
       style={isUnanswered ? undefined : { visibility: 'hidden' }}
       button={{ kind: 'retry', command }}
-      disabledReason={isOffered ? null : t('There is nothing to retry right now.')}
+      disabledReason={canRetryNow ? null : t('There is nothing to retry right now.')}
       isNarrow
     />
   )
 }
 
 /**
- * Restarts the crashed server, or opens a menu if there are several. After the last restart, it stays until the next
- * intervention, so that it keeps the focus and takes a surplus click.
+ * Restarts the crashed server, or opens a menu if there are several. After the last server has been restarted, the
+ * button stays, disabled, until the next intervention. That way it keeps the keyboard focus, and an extra click does
+ * not land on Send.
+ * @param button The action to offer, or `undefined` if no server is down.
  */
 function RestartButton({
   button,
-  down,
-}: { readonly button: BarButton | undefined } & Pick<BarLayout, 'down'>) {
+  downServers,
+}: { readonly button: BarButton | undefined } & Pick<BarLayout, 'downServers'>) {
   const run = useRun()
-  const restarted = useThrottledRunState(({ frame, scenario, edited }) => {
-    const act = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
-    return edited && act?.kind === 'Restart' ? act.server : null
+  const justRestarted = useThrottledRunState(({ frame, scenario, edited }) => {
+    const lastIntervention = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
+    // Unless the user has edited the scenario, the restart came with it and was not a click on this button.
+    return edited && lastIntervention?.kind === 'Restart' ? lastIntervention.server : null
   })
-  const shown = button ?? (restarted === null ? null : ({ kind: 'restart', server: restarted } as const))
-  if (shown === null) return null
-  const choices = down.map((server): MenuItem => {
+  const leftoverButton: BarButton | null =
+    justRestarted === null ? null : { kind: 'restart', server: justRestarted }
+  const shownButton = button ?? leftoverButton
+  if (shownButton === null) return null
+  const choices = downServers.map((server): MenuItem => {
     const choice = { kind: 'restart', server } as const
     return { kind: 'action', label: formatLabel(choice), onSelect: () => pressBarButton(run, choice) }
   })
   const hasMenu = choices.length > 1
   const trigger = (
-    <ActionButton className="sequel" button={shown} disabledReason={button ? null : t('No server is down.')}>
+    <ActionButton
+      className="sequel"
+      button={shownButton}
+      disabledReason={button ? null : t('No server is down.')}
+    >
       {hasMenu ? (
         <>
           {t('Restart')}
@@ -168,29 +195,32 @@ function RestartButton({
   return <DropdownMenu trigger={trigger} items={hasMenu ? choices : null} side="top" />
 }
 
+/** Crashes the leader. It stays enabled while a leader may yet be elected, because the action can wait for that. */
 function CrashButton() {
-  const isLeaderless = useThrottledRunState(
+  const isLeaderImpossible = useThrottledRunState(
     ({ frame }) => frame !== null && currentLeader(frame.servers) === null && !canElectLeader(frame),
   )
   return (
     <ActionButton
       button={{ kind: 'crashLeader' }}
-      disabledReason={isLeaderless ? t('There is no leader.') : null}
+      disabledReason={isLeaderImpossible ? t('There is no leader.') : null}
     />
   )
 }
 
+/** Offers Heal while any link is cut, then Replay if logs were repaired, and otherwise Split. */
 function NetworkButton({ isCut, hasReplay }: { readonly isCut: boolean; readonly hasReplay: boolean }) {
   const run = useRun()
-  const isAlone = useThrottledRunState(({ frame }) => frame?.servers.length === 1)
+  const hasOnlyOneServer = useThrottledRunState(({ frame }) => frame?.servers.length === 1)
   const repair = useThrottledRunState(
     useShallow(({ frame, scenario }) =>
       frame !== null && hasReplay ? findRepairToReplay(frame, scenario, listEpisodes(run)) : null,
     ),
   )
-  const isWaiting = useWaitingActions('split').length > 0
-  if (isCut && !isWaiting) return <ActionButton button={{ kind: 'heal' }} />
-  if (hasReplay && !isWaiting)
+  // While a split is waiting for a leader, keep showing its button, so that the user can cancel it.
+  const isSplitWaiting = useWaitingActions('split').length > 0
+  if (isCut && !isSplitWaiting) return <ActionButton button={{ kind: 'heal' }} />
+  if (hasReplay && !isSplitWaiting)
     return (
       <ActionButton
         button={{ kind: 'split' }}
@@ -203,7 +233,7 @@ function NetworkButton({ isCut, hasReplay }: { readonly isCut: boolean; readonly
   return (
     <ActionButton
       button={{ kind: 'split' }}
-      disabledReason={isAlone ? t('There is no other server.') : null}
+      disabledReason={hasOnlyOneServer ? t('There is no other server.') : null}
     />
   )
 }
@@ -213,7 +243,7 @@ function whyCannotReplay(repair: ReturnType<typeof findRepairToReplay>): string 
   return repair === 'under way' ? t('The repair is still under way.') : null
 }
 
-/** Returns the presses of one button that are still waiting. */
+/** Returns one item for each press of a button whose action is still waiting to be performed. */
 function useWaitingActions(kind: BarButton['kind']) {
   const { actions } = useStore(getWaitingActionsStore(useRun()))
   return actions.filter((action) => action === kind)
@@ -222,11 +252,14 @@ function useWaitingActions(kind: BarButton['kind']) {
 interface ActionButtonProps extends Partial<ButtonProps> {
   /** Supplies the label and the action, unless `children` and `onClick` replace them. */
   readonly button: BarButton
-  /** Whether it has room for only two short words. */
+  /** Whether the button is only wide enough for two short words. */
   readonly isNarrow?: boolean
 }
 
-/** A button of the bar. While its action waits, the label says so, and a click adds a command or else cancels it. */
+/**
+ * A button of the bar. While its action is waiting, the label says so, and another click cancels the action. Send
+ * buttons are the exception: each further click queues one more command.
+ */
 function ActionButton({
   button,
   isNarrow = false,
@@ -235,29 +268,31 @@ function ActionButton({
   ...props
 }: ActionButtonProps) {
   const run = useRun()
-  const presses = useWaitingActions(button.kind)
-  const [waiting] = presses
+  const waitingActions = useWaitingActions(button.kind)
+  const [waitingAction] = waitingActions
   const hasEnded = useThrottledRunState(({ frame }) => frame !== null && frame.end !== null)
   const isSend = isSendButton(button)
   const presenting = useUiState(isPresenting)
   return (
     <Button
-      // Beside an editor, the main action is to run the code.
+      // If the servers run the user's own program, the page's primary action is to run that code, not to send.
       variant={isSend && !run.hasProgram ? 'primary' : 'plain'}
       singleClick={!isSend}
       onClick={() =>
-        waiting === undefined || isSend ? pressBarButton(run, button) : cancelWaitingAction(run, waiting)
+        waitingAction === undefined || isSend
+          ? pressBarButton(run, button)
+          : cancelWaitingAction(run, waitingAction)
       }
       {...props}
-      {...(waiting !== undefined && {
+      {...(waitingAction !== undefined && {
         className: `waiting ${props.className ?? ''}`,
         title: isSend ? t('Waiting for a leader. Press Esc to cancel.') : t('Select it again to cancel'),
       })}
       disabledReason={hasEnded ? t('The run has ended.') : disabledReason}
     >
-      {waiting === undefined
+      {waitingAction === undefined
         ? (children ?? formatLabel(button))
-        : formatWaitingLabel(button, presses.length, { isNarrow, presenting })}
+        : formatWaitingLabel(button, waitingActions.length, { isNarrow, presenting })}
     </Button>
   )
 }
@@ -267,7 +302,7 @@ function formatWaitingLabel(
   count: number,
   { isNarrow, presenting }: { isNarrow: boolean; presenting: boolean },
 ): string {
-  // On a slide, a longer label would push the other buttons aside.
+  // In present mode, a longer label would push the other buttons aside.
   if (presenting && count === 1) return t('Waiting…')
   if (button.kind === 'heal') return t('Healing after the write…')
   return count > 1 || isNarrow ? t('{count} queued', { count }) : t('Waiting for a leader…')
@@ -294,6 +329,7 @@ function formatLabel(button: BarButton): string {
   }
 }
 
+/** The menu of less common actions. `retry` is its Retry item, or `null` if there is nothing to retry. */
 function MoreMenu({ retry }: { readonly retry: BarButton | null }) {
   const run = useRun()
   const { hasProgram } = run
@@ -305,7 +341,7 @@ function MoreMenu({ retry }: { readonly retry: BarButton | null }) {
     </Button>
   )
   const items: MenuItems = [
-    // The menu opens upward, so an item that appears at its top moves no other.
+    // The menu opens upward, so Retry goes at the top, where it can appear without moving the other items.
     retry !== null && {
       kind: 'action',
       label: formatLabel(retry),
@@ -330,7 +366,7 @@ function MoreMenu({ retry }: { readonly retry: BarButton | null }) {
     presenting && !hasProgram && { kind: 'command', command: 'dialog.settings', label: t('Settings…') },
     { kind: 'separator' },
     { kind: 'command', command: 'cluster.crashLeaderAndDrop' },
-    // Their button may be showing a sequel.
+    // Split and Heal share one button in the bar, which may be showing something else, so both are always listed here.
     { kind: 'command', command: 'cluster.split' },
     { kind: 'command', command: 'cluster.heal', showsShortcut: true },
   ]

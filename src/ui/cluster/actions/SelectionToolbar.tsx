@@ -1,3 +1,6 @@
+// The toolbars that the action bar shows while something in the cluster diagram is selected: their shared layout, and
+// the buttons for a message, a site (a group of servers, such as a data center) and a network link.
+
 import { Info, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -20,14 +23,14 @@ import { listFeatureMessageActions, listLinkActions } from './target-actions.ts'
 interface Props {
   /** The toolbar's accessible name. */
   readonly label: string
-  /** Names what is selected, unless its actions do. */
+  /** The name of the selected object, shown before the buttons. */
   readonly title?: string
   /** Whether to offer a button that opens the selection in the side panel. */
   readonly hasDetails?: boolean
   readonly children: ReactNode
 }
 
-/** The row of actions that takes the place of the one-click actions while something on the ring is selected. */
+/** Lays out a toolbar: the title, the action buttons (`children`), an optional Details button, and Deselect. */
 export function SelectionToolbar({ label, title, hasDetails = false, children }: Props) {
   const run = useRun()
   return (
@@ -53,20 +56,24 @@ export function SelectionToolbar({ label, title, hasDetails = false, children }:
   )
 }
 
-/** The actions for an in-flight message. Without a side panel (`hasDetails`), it also has those of the panel. */
+/**
+ * Buttons that act on an in-flight message. Optional features add actions of their own. A feature's action that has an
+ * icon belongs in the side panel, so it appears here, as an icon button, only if `hasDetails` is false.
+ */
 export function MessageToolbar({ flight, hasDetails }: { flight: InFlightMessage; hasDetails: boolean }) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
-  const extras = frame === null ? [] : listFeatureMessageActions(run, frame, flight)
+  const featureActions = frame === null ? [] : listFeatureMessageActions(run, frame, flight)
   return (
     <SelectionToolbar label={t('Message')} title={formatFlight(flight)} hasDetails={hasDetails}>
       <MessageActions message={flight.name} />
-      {extras
+      {featureActions
         .filter(({ Icon }) => Icon === undefined || !hasDetails)
         .map(({ label, Icon, disabledReason, onSelect }) => (
           <Button
             key={label}
             variant="quiet"
+            // The `label` prop makes an icon-only button.
             {...(Icon && { label })}
             disabledReason={disabledReason}
             onClick={onSelect}
@@ -115,6 +122,7 @@ export function LinkToolbar({ link }: { link: ServerPair }) {
         <Button
           key={cut}
           variant="quiet"
+          // The three kinds of cut are toggle buttons. Restore (`'none'`) is a plain button.
           aria-pressed={cut === 'none' ? undefined : isCurrent}
           disabledReason={cut === 'none' && isCurrent ? t('The link is not cut.') : disabledReason}
           onClick={onSelect}

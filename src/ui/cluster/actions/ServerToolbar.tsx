@@ -8,15 +8,19 @@ import { SelectionToolbar } from './SelectionToolbar.tsx'
 import { listServerActions, SERVER_TOOLBAR_ACTION_COUNT } from './server-actions.ts'
 import { toMenuItems } from './server-menu.ts'
 
-/** The actions for the selected server: a button for each common one, and a menu for the rest. */
+/**
+ * The action bar's toolbar for the selected server: a button for each common action, such as Crash, and a More menu
+ * for the others. `hasDetails` adds a button that opens the server in the side panel.
+ */
 export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: boolean }) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
   const server = frame?.servers[id - 1]
   const actions = frame === null || server === undefined ? [] : listServerActions(run, frame, server)
-  const rest = actions.slice(SERVER_TOOLBAR_ACTION_COUNT)
+  const buttonActions = actions.slice(0, SERVER_TOOLBAR_ACTION_COUNT)
+  const menuActions = actions.slice(SERVER_TOOLBAR_ACTION_COUNT)
   const name = formatNodeName(id)
-  const more = (
+  const moreButton = (
     <Button variant="quiet" aria-label={t('More for {server}', { server: name })}>
       {t('More')}
       <ChevronDown aria-hidden="true" />
@@ -24,21 +28,20 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
   )
   return (
     <SelectionToolbar label={name} title={name} hasDetails={hasDetails}>
-      {actions
-        .slice(0, SERVER_TOOLBAR_ACTION_COUNT)
-        .map(({ kind, label, fullLabel = label, hotkey, disabledReason, onSelect }) => (
-          <Button
-            key={kind}
-            variant="quiet"
-            aria-label={fullLabel}
-            title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
-            disabledReason={disabledReason}
-            onClick={typeof onSelect === 'function' ? onSelect : undefined}
-          >
-            {label}
-          </Button>
-        ))}
-      <DropdownMenu key={id} trigger={more} items={toMenuItems(rest)} side="top" />
+      {buttonActions.map(({ kind, label, fullLabel = label, hotkey, disabledReason, onSelect }) => (
+        <Button
+          key={kind}
+          variant="quiet"
+          aria-label={fullLabel}
+          title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
+          disabledReason={disabledReason}
+          // `onSelect` can also be the items of a submenu, but only actions in the menu have those.
+          onClick={typeof onSelect === 'function' ? onSelect : undefined}
+        >
+          {label}
+        </Button>
+      ))}
+      <DropdownMenu key={id} trigger={moreButton} items={toMenuItems(menuActions)} side="top" />
     </SelectionToolbar>
   )
 }

@@ -1,7 +1,10 @@
+// What the action bar shows while a *tool* is active. A tool is a mode that the user enters for one kind of action:
+// crashing servers, timing one out, choosing a partition, typing a client command or changing the membership.
+
 import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { currentLeader } from '#analysis/queries/cluster.ts'
-import { formatNodeName } from '#core/base/ids.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool } from '#engine/client/run/state.ts'
 import {
@@ -25,7 +28,7 @@ export function ToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'sele
   const run = useRun()
   const row = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    // The menu from which the tool was chosen has just been replaced by these controls.
+    // These controls replace the menu from which the tool was chosen. If that left nothing focused, take the focus.
     if (document.activeElement === document.body) row.current?.focus({ preventScroll: true })
   }, [])
   return (
@@ -64,35 +67,34 @@ function ClientCommand() {
   const run = useRun()
   const server = useRunState(findSelectedServer)
   const leader = useRunState(({ frame }) => (frame && currentLeader(frame.servers)?.id) ?? null)
-  const submitLabel =
-    server !== null
-      ? t('Send to {server}', { server: formatNodeName(server) })
-      : leader === null
-        ? t('Send to any server')
-        : t('Send to the leader')
   return (
     <CommandBox
       server={server ?? leader}
       name={t('Command')}
-      submitLabel={submitLabel}
+      submitLabel={formatSubmitLabel(server, leader)}
       onEscape={() => resetRingTool(run)}
     />
   )
 }
 
-/** Shows the groups chosen so far, and a button that applies the partition. */
+function formatSubmitLabel(selected: ServerId | null, leader: ServerId | null): string {
+  if (selected !== null) return t('Send to {server}', { server: formatNodeName(selected) })
+  return leader === null ? t('Send to any server') : t('Send to the leader')
+}
+
+/** Shows the sides chosen so far, such as `S1 S2 | S3 S4 S5`, and a button that applies the partition. */
 function PartitionControls() {
   const run = useRun()
-  const groups = useRunState((state) => state.draftPartition)
-  const chosen = toPartitionGroups(groups)
+  const draft = useRunState((state) => state.draftPartition)
+  const sides = toPartitionGroups(draft)
   const text =
-    chosen === null
+    sides === null
       ? t('Select the servers on one side of the partition.')
-      : chosen.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
+      : sides.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
   return (
     <>
       <p>{text}</p>
-      <Button variant="primary" disabled={chosen === null} onClick={() => applyDraftPartition(run)}>
+      <Button variant="primary" disabled={sides === null} onClick={() => applyDraftPartition(run)}>
         {t('Partition')}
       </Button>
     </>

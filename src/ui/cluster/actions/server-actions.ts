@@ -1,3 +1,7 @@
+// Everything that the user can do to one server, as data for its toolbar and its context menu. Most actions add an
+// *intervention*, an outside action such as a crash, to the simulation. A `Frame` is the cluster's displayed state.
+// An action's `onSelect` is either its handler or the list of choices in its submenu.
+
 import { clusterLearners } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -33,7 +37,7 @@ export const SERVER_TOOLBAR_ACTION_COUNT = 5
 /** The server actions that violate Raft's assumption of stable storage. Menus list them separately. */
 export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'lose tail', 'lose disk']
 
-/** The server actions that need nothing but Figure 2, and so work on a learner's program. */
+/** The actions that remain when the servers run the user's own Raft code, which implements only Figure 2. */
 const PROGRAM_ACTION_KINDS = ['crash', 'drop', 'pause', 'time out', 'isolate', 'command', 'links']
 
 /**
@@ -41,11 +45,32 @@ const PROGRAM_ACTION_KINDS = ['crash', 'drop', 'pause', 'time out', 'isolate', '
  * are included, each with the reason.
  */
 export function listServerActions(run: Run, frame: Frame, server: ServerViewModel): readonly ServerAction[] {
+  const all: ServerAction[] = [
+    ...listToolbarActions(run, frame, server),
+    dropMessagesAction(run, frame, server),
+    ...listLeaderActions(run, server),
+    ...listFollowerReadActions(run, frame, server),
+    ...listMembershipActions(run, frame, server.id),
+    ...listFeatureModules().flatMap((feature) => feature.serverActions?.(run, server) ?? []),
+    cutLinksAction(run, frame, server.id),
+    diskLatencyAction(run, frame, server),
+    stallAction(run, server),
+    clockRateAction(run, server),
+    ...listStorageLossActions(run, server),
+  ]
+  const offered = run.hasProgram ? all.filter(({ kind }) => PROGRAM_ACTION_KINDS.includes(kind)) : all
+  return frame.end === null
+    ? offered
+    : offered.map((action) => ({ ...action, disabledReason: t('The run has ended.') }))
+}
+
+/** Lists the `SERVER_TOOLBAR_ACTION_COUNT` most common actions. */
+function listToolbarActions(run: Run, frame: Frame, server: ServerViewModel): ServerAction[] {
   const { id, state } = server
   const isDown = state === 'down'
   const isIsolated = isServerIsolated(frame, id)
   const name = formatNodeName(id)
-  const all: ServerAction[] = [
+  return [
     {
       kind: 'crash',
       label: isDown ? t('Restart') : t('Crash'),
@@ -86,14 +111,24 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
       disabledReason: null,
       onSelect: () => openClientCommandInput(run),
     },
-    {
-      kind: 'drop',
-      label: isDown ? t('Drop its messages') : t('Crash and drop its messages'),
-      disabledReason: frame.inFlightMessages.some(({ message }) => message.from === id)
-        ? null
-        : t('It has no messages in flight.'),
-      onSelect: () => crashServerAndDropMessages(run, id),
-    },
+  ]
+}
+
+function dropMessagesAction(run: Run, frame: Frame, { id, state }: ServerViewModel): ServerAction {
+  const isDown = state === 'down'
+  return {
+    kind: 'drop',
+    label: isDown ? t('Drop its messages') : t('Crash and drop its messages'),
+    disabledReason: frame.inFlightMessages.some(({ message }) => message.from === id)
+      ? null
+      : t('It has no messages in flight.'),
+    onSelect: () => crashServerAndDropMessages(run, id),
+  }
+}
+
+function listLeaderActions(run: Run, server: ServerViewModel): ServerAction[] {
+  const { id } = server
+  return [
     {
       kind: 'heartbeat',
       label: t('Send heartbeats now'),
@@ -110,43 +145,154 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
         onSelect: () => addIntervention(run, { kind: 'Transfer', server: id, to }),
       })),
     },
-    ...listFollowerReadActions(run, frame, server),
-    ...listMembershipActions(run, frame, id),
-    ...listFeatureModules().flatMap((feature) => feature.serverActions?.(run, server) ?? []),
+  ]
+}
+
+/** If followers may answer reads (Thesis §6.4), offers to read the most recently written key, or else `x`. */
+function listFollowerReadActions(
+  run: Run,
+  { settings, clients }: Frame,
+  { id, role }: ServerViewModel,
+): ServerAction[] {
+  if (settings.followerReads === 'off' || role === 'leader') return []
+  const writtenKeysNewestFirst = clients
+    .flatMap(({ done }) => done)
+    .sort((a, b) => b.issuedAt - a.issuedAt)
+    .flatMap(({ command }) => (command.kind === 'Put' ? [command.key] : []))
+  const key = writtenKeysNewestFirst[0] ?? 'x'
+  return [
     {
-      kind: 'links',
-      label: t('Cut or restore links'),
-      disabledReason: frame.servers.length === 1 ? t('There is no other server.') : null,
-      onSelect: listServerNetworkLinks(frame, id).map(({ from, to, isCut }) => ({
-        label: `${formatNodeName(from)} → ${formatNodeName(to)}`,
-        checked: isCut,
-        onSelect: () => addIntervention(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
-      })),
-    },
-    {
-      kind: 'disk',
-      label: t('Disk latency'),
+      kind: 'read',
+      label: t('Read {key} from this server', { key }),
       disabledReason: null,
-      onSelect: withCurrentValue(DISK_LATENCY_CHOICES, server.diskLatency).map((latency) => ({
-        label:
-          latency === null
-            ? t('Cluster default ({latency})', { latency: formatDurationMs(frame.settings.diskLatency) })
-            : formatDurationMs(latency),
-        checked: latency === server.diskLatency,
-        onSelect: () => addIntervention(run, { kind: 'SetDisk', server: id, latency }),
-      })),
+      onSelect: () => addIntervention(run, { kind: 'Command', server: id, command: { kind: 'Get', key } }),
     },
-    stallAction(run, server),
-    {
-      kind: 'clock',
-      label: t('Clock speed'),
-      disabledReason: null,
-      onSelect: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
-        label: `${rate / 10}%`,
-        checked: rate === server.clockRate,
-        onSelect: () => addIntervention(run, { kind: 'SetClock', server: id, rate }),
-      })),
-    },
+  ]
+}
+
+/** Lists the ways to change whether a server is a voter, a learner (a non-voting member) or outside the cluster. */
+function listMembershipActions(run: Run, frame: Frame, id: ServerId): ServerAction[] {
+  const requestAction = (kind: string, label: string, change: MembershipRequest): ServerAction => ({
+    kind,
+    label,
+    disabledReason: null,
+    onSelect: () => addMembershipRequest(run, change),
+  })
+  // Promote is never disabled: the leader decides whether the learner is ready, and a refusal is explained on screen.
+  if (clusterLearners(frame.servers).includes(id))
+    return [
+      requestAction('promote', t('Promote to voter'), { kind: 'PromoteLearner', server: id }),
+      requestAction('membership', t('Remove from the cluster'), {
+        kind: 'ChangeMembers',
+        add: [],
+        remove: [id],
+      }),
+    ]
+  const members = getLatestVoterIds(frame)
+  const isMember = members.includes(id)
+  const newMembers = isMember ? members.filter((member) => member !== id) : [...members, id]
+  const toggleMembership: ServerAction = {
+    kind: 'membership',
+    label: isMember ? t('Remove from the cluster') : t('Add to the cluster'),
+    disabledReason: whyCannotChangeMembers(newMembers, members, frame),
+    onSelect: () => requestMembershipChange(run, newMembers, members),
+  }
+  return isMember
+    ? [toggleMembership]
+    : [toggleMembership, requestAction('learner', t('Add as a learner'), { kind: 'AddLearner', server: id })]
+}
+
+function cutLinksAction(run: Run, frame: Frame, id: ServerId): ServerAction {
+  return {
+    kind: 'links',
+    label: t('Cut or restore links'),
+    disabledReason: frame.servers.length === 1 ? t('There is no other server.') : null,
+    onSelect: listServerNetworkLinks(frame, id).map(({ from, to, isCut }) => ({
+      label: `${formatNodeName(from)} → ${formatNodeName(to)}`,
+      checked: isCut,
+      onSelect: () => addIntervention(run, { kind: isCut ? 'Mend' : 'Cut', from, to }),
+    })),
+  }
+}
+
+/** Lists both directions of every link between server `id` and the other servers, and whether each is cut. */
+export function listServerNetworkLinks({ servers, cuts }: Frame, id: ServerId) {
+  const others = servers.map((server) => server.id).filter((other) => other !== id)
+  return others
+    .flatMap((other) => [
+      { from: id, to: other },
+      { from: other, to: id },
+    ])
+    .map(({ from, to }) => ({
+      from,
+      to,
+      isCut: cuts.some(([sender, receiver]) => sender === from && receiver === to),
+    }))
+}
+
+/** The disk latencies offered for a server, in µs. `null` selects the cluster-wide latency. */
+const DISK_LATENCY_CHOICES: readonly (Micros | null)[] = [
+  null,
+  ...[0, 2, 5, 10, 20, 50, 100, 200].map(millis),
+]
+
+function diskLatencyAction(run: Run, frame: Frame, server: ServerViewModel): ServerAction {
+  return {
+    kind: 'disk',
+    label: t('Disk latency'),
+    disabledReason: null,
+    onSelect: withCurrentValue(DISK_LATENCY_CHOICES, server.diskLatency).map((latency) => ({
+      label:
+        latency === null
+          ? t('Cluster default ({latency})', { latency: formatDurationMs(frame.settings.diskLatency) })
+          : formatDurationMs(latency),
+      checked: latency === server.diskLatency,
+      onSelect: () => addIntervention(run, { kind: 'SetDisk', server: server.id, latency }),
+    })),
+  }
+}
+
+/** The durations offered for a disk stall, in seconds. */
+const STALL_SECONDS = [1, 2, 5, 10, 30]
+
+/** Offers to stall the disk or, if it is stalled, to end the stall. A new stall of 0 seconds ends the current one. */
+function stallAction(run: Run, { id: server, stalledUntil }: ServerViewModel): ServerAction {
+  const stall = (seconds: number) => () =>
+    addIntervention(run, { kind: 'StallDisk', server, duration: millis(1000 * seconds) })
+  if (stalledUntil !== null)
+    return { kind: 'stall', label: t('End the disk stall'), disabledReason: null, onSelect: stall(0) }
+  const choices = STALL_SECONDS.map((seconds) => ({
+    label: `${seconds} s`,
+    checked: null,
+    onSelect: stall(seconds),
+  }))
+  return { kind: 'stall', label: t('Stall the disk for'), disabledReason: null, onSelect: choices }
+}
+
+/** The clock speeds offered for a server, in tenths of a percent: 1000 is normal speed. */
+const CLOCK_RATE_CHOICES: readonly number[] = [500, 800, 1000, 1200, 2000]
+
+function clockRateAction(run: Run, server: ServerViewModel): ServerAction {
+  return {
+    kind: 'clock',
+    label: t('Clock speed'),
+    disabledReason: null,
+    onSelect: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
+      label: `${rate / 10}%`,
+      checked: rate === server.clockRate,
+      onSelect: () => addIntervention(run, { kind: 'SetClock', server: server.id, rate }),
+    })),
+  }
+}
+
+/** Returns a menu's choices, adding the current value if it is missing. */
+const withCurrentValue = <T>(choices: readonly T[], current: T): readonly T[] =>
+  choices.includes(current) ? choices : [...choices, current]
+
+/** Lists the actions that restart a server without some or all of its persistent state. */
+function listStorageLossActions(run: Run, server: ServerViewModel): ServerAction[] {
+  const { id } = server
+  return [
     {
       kind: 'forget vote',
       label: t('Restart without its vote'),
@@ -161,107 +307,19 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
       onSelect: () => addIntervention(run, { kind: 'RestartWithout', server: id, loses: 'disk' }),
     },
   ]
-  const offered = run.hasProgram ? all.filter(({ kind }) => PROGRAM_ACTION_KINDS.includes(kind)) : all
-  return frame.end === null
-    ? offered
-    : offered.map((action) => ({ ...action, disabledReason: t('The run has ended.') }))
-}
-
-/**
- * Lists the interventions that apply to a server in its current state, each with a verb phrase such as
- * "crashes".
- */
-export function listPossibleServerInterventions({
-  id: server,
-  state,
-  role,
-}: ServerViewModel): readonly (readonly [string, Intervention])[] {
-  const all: readonly (readonly [string, Intervention, boolean])[] = [
-    [t('crashes'), { kind: 'Crash', server }, state !== 'down'],
-    [t('restarts'), { kind: 'Restart', server }, state === 'down'],
-    [t('is paused'), { kind: 'Pause', server }, state === 'up'],
-    [t('times out'), { kind: 'TimeOut', server }, state === 'up' && role !== 'leader'],
-    [t('is isolated'), { kind: 'Isolate', server }, true],
-  ]
-  return all.flatMap(([label, intervention, isPossible]) =>
-    isPossible ? [[label, intervention] as const] : [],
-  )
-}
-
-/** With follower reads on, offers to read the key that a client wrote most recently. */
-function listFollowerReadActions(
-  run: Run,
-  { settings, clients }: Frame,
-  { id, role }: ServerViewModel,
-): ServerAction[] {
-  if (settings.followerReads === 'off' || role === 'leader') return []
-  const [key = 'x'] = clients
-    .flatMap(({ done }) => done)
-    .sort((a, b) => b.issuedAt - a.issuedAt)
-    .flatMap(({ command }) => (command.kind === 'Put' ? [command.key] : []))
-  return [
-    {
-      kind: 'read',
-      label: t('Read {key} from this server', { key }),
-      disabledReason: null,
-      onSelect: () => addIntervention(run, { kind: 'Command', server: id, command: { kind: 'Get', key } }),
-    },
-  ]
-}
-
-function listMembershipActions(run: Run, frame: Frame, id: ServerId): ServerAction[] {
-  const request = (kind: string, label: string, change: MembershipRequest): ServerAction => ({
-    kind,
-    label,
-    disabledReason: null,
-    onSelect: () => addMembershipRequest(run, change),
-  })
-  // The leader decides whether a learner is ready, and the caption reports its reason.
-  if (clusterLearners(frame.servers).includes(id))
-    return [
-      request('promote', t('Promote to voter'), { kind: 'PromoteLearner', server: id }),
-      request('membership', t('Remove from the cluster'), { kind: 'ChangeMembers', add: [], remove: [id] }),
-    ]
-  const members = getLatestVoterIds(frame)
-  const isMember = members.includes(id)
-  const newMembers = isMember ? members.filter((member) => member !== id) : [...members, id]
-  const change: ServerAction = {
-    kind: 'membership',
-    label: isMember ? t('Remove from the cluster') : t('Add to the cluster'),
-    disabledReason: whyCannotChangeMembers(newMembers, members, frame),
-    onSelect: () => requestMembershipChange(run, newMembers, members),
-  }
-  return isMember
-    ? [change]
-    : [change, request('learner', t('Add as a learner'), { kind: 'AddLearner', server: id })]
-}
-
-/** The durations offered for a disk stall, in seconds. */
-const STALL_SECONDS = [1, 2, 5, 10, 30]
-
-function stallAction(run: Run, { id: server, stalledUntil }: ServerViewModel): ServerAction {
-  const stall = (seconds: number) => () =>
-    addIntervention(run, { kind: 'StallDisk', server, duration: millis(1000 * seconds) })
-  if (stalledUntil !== null)
-    return { kind: 'stall', label: t('End the disk stall'), disabledReason: null, onSelect: stall(0) }
-  const choices = STALL_SECONDS.map((seconds) => ({
-    label: `${seconds} s`,
-    checked: null,
-    onSelect: stall(seconds),
-  }))
-  return { kind: 'stall', label: t('Stall the disk for'), disabledReason: null, onSelect: choices }
 }
 
 /** The numbers of entries offered for a lost log tail. */
 const TAIL_LENGTHS = [1, 2, 3, 5, 10]
 
+/** Offers to restart a server without the last few entries on its disk. Entries in a snapshot cannot be lost. */
 function loseTailAction(run: Run, server: ServerViewModel): ServerAction {
-  const available = getLastIndexOnDisk(server) - (server.snapshot?.lastIncludedIndex ?? 0)
+  const losableCount = getLastIndexOnDisk(server) - (server.snapshot?.lastIncludedIndex ?? 0)
   return {
     kind: 'lose tail',
-    label: available > 0 ? t('Restart without') : t('Restart without its last entry'),
-    disabledReason: available > 0 ? null : t('Its disk has no entries to lose.'),
-    onSelect: TAIL_LENGTHS.filter((count) => count <= available).map((count) => ({
+    label: losableCount > 0 ? t('Restart without') : t('Restart without its last entry'),
+    disabledReason: losableCount > 0 ? null : t('Its disk has no entries to lose.'),
+    onSelect: TAIL_LENGTHS.filter((count) => count <= losableCount).map((count) => ({
       label: t('{count, plural, one {its last entry} other {its last # entries}}', { count }),
       checked: null,
       onSelect: () => addIntervention(run, { kind: 'RestartWithoutTail', server: server.id, count }),
@@ -269,26 +327,20 @@ function loseTailAction(run: Run, server: ServerViewModel): ServerAction {
   }
 }
 
-/** Lists both directions of every link between server `id` and the other servers, and whether each is cut. */
-export function listServerNetworkLinks({ servers, cuts }: Frame, id: ServerId) {
-  const others = servers.map((server) => server.id).filter((other) => other !== id)
-  return others
-    .flatMap((other) => [
-      { from: id, to: other },
-      { from: other, to: id },
-    ])
-    .map(({ from, to }) => ({ from, to, isCut: cuts.some((cut) => cut[0] === from && cut[1] === to) }))
+/**
+ * Lists the interventions that apply to a server in its current state, for the "What if" menu. Each is paired with a
+ * verb phrase such as "crashes".
+ */
+export function listPossibleServerInterventions({
+  id: server,
+  state,
+  role,
+}: ServerViewModel): readonly (readonly [phrase: string, intervention: Intervention])[] {
+  const possible: [string, Intervention][] = []
+  if (state !== 'down') possible.push([t('crashes'), { kind: 'Crash', server }])
+  if (state === 'down') possible.push([t('restarts'), { kind: 'Restart', server }])
+  if (state === 'up') possible.push([t('is paused'), { kind: 'Pause', server }])
+  if (state === 'up' && role !== 'leader') possible.push([t('times out'), { kind: 'TimeOut', server }])
+  possible.push([t('is isolated'), { kind: 'Isolate', server }])
+  return possible
 }
-
-/** The disk latencies offered for a server, in µs. `null` selects the cluster-wide latency. */
-const DISK_LATENCY_CHOICES: readonly (Micros | null)[] = [
-  null,
-  ...[0, 2, 5, 10, 20, 50, 100, 200].map(millis),
-]
-
-/** The clock speeds offered for a server, where 1000 is normal speed. */
-const CLOCK_RATE_CHOICES: readonly number[] = [500, 800, 1000, 1200, 2000]
-
-/** Returns a menu's choices, adding the current value if it is missing. */
-const withCurrentValue = <T>(choices: readonly T[], current: T): readonly T[] =>
-  choices.includes(current) ? choices : [...choices, current]

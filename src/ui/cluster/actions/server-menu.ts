@@ -3,7 +3,10 @@ import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import type { ServerAction, ServerActionChoice } from '../../extensions/registry.ts'
 import { STORAGE_LOSS_ACTION_KINDS } from './server-actions.ts'
 
-/** Turns a server's actions into a menu. Those that lose storage come last, under a warning. */
+/**
+ * Turns a server's actions into the items of its More menu or context menu. The actions that erase persistent state
+ * come last, under a warning, because Raft assumes that stable storage is never lost.
+ */
 export function toMenuItems(actions: readonly ServerAction[]): MenuItems {
   const ordinary = actions.filter((action) => !losesStorage(action)).map(toMenuItem)
   const storageLosses = actions.filter(losesStorage).map(toMenuItem)
@@ -23,6 +26,7 @@ export function toMenuItems(actions: readonly ServerAction[]): MenuItems {
 
 const losesStorage = ({ kind }: ServerAction) => STORAGE_LOSS_ACTION_KINDS.includes(kind)
 
+/** Returns a plain item if `onSelect` is a handler, or a submenu if it is a list of choices. */
 function toMenuItem({ kind, label, disabledReason, onSelect }: ServerAction): MenuItem {
   const row = { key: kind, label, detail: disabledReason, disabled: disabledReason !== null }
   return typeof onSelect === 'function'
@@ -30,7 +34,10 @@ function toMenuItem({ kind, label, disabledReason, onSelect }: ServerAction): Me
     : { kind: 'submenu', ...row, items: toSubmenuItems(kind, onSelect) }
 }
 
-/** Any number of links can be cut. Other choices are either plain actions or the values of one setting. */
+/**
+ * Turns an action's choices into the items of its submenu. Choices without a checked state are plain items. Network
+ * links are checkboxes, because any number of them can be cut. The values of a setting form a radio group.
+ */
 function toSubmenuItems(actionKind: string, choices: readonly ServerActionChoice[]): MenuItems {
   if (choices.every(({ checked }) => checked === null))
     return choices.map(({ label, onSelect }) => ({ kind: 'action', label, onSelect }))

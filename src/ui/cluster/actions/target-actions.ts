@@ -1,9 +1,11 @@
-// What the user can do to the things in the picture. The action bar and the context menu both read these tables.
+// What the user can do to a *target*: a message, a network link or a server in the cluster diagram. The action bar and
+// the context menu are both built from these lists. Most actions add an *intervention*, an outside action such as
+// dropping a message, to the simulation. A `Frame` is the displayed state of the cluster.
 
 import { formatNodeName, millis } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { MessageId } from '#core/simulation/model/script.ts'
+import type { Intervention, MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -16,11 +18,13 @@ import { findFlight } from '../selectors/messages.ts'
 import { listServerActions, SERVER_TOOLBAR_ACTION_COUNT } from './server-actions.ts'
 import { toMenuItems } from './server-menu.ts'
 
+/** How much later a message arrives each time the user presses Hold. */
 const MESSAGE_DELAY = millis(50)
 
 /** Something that a button or a menu item does. */
 export interface Action {
   readonly label: string
+  /** Why the action is disabled, or `null` if it is enabled. */
   readonly disabledReason: string | null
   readonly onSelect: () => void
 }
@@ -50,40 +54,61 @@ export const listAllMenuItems: ListMenuItems = (run, frame, target) => {
   ]
 }
 
-/** Lists the actions that drop, hold, duplicate or deliver a message, each with its intervention's `kind` and a tooltip. */
-export function listMessageActions(run: Run, frame: Frame, { from, to, n, copy }: MessageId) {
+interface MessageAction extends Action {
+  /** The kind of intervention that the action adds. */
+  readonly kind: Intervention['kind']
+  /** The tooltip. */
+  readonly title: string
+  /** Whether a narrow action bar, as on a phone, hides the action's button. */
+  readonly needsWideBar: boolean
+}
+
+/** Lists the actions that drop, hold, duplicate or deliver a message. */
+export function listMessageActions(
+  run: Run,
+  frame: Frame,
+  { from, to, n, copy }: MessageId,
+): MessageAction[] {
   const message: MessageId = { from, to, n, copy }
-  const actions = [
-    [t('Drop'), t('Drop the message'), { kind: 'Drop', message }],
-    [t('Hold'), t('Hold the message for another 50 ms'), { kind: 'Delay', message, by: MESSAGE_DELAY }],
-    [tInContext('message action', 'Duplicate'), t('Send a second copy'), { kind: 'Duplicate', message }],
-    [t('Deliver'), t('Deliver the message now'), { kind: 'Deliver', message }],
-  ] as const
-  const own = actions.map(([label, title, intervention]) => ({
+  const createAction = (label: string, title: string, intervention: Intervention): MessageAction => ({
     kind: intervention.kind,
     needsWideBar: false,
     label,
     title,
     disabledReason: whyCannotActOnMessage(frame, message),
     onSelect: () => addIntervention(run, intervention),
-  }))
-  return own.toSpliced(1, 0, createDropOthersAction(run, frame, message))
+  })
+  return [
+    createAction(t('Drop'), t('Drop the message'), { kind: 'Drop', message }),
+    createDropOthersAction(run, frame, message),
+    createAction(t('Hold'), t('Hold the message for another 50 ms'), {
+      kind: 'Delay',
+      message,
+      by: MESSAGE_DELAY,
+    }),
+    createAction(tInContext('message action', 'Duplicate'), t('Send a second copy'), {
+      kind: 'Duplicate',
+      message,
+    }),
+    createAction(t('Deliver'), t('Deliver the message now'), { kind: 'Deliver', message }),
+  ]
 }
 
 /** Returns the action that keeps a message and drops the rest of its broadcast, as one undoable edit. */
-function createDropOthersAction(run: Run, frame: Frame, message: MessageId) {
-  const isAlone = listSentWith(frame, message).length === 0
+function createDropOthersAction(run: Run, frame: Frame, message: MessageId): MessageAction {
+  const isAlone = listRestOfBroadcast(frame, message).length === 0
   return {
-    kind: 'Drop' as const,
+    kind: 'Drop',
     needsWideBar: true,
     label: t('Drop others'),
     title: t('Keep this message, and drop the others that were sent with it'),
     disabledReason:
       whyCannotActOnMessage(frame, message) ??
       (isAlone ? t('No message that was sent with it is in flight.') : null),
+    // The displayed frame may be outdated during a seek, so wait for the final one and list the messages again.
     onSelect: () =>
       run.withSettledFrame((settled) => {
-        const drops = listSentWith(settled, message).map(
+        const drops = listRestOfBroadcast(settled, message).map(
           ({ name }) => ({ kind: 'Drop', message: name }) as const,
         )
         if (drops.length > 0) addInterventions(run, drops)
@@ -91,19 +116,19 @@ function createDropOthersAction(run: Run, frame: Frame, message: MessageId) {
   }
 }
 
-/** Lists the messages in flight that the same event sent to other recipients, and that are of the same kind. */
-function listSentWith(frame: Frame, id: MessageId): InFlightMessage[] {
-  const own = findFlight(frame, id)
+/** Lists the in-flight messages of the same kind as `id` that its sender sent to other recipients in the same event. */
+function listRestOfBroadcast(frame: Frame, id: MessageId): InFlightMessage[] {
+  const flight = findFlight(frame, id)
   return frame.inFlightMessages.filter(
     ({ cause, message }) =>
-      cause === own?.cause &&
-      message.kind === own.message.kind &&
+      cause === flight?.cause &&
+      message.kind === flight.message.kind &&
       message.from === id.from &&
       message.to !== id.to,
   )
 }
 
-/** Lists what features add to a message's actions, such as editing it. A run of the user's own code has none. */
+/** Lists the message actions that optional features add. There are none if the servers run the user's own code. */
 export function listFeatureMessageActions(run: Run, frame: Frame, flight: InFlightMessage) {
   if (run.hasProgram) return []
   return listFeatureModules()
@@ -116,11 +141,11 @@ const whyCannotActOnMessage = (frame: Frame, message: MessageId): string | null 
 
 /** Lists the actions that cut a link in both directions or one, or restore it. `isCurrent` marks the link's state. */
 export function listLinkActions(run: Run, frame: Frame, link: ServerPair) {
-  const [a, b] = link.map(formatNodeName)
+  const [first, second] = link.map(formatNodeName)
   const actions = [
     ['both', t('Cut both')],
-    ['forward', t('Cut {link}', { link: `${a}→${b}` })],
-    ['backward', t('Cut {link}', { link: `${b}→${a}` })],
+    ['forward', t('Cut {link}', { link: `${first}→${second}` })],
+    ['backward', t('Cut {link}', { link: `${second}→${first}` })],
     ['none', tInContext('network link', 'Restore')],
   ] as const
   return actions.map(([cut, label]) => ({
