@@ -1,3 +1,6 @@
+// The debugger's Clients panel. The simulation has two clients (Raft §8): C1 sends the commands that the user enters,
+// and C2 generates commands at a steady rate. An *operation* is one command, from its first attempt to its result.
+
 import { dequal } from 'dequal'
 import { memo, type ReactNode } from 'react'
 import { unreachable } from '#core/base/assert.ts'
@@ -21,14 +24,15 @@ import { isStaleRead } from '../selectors/messages.ts'
 import { CommandBox } from './CommandBox.tsx'
 import './clients.css'
 
+/** How many finished operations are listed for each client. */
 const MAX_FINISHED_SHOWN = 6
 
-/** Lists the recent commands of the manual client C1 and the steady-rate client C2 (Raft §8). */
+/** Lists each client's recent operations, and offers an input for new commands. */
 export function ClientsPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const [manual, steady] = frame?.clients ?? []
   if (frame === null || manual === undefined || steady === undefined) return null
-  const steadyText =
+  const steadyEmptyText =
     frame.settings.clientRate === 0 ? t('This client is off.') : t('Its first command is due soon.')
   return (
     <div className="panel">
@@ -40,7 +44,7 @@ export function ClientsPanel() {
         <button type="button" className="text-button" onClick={() => openDialog('settings', 'clientRate')}>
           {t('Set its rate…')}
         </button>
-        <OperationList client={steady} emptyText={steadyText} />
+        <OperationList client={steady} emptyText={steadyEmptyText} />
       </PanelSection>
     </div>
   )
@@ -51,6 +55,7 @@ const describeKnownLeader = ({ leader }: ClientViewModel): string =>
     ? t('no known leader')
     : t('thinks {leader} is the leader', { leader: formatNodeName(leader) })
 
+/** Lists a client's unfinished operations, followed by the latest finished ones, newest first. */
 function OperationList({ client, emptyText }: { client: ClientViewModel; emptyText: string }) {
   const { open, done } = client
   if (open.length + done.length === 0) return <p className="clients-empty">{emptyText}</p>
@@ -71,11 +76,13 @@ interface OperationRowProps {
   readonly operation: ClientOperation
 }
 
-/** A client command with its status or result. */
+/** An operation's command and status, with a button that times it out or, once it has finished, seeks to its end. */
 export const ClientOperationRow = memo(function ClientOperationRow({ client, operation }: OperationRowProps) {
   const run = useRun()
-  const { command, state, serial, cause } = operation
-  const open = state === 'waiting' || state === 'backing off'
+  const { command, state, serial, cause: lastChangeEvent } = operation
+  // The event index is zero-based, and seeking takes the number of events to run.
+  const seekToFinish = () => seekToEvent(run, lastChangeEvent + 1)
+  const isOpen = state === 'waiting' || state === 'backing off'
   return (
     <li data-state={state}>
       <span className="operation-mark" aria-hidden="true">
@@ -83,7 +90,7 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
       </span>
       <span className="mono operation-command">{formatCommandAsInLog(command)}</span>
       <span className="operation-state">{describeOperationStatus(run, { client, operation })}</span>
-      {open ? (
+      {isOpen ? (
         <Button
           small
           variant="quiet"
@@ -93,12 +100,7 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
           {state === 'waiting' ? t('Time out') : t('Retry now')}
         </Button>
       ) : (
-        <Button
-          small
-          variant="quiet"
-          title={t('Go to the moment it finished')}
-          onClick={() => seekToEvent(run, cause + 1)}
-        >
+        <Button small variant="quiet" title={t('Go to the moment it finished')} onClick={seekToFinish}>
           {t('Show')}
         </Button>
       )}
@@ -117,9 +119,11 @@ const STATUS_SYMBOLS: Readonly<Record<ClientOperation['state'], string>> = {
 function describeOperationStatus(run: Run, { client, operation }: OperationRowProps): ReactNode {
   const { state, server, attempt, issuedAt, dueAt, result, command } = operation
   const name = formatNodeName(server)
+  // `dueAt` is the time of the next retry or, once the operation has finished, the time at which it finished.
   const duration = formatDurationMs(dueAt - issuedAt)
   const withAttempt = (status: ReactNode) =>
     attempt > 1 ? tRich('{status}, {attempt}', { status, attempt: describeAttempt(operation) }) : status
+  // The simulator can know that a command is lost while the client is still waiting, so this overrides `state`.
   if (operation.lostIn !== undefined) return t('no reply; the command was lost')
   switch (state) {
     case 'waiting':

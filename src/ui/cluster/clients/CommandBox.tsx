@@ -35,6 +35,7 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
   const helpId = useId()
   const [text, setText] = useState('')
   const [error, setError] = useState<string | null>(null)
+  // How many commands back the user has gone with ↑. At 0, no command is recalled.
   const historyOffset = useRef(0)
   const input = useRef<HTMLInputElement>(null)
   const { key, value } = suggestCommand(useRunState((state) => state.scenario))
@@ -48,25 +49,24 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
     const line = text.trim() || suggestion
     const parsed = parseClientCommand(line)
     if (!parsed.ok) return setError(parsed.sentence)
-    if (run.state.getState().frame?.end !== null)
-      return setError(t('The run has ended. Go back to an earlier moment first.'))
-    // Without a recipient, the client has to try one server after another (§8).
+    const hasRunEnded = run.state.getState().frame?.end !== null
+    if (hasRunEnded) return setError(t('The run has ended. Go back to an earlier moment first.'))
+    // Without a recipient, the simulated client finds the leader itself, by trying one server after another (§8).
     if (server === null) addIntervention(run, { kind: 'Command', server, command: parsed.command })
     else sendCommand(run, server, parsed.command)
-    if (commandHistory.at(-1) !== line) commandHistory.push(line)
-    if (commandHistory.length > MAX_HISTORY_LENGTH) commandHistory.shift()
+    addToHistory(line)
     historyOffset.current = 0
-    edit('')
+    replaceText('')
   }
-  const edit = (line: string) => {
+  const replaceText = (line: string) => {
     setText(line)
     setError(null)
   }
-  const recall = (event: KeyboardEvent) => {
+  const recallFromHistory = (event: KeyboardEvent) => {
     event.preventDefault()
     const offset = historyOffset.current + (event.key === 'ArrowUp' ? 1 : -1)
     historyOffset.current = clamp(offset, 0, commandHistory.length)
-    edit(commandHistory[commandHistory.length - historyOffset.current] ?? '')
+    replaceText(commandHistory[commandHistory.length - historyOffset.current] ?? '')
   }
   return (
     <form className="clients-command" onSubmit={send}>
@@ -82,9 +82,9 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
         value={text}
         aria-invalid={error !== null}
         aria-describedby={helpId}
-        onChange={(event) => edit(event.target.value)}
+        onChange={(event) => replaceText(event.target.value)}
         onKeyDown={(event) => {
-          if (event.key === 'ArrowUp' || event.key === 'ArrowDown') recall(event)
+          if (event.key === 'ArrowUp' || event.key === 'ArrowDown') recallFromHistory(event)
           // Enter also opens the box, so holding it down must not send the suggested command.
           if (event.key === 'Enter' && event.repeat) event.preventDefault()
           if (event.key === 'Escape') onEscape?.()
@@ -103,4 +103,9 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
       </p>
     </form>
   )
+}
+
+function addToHistory(line: string): void {
+  if (commandHistory.at(-1) !== line) commandHistory.push(line)
+  if (commandHistory.length > MAX_HISTORY_LENGTH) commandHistory.shift()
 }
