@@ -1,3 +1,6 @@
+// Lets the user type a new arrival time for an in-flight message. The change is recorded as an *intervention*, an
+// outside action on the simulation, that delays the message, speeds it up or delivers it at once.
+
 import type { PropsWithChildren } from 'react'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -11,25 +14,27 @@ import { useRun } from '../../hooks/run-context.ts'
 import { applyParsed, useCanEditState } from './apply-edit.ts'
 import { parseDuration } from './edit-text.ts'
 
-/** The time at which a message in flight arrives. While the run is paused, it can be set to any time from now on. */
+const MICROS_PER_MS = 1000
+
+/** Shows `children`, the formatted arrival time, and makes it editable while the simulation is paused. */
 export function EditableArrival({ flight, children }: PropsWithChildren<{ flight: InFlightMessage }>) {
   const run = useRun()
   if (!useCanEditState()) return children
   const value: EditableValue = {
     label: t(/* id: arrivalOfMessage */ 'the arrival time of the message, in ms'),
     isNumeric: true,
-    getText: () => `${flight.arrivesAt / 1000}`,
+    getText: () => `${flight.arrivesAt / MICROS_PER_MS}`,
     commit: (text) => applyParsed(parseDuration(text), (at) => moveArrival(run, flight, at)),
   }
   return <InlineEdit value={value}>{children}</InlineEdit>
 }
 
-/** Makes a message arrive at `at` µs and returns `null`, or returns the sentence that says why it cannot. */
+/** Makes a message arrive at `at` µs of simulated time. Returns `null` on success, or an error message. */
 function moveArrival(run: Run, { name, arrivesAt }: InFlightMessage, at: number): string | null {
   const now = Math.floor(run.player.now)
   if (at < now)
     return t(/* id: arrivalInPast */ 'That time is in the past. Enter {now} ms or later, or rewind first.', {
-      now: `${now / 1000}`,
+      now: `${now / MICROS_PER_MS}`,
     })
   if (at === arrivesAt) return null
   const message = { from: name.from, to: name.to, n: name.n, copy: name.copy }
@@ -37,6 +42,7 @@ function moveArrival(run: Run, { name, arrivesAt }: InFlightMessage, at: number)
     at === now
       ? { kind: 'Deliver', message }
       : { kind: at > arrivesAt ? 'Delay' : 'Expedite', message, by: micros(Math.abs(at - arrivesAt)) }
+  // A scenario can store only delays up to a limit, which the codec checks.
   if (interventionCodec.validate(intervention) !== null)
     return t(/* id: arrivalTooLate */ 'That time is too far in the future. Enter an earlier one.')
   addIntervention(run, intervention)

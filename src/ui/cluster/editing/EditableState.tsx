@@ -1,4 +1,5 @@
-// Displayed values that can be edited while the run is paused. At other times, each renders only its children.
+// Wrappers that let the user edit a value in place, as in a debugger: a server's variable, its election timer or a
+// field of a message. `children` is the formatted value. It is editable only while the simulation is paused.
 
 import type { PropsWithChildren } from 'react'
 import { formatNodeName, micros, type ServerId } from '#core/base/ids.ts'
@@ -21,9 +22,9 @@ export type ServerVariable =
 
 interface VariableProps {
   readonly variable: ServerVariable
-  /** Lets a command open the variable for editing. */
+  /** The name by which a UI command, such as a keyboard shortcut, can open this variable for editing. */
   readonly field?: RequestableField
-  /** Whether Tab stops at it. Defaults to true. */
+  /** Whether the Tab key stops at the variable. Defaults to true. */
   readonly isTabStop?: boolean
 }
 
@@ -40,17 +41,16 @@ export function EditableVariable({ variable, children, ...props }: PropsWithChil
     isNumeric: name !== 'votedFor',
     getText: () => formatVariable(variable),
     commit(text) {
-      const ids = run.state.getState().frame?.servers.map(({ id }) => id) ?? [server.id]
-      return applyParsed<number | null>(
-        name === 'votedFor' ? parseVote(text, ids) : parseWholeNumber(text),
-        (value) =>
-          applyEdit(run, {
-            kind: 'SetVariable',
-            server: server.id,
-            name,
-            ...(peer !== undefined && { peer }),
-            value,
-          }),
+      const serverIds = run.state.getState().frame?.servers.map(({ id }) => id) ?? [server.id]
+      const parsed = name === 'votedFor' ? parseVote(text, serverIds) : parseWholeNumber(text)
+      return applyParsed<number | null>(parsed, (newValue) =>
+        applyEdit(run, {
+          kind: 'SetVariable',
+          server: server.id,
+          name,
+          ...(peer !== undefined && { peer }),
+          value: newValue,
+        }),
       )
     },
   }
@@ -65,6 +65,7 @@ export function EditableVariable({ variable, children, ...props }: PropsWithChil
 export const isLostInCrash = ({ state }: ServerViewModel, name: ServerVariable['name']): boolean =>
   state === 'down' && name !== 'currentTerm' && name !== 'votedFor'
 
+/** Returns a variable's value as the user would type it. Having voted for nobody is the empty string. */
 function formatVariable({ server, name, peer }: ServerVariable): string {
   if (peer !== undefined) return `${server.peers.find(({ id }) => id === peer)?.[name]}`
   if (name !== 'votedFor') return `${server[name]}`
@@ -80,7 +81,10 @@ export function EditableTimer({ server, children }: PropsWithChildren<{ server: 
       server: formatNodeName(server.id),
     }),
     isNumeric: true,
-    getText: () => `${Math.max(0, server.electionDue - Math.floor(run.player.now)) / 1000}`,
+    getText() {
+      const remainingMicros = Math.max(0, server.electionDue - Math.floor(run.player.now))
+      return `${remainingMicros / 1000}`
+    },
     commit: (text) =>
       applyParsed(parseDuration(text), (remaining) =>
         applyEdit(run, { kind: 'SetTimer', server: server.id, remaining: micros(remaining) }),
@@ -96,10 +100,11 @@ export function EditableTimer({ server, children }: PropsWithChildren<{ server: 
 interface MessageFieldProps {
   readonly message: MessageId
   readonly name: MessageField
+  /** The field's present value. */
   readonly current: number | boolean
 }
 
-/** A field of a message in flight. A click flips one that is true or false. */
+/** A field of a message in flight. A number is edited as text, and a boolean is toggled by a click. */
 export function EditableMessageField({
   message,
   name,
@@ -108,12 +113,12 @@ export function EditableMessageField({
 }: PropsWithChildren<MessageFieldProps>) {
   const run = useRun()
   if (!useCanEditState()) return children
-  const set = (value: number | boolean) =>
+  const setField = (value: number | boolean) =>
     applyEdit(run, { kind: 'SetMessageField', message, field: name, value })
   const label = t(/* id: fieldOfMessage */ '{field} of the message', { field: getMessageProperty(name) })
   if (typeof current === 'boolean') {
     const flip = () => {
-      const error = set(!current)
+      const error = setField(!current)
       if (error !== null) showToast(error, 'bad')
     }
     return (
@@ -135,8 +140,9 @@ export function EditableMessageField({
     label,
     isNumeric: true,
     getText: () => `${current}`,
-    commit: (text) => applyParsed(parseWholeNumber(text), set),
+    commit: (text) => applyParsed(parseWholeNumber(text), setField),
   }
+  // The UI command that edits a message opens its term.
   return (
     <InlineEdit value={value} field={name === 'term' ? 'message' : undefined}>
       {children}

@@ -1,3 +1,7 @@
+// Shows the entries of a server's log or of an AppendEntries message as a row of boxes. If the list is editable, the
+// user can change an entry's term or command, truncate the list at any entry, and append entries. Every such edit is
+// expressed as one operation: replace all entries from some index on.
+
 import { X } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
 import { type LogIndex, logIndex, term } from '#core/base/ids.ts'
@@ -15,7 +19,7 @@ import { applyParsed } from './apply-edit.ts'
 import { parseCommand, parseEntries, parseWholeNumber } from './edit-text.ts'
 import './entry-list.css'
 
-/** Replaces the entries from index `from` on. Returns `null`, or the sentence that says why it cannot. */
+/** Replaces the entries from index `from` on. Returns `null` on success, or an error message for the user. */
 export type ReplaceEntries = (from: LogIndex, entries: readonly EditedEntry[]) => string | null
 
 interface Props {
@@ -23,23 +27,28 @@ interface Props {
   readonly entries: readonly LogEntry[]
   /** The index of the last entry, which may come after those that are listed. */
   readonly lastIndex: number
-  /** Entries up to this index are solid. */
+  /** Entries up to this index are drawn filled in, to mark them as committed. */
   readonly commitIndex?: number
   /** Makes the edits, or `null` if the list is read-only. */
   readonly onReplace: ReplaceEntries | null
-  /** Lets a command open the field that appends entries. */
+  /** The name by which a UI command, such as a keyboard shortcut, can open the Append field. */
   readonly field?: RequestableField
   /** What comes before the entries, such as the word for an empty list. */
   readonly children?: ReactNode
 }
 
-/**
- * The entries of a log or an AppendEntries, each with its index, term and command. If it is editable, it can also
- * be truncated at any entry and appended to.
- */
+/** Renders each entry with its index, term and command, followed by the Append field. */
 export function EntryList({ entries, lastIndex, commitIndex = 0, onReplace, field, children }: Props) {
-  // A change restates all later entries, so it needs to know them.
-  const isComplete = entries.at(-1)?.index === lastIndex
+  const includesLastEntry = entries.at(-1)?.index === lastIndex
+  // Changing an entry replaces all later entries too, so it is possible only if they are all listed.
+  const createChangeHandler = ({ index }: LogEntry): ChangeEntry | null => {
+    if (onReplace === null || !includesLastEntry) return null
+    return (changed) => {
+      // An entry that is given by its term alone keeps its command.
+      const laterEntries = entries.filter((entry) => entry.index > index).map(({ term }) => ({ term }))
+      return onReplace(index, [changed, ...laterEntries])
+    }
+  }
   const append: EditableValue | null = onReplace && {
     label: t(/* id: entriesToAppend */ 'the entries to append'),
     placeholder: '1 1 2 x=3',
@@ -51,24 +60,19 @@ export function EntryList({ entries, lastIndex, commitIndex = 0, onReplace, fiel
       {children}
       {entries.length > 0 && (
         <ol>
-          {entries.map((entry, i) => (
+          {entries.map((entry) => (
             <Entry
               key={entry.index}
               entry={entry}
               isCommitted={entry.index <= commitIndex}
-              onChange={
-                onReplace !== null && isComplete
-                  ? (changed) =>
-                      onReplace(entry.index, [changed, ...entries.slice(i + 1).map(({ term }) => ({ term }))])
-                  : null
-              }
+              onChange={createChangeHandler(entry)}
               onTruncate={onReplace && (() => onReplace(entry.index, []))}
             />
           ))}
         </ol>
       )}
-      {entries.length > 0 && !isComplete && <span>…</span>}
-      {/* The controls keep their room during playback, so that nothing moves at a pause. */}
+      {entries.length > 0 && !includesLastEntry && <span>…</span>}
+      {/* A read-only list hides Append but keeps its space, so that nothing moves when pausing enables editing. */}
       <span className="entry-list-append" data-hidden={append === null ? '' : undefined}>
         {append === null ? (
           APPEND_LABEL
@@ -84,10 +88,15 @@ export function EntryList({ entries, lastIndex, commitIndex = 0, onReplace, fiel
 
 const APPEND_LABEL = t('Append…')
 
+/** Replaces one entry. Returns `null` on success, or an error message. */
+type ChangeEntry = (changed: EditedEntry) => string | null
+
 interface EntryProps {
   readonly entry: LogEntry
   readonly isCommitted: boolean
-  readonly onChange: ((changed: EditedEntry) => string | null) | null
+  /** `null` if the entry cannot be changed. */
+  readonly onChange: ChangeEntry | null
+  /** Deletes this entry and all later ones, and returns any error message. `null` if the list is read-only. */
   readonly onTruncate: (() => string | null) | null
 }
 
@@ -115,8 +124,8 @@ function Entry({ entry, isCommitted, onChange, onTruncate }: EntryProps) {
         </>
       ) : (
         <>
-          <InlineEdit value={describeTerm(entry, onChange)}>{shownTerm}</InlineEdit>
-          <InlineEdit value={describeCommand(entry, onChange)}>{shownCommand}</InlineEdit>
+          <InlineEdit value={toEditableTerm(entry, onChange)}>{shownTerm}</InlineEdit>
+          <InlineEdit value={toEditableCommand(entry, onChange)}>{shownCommand}</InlineEdit>
         </>
       )}
       {truncateLabel !== null && (
@@ -128,16 +137,14 @@ function Entry({ entry, isCommitted, onChange, onTruncate }: EntryProps) {
   )
 }
 
-type ChangeEntry = NonNullable<EntryProps['onChange']>
-
-const describeTerm = (entry: LogEntry, onChange: ChangeEntry): EditableValue => ({
+const toEditableTerm = (entry: LogEntry, onChange: ChangeEntry): EditableValue => ({
   label: t(/* id: termOfEntry */ 'the term of entry {index}', { index: entry.index }),
   isNumeric: true,
   getText: () => `${entry.term}`,
   commit: (text) => applyParsed(parseWholeNumber(text), (value) => onChange({ term: term(value) })),
 })
 
-const describeCommand = (entry: LogEntry, onChange: ChangeEntry): EditableValue => ({
+const toEditableCommand = (entry: LogEntry, onChange: ChangeEntry): EditableValue => ({
   label: t(/* id: commandOfEntry */ 'the command of entry {index}', { index: entry.index }),
   placeholder: 'x=3',
   getText: () => (isKeyValueCommand(entry.command) ? formatClientCommand(entry.command) : ''),

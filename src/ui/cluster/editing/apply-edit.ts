@@ -1,3 +1,6 @@
+// Helpers for the fields in which the user edits a paused simulation by hand. An `Edit` is one such change, such as
+// setting a server's currentTerm. A `frame` is the displayed state of the cluster.
+
 import type { Edit } from '#core/simulation/model/script.ts'
 import { findEditError } from '#engine/client/edit-error.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -11,7 +14,7 @@ export function useCanEditState(): boolean {
   return useRunState(({ playing, frame }) => !playing && frame?.end === null && canEditRun(run))
 }
 
-/** Adds an edit at the displayed moment and returns `null`, or returns the sentence that says why it cannot be made. */
+/** Applies an edit at the displayed point in the run. Returns `null` on success, or an error message for the user. */
 export function applyEdit(run: Run, edit: Edit): string | null {
   const { frame } = run.state.getState()
   const error = frame === null ? null : findEditError(frame, edit)
@@ -19,6 +22,6 @@ export function applyEdit(run: Run, edit: Edit): string | null {
   return error
 }
 
-/** Passes a parsed value to `apply` and returns its result, or returns the reason why there is no value. */
+/** Calls `apply` with the value if parsing succeeded. Returns the error message from parsing or `apply`, or `null`. */
 export const applyParsed = <T>(parsed: Parsed<T>, apply: (value: T) => string | null): string | null =>
   'error' in parsed ? parsed.error : apply(parsed.value)

@@ -1,4 +1,6 @@
-// Turns what the user typed into the values of an edit. Whether a value fits the cluster is up to `findEditError`.
+// Parses what the user types when editing a paused simulation by hand: a term, a duration, a vote or log entries.
+// Only the syntax is checked here. `findEditError` later checks that the value makes sense for the cluster.
+// NFKC normalization turns the full-width characters of East Asian keyboards into ASCII.
 
 import { formatNodeName, type ServerId, term } from '#core/base/ids.ts'
 import { parseTypedNumber } from '#core/base/parse-number.ts'
@@ -7,7 +9,7 @@ import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
 import type { EditedEntry } from '#core/simulation/model/edit.ts'
 
-/** A parsed value, or the sentence that says what to type instead. */
+/** A parsed value, or an error message that says what to type instead. */
 export type Parsed<T> = { readonly value: T } | { readonly error: string }
 
 /** Parses a term or a log index. */
@@ -18,15 +20,17 @@ export function parseWholeNumber(text: string): Parsed<number> {
     : { value }
 }
 
+const MICROS_PER_MS = 1000
+
 /** Parses a number of milliseconds, with or without its unit, and returns microseconds. */
 export function parseDuration(text: string): Parsed<number> {
-  const value = parseTypedNumber(text.replace(/ms$/, ''), 1000)
+  const value = parseTypedNumber(text.replace(/ms$/, ''), MICROS_PER_MS)
   return value === null
     ? { error: t(/* id: invalidDuration */ 'Enter a number of milliseconds, with at most three decimals.') }
     : { value }
 }
 
-/** Parses a vote: the name or number of one of `servers`, or `null` for an empty text or a word for nobody. */
+/** Parses a vote: the name or number of one of `servers`, or `null` for an empty text, a dash or a word like "none". */
 export function parseVote(text: string, servers: readonly ServerId[]): Parsed<ServerId | null> {
   const typed = text.normalize('NFKC').toLowerCase()
   const value = servers.find((id) => [formatNodeName(id).toLowerCase(), `${id}`].includes(typed))
@@ -54,20 +58,28 @@ export function parseEntries(text: string): Parsed<EditedEntry[]> {
   for (const part of text.normalize('NFKC').split(/[,;]/)) {
     const words = part.split(/\s+/).filter((word) => word !== '')
     while (words.length > 0) {
-      const first = words.shift() as string
-      if (!isTerm(first)) return INVALID_ENTRIES
-      if (words[0] === undefined || isTerm(words[0])) {
-        entries.push({ term: term(Number(first)) })
-        continue
-      }
-      // The arguments of a command such as `put x 3` look like terms, so only an assignment ends before a comma.
-      const isAssignment = parseClientCommand(words[0]).ok
-      const command = parseCommand(words.splice(0, isAssignment ? 1 : words.length).join(' '))
-      if ('error' in command) return command
-      entries.push({ term: term(Number(first)), command: command.value })
+      const entry = takeEntry(words)
+      if ('error' in entry) return entry
+      entries.push(entry.value)
     }
   }
   return entries.length === 0 ? INVALID_ENTRIES : { value: entries }
+}
+
+/** Removes one entry from the front of `words`, which must not be empty: a term, and its command if it has one. */
+function takeEntry(words: string[]): Parsed<EditedEntry> {
+  const termWord = words.shift() as string
+  if (!isTerm(termWord)) return INVALID_ENTRIES
+  const entryTerm = term(Number(termWord))
+  const [nextWord] = words
+  if (nextWord === undefined || isTerm(nextWord)) return { value: { term: entryTerm } }
+
+  // A one-word command such as `x=3` can be followed directly by the next entry. A longer one such as `put x 3` takes
+  // all the words up to the next comma or semicolon, because its arguments could be mistaken for terms.
+  const isOneWordCommand = parseClientCommand(nextWord).ok
+  const commandWords = words.splice(0, isOneWordCommand ? 1 : words.length)
+  const command = parseCommand(commandWords.join(' '))
+  return 'error' in command ? command : { value: { term: entryTerm, command: command.value } }
 }
 
 const INVALID_ENTRIES = {
