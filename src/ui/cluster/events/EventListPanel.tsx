@@ -1,3 +1,9 @@
+// The debugger's event list. An *event* is one unit of simulation, such as a message arriving. Each row describes one
+// *fact*, a record of something that happened during an event, and clicking the row seeks to that event.
+//
+// Only a slice of the rows is rendered. The slice follows the current event until the user scrolls away. Then it is
+// *pinned*: its first row stays fixed, so that playback does not move the text that the user is reading.
+
 import {
   type Dispatch,
   type KeyboardEvent,
@@ -69,26 +75,20 @@ export function EventListPanel() {
 function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter }) {
   const run = useRun()
   const playing = useThrottledRunState((state) => state.playing)
-
-  /**
-   * The index of the first item in the event list, fixed while the user has scrolled away from the current
-   * event.
-   */
+  const { records } = run
+  // The index of the fact at which the list is pinned, or `null`. Old facts get evicted from the front of
+  // `records.facts`. This index counts them too, so that an eviction does not change which fact it refers to.
   const [pinnedAt, setPinnedAt] = useState<number | null>(null)
-  const upTo = run.records.factsUpTo(frame.eventCount)
-  const isLoading = run.records.lacksFactsUpTo(frame.eventCount)
-  const from = pinnedAt === null ? null : Math.max(0, pinnedAt - run.records.evicted.facts)
-  const pastRows = getThrottledRunStores(run).isCrowded() ? MAX_PAST_EVENT_ROWS_WHEN_BUSY : undefined
-  const list = buildEventListSlice(
-    run.records.facts,
-    upTo,
-    frame,
+  const isLoading = records.lacksFactsUpTo(frame.eventCount)
+  const isTooFastToRead = getThrottledRunStores(run).isCrowded()
+  const list = buildEventListSlice(records.facts, frame, {
+    pastFactCount: records.factsUpTo(frame.eventCount),
     filter,
-    !playing,
-    from,
+    expandCurrent: !playing,
+    pinnedFirst: pinnedAt === null ? null : Math.max(0, pinnedAt - records.evicted.facts),
     isLoading,
-    pastRows,
-  )
+    pastRows: isTooFastToRead ? MAX_PAST_EVENT_ROWS_WHEN_BUSY : undefined,
+  })
   if (list.rows.length === 0 && !isLoading && filter.server === null) return <EmptyState frame={frame} />
   return <ScrollingRows list={list} frame={frame} playing={playing} setPinnedAt={setPinnedAt} />
 }
@@ -106,30 +106,37 @@ function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps
   const { evicted } = run.records
   const { rows, first, hasEarlier, hasGap, isTruncated } = list
   const scroller = useRef<HTMLDivElement>(null)
-  const { isScrolledAway, setScrolledAway, onScroll, inView } = useAutoScroll(
-    scroller,
-    frame.eventCount,
+  const { isScrolledAway, setScrolledAway, onScroll, rowsInView } = useAutoScroll(scroller, {
+    eventCount: frame.eventCount,
     playing,
     isTruncated,
-  )
+  })
+  // Pin the list at its current first fact when the user scrolls away, and unpin it when they return.
   useLayoutEffect(
-    () => setPinnedAt((old) => (isScrolledAway ? (old ?? evicted.facts + first) : null)),
+    () => setPinnedAt((pinnedAt) => (isScrolledAway ? (pinnedAt ?? evicted.facts + first) : null)),
     [isScrolledAway, first, evicted, setPinnedAt],
   )
+
+  // The rows from `pastStart` to `pastEnd` lead up to the current event, and those from there to `futureEnd` follow it.
   const pastEnd = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
-  const last = isTruncated ? undefined : rows[pastEnd - 1]
   // Under load every row changes on each update, so render only the visible ones and reuse their elements.
   const recyclesRows = getThrottledRunStores(run).isCrowded() && !isScrolledAway
-  const pastStart = recyclesRows ? Math.max(0, pastEnd - inView.past) : 0
-  const renderRow = (row: EventListRow, i: number, lines: readonly EventListRow[]) => (
-    <EventRow
-      {...row}
-      key={recyclesRows ? `place ${i}` : row.key}
-      color={leaderColor(run, row)}
-      latest={row === last}
-      showCauseLink={row.event === last?.event && lines[i - 1]?.event !== row.event}
-    />
-  )
+  const pastStart = recyclesRows ? Math.max(0, pastEnd - rowsInView.past) : 0
+  const futureEnd = playing && !isScrolledAway ? pastEnd + rowsInView.ahead : rows.length
+  const latestRow = isTruncated ? undefined : rows[pastEnd - 1]
+
+  const renderRow = (row: EventListRow, i: number, siblings: readonly EventListRow[]) => {
+    const isFirstRowOfEvent = siblings[i - 1]?.event !== row.event
+    return (
+      <EventRow
+        {...row}
+        key={recyclesRows ? `place ${i}` : row.key}
+        color={leaderColor(run, row)}
+        isLatest={row === latestRow}
+        showCauseLink={row.event === latestRow?.event && isFirstRowOfEvent}
+      />
+    )
+  }
   const showEarlier = () => {
     setScrolledAway(true)
     setPinnedAt(evicted.facts + Math.max(0, first - PAGE_SIZE))
@@ -158,9 +165,7 @@ function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps
             {rows.slice(pastStart, pastEnd).map(renderRow)}
           </ol>
           <ol className="events-list" aria-label={t('Later events')} hidden={pastEnd === rows.length}>
-            {rows
-              .slice(pastEnd, playing && !isScrolledAway ? pastEnd + inView.ahead : undefined)
-              .map(renderRow)}
+            {rows.slice(pastEnd, futureEnd).map(renderRow)}
           </ol>
         </div>
       </div>
@@ -198,24 +203,25 @@ function leaderColor(run: Run, { server, event }: EventListRow): string | null {
 interface EventRowProps extends Omit<EventListRow, 'key' | 'server'> {
   /** The color of the term in which this row's server was leader, or `null` if it was not leading then. */
   readonly color: string | null
-
-  /** Whether this is the last row at or before the playhead. */
-  readonly latest: boolean
+  /** Whether this is the last row at or before the current event. The Tab key stops only in this row. */
+  readonly isLatest: boolean
   /** Shows the "Why?" button, which lists the event's causes. */
   readonly showCauseLink: boolean
 }
 
-/** A recorded fact with its time, subject and paper reference. Clicking it seeks to the event. */
+/** A recorded fact with its time, the server or client that acted, and a link to the paper. */
 const EventRow = memo(function EventRow(props: EventRowProps) {
   const run = useRun()
-  const { event, at, cause, sentence, color, tense, latest, showCauseLink } = props
-  const { name, rest } = splitLeadingName(sentence)
+  const { event, at, cause, sentence, color, tense, isLatest, showCauseLink } = props
+  const { name: actorName, rest: sentenceAfterName } = splitLeadingName(sentence)
+  // `cause` is the index of the event that caused this one, or −1 if the start of the run did.
+  const hasCause = cause >= 0
   return (
     <li
       className="events-row"
       data-tense={tense}
       data-importance={sentence.importance}
-      data-latest={latest ? '' : undefined}
+      data-latest={isLatest ? '' : undefined}
       aria-current={tense === 'now' ? 'step' : undefined}
     >
       <time>
@@ -223,18 +229,18 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
         <span className="visually-hidden"> ms</span>
       </time>
       <span className="events-actor" style={color === null ? undefined : { color }}>
-        {name}
+        {actorName}
       </span>
       <button
         type="button"
         className="events-seek"
-        tabIndex={latest ? 0 : -1}
+        tabIndex={isLatest ? 0 : -1}
         onClick={() => seekToEvent(run, event + 1)}
         onKeyDown={moveRowFocus}
       >
-        <NarrationSentenceText parts={rest} />
+        <NarrationSentenceText parts={sentenceAfterName} />
       </button>
-      {showCauseLink && cause >= 0 && (
+      {showCauseLink && hasCause && (
         <button
           type="button"
           className="events-why"
@@ -245,7 +251,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
         </button>
       )}
       {sentence.rule !== null && (
-        <PaperSectionLink className="events-section" rule={sentence.rule} tabIndex={latest ? 0 : -1} />
+        <PaperSectionLink className="events-section" rule={sentence.rule} tabIndex={isLatest ? 0 : -1} />
       )}
     </li>
   )

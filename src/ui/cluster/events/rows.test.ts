@@ -53,7 +53,10 @@ const at = (eventCount: number, own: readonly Fact[] = []) => {
 }
 
 test('lists past rows, the current event, then recorded future rows', () => {
-  const { rows, hasEarlier, isTruncated } = buildEventListSlice(facts, 100, at(100), ALL, false, null)
+  const { rows, hasEarlier, isTruncated } = buildEventListSlice(facts, at(100), {
+    pastFactCount: 100,
+    filter: ALL,
+  })
   const tenses = rows.map(({ tense }) => tense)
   expect(tenses).toEqual([...Array(39).fill('past'), 'now', ...Array(8).fill('ahead')])
   expect(rows[39]?.event).toBe(99)
@@ -61,13 +64,17 @@ test('lists past rows, the current event, then recorded future rows', () => {
 })
 
 test('the key events filter keeps only notable facts', () => {
-  const { rows } = buildEventListSlice(facts, 100, at(100), NOTABLE, false, null)
+  const { rows } = buildEventListSlice(facts, at(100), { pastFactCount: 100, filter: NOTABLE })
   expect(rows.map(({ event }) => event).filter((event) => event % 10 !== 0)).toEqual([])
   expect(rows.filter(({ tense }) => tense === 'past')).toHaveLength(10)
 })
 
 test('expanding the current event adds its routine facts without duplicates', () => {
-  const { rows } = buildEventListSlice(facts, 100, at(100, [moved(2), quiet]), NOTABLE, true, null)
+  const { rows } = buildEventListSlice(facts, at(100, [moved(2), quiet]), {
+    pastFactCount: 100,
+    filter: NOTABLE,
+    expandCurrent: true,
+  })
   const now = rows.filter(({ tense }) => tense === 'now')
   expect(now.map(({ sentence }) => sentence.subject)).toEqual(['S2', 'S4'])
   expect(new Set(rows.map(({ key }) => key)).size).toBe(rows.length)
@@ -78,16 +85,19 @@ test('a current event without facts still gets a row', () => {
     ...at(100),
     lastEvent: { ...at(100).lastEvent, what: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
   }
-  const now = buildEventListSlice(facts, 100, idle, NOTABLE, true, null).rows.filter(
-    ({ tense }) => tense === 'now',
-  )
+  const now = buildEventListSlice(facts, idle, {
+    pastFactCount: 100,
+    filter: NOTABLE,
+    expandCurrent: true,
+  }).rows.filter(({ tense }) => tense === 'now')
   expect(now.map(({ event, sentence }) => [event, formatEventSentenceAsText(sentence)])).toEqual([
     [99, `${sourceText('sentNoCommandStatement', { client: 'C2' })} ${sourceText('tooManyWaiting')}`],
   ])
 })
 
 test('narrowed to a server, lists its facts before and after the current event', () => {
-  const list = (filter: EventListFilter) => buildEventListSlice(facts, 35, at(35), filter, false, null).rows
+  const list = (filter: EventListFilter) =>
+    buildEventListSlice(facts, at(35), { pastFactCount: 35, filter }).rows
   const events = list({ ...ALL, server: serverId(1) }).map(({ event }) => event)
   expect(events).toEqual([0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100, 110])
   expect(list({ ...NOTABLE, server: serverId(2) })).toEqual([])
@@ -95,21 +105,24 @@ test('narrowed to a server, lists its facts before and after the current event',
 
 test('shows a gap instead of older rows while the preceding facts are loading', () => {
   const known = facts.slice(0, 50)
-  const { rows, hasEarlier, hasGap, isTruncated } = buildEventListSlice(
-    known,
-    50,
-    at(300, [moved(2), quiet]),
-    ALL,
-    true,
-    null,
-    true,
-  )
+  const { rows, hasEarlier, hasGap, isTruncated } = buildEventListSlice(known, at(300, [moved(2), quiet]), {
+    pastFactCount: 50,
+    filter: ALL,
+    expandCurrent: true,
+    isLoading: true,
+  })
   expect(rows.map(({ event, tense }) => [event, tense])).toEqual([
     [299, 'now'],
     [299, 'now'],
   ])
   expect({ hasEarlier, hasGap, isTruncated }).toEqual({ hasEarlier: true, hasGap: true, isTruncated: false })
-  const held = buildEventListSlice(known, 50, at(300), ALL, true, 20, true)
+  const held = buildEventListSlice(known, at(300), {
+    pastFactCount: 50,
+    filter: ALL,
+    expandCurrent: true,
+    pinnedFirst: 20,
+    isLoading: true,
+  })
   expect([held.rows.length, held.rows.at(-1)?.event, held.hasGap, held.isTruncated]).toEqual([
     30,
     49,
@@ -119,9 +132,14 @@ test('shows a gap instead of older rows while the preceding facts are loading', 
 })
 
 test('a pinned list keeps its first row and is truncated if the current event is far ahead', () => {
-  const near = buildEventListSlice(facts, 100, at(100), ALL, false, 30)
+  const near = buildEventListSlice(facts, at(100), { pastFactCount: 100, filter: ALL, pinnedFirst: 30 })
   expect([near.rows[0]?.event, near.first, near.isTruncated]).toEqual([30, 30, false])
-  const far = buildEventListSlice(facts, 300, at(300), ALL, true, 0)
+  const far = buildEventListSlice(facts, at(300), {
+    pastFactCount: 300,
+    filter: ALL,
+    expandCurrent: true,
+    pinnedFirst: 0,
+  })
   expect([far.rows[0]?.event, far.hasEarlier, far.isTruncated]).toEqual([0, false, true])
   expect(far.rows.every(({ tense }) => tense === 'past')).toBe(true)
 })
@@ -160,7 +178,11 @@ test.for([
 ])('a row belongs to its server, whatever a trace calls it: %s %s %s', (names) => {
   onTestFinished(activateDisplayFormat({ serverNames: names }))
   const records = [1, 2, 3].map((server, i) => record(i, crashed(server)))
-  const { rows } = buildEventListSlice(records, 2, at(2, [crashed(2)]), ALL, true, null)
+  const { rows } = buildEventListSlice(records, at(2, [crashed(2)]), {
+    pastFactCount: 2,
+    filter: ALL,
+    expandCurrent: true,
+  })
   expect(rows.map(({ server, sentence }) => [server, sentence.subject])).toEqual(
     names.map((name, i) => [i + 1, name]),
   )

@@ -1,3 +1,9 @@
+// Chooses the rows of the debugger's event list. An *event* is one unit of simulation, such as a message arriving. A
+// *fact* records one thing that happened during an event, such as a vote being granted, and becomes one row.
+//
+// A run can have far too many facts to render, so the list is a slice around the current event. Normally the slice
+// moves with playback. When the user scrolls away, the slice is *pinned*: its first fact stays fixed.
+
 import {
   describeEventWithoutFacts,
   describeFact,
@@ -13,9 +19,9 @@ import { memoizeByObject } from '../scene/memoize.ts'
 
 /** Which facts the event list shows. */
 export interface EventListFilter {
-  /** Whether only notable facts, or minor ones too. */
+  /** Whether to show only notable facts, or minor ones too. */
   readonly importance: 'notable' | 'all'
-  /** The server that they must be about, or `null` for any subject. */
+  /** The server whose facts to show, or `null` to show all facts. */
   readonly server: ServerId | null
 }
 
@@ -30,109 +36,132 @@ export interface EventListRow {
   readonly sentence: EventSentence
   /** The server that this row is about, if any. */
   readonly server: ServerId | null
+  /** Whether the row's event is before, at or after the current event. */
   readonly tense: 'past' | 'now' | 'ahead'
 }
 
+/** The usual number of rows up to the current event. */
 const PAST_ROWS = 40
+/** The number of rows after the current event. */
 const FUTURE_ROWS = 8
 /** The number of past rows that the event list keeps when events arrive too fast to read. */
 export const MAX_PAST_EVENT_ROWS_WHEN_BUSY = 14
 /**
- * The number of old items that the event list drops at a time. Dropping them in batches keeps its rows from
- * shifting often.
+ * A slice of the usual length starts at a fact whose index is a multiple of this. Old rows are therefore dropped in
+ * batches, so that the remaining rows rarely shift.
  */
 const START_ALIGNMENT = 20
-/**
- * The maximum number of recorded items that the event list scans in each direction for rows that match its
- * filter.
- */
+/** The maximum number of facts to scan in each direction for rows that pass the filter. */
 const MAX_FACTS_SCANNED = 1000
-
-/**
- * The maximum number of past items in the event list while the user has scrolled away from the current event.
- */
+/** The maximum number of past facts in a pinned slice. */
 const MAX_PINNED_FACTS = 240
 
 /** The slice of the event list that is rendered. */
 export interface EventListSlice {
   readonly rows: readonly EventListRow[]
-  /** The index, among the run's recorded facts, of the first one that the event list renders. */
+  /** The index, among the run's recorded facts, of the first fact that the slice covers. */
   readonly first: number
-  /** Whether the event list has earlier items that are not rendered. */
+  /** Whether there are facts before the slice. */
   readonly hasEarlier: boolean
-  /** Whether the event list's items just before the current event are still loading from the worker. */
+  /** Whether the past rows are left out, because the facts just before the current event are still loading. */
   readonly hasGap: boolean
   /** Whether the rendered rows end before the current event. */
   readonly isTruncated: boolean
 }
 
-/**
- * Builds the event list's rows around the current event.
- * @param upTo Number of `facts` at or before the current event.
- * @param expandCurrent Lists every fact of the current event, regardless of the filter.
- * @param from Index of the first fact to show, or `null` to show about `pastRows` past rows.
- * @param isLoading Whether the facts just before the current event are still missing from `facts`.
- */
-export function buildEventListSlice(
-  facts: readonly FactRecord[],
-  upTo: number,
-  frame: Pick<Frame, 'eventCount' | 'lastEvent'>,
-  filter: EventListFilter,
-  expandCurrent: boolean,
-  from: number | null,
-  isLoading = false,
-  pastRows = PAST_ROWS,
-): EventListSlice {
-  const currentEvent = frame.eventCount - 1
-  const passesFilter = ({ fact }: FactRecord): boolean =>
-    (filter.server === null || getFactServer(fact) === filter.server) &&
-    (filter.importance === 'all' || describeFactCached(fact).importance === 'notable')
-  const isPinned = from !== null
-  const end = isPinned ? Math.min(upTo, from + MAX_PINNED_FACTS) : upTo
-  const past: EventListRow[] = []
-  let first = end
-  const hasGap = isLoading && !isPinned
-  const earliest = hasGap ? end : Math.max(0, from ?? upTo - MAX_FACTS_SCANNED)
-  while (first > earliest && (isPinned || needsEarlierRow(past.length, pastRows, first))) {
-    const record = facts[--first]
-    if (record === undefined || !passesFilter(record) || (expandCurrent && record.event === currentEvent))
-      continue
-    past.push(rowOf(record, first, record.event === currentEvent ? 'now' : 'past'))
-  }
-  past.reverse()
-  const hasEarlier = first > 0 || hasGap
-  if (end < upTo || (isLoading && isPinned))
-    return { rows: past, first, hasEarlier, hasGap, isTruncated: true }
-  if (expandCurrent) past.push(...currentEventRows(frame))
-  const rows = [...past, ...futureRows(facts, upTo, passesFilter)]
-  return { rows, first, hasEarlier, hasGap, isTruncated: false }
+interface SliceOptions {
+  /** The number of facts at or before the current event. */
+  readonly pastFactCount: number
+  readonly filter: EventListFilter
+  /** Whether to list every fact of the current event, regardless of the filter. */
+  readonly expandCurrent?: boolean
+  /** The index of the first fact of a pinned slice. By default, the slice is not pinned. */
+  readonly pinnedFirst?: number | null
+  /** Whether the facts just before the current event have yet to arrive from the simulation worker. */
+  readonly isLoading?: boolean
+  /** The number of past rows to aim for, unless the slice is pinned. Defaults to `PAST_ROWS`. */
+  readonly pastRows?: number | undefined
 }
 
-/** A list of the usual length goes back beyond the rows that it wants, until its `first` fact is aligned. */
-const needsEarlierRow = (count: number, wanted: number, first: number): boolean =>
-  count < wanted || (wanted === PAST_ROWS && first % START_ALIGNMENT !== 0)
+/** Builds the rows around the current event, which is the last one that `frame` has processed. */
+export function buildEventListSlice(
+  facts: readonly FactRecord[],
+  frame: Pick<Frame, 'eventCount' | 'lastEvent'>,
+  options: SliceOptions,
+): EventListSlice {
+  const { pastFactCount, filter, expandCurrent = false, pinnedFirst = null, isLoading = false } = options
+  const isPinned = pinnedFirst !== null
+  const end = isPinned ? Math.min(pastFactCount, pinnedFirst + MAX_PINNED_FACTS) : pastFactCount
+  const hasGap = isLoading && !isPinned
+  const { past, first } = hasGap
+    ? { past: [], first: end }
+    : collectPastRows(facts, end, frame.eventCount - 1, options)
+  const hasEarlier = first > 0 || hasGap
 
+  const isTruncated = end < pastFactCount || (isLoading && isPinned)
+  if (isTruncated) return { rows: past, first, hasEarlier, hasGap, isTruncated }
+
+  const current = expandCurrent ? currentEventRows(frame) : []
+  const rows = [...past, ...current, ...futureRows(facts, pastFactCount, filter)]
+  return { rows, first, hasEarlier, hasGap, isTruncated }
+}
+
+/**
+ * Scans backward from just before the fact at index `end`, until it has enough rows or reaches the pinned fact.
+ * Returns the rows, oldest first, and the index of the earliest fact that it scanned.
+ */
+function collectPastRows(
+  facts: readonly FactRecord[],
+  end: number,
+  currentEvent: number,
+  { filter, expandCurrent = false, pinnedFirst = null, pastRows = PAST_ROWS }: SliceOptions,
+): { past: EventListRow[]; first: number } {
+  const isPinned = pinnedFirst !== null
+  const earliest = Math.max(0, pinnedFirst ?? end - MAX_FACTS_SCANNED)
+  const past: EventListRow[] = []
+  let first = end
+  while (first > earliest && (isPinned || needsEarlierRow(past.length, pastRows, first))) {
+    first--
+    const record = facts[first]
+    if (record === undefined || !passesFilter(record, filter)) continue
+    const isCurrent = record.event === currentEvent
+    // An expanded current event gets its rows from `currentEventRows` instead.
+    if (isCurrent && expandCurrent) continue
+    past.push(rowOf(record, first, isCurrent ? 'now' : 'past'))
+  }
+  return { past: past.reverse(), first }
+}
+
+/** Whether to scan further back: there are too few rows, or a slice of the usual length does not start aligned yet. */
+const needsEarlierRow = (rowCount: number, wantedCount: number, first: number): boolean =>
+  rowCount < wantedCount || (wantedCount === PAST_ROWS && first % START_ALIGNMENT !== 0)
+
+const passesFilter = ({ fact }: FactRecord, { server, importance }: EventListFilter): boolean =>
+  (server === null || getFactServer(fact) === server) &&
+  (importance === 'all' || describeFactCached(fact).importance === 'notable')
+
+/** Returns the first few rows from index `start` on. They exist where the simulation is ahead of playback. */
 function futureRows(
   facts: readonly FactRecord[],
-  upTo: number,
-  passesFilter: (record: FactRecord) => boolean,
+  start: number,
+  filter: EventListFilter,
 ): readonly EventListRow[] {
   const ahead: EventListRow[] = []
-  const end = Math.min(facts.length, upTo + MAX_FACTS_SCANNED)
-  for (let i = upTo; i < end && ahead.length < FUTURE_ROWS; i++) {
+  const end = Math.min(facts.length, start + MAX_FACTS_SCANNED)
+  for (let i = start; i < end && ahead.length < FUTURE_ROWS; i++) {
     const record = facts[i]
-    if (record !== undefined && passesFilter(record)) ahead.push(rowOf(record, i, 'ahead'))
+    if (record !== undefined && passesFilter(record, filter)) ahead.push(rowOf(record, i, 'ahead'))
   }
   return ahead
 }
 
 function rowOf(
   { event, at, cause, fact }: FactRecord,
-  i: number,
+  factIndex: number,
   tense: EventListRow['tense'],
 ): EventListRow {
   const sentence = describeFactCached(fact)
-  return { key: `f${i}`, event, at, cause, sentence, server: getFactServer(fact), tense }
+  return { key: `f${factIndex}`, event, at, cause, sentence, server: getFactServer(fact), tense }
 }
 
 /**
@@ -141,11 +170,17 @@ function rowOf(
  */
 function currentEventRows({ lastEvent }: Pick<Frame, 'lastEvent'>): EventListRow[] {
   if (lastEvent === null) return []
-  const { event, at, cause, facts, what } = lastEvent
+  // The trigger is what set the event off, such as a timer. A trace from another Raft implementation has none.
+  const { event, at, cause, facts, what: trigger } = lastEvent
   const contents =
-    facts.length > 0 || what === undefined
+    facts.length > 0 || trigger === undefined
       ? facts.map((fact) => ({ sentence: describeFactCached(fact), server: getFactServer(fact) }))
-      : [{ sentence: describeEventWithoutFacts(what), server: 'server' in what ? what.server : null }]
+      : [
+          {
+            sentence: describeEventWithoutFacts(trigger),
+            server: 'server' in trigger ? trigger.server : null,
+          },
+        ]
   return contents.map((content, i) => ({ key: `e${event}.${i}`, event, at, cause, ...content, tense: 'now' }))
 }
 

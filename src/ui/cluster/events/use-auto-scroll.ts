@@ -1,7 +1,12 @@
+// Keeps the debugger's event list scrolled to the current event during playback, like a log viewer that follows its
+// tail. The browser fires the same scroll event whether the user scrolled, this code did, or the rows changed, so
+// much of the work is telling those apart.
+
 import { type RefObject, useCallback, useLayoutEffect, useRef, useState } from 'react'
 
 /** Space below the current event, for the rows that follow it. */
 const SPACE_BELOW_PX = 104
+/** The height of a one-line row. */
 const MIN_ROW_HEIGHT_PX = 29
 /** The tolerance for comparing scroll positions, which browsers round. */
 const SCROLL_TOLERANCE_PX = 6
@@ -12,95 +17,128 @@ const SCROLL_TOLERANCE_PX = 6
 const USER_SCROLL_WINDOW_MS = 1000
 const INPUT_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const
 
+interface Options {
+  /** The number of events that have been played. */
+  readonly eventCount: number
+  readonly playing: boolean
+  /** Whether the rows end before the current event. If so, scrolling back does not resume auto-scroll. */
+  readonly isTruncated: boolean
+}
+
 /**
- * Keeps the event list scrolled to the current event. Stops when the user scrolls away, and resumes when they
- * scroll back or seek while paused.
+ * Scrolls to the current event whenever the rows change size. Stops when the user scrolls away, and resumes when they
+ * scroll back or seek while paused. The caller must attach the returned `onScroll` to the container.
  * @param scroller The scroll container. Its first child must hold the past rows.
- * @param isTruncated Whether the rows end before the current event. If so, scrolling back does not resume.
  */
 export function useAutoScroll(
   scroller: RefObject<HTMLElement | null>,
-  eventCount: number,
-  playing: boolean,
-  isTruncated: boolean,
+  { eventCount, playing, isTruncated }: Options,
 ) {
   const [isScrolledAway, setScrolledAway] = useState(false)
-  const [height, setHeight] = useState(Infinity)
-  const target = useRef(0)
-  const isOwnScroll = useRef(false)
-  const before = useRef({ eventCount, playing })
+  // The height is unbounded until it is measured, so that the first render leaves out no past rows.
+  const [viewportHeight, setViewportHeight] = useState(Infinity)
+  /** The scroll position at which auto-scroll last placed the list. */
+  const autoScrollTop = useRef(0)
+  /** Whether this hook has scrolled the list, and the resulting scroll event has not fired yet. */
+  const isAutoScrollPending = useRef(false)
+  /** The height of the past rows when the user scrolled away, until the scroll position has been corrected. */
+  const pastHeightOnLeaving = useRef<number | null>(null)
+  const lastInputMs = useLastInputTime(scroller)
+
+  // Resume auto-scroll when the user seeks while paused.
+  const previous = useRef({ eventCount, playing })
   useLayoutEffect(() => {
-    const moved = !playing && !before.current.playing && eventCount !== before.current.eventCount
-    before.current = { eventCount, playing }
-    if (moved) setScrolledAway(false)
+    const hasStayedPaused = !playing && !previous.current.playing
+    if (hasStayedPaused && eventCount !== previous.current.eventCount) setScrolledAway(false)
+    previous.current = { eventCount, playing }
   }, [eventCount, playing])
-  // The target depends only on element sizes. A ResizeObserver runs after layout, whereas measuring after
-  // each render would force an extra one.
+
+  // Follow the current event. Where to scroll depends only on element sizes. A ResizeObserver reports those after the
+  // browser's own layout, whereas measuring after each render would force an extra layout.
   useLayoutEffect(() => {
     const element = scroller.current
     if (element === null || isScrolledAway) return
     const observer = new ResizeObserver(() => {
-      setHeight(element.clientHeight)
-      target.current = targetScrollTop(element)
-      if (element.scrollTop === target.current) return
-      isOwnScroll.current = true
-      element.scrollTop = target.current
+      setViewportHeight(element.clientHeight)
+      autoScrollTop.current = targetScrollTop(element)
+      if (element.scrollTop === autoScrollTop.current) return
+      isAutoScrollPending.current = true
+      element.scrollTop = autoScrollTop.current
     })
     for (const observed of [element, ...element.children]) observer.observe(observed)
     return () => observer.disconnect()
   }, [scroller, isScrolledAway])
-  /** Height of the past rows when the user scrolled away. */
-  const pastHeight = useRef<number | null>(null)
-  const inputAt = useRef(-USER_SCROLL_WINDOW_MS)
+
+  // Detect that the user has scrolled away from the current event, or back to it.
+  const onScroll = useCallback(() => {
+    const element = scroller.current
+    const wasAutoScrolled = isAutoScrollPending.current
+    isAutoScrollPending.current = false
+    if (element === null) return
+    // Ignore this hook's own scroll. Check the position too, because the user may have scrolled in the same animation
+    // frame.
+    if (wasAutoScrolled && isScrolledTo(element, autoScrollTop.current)) return
+    // Without recent input, the scroll was caused by changing rows, and must not stop auto-scroll.
+    if (!isScrolledAway && performance.now() - lastInputMs.current > USER_SCROLL_WINDOW_MS) return
+    const currentEventTop = isScrolledAway ? targetScrollTop(element) : autoScrollTop.current
+    const isAwayNow = (isScrolledAway && isTruncated) || !isScrolledTo(element, currentEventTop)
+    if (isAwayNow && !isScrolledAway) pastHeightOnLeaving.current = heightOfPast(element)
+    setScrolledAway(isAwayNow)
+  }, [scroller, isScrolledAway, isTruncated, lastInputMs])
+
+  // During auto-scroll, the caller may leave out the rows above the viewport. They reappear when the user scrolls away,
+  // so scroll down by their height to keep the visible rows in place.
+  useLayoutEffect(() => {
+    const element = scroller.current
+    if (!isScrolledAway || element === null || pastHeightOnLeaving.current === null) return
+    element.scrollTop += heightOfPast(element) - pastHeightOnLeaving.current
+    pastHeightOnLeaving.current = null
+  }, [scroller, isScrolledAway])
+
+  return { isScrolledAway, setScrolledAway, onScroll, rowsInView: countRowsInView(viewportHeight) }
+}
+
+/** Returns a ref to the `performance.now()` time of the latest input event that could have scrolled the container. */
+function useLastInputTime(scroller: RefObject<HTMLElement | null>): RefObject<number> {
+  // Start far enough in the past that no scroll is attributed to the user before the first input.
+  const lastInputMs = useRef(-USER_SCROLL_WINDOW_MS)
   useLayoutEffect(() => {
     const listeners = new AbortController()
     const { signal } = listeners
     const onInput = () => {
-      inputAt.current = performance.now()
+      lastInputMs.current = performance.now()
     }
     for (const name of INPUT_EVENTS)
       scroller.current?.addEventListener(name, onInput, { passive: true, signal })
     return () => listeners.abort()
   }, [scroller])
-  const onScroll = useCallback(() => {
-    const element = scroller.current
-    const wasSet = isOwnScroll.current
-    isOwnScroll.current = false
-    if (element === null) return
-    // The user may also have scrolled during the same animation frame.
-    if (wasSet && Math.abs(element.scrollTop - target.current) <= SCROLL_TOLERANCE_PX) return
-    if (!isScrolledAway && performance.now() - inputAt.current > USER_SCROLL_WINDOW_MS) return
-    const expected = isScrolledAway ? targetScrollTop(element) : target.current
-    const isAway =
-      (isScrolledAway && isTruncated) || Math.abs(element.scrollTop - expected) > SCROLL_TOLERANCE_PX
-    if (isAway && !isScrolledAway) pastHeight.current = heightOfPast(element)
-    setScrolledAway(isAway)
-  }, [scroller, isScrolledAway, isTruncated])
-  // Compensate for rows that were skipped during auto-scroll and now reappear above the viewport.
-  useLayoutEffect(() => {
-    const element = scroller.current
-    if (!isScrolledAway || element === null || pastHeight.current === null) return
-    element.scrollTop += heightOfPast(element) - pastHeight.current
-    pastHeight.current = null
-  }, [scroller, isScrolledAway])
-  const below = spaceBelow(height)
-  /** Number of past and future rows that fill the viewport. */
-  const inView = {
-    past: Math.ceil((height - below) / MIN_ROW_HEIGHT_PX),
-    ahead: Math.ceil(below / MIN_ROW_HEIGHT_PX),
-  }
-  return { isScrolledAway, setScrolledAway, onScroll, inView }
+  return lastInputMs
 }
 
-const spaceBelow = (height: number): number => Math.min(SPACE_BELOW_PX, height / 3)
+/** Returns how many past and future rows are enough to fill the viewport during auto-scroll. */
+function countRowsInView(viewportHeight: number): { past: number; ahead: number } {
+  const below = spaceBelow(viewportHeight)
+  return {
+    past: Math.ceil((viewportHeight - below) / MIN_ROW_HEIGHT_PX),
+    ahead: Math.ceil(below / MIN_ROW_HEIGHT_PX),
+  }
+}
+
+const isScrolledTo = (scroller: HTMLElement, scrollTop: number): boolean =>
+  Math.abs(scroller.scrollTop - scrollTop) <= SCROLL_TOLERANCE_PX
+
+/** Returns the space to leave below the current event, in pixels. It takes at most a third of the viewport. */
+const spaceBelow = (viewportHeight: number): number => Math.min(SPACE_BELOW_PX, viewportHeight / 3)
 
 const heightOfPast = (scroller: HTMLElement): number =>
   (scroller.firstElementChild as HTMLElement | null)?.offsetHeight ?? 0
 
+/** Returns the scroll position that puts the last past row `spaceBelow` above the viewport's bottom, if possible. */
 function targetScrollTop(scroller: HTMLElement): number {
   const past = scroller.firstElementChild as HTMLElement | null
   if (past === null) return 0
   const height = scroller.clientHeight
   const wanted = past.offsetTop + past.offsetHeight - height + spaceBelow(height)
-  return Math.round(Math.max(0, Math.min(wanted, scroller.scrollHeight - height)))
+  const maxScrollTop = scroller.scrollHeight - height
+  return Math.round(Math.max(0, Math.min(wanted, maxScrollTop)))
 }
