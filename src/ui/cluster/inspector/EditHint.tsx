@@ -1,7 +1,10 @@
 import { t } from '#core/i18n/translate.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 
-/** One line that says how to edit the values of an inspector. It is empty once the run has ended. */
+/**
+ * A one-line hint, in the panel that shows a server or message, on how to edit the values there. The hint is empty
+ * once the simulation has ended, because nothing can be edited then.
+ */
 export function EditHint() {
   const isPlaying = useRunState((state) => state.playing)
   const hasEnded = useRunState(({ frame }) => frame?.end != null)

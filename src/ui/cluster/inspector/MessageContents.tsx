@@ -22,27 +22,28 @@ interface Props {
   readonly isEditable: boolean
 }
 
-/** The fields and entries of a message. */
+/** The section of a message's panel that lists its fields and, for an AppendEntries, its entries. */
 export const MessageContents = memo(function MessageContents({ flight, isEditable }: Props) {
   const { message } = flight
   const { from, to, n, copy } = flight.name
   const id: MessageId = { from, to, n, copy }
-  const editable: readonly MessageField[] = isEditable ? EDITABLE_MESSAGE_FIELDS[message.kind] : []
+  const editableFields: readonly MessageField[] = isEditable ? EDITABLE_MESSAGE_FIELDS[message.kind] : []
   return (
     <section>
       <h3>
-        {tInContext('of a message', 'Contents')} {editable.length > 0 && <EditHint />}
+        {tInContext('of a message', 'Contents')} {editableFields.length > 0 && <EditHint />}
       </h3>
       <dl className="inspector-fields">
         {listMessageFields(message).map(({ name, value, note }) => {
-          const field = editable.find((candidate) => getMessageProperty(candidate) === name)
-          const current = field && readMessageField(message, field)
+          // Both are `undefined` if the field is read-only.
+          const field = editableFields.find((candidate) => getMessageProperty(candidate) === name)
+          const rawValue = field && readMessageField(message, field)
           return (
             <div key={name}>
               <dt translate="no">{name}</dt>
               <dd>
-                {field !== undefined && current !== undefined ? (
-                  <EditableMessageField message={id} name={field} current={current}>
+                {field !== undefined && rawValue !== undefined ? (
+                  <EditableMessageField message={id} name={field} current={rawValue}>
                     {value}
                   </EditableMessageField>
                 ) : (
@@ -53,28 +54,36 @@ export const MessageContents = memo(function MessageContents({ flight, isEditabl
             </div>
           )
         })}
-        {message.kind === 'AppendEntries' && <Entries message={message} id={isEditable ? id : null} />}
+        {message.kind === 'AppendEntries' && <Entries message={message} id={id} isEditable={isEditable} />}
       </dl>
     </section>
   )
 })
 
-function Entries({ message, id }: { message: Message & { kind: 'AppendEntries' }; id: MessageId | null }) {
+interface EntriesProps {
+  readonly message: Message & { kind: 'AppendEntries' }
+  readonly id: MessageId
+  readonly isEditable: boolean
+}
+
+function Entries({ message, id, isEditable }: EntriesProps) {
   const run = useRun()
-  const canEdit = useCanEditState()
+  const canEdit = useCanEditState() && isEditable
   const { entries, prevLogIndex } = message
-  const replace: ReplaceEntries | null =
-    id === null || !canEdit
-      ? null
-      : (from, typed) => {
-          const kept = entries.filter(({ index }) => index < from).map(({ term }) => ({ term }))
-          return applyEdit(run, { kind: 'SetMessageEntries', message: id, entries: [...kept, ...typed] })
-        }
+  // The edit must list all of the message's entries. An entry that is given by its term alone keeps its command.
+  const replace: ReplaceEntries = (from, newEntries) => {
+    const kept = entries.filter(({ index }) => index < from).map(({ term }) => ({ term }))
+    return applyEdit(run, { kind: 'SetMessageEntries', message: id, entries: [...kept, ...newEntries] })
+  }
   return (
     <div className="message-entries">
       <dt translate="no">entries[]</dt>
       <dd>
-        <EntryList entries={entries} lastIndex={prevLogIndex + entries.length} onReplace={replace}>
+        <EntryList
+          entries={entries}
+          lastIndex={prevLogIndex + entries.length}
+          onReplace={canEdit ? replace : null}
+        >
           {entries.length === 0 && (
             <span>
               {t('none')}

@@ -4,14 +4,25 @@ import { type Label, layOutLabel } from '../ring/scene/label.ts'
 import { listMessageLabels } from '../ring/scene/message-labels.ts'
 
 const FONT_SIZE_PX = 10
+/** The side of the square that is cut out around the label's center, in the label's own pixels. */
+const VIEW_BOX_SIZE = 20
+/** Routine heartbeats and their replies have no labels, and are drawn as a dot. */
 const HEARTBEAT: Label = { rows: [[{ kind: 'dot' }]] }
 
-/** Draws the smallest form that a message has on the ring. */
+/** A small icon for a message in a list or heading. It is the plainest shape that the cluster diagram uses for it. */
 export function MessageIcon({ flight }: { flight: InFlightMessage }) {
+  // The labels are ordered from the most detailed to the plainest.
   const label = listMessageLabels(flight, { servers: [], facts: [] }).at(-1) ?? HEARTBEAT
   const { width, height } = layOutLabel(label, FONT_SIZE_PX)
+  const left = width / 2 - VIEW_BOX_SIZE / 2
+  const top = height / 2 - VIEW_BOX_SIZE / 2
   return (
-    <svg viewBox={`${width / 2 - 10} ${height / 2 - 10} 20 20`} width="18" height="18" aria-hidden="true">
+    <svg
+      viewBox={`${left} ${top} ${VIEW_BOX_SIZE} ${VIEW_BOX_SIZE}`}
+      width="18"
+      height="18"
+      aria-hidden="true"
+    >
       <RingLabelGlyph label={label} fontSize={FONT_SIZE_PX} minFontSize={FONT_SIZE_PX} />
     </svg>
   )

@@ -12,12 +12,12 @@ import './inspector.css'
 
 const MAX_LISTED_MESSAGES = 24
 
-/** Lists the messages in flight in the order of their arrival. Choosing one selects it, which offers its actions. */
+/** The debugger's list of in-flight messages, in order of arrival. Clicking one selects it and shows its details. */
 export function MessageList() {
   const frame = useThrottledRunState((state) => state.frame)
   if (frame === null) return null
   const listed = frame.inFlightMessages.slice(0, MAX_LISTED_MESSAGES)
-  const others = frame.inFlightCount - listed.length
+  const unlistedCount = frame.inFlightCount - listed.length
   return (
     <div className="panel">
       {listed.length === 0 ? (
@@ -29,10 +29,10 @@ export function MessageList() {
           ))}
         </ol>
       )}
-      {others > 0 && (
+      {unlistedCount > 0 && (
         <p className="inspector-empty">
           {t('{count, plural, one {# more message is} other {# more messages are}} in flight.', {
-            count: others,
+            count: unlistedCount,
           })}
         </p>
       )}
@@ -42,7 +42,7 @@ export function MessageList() {
 
 const MessageRow = memo(function MessageRow({ flight }: { flight: InFlightMessage }) {
   const run = useRun()
-  const { message, name, at, lost } = flight
+  const { message, name, at: arrivesAt, lost: lossReason } = flight
   return (
     <li>
       <button type="button" onClick={() => selectAndOpenSidePanel(run, { kind: 'message', message: name })}>
@@ -54,7 +54,9 @@ const MessageRow = memo(function MessageRow({ flight }: { flight: InFlightMessag
           {formatMessageTitle(message.kind)} <small>{describeMessageContents(message)}</small>
         </span>
         <small>
-          {lost === null ? tRich('in {duration}', { duration: <Countdown at={at} /> }) : t('will be lost')}
+          {lossReason === null
+            ? tRich('in {duration}', { duration: <Countdown at={arrivesAt} /> })
+            : t('will be lost')}
         </small>
       </button>
     </li>

@@ -1,3 +1,9 @@
+// The debugger's panel for the selected message. The selection outlives the delivery, and the user can rewind to before
+// the message was sent, so the panel covers both a message that is in flight and one that is not.
+//
+// A `flight` is a message with its schedule, and its `name` is its `MessageId`. A `frame` is the displayed state of
+// the cluster. Times are in simulated µs.
+
 import { type ReactNode, useState } from 'react'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeMessageContents, formatMessageTitle } from '#content/narration/messages.ts'
@@ -36,7 +42,7 @@ export function MessagePanel() {
   const name = useThrottledRunState((state) =>
     state.selection?.kind === 'message' ? state.selection.message : null,
   )
-  // A message is still shown after its delivery.
+  // Frames no longer contain a delivered message, so remember it in order to keep showing its contents.
   const [lastSeen, setLastSeen] = useState<InFlightMessage | null>(null)
   const showList = () => {
     setSelection(run, null)
@@ -47,6 +53,8 @@ export function MessagePanel() {
   const flight = listUndelivered(frame).find((other) => isSameMessageId(other.name, name)) ?? null
   if (flight !== null && flight !== lastSeen) setLastSeen(flight)
   const lastKnown = lastSeen !== null && isSameMessageId(lastSeen.name, name) ? lastSeen : null
+  // `cause` is the zero-based index of the event that sent the message. It is negative if no event did.
+  const hasSendEvent = flight !== null && flight.cause >= 0
   return (
     <div className="panel">
       {flight === null ? (
@@ -55,7 +63,7 @@ export function MessagePanel() {
         <InFlightDetails flight={flight} frame={frame} />
       )}
       <div className="inspector-actions">
-        {flight !== null && flight.cause >= 0 && (
+        {hasSendEvent && (
           <button type="button" className="text-button" onClick={() => seekToEvent(run, flight.cause + 1)}>
             {t('Go to the moment it was sent')}
           </button>
@@ -68,8 +76,8 @@ export function MessagePanel() {
   )
 }
 
+/** Shows a message that is on its way, or that has arrived at a paused server and is queued there. */
 function InFlightDetails({ flight, frame }: { flight: InFlightMessage; frame: Frame }) {
-  const run = useRun()
   const { message } = flight
   const isQueued = frame.servers.some(({ waiting }) => waiting.includes(flight))
   return (
@@ -85,17 +93,7 @@ function InFlightDetails({ flight, frame }: { flight: InFlightMessage; frame: Fr
       ) : (
         <>
           <p className="message-schedule">{describeSchedule(flight)}</p>
-          <span className="button-row">
-            {listFeatureMessageActions(run, frame, flight).map(
-              ({ label, Icon, disabledReason, onSelect }) =>
-                Icon && (
-                  <Button key={label} small disabledReason={disabledReason} onClick={onSelect}>
-                    <Icon />
-                    {label}
-                  </Button>
-                ),
-            )}
-          </span>
+          <FeatureButtons flight={flight} frame={frame} />
         </>
       )}
       <MessageContents flight={flight} isEditable={!isQueued} />
@@ -103,7 +101,25 @@ function InFlightDetails({ flight, frame }: { flight: InFlightMessage; frame: Fr
   )
 }
 
-/** Says why a vote was refused. The reply itself does not carry the reason. */
+/** Buttons for the message actions that optional features add. Those without an icon are in the action bar instead. */
+function FeatureButtons({ flight, frame }: { flight: InFlightMessage; frame: Frame }) {
+  const run = useRun()
+  return (
+    <span className="button-row">
+      {listFeatureMessageActions(run, frame, flight).map(
+        ({ label, Icon, disabledReason, onSelect }) =>
+          Icon && (
+            <Button key={label} small disabledReason={disabledReason} onClick={onSelect}>
+              <Icon />
+              {label}
+            </Button>
+          ),
+      )}
+    </span>
+  )
+}
+
+/** For a reply that refuses a vote, says why. The reply does not carry the reason, so the run's records supply it. */
 function RefusalReason({ flight }: { flight: InFlightMessage }) {
   const refusal = findVoteRefusal(useRun().records.facts, flight)
   return refusal && <p>{formatSentenceParts(describeFact(refusal).parts)}</p>
@@ -124,6 +140,10 @@ function Title({ flight }: { flight: InFlightMessage }) {
   )
 }
 
+/**
+ * Says when a message was, or will be, sent and what became of it.
+ * @param lastKnown The message as this panel last saw it in flight, or `null` if it never did.
+ */
 function NotInFlightDetails({ name, lastKnown }: { name: MessageId; lastKnown: InFlightMessage | null }) {
   const run = useRun()
   const record = run.records.messages.findLast((sent) => isSameMessageId(sent, name))
@@ -161,6 +181,7 @@ function describeDelivery({ sentAt, endsAt, lost, to }: MessageRecord, now: numb
 
 const formatTime = (micros: number): string => `${formatMillisWithoutUnit(micros)} ms`
 
+/** Buttons that seek to the sending of a message, if an event sent it, and to its arrival or loss. */
 function SeekButtons({ record }: { record: MessageRecord }) {
   const run = useRun()
   const seekToDelivery = () => {
@@ -184,6 +205,7 @@ function SeekButtons({ record }: { record: MessageRecord }) {
 const formatEndpoints = ({ from, to }: MessageId): string =>
   t('Message {from} → {to}', { from: formatNodeName(from as NodeId), to: formatNodeName(to as NodeId) })
 
+/** Says when a message was sent, and when it will arrive or be lost. Only a time of arrival is editable. */
 function describeSchedule(flight: InFlightMessage): ReactNode {
   const { sentAt, at, lost } = flight
   const mono = (content: ReactNode) => <span className="mono">{content}</span>

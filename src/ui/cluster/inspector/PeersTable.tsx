@@ -1,5 +1,8 @@
+// The table in a server's panel that shows what the server tracks about each of its peers. A leader has nextIndex,
+// matchIndex and timers for each follower, and a candidate has each peer's vote.
+
 import type { ReactNode } from 'react'
-import { formatNodeName } from '#core/base/ids.ts'
+import { formatNodeName, NEVER } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isVoter, majoritySize } from '#core/raft/model/configuration.ts'
@@ -19,10 +22,10 @@ interface Column {
   readonly render: (peer: PeerViewModel) => ReactNode
 }
 
-/**
- * Table of per-peer state: replication progress for a leader, votes for a candidate. Renders nothing for a
- * follower.
- */
+/** With more columns than this, the table gets the class `many`, which lets its headings wrap. */
+const MAX_UNWRAPPED_COLUMNS = 5
+
+/** Renders one row for each peer, or nothing if the server is a follower or has no peers. */
 export function PeersTable({ server, settings }: Props) {
   const { role, peers } = server
   if (role === 'follower' || peers.length === 0) return null
@@ -33,10 +36,10 @@ export function PeersTable({ server, settings }: Props) {
   ]
   return (
     <PanelSection
-      title={isLeader ? t('Followers') : role === 'candidate' ? t('Votes') : t('Pre-votes')}
+      title={formatTitle(role)}
       note={isLeader ? t('in memory, reset after each election') : formatVoteTally(server)}
     >
-      <table className={columns.length > 5 ? 'inspector-peers many' : 'inspector-peers'}>
+      <table className={columns.length > MAX_UNWRAPPED_COLUMNS ? 'inspector-peers many' : 'inspector-peers'}>
         <thead>
           <tr>
             <th scope="col">{t('Server')}</th>
@@ -62,6 +65,11 @@ export function PeersTable({ server, settings }: Props) {
   )
 }
 
+function formatTitle(role: ServerViewModel['role']): string {
+  if (role === 'leader') return t('Followers')
+  return role === 'candidate' ? t('Votes') : t('Pre-votes')
+}
+
 /** Returns the columns of a leader's peer table, omitting those of disabled features. */
 function leaderColumns(server: ServerViewModel, settings: Settings): Column[] {
   const { lastIndex, peers } = server
@@ -84,14 +92,18 @@ function leaderColumns(server: ServerViewModel, settings: Settings): Column[] {
       ),
     },
   ]
-  if (settings.pipeline > 0 || peers.some(({ mode }) => mode === 'snapshot'))
+  // `pipeline` is how many AppendEntries may be unacknowledged at once (Thesis §10.2.2). It is 0 if pipelining is off.
+  const isPipelining = settings.pipeline > 0
+  if (isPipelining || peers.some(({ mode }) => mode === 'snapshot'))
     columns.push({ name: t('mode'), render: formatReplicationMode })
-  if (settings.pipeline > 0)
+  if (isPipelining)
     columns.push({ name: t('in flight'), render: ({ inFlight }) => `${inFlight}/${settings.pipeline}` })
   if (settings.checkQuorum || settings.reads === 'lease')
     columns.push({
       name: t('since reply'),
-      render: ({ heardAt }) => (heardAt < 0 ? <None>{t('never')}</None> : <ElapsedTime at={heardAt} />),
+      // `heardAt` is negative if the peer has not been heard from in this term.
+      render: ({ heardAt }) =>
+        heardAt < 0 ? <Placeholder>{t('never')}</Placeholder> : <ElapsedTime at={heardAt} />,
     })
   return [...columns, timerColumn(server, t('heartbeat in'), 'heartbeatDue')]
 }
@@ -111,35 +123,39 @@ export const formatReplicationMode = ({ mode, sending }: Pick<PeerViewModel, 'mo
     ? MODE_LABELS[mode]
     : t('snapshot {offset} of {bytes} B', { offset: sending.offset, bytes: sending.bytes })
 
-/** Formats a candidate's vote count, such as `2 of the 3 it needs`. Joint consensus has one per voter set. */
+/** Formats a candidate's vote count, such as `2 of the 3 it needs`. Joint consensus (§6) has a count per voter set. */
 export function formatVoteTally({
   id,
   peers,
   members,
   lacksOwnVote,
 }: Pick<ServerViewModel, 'id' | 'peers' | 'members' | 'lacksOwnVote'>): string {
-  const { voters, next } = members
-  const grants = (voter: number) =>
+  const { voters, next: newVoters } = members
+  // A candidate votes for itself, unless a deliberately injected bug has kept it from doing so (`lacksOwnVote`).
+  const hasGranted = (voter: number) =>
     voter === id ? !lacksOwnVote : peers.some((peer) => peer.id === voter && peer.vote === 'granted')
-  const countVotes = (set: readonly number[]) => set.filter(grants).length
+  const countVotes = (set: readonly number[]) => set.filter(hasGranted).length
   const counts = { votes: countVotes(voters), needed: majoritySize(voters) }
   const tally =
-    next === null
+    newVoters === null
       ? t('{votes} of the {needed} it needs', counts)
       : t('{votes} of {needed} in C-old and {newVotes} of {newNeeded} in C-new', {
           ...counts,
-          newVotes: countVotes(next),
-          newNeeded: majoritySize(next),
+          newVotes: countVotes(newVoters),
+          newNeeded: majoritySize(newVoters),
         })
   return joinPhrases(tally, isVoter(members, id) && !lacksOwnVote && t('including its own'))
 }
 
-const None = ({ children }: { children: ReactNode }) => <span className="inspector-empty">{children}</span>
+const Placeholder = ({ children }: { children: ReactNode }) => (
+  <span className="inspector-empty">{children}</span>
+)
 
+/** Returns a column that counts down to one of the per-peer timers. Timers stop while the server is not running. */
 const timerColumn = ({ state }: ServerViewModel, name: string, due: 'heartbeatDue' | 'retryDue'): Column => ({
   name,
   render(peer) {
-    if (peer[due] === Infinity) return <None>–</None>
-    return state === 'up' ? <Countdown at={peer[due]} /> : <None>{t('stopped')}</None>
+    if (peer[due] === NEVER) return <Placeholder>–</Placeholder>
+    return state === 'up' ? <Countdown at={peer[due]} /> : <Placeholder>{t('stopped')}</Placeholder>
   },
 })

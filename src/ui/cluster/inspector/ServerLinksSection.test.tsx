@@ -15,7 +15,7 @@ test('a minimum latency above the maximum is reported, and not swapped with it',
   const [from, to] = [serverId(1), serverId(2)]
   render(
     <RunContext value={new Run()}>
-      <LinkForm from={from} to={to} overrides={null} cluster={DEFAULT_SCENARIO.settings} onDone={vi.fn()} />
+      <LinkForm from={from} to={to} overrides={null} inherited={DEFAULT_SCENARIO.settings} onDone={vi.fn()} />
     </RunContext>,
   )
   const submit = async (name: RegExp, value: string) => {

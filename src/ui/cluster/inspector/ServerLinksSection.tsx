@@ -1,3 +1,6 @@
+// The collapsible "Links" section of a server's panel. Each direction of a network link can be cut, and can override
+// the cluster's settings for latency and for dropped, duplicated and reordered messages.
+
 import { SlidersHorizontal } from 'lucide-react'
 import { type FormEvent, useState } from 'react'
 import { describeLinkSettings } from '#content/narration/settings.ts'
@@ -18,41 +21,47 @@ interface Props {
 
 /** Lists a server's links in both directions, with the state of each and a form for its latency and faults. */
 export function ServerLinksSection({ frame, server }: Props) {
-  const [open, setOpen] = useState<string | null>(null)
+  // The name of the link whose form is open, such as "S1 → S2", or `null`.
+  const [openLink, setOpenLink] = useState<string | null>(null)
   const links = listServerNetworkLinks(frame, server)
-  const cuts = links.filter(({ isCut }) => isCut).length
+  const cutCount = links.filter(({ isCut }) => isCut).length
   return (
     <details className="inspector-links">
       <summary>
         {t('Links')}{' '}
         <small>
-          {cuts === 0 ? t('none cut') : t('{count} of {total} cut', { count: cuts, total: links.length })}
+          {cutCount === 0
+            ? t('none cut')
+            : t('{count} of {total} cut', { count: cutCount, total: links.length })}
         </small>
       </summary>
       <ul>
         {links.map(({ from, to, isCut }) => {
           const name = `${formatNodeName(from)} → ${formatNodeName(to)}`
           const overrides = findLinkOverride(frame, from, to)
-          const toggle = () => setOpen(open === name ? null : name)
+          const isOpen = openLink === name
+          const toggle = () => setOpenLink(isOpen ? null : name)
           return (
             <li key={name}>
               <span className="mono inspector-link-name">{name}</span>
               <span className="inspector-link-state" data-cut={isCut ? '' : undefined}>
-                {isCut ? t('cut') : overrides === null ? t('connected') : describeLinkSettings(overrides)}
+                {isCut ? t('cut') : describeUncutLink(overrides)}
               </span>
               <Button
                 small
                 variant="quiet"
                 label={t('Settings for {link}', { link: name })}
-                aria-expanded={open === name}
+                aria-expanded={isOpen}
                 onClick={toggle}
               >
                 <SlidersHorizontal />
               </Button>
-              {open === name && (
+              {isOpen && (
                 <LinkForm
-                  {...{ from, to, overrides }}
-                  cluster={getInheritedLinkSettings(frame, from, to)}
+                  from={from}
+                  to={to}
+                  overrides={overrides}
+                  inherited={getInheritedLinkSettings(frame, from, to)}
                   onDone={toggle}
                 />
               )}
@@ -64,12 +73,16 @@ export function ServerLinksSection({ frame, server }: Props) {
   )
 }
 
+const describeUncutLink = (overrides: NetworkLinkSettings | null): string =>
+  overrides === null ? t('connected') : describeLinkSettings(overrides)
+
 interface LinkFormProps {
   readonly from: ServerId
   readonly to: ServerId
   /** This link's own latency and fault settings, or `null` if it uses the cluster's. */
   readonly overrides: NetworkLinkSettings | null
-  readonly cluster: NetworkLinkSettings
+  /** The settings that apply to the link if it has no overrides. */
+  readonly inherited: NetworkLinkSettings
   readonly onDone: () => void
 }
 
@@ -85,11 +98,11 @@ const FIELDS = [
   { key: 'reorder', label: t('Reordered'), ...PERCENT },
 ] as const
 
-/** Edits the settings for one direction of a link and applies them as one intervention. */
-export function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps) {
+/** Edits the settings for one direction of a link and applies them all at once when the form is submitted. */
+export function LinkForm({ from, to, overrides, inherited, onDone }: LinkFormProps) {
   const run = useRun()
-
   const [isRangeReversed, setRangeReversed] = useState(false)
+  // Passing `null` removes the link's overrides.
   const apply = (settings: NetworkLinkSettings | null) => {
     addIntervention(run, { kind: 'SetLink', from, to, settings })
     onDone()
@@ -114,7 +127,7 @@ export function LinkForm({ from, to, overrides, cluster, onDone }: LinkFormProps
             max={max}
             step="any"
             required
-            defaultValue={(overrides ?? cluster)[key] / scale}
+            defaultValue={(overrides ?? inherited)[key] / scale}
           />
           <span>{unit}</span>
         </label>

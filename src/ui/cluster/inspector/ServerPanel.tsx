@@ -1,3 +1,6 @@
+// The debugger's panel for the selected server. It stacks one section for each part of the server's state, and sections
+// that do not apply render nothing. A `frame` is the displayed state of the whole cluster.
+
 import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
@@ -30,7 +33,7 @@ import {
 } from './ServerStateSections.tsx'
 import './inspector.css'
 
-/** Side panel with the selected server's full state. */
+/** Shows the selected server's full state, or nothing if no server is selected. */
 export function ServerPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const id = useThrottledRunState(findSelectedServer)
@@ -101,18 +104,21 @@ function ServerStatusLine({ frame, server }: { frame: Frame; server: ServerViewM
   )
 }
 
-/** Combines the server's role and membership status into one label. */
+/** Combines the server's role and membership status into one label, such as "Candidate, not a member". */
 function describeRole({ servers }: Frame, server: ServerViewModel): string {
   const { id, role } = server
+  // During a membership change, servers can disagree. Only then does `countedBy` list those that count this server as
+  // a member.
   const { membership, countedBy } = getMembershipStatus(servers, server)
-  const name =
+  const roleTitle =
     role === 'pre-candidate'
       ? t('Pre-candidate: checking whether it could win an election')
       : ROLE_TITLES[role]
+  // A joining server is catching up before it gets a vote (Thesis §4.2.1), so it is shown as a learner too.
   if (membership === 'learner' || membership === 'joining')
-    return role === 'follower' ? t('Learner (non-voting)') : joinPhrases(name, t('non-voting'))
+    return role === 'follower' ? t('Learner (non-voting)') : joinPhrases(roleTitle, t('non-voting'))
   if (membership === 'outside')
-    return role === 'follower' ? t('Not a member') : joinPhrases(name, t('not a member'))
-  if (countedBy.length === 0) return name
-  return joinPhrases(name, t('member per {source}', { source: describeMembershipSource(id, countedBy) }))
+    return role === 'follower' ? t('Not a member') : joinPhrases(roleTitle, t('not a member'))
+  if (countedBy.length === 0) return roleTitle
+  return joinPhrases(roleTitle, t('member per {source}', { source: describeMembershipSource(id, countedBy) }))
 }

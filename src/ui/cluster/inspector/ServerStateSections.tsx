@@ -1,8 +1,12 @@
+// The sections of the debugger's server panel. Each shows one part of a server's state as a list of named fields, and
+// the sections for Raft's extensions render nothing unless they have something to show. A `frame` is the displayed
+// state of the whole cluster. Times are in simulated µs. "Thesis" is Ongaro's dissertation on Raft.
+
 import { HardDrive, MemoryStick } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import { formatEntryRange } from '#content/narration/sentence.ts'
-import { formatNodeName, logIndex, type Micros, type ServerId } from '#core/base/ids.ts'
+import { formatNodeName, logIndex, type Micros, NEVER, type ServerId } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -19,15 +23,20 @@ import { formatStore, getLastIndexOnDisk } from '../selectors/storage.ts'
 
 type SectionProps = { readonly frame: Frame; readonly server: ServerViewModel }
 
+/** A clock rate is stored in thousandths of normal speed. */
+const CLOCK_RATE_PER_PERCENT = 10
+
 /** Shows the "Persistent state on all servers" from Figure 2 of the Raft paper. */
 export function PersistentStateSection({ frame, server }: SectionProps) {
   const { currentTerm, votedFor, lastIndex, lastTerm, diskLatency, writing, cache, stalledUntil } = server
-  const isAllOnDisk = writing === null && cache === null
   const latency = diskLatency ?? frame.settings.diskLatency
-  const pending = cache === null ? t('On disk, or being written') : t('On disk, or in the page cache')
-  const [title, note] = isAllOnDisk
-    ? [t('On disk'), t('currentTerm, votedFor and log[] survive a crash')]
-    : [pending, t('only what is on disk survives a crash')]
+  // `writing` is a disk write in progress, and `cache` is data that has been written but not yet synced.
+  const isAllOnDisk = writing === null && cache === null
+  const unsyncedTitle = cache === null ? t('On disk, or being written') : t('On disk, or in the page cache')
+  const title = isAllOnDisk ? t('On disk') : unsyncedTitle
+  const note = isAllOnDisk
+    ? t('currentTerm, votedFor and log[] survive a crash')
+    : t('only what is on disk survives a crash')
   return (
     <FieldSection
       title={
@@ -82,7 +91,7 @@ export function PersistentStateSection({ frame, server }: SectionProps) {
  */
 export function VolatileStateSection({ frame, server }: SectionProps) {
   const { role, leaderId, commitIndex, lastApplied, clockRate, state } = server
-  const lost =
+  const note =
     state === 'down' ? t('lost in the crash; shown with the values used on restart') : t('lost in a crash')
   return (
     <FieldSection
@@ -91,7 +100,7 @@ export function VolatileStateSection({ frame, server }: SectionProps) {
           <MemoryStick aria-hidden="true" /> {t('In memory')}
         </>
       }
-      note={lost}
+      note={note}
     >
       <Field name={t('role')}>{ROLE_NAMES[role]}</Field>
       <Field name="leaderId">{nameOrNone(leaderId)}</Field>
@@ -104,7 +113,7 @@ export function VolatileStateSection({ frame, server }: SectionProps) {
       <Field name={t('election timer')}>
         <ElectionTimer server={server} />
       </Field>
-      <Field name={t('clock')}>{clockRate / 10}%</Field>
+      <Field name={t('clock')}>{clockRate / CLOCK_RATE_PER_PERCENT}%</Field>
       <LeaderHeardField frame={frame} server={server} />
     </FieldSection>
   )
@@ -114,7 +123,7 @@ function ElectionTimer({ server }: { server: ServerViewModel }) {
   const { state, role, electionDue } = server
   if (state === 'down') return <span>{t('off')}</span>
   if (state === 'paused') return <span>{t('stopped')}</span>
-  if (role === 'leader' || electionDue === Infinity) return <span>{t('none')}</span>
+  if (role === 'leader' || electionDue === NEVER) return <span>{t('none')}</span>
   return (
     <>
       <EditableTimer server={server}>
@@ -146,6 +155,7 @@ export function KeyValueStoreSection({ server: { store, lastApplied } }: { serve
   )
 }
 
+/** Shows a term in its color. Term 0, which precedes the first election, is shown plain. */
 function TermValue({ term }: { term: number }) {
   return term === 0 ? <span>0</span> : <b style={{ color: termColor(term) }}>{term}</b>
 }
@@ -198,7 +208,7 @@ export function SnapshotSection({ server: { snapshot, incoming } }: { server: Se
 export function PendingDiskWriteSection({ server }: { server: ServerViewModel }) {
   const { writing, lastIndex, stalledUntil } = server
   if (writing === null) return null
-  const { until, durableTerm, held } = writing
+  const { until, durableTerm, held: heldMessageCount } = writing
   return (
     <FieldSection title={t('Being written to disk')} note={t('a crash now would lose it')}>
       <Field name={t('done in')}>
@@ -210,10 +220,10 @@ export function PendingDiskWriteSection({ server }: { server: ServerViewModel })
       </Field>
       <Field name={t('term on disk')}>{durableTerm}</Field>
       <Field name={t('held')}>
-        {held}
+        {heldMessageCount}
         <small>
           {t('{count, plural, one {message is} other {messages are}} waiting for this write', {
-            count: held,
+            count: heldMessageCount,
           })}
         </small>
       </Field>
@@ -224,12 +234,14 @@ export function PendingDiskWriteSection({ server }: { server: ServerViewModel })
 /** Shows the server's cluster configuration (Raft §6). Hidden until membership changes. */
 export function MembershipSection({ frame, server }: SectionProps) {
   const { members, leaderState, id } = server
+  // `index` is that of the configuration's log entry, or 0 for the initial configuration. During joint consensus,
+  // `voters` is C-old and `next` is C-new.
   const { index, voters, next, learners } = members
   const catchUpLeader = findCatchUpLeaderFor(frame, id)
   const isInitial = index === 0 && voters.length === frame.servers.length
-  if (isInitial && leaderState?.change == null) return null
+  const hasPendingChange = leaderState?.change != null
+  if (isInitial && !hasPendingChange) return null
   const source = describeConfigurationSource(members)
-  const change = leaderState?.change ?? null
   return (
     <FieldSection
       title={t('Members')}
@@ -261,20 +273,27 @@ export function MembershipSection({ frame, server }: SectionProps) {
           </small>
         </Field>
       )}
-      {change !== null && (
-        <>
-          <Field name={t('catching up')}>
-            {formatServerIdRanges(change.learners)}
-            <small>{t('round {round}', { round: change.round })}</small>
-          </Field>
-          <Field name={t('round ends at')}>{t('entry {index}', { index: change.upTo })}</Field>
-          <Field name={t('target')}>{formatServerIdRanges(change.target)}</Field>
-          <Field name={t('gives up in')}>
-            <Deadline at={change.due} server={server} />
-          </Field>
-        </>
-      )}
+      <PendingChangeFields server={server} />
     </FieldSection>
+  )
+}
+
+/** Shows a leader's membership change while its new servers catch up, which they do in rounds (Thesis §4.2.1). */
+function PendingChangeFields({ server }: { server: ServerViewModel }) {
+  const change = server.leaderState?.change ?? null
+  if (change === null) return null
+  return (
+    <>
+      <Field name={t('catching up')}>
+        {formatServerIdRanges(change.learners)}
+        <small>{t('round {round}', { round: change.round })}</small>
+      </Field>
+      <Field name={t('round ends at')}>{t('entry {index}', { index: change.upTo })}</Field>
+      <Field name={t('target')}>{formatServerIdRanges(change.target)}</Field>
+      <Field name={t('gives up in')}>
+        <Deadline at={change.due} server={server} />
+      </Field>
+    </>
   )
 }
 
@@ -303,21 +322,21 @@ export function LeaderStateSection({ server }: { server: ServerViewModel }) {
   const { leaderState } = server
   if (leaderState === null || server.state === 'down') return null
   const { transfer, leaseUntil, quorumDue, batchDue, batchFrom, reads } = leaderState
-  const hasTimer = leaseUntil !== null || quorumDue !== Infinity || batchDue !== Infinity
+  const hasTimer = leaseUntil !== null || quorumDue !== NEVER || batchDue !== NEVER
   if (!hasTimer && transfer === null && reads.length === 0) return null
-  const until = (at: Micros) => <Deadline at={at} server={server} />
-  const collected = server.lastIndex - batchFrom + 1
+  const timeUntil = (at: Micros) => <Deadline at={at} server={server} />
+  const batchSize = server.lastIndex - batchFrom + 1
   return (
     <FieldSection title={t('Leader state')} note={t('in memory, leaders only')}>
-      {leaseUntil !== null && <Field name={t('lease left')}>{until(leaseUntil)}</Field>}
-      {quorumDue !== Infinity && <Field name={t('CheckQuorum in')}>{until(quorumDue)}</Field>}
-      {batchDue !== Infinity && (
+      {leaseUntil !== null && <Field name={t('lease left')}>{timeUntil(leaseUntil)}</Field>}
+      {quorumDue !== NEVER && <Field name={t('CheckQuorum in')}>{timeUntil(quorumDue)}</Field>}
+      {batchDue !== NEVER && (
         <Field name={t('batch')}>
-          {collected}
+          {batchSize}
           <small>
             {tRich('{count, plural, one {entry} other {entries}}, sent in {duration}', {
-              count: collected,
-              duration: until(batchDue),
+              count: batchSize,
+              duration: timeUntil(batchDue),
             })}
           </small>
         </Field>
@@ -332,9 +351,10 @@ export function LeaderStateSection({ server }: { server: ServerViewModel }) {
                 : t('the target’s log must catch up first; new commands are held')}
             </small>
           </Field>
-          <Field name={t('gives up in')}>{until(transfer.due)}</Field>
+          <Field name={t('gives up in')}>{timeUntil(transfer.due)}</Field>
         </>
       )}
+      {/* `follower` is set if a follower asked for the readIndex on a client's behalf. */}
       {reads.map(({ client, serial, key, index, follower }) => (
         <Field key={`${client} ${serial} ${follower}`} name={`get ${key}`}>
           {index === null ? t('held') : `readIndex ${index}`}
@@ -377,6 +397,7 @@ const describeReadQuorum = ({ members }: ServerViewModel, reader: string): strin
     ? t('for {reader}, until a majority replies', { reader })
     : t('for {reader}, until majorities of both C-old and C-new reply', { reader })
 
+/** Counts down to one of a server's timers, or says "stopped" while the server is paused or down. */
 const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerViewModel }) =>
   state === 'up' ? <Countdown at={at} /> : t('stopped')
 
@@ -386,10 +407,11 @@ const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerViewMod
 function LeaderHeardField({ frame, server }: SectionProps) {
   const { preVote, checkQuorum, reads } = frame.settings
   const { heardAt, role, state } = server
-  const isRelevant =
+  const refusesVotesAfterContact =
     (preVote || checkQuorum || reads === 'lease') &&
     !isBugEffectActive(frame.settings, 'ignoresLeaderContact')
-  if (!isRelevant || role === 'leader' || state === 'down' || heardAt < 0) return null
+  const hasHeardFromLeader = heardAt >= 0
+  if (!refusesVotesAfterContact || !hasHeardFromLeader || role === 'leader' || state === 'down') return null
   return (
     <Field name={t('last leader contact')}>
       {tRich('{duration} ago', { duration: <ElapsedTime at={heardAt} /> })}

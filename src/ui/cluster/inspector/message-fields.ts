@@ -1,3 +1,6 @@
+// Turns a Raft message into the rows of names and values that the debugger shows for it. Fields from the paper keep the
+// paper's names. The fields that this implementation adds, such as `rpcId`, come with a note that explains them.
+
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -7,18 +10,19 @@ import type { Snapshot } from '#core/raft/model/state-machine.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
 import { formatStore } from '../selectors/storage.ts'
 
-/** A message field formatted for display. `note` explains fields that are not in the paper. */
+/** A message field formatted for display. `note` is a short explanation, shown after the value. */
 export interface MessageField {
   readonly name: string
   readonly value: string
   readonly note?: string
 }
 
-/** Formats all fields of a message except `entries`, using the paper's names. */
+/** Formats all fields of a message except `entries`, which are shown separately. */
 export function listMessageFields(message: Message): readonly MessageField[] {
   return [...kindSpecificFields(message), leaderField(message)]
 }
 
+/** In this implementation, every message names the server that its sender believes to be the leader. */
 function leaderField({ kind, leader }: Message): MessageField {
   const note =
     kind === 'ClientReply'
@@ -131,6 +135,7 @@ function kindSpecificFields(message: Message): MessageField[] {
   }
 }
 
+/** A rejection may carry a conflict hint, which lets the leader back up by a whole term (end of §5.3). */
 function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): MessageField[] {
   const { term, success, rpcId, requestTerm, prevLogIndex, lastNewEntryIndex, conflict } = message
   const fields = [
@@ -143,7 +148,8 @@ function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): M
   if (success) fields.push(field('lastNewEntryIndex', lastNewEntryIndex, t('the logs match up to here')))
   if (conflict === null) return fields
   const { conflictTerm, conflictIndex } = conflict
-  const note =
+  // A `conflictTerm` of `null` means that the sender's log ends before prevLogIndex.
+  const indexNote =
     conflictTerm === null
       ? t('the sender’s last index plus 1')
       : t('the index of the sender’s first entry from that term')
@@ -151,7 +157,7 @@ function appendReplyFields(message: Message & { kind: 'AppendEntriesReply' }): M
   return [
     ...fields,
     field('conflictTerm', conflictTerm ?? t('none'), termNote),
-    field('conflictIndex', conflictIndex, note),
+    field('conflictIndex', conflictIndex, indexNote),
   ]
 }
 
@@ -167,6 +173,7 @@ const snapshotFields = ({ store, sessions, configuration }: Snapshot): MessageFi
   field('members', formatCompactConfiguration(configuration.configuration)),
 ]
 
+/** Describes the outcome of a client's command. A reply without a result tells the client to try again. */
 function describeResult({ result, leader, from }: ClientReply): string {
   if (result === null)
     return leader === from
