@@ -1,3 +1,6 @@
+// The "Only S2" toggle, which narrows the event list and the timeline to the selected server. There is one on/off
+// state for the whole page. While it is on, the filter follows the selection.
+
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import type { ServerId } from '#core/base/ids.ts'
@@ -10,6 +13,7 @@ import { formatServerName } from '../../components/format.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 
 const filterStore = createStore(() => ({ isOn: false }))
+// Pictures that read the filter outside React are not redrawn during a pause unless a redraw is requested.
 filterStore.subscribe(requestRedraw)
 
 /** Returns the server that the event list and the timeline are narrowed to, or `null` if they show all. */
@@ -22,7 +26,7 @@ export function useServerFilter(): ServerId | null {
   return useStore(filterStore).isOn ? selected : null
 }
 
-/** Narrows the event list and the timeline to the selected server. It is shown only while there is one. */
+/** The button that turns the filter on and off. Renders nothing unless a server is selected. */
 export function ServerFilterButton() {
   const selected = useRunState(findSelectedServer)
   const { isOn } = useStore(filterStore)

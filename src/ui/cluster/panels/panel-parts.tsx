@@ -1,4 +1,4 @@
-// The markup that the debugger's panels share.
+// Building blocks for the debugger's panels, such as those that show a server's state or the safety properties.
 
 import type { ReactNode } from 'react'
 
@@ -8,7 +8,7 @@ interface Props {
   readonly children?: ReactNode
 }
 
-/** A part of a panel, with a heading that the note follows in small print. */
+/** A section of a panel. Its heading is `title`, followed by `note` in small print. */
 export const PanelSection = ({ title, note, children }: Props) => (
   <section>
     <h3>
@@ -18,7 +18,7 @@ export const PanelSection = ({ title, note, children }: Props) => (
   </section>
 )
 
-/** Says why a panel has nothing to show. `children` are the buttons that lead on from there. */
+/** Says why a panel has nothing to show. `children` are buttons for what the user can do next. */
 export const PanelNotice = ({ title, note, children }: Props) => (
   <div className="panel-empty">
     <p>
