@@ -1,3 +1,10 @@
+// The debugger's Safety panel. It lists the properties that the simulator checks and whether each has held so far, and
+// explains any violation or *halt* (the simulation being unable to continue). A `Frame` is the cluster's state after
+// some number of events, and the *playhead* is the point in the run that is on screen.
+//
+// A violated property is *guaranteed* if Raft promises it under the current settings. Playback stops at such a
+// violation. Other violations, such as a stale read that the settings allow, are shown as warnings.
+
 import { useShallow } from 'zustand/react/shallow'
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
@@ -38,14 +45,12 @@ import './safety.css'
 const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
 const CLIENT_PROPERTIES: readonly SafetyPropertyId[] = ['ExactlyOnce', 'Linearizability']
 const FIGURE_3_PROPERTIES = ALL_PROPERTIES.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
+/** The remaining invariants, on which the safety proofs rely. */
 const LEMMAS = ALL_PROPERTIES.filter(
   (id) => !FIGURE_3_PROPERTIES.includes(id) && !CLIENT_PROPERTIES.includes(id),
 )
 
-/**
- * Side panel that shows whether each safety property has held up to the playhead, with details of any
- * violation.
- */
+/** Shows the current violation, if any, and then the status of every property at the playhead. */
 export function SafetyPanel() {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
@@ -57,7 +62,7 @@ export function SafetyPanel() {
         <ViolationDetails
           key={`${violationFrame.epoch} ${violationFrame.eventCount}`}
           frame={violationFrame}
-          eventCount={frame.eventCount}
+          playedEventCount={frame.eventCount}
         />
       ))}
       <FeatureSlot name="safetyActions" />
@@ -98,6 +103,7 @@ export function SafetyPanel() {
 interface PropertyListProps {
   readonly ids: readonly SafetyPropertyId[]
   readonly safety: SafetyCheckSummary
+  /** Formats the heading from the number of properties that hold. */
   readonly heading: (counts: { holding: number; total: number }) => string
   readonly note: string
 }
@@ -149,14 +155,17 @@ interface ViolationDetailsProps {
   /** The frame in which the violation occurred. */
   readonly frame: Frame
   /** How many events have been played. The user may have rewound to before the violation. */
-  readonly eventCount: number
+  readonly playedEventCount: number
 }
 
-/** Explains a violation or a halted run, with its causal chain and buttons to go back or continue. */
-function ViolationDetails({ frame, eventCount }: ViolationDetailsProps) {
+/** Explains a violation or a halted run, with the events that led to it and buttons to go back or continue. */
+function ViolationDetails({ frame, playedEventCount }: ViolationDetailsProps) {
   const run = useRun()
   const { end, violation, epoch } = frame
-  const isAtPlayhead = eventCount === frame.eventCount
+  const violationEvent = frame.eventCount - 1
+  // The epoch is the scenario's revision, so this key resets the children when the scenario or the violation changes.
+  const violationKey = `${epoch} ${frame.eventCount}`
+  const isAtPlayhead = playedEventCount === frame.eventCount
   const isGuaranteed = isHaltOrGuaranteeViolation(frame)
   const name =
     violation === null
@@ -179,13 +188,9 @@ function ViolationDetails({ frame, eventCount }: ViolationDetailsProps) {
       {isAtPlayhead && <Evidence violation={violation} />}
       {isAtPlayhead && <p className="safety-explanation">{describeConsequence(frame, isGuaranteed)}</p>}
       <span className="button-row">
-        <FeatureSlot
-          name="violationActions"
-          key={`walk ${epoch} ${frame.eventCount}`}
-          event={frame.eventCount - 1}
-        />
+        <FeatureSlot name="violationActions" key={`walk ${violationKey}`} event={violationEvent} />
         {isAtPlayhead ? (
-          <Button small onClick={() => seekToEvent(run, eventCount - 1)}>
+          <Button small onClick={() => seekToEvent(run, playedEventCount - 1)}>
             {t('Rewind one event')}
           </Button>
         ) : (
@@ -199,15 +204,12 @@ function ViolationDetails({ frame, eventCount }: ViolationDetailsProps) {
           </Button>
         )}
       </span>
-      <CausalChainList
-        key={`${epoch} ${frame.eventCount}`}
-        event={frame.eventCount - 1}
-        eventCount={eventCount}
-      />
+      <CausalChainList key={violationKey} event={violationEvent} eventCount={playedEventCount} />
     </section>
   )
 }
 
+/** Says what a violation or halt does to playback. */
 function describeConsequence({ end, at, safety }: Frame, isGuaranteed: boolean): string {
   if (end !== null)
     return joinSentences(
@@ -223,10 +225,12 @@ function describeConsequence({ end, at, safety }: Frame, isGuaranteed: boolean):
   })
 }
 
+/** Says what went wrong, what is to blame if that is known, and why it matters. */
 function ViolationText({ frame }: { frame: Frame }) {
   const { violation, end } = frame
   const cause = findCauseOfFrameViolation(useRun(), frame)
   const [summary, explanation] = violation === null ? [] : describeSafetyViolation(violation)
+  // A halt without a violation is described by its `fact`, the record of what ended the run.
   const text = summary ?? (end?.fact && <NarrationSentenceText parts={describeFact(end.fact).parts} />)
   if (!text) return null
   return (
@@ -256,9 +260,10 @@ function ActiveBugs({ frame }: { frame: Frame }) {
 function Evidence({ violation }: Pick<Frame, 'violation'>) {
   const run = useRun()
   if (violation?.kind !== 'Linearizability') return null
-  const { operations: core, source } = violation.evidence
-  // Include the write that produced the value that was read.
-  const operations = source === null || core.includes(source) ? core : [source, ...core]
+  const { operations: conflicting, source: sourceWrite } = violation.evidence
+  // Also list the write that produced the value that was read, unless it is listed already.
+  const operations =
+    sourceWrite === null || conflicting.includes(sourceWrite) ? conflicting : [sourceWrite, ...conflicting]
   return (
     <>
       <h4>{t('Conflicting operations')}</h4>

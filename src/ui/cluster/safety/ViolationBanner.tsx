@@ -1,3 +1,7 @@
+// The banner that appears when the displayed event violates a safety property or *halts* the run, which means that the
+// simulation cannot continue. The same place shows the *replay mismatch* warning: a shared link's run may differ from
+// the one that its author saw. A `frame` is the displayed state of the cluster.
+
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeViolationCause } from '#content/narration/safety/causes.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
@@ -21,19 +25,16 @@ import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import '../../errors/failure.css'
 
-/**
- * Banner that explains a violation or halt at the current event and offers to go back or continue. It also
- * shows the replay mismatch warning, if any.
- */
+/** Explains a violation or halt, and offers to go back or continue. Otherwise, shows only the warning, if any. */
 export function ViolationBanner() {
   const run = useRun()
   const frame = useRunState((state) => state.frame)
-  const state = useLessonState((state) => state)
+  const lessonState = useLessonState((state) => state)
   const canUndo = useRunState((state) => state.undoable.length > 0)
   const replayMismatch = useRunState((state) => state.replayMismatchWarning)
   const presenting = useUiState(isPresenting)
   const playing = useRunState((state) => state.playing)
-  const warning = replayMismatch !== null && (
+  const mismatchBanner = replayMismatch !== null && (
     <div className="run-end replay-mismatch" role="status">
       <p>{replayMismatch}</p>
       <Button small onClick={() => setReplayMismatchWarning(run, null)}>
@@ -41,12 +42,13 @@ export function ViolationBanner() {
       </Button>
     </div>
   )
-  if (frame === null || (frame.end === null && frame.violation === null)) return warning
-  if (!shouldShowViolation(frame, state)) return warning
+  if (frame === null || (frame.end === null && frame.violation === null)) return mismatchBanner
+  if (!shouldShowViolation(frame, lessonState)) return mismatchBanner
+  // A violation that the settings allow, such as a stale read, does not stop playback, and is styled as a warning.
   const stopsPlayback = isHaltOrGuaranteeViolation(frame)
-  // Playback can pass a violation: the settings may allow it, the user may have continued, or a worse one may
-  // follow.
-  if (frame.end === null && playing) return warning
+  // Do not flash the banner while playback moves past a violation. That happens if the settings allow the violation,
+  // if the user has chosen to continue, or if a worse violation follows.
+  if (frame.end === null && playing) return mismatchBanner
   return (
     <div
       className={stopsPlayback ? 'run-end' : 'run-end replay-mismatch'}
@@ -60,7 +62,7 @@ export function ViolationBanner() {
               : t(/* id: runStops */ 'The run stops here.')}
           </b>
         )}{' '}
-        {joinSentences(...bannerSentences(run, frame), replayMismatch ?? '')}
+        {joinSentences(...listBannerSentences(run, frame), replayMismatch ?? '')}
       </p>
       <div className="button-row failure-actions">
         <Button small onClick={() => seekToEvent(run, frame.eventCount - 1)}>
@@ -90,15 +92,17 @@ export function ViolationBanner() {
  * Returns the sentences of the violation banner: what happened, and then either its cause or why it
  * matters.
  */
-function bannerSentences(run: Run, frame: Frame): readonly string[] {
+function listBannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
-  const found = findCauseOfFrameViolation(run, frame)
-  const cause = found && describeViolationCause(found)
+  const violationCause = findCauseOfFrameViolation(run, frame)
+  const cause = violationCause && describeViolationCause(violationCause)
   if (violation !== null) {
     const [summary, explanation] = describeSafetyViolation(violation)
     return [summary, cause ?? explanation]
   }
   if (end === null || end.fact === null) return []
+  // `end.fact` records what halted the run. It is 'Impossible' if one of the Raft code's own assertions failed.
+  // Passing `rule: null` leaves out the citation of the paper.
   const halt = formatEventSentenceAsText({ ...describeFact(end.fact), rule: null })
   return end.fact.kind === 'Impossible' && cause !== null ? [halt, cause] : [halt]
 }
