@@ -1,21 +1,28 @@
+// Lets a view choose how servers are named and how indexes and terms are numbered. For example, a trace recorded by
+// another Raft implementation may call its servers "a", "b" and "c", and count log entries from 0.
+
 import { type ReactNode, useLayoutEffect, useState } from 'react'
 import { activateDisplayFormat, type DisplayFormat } from '#core/base/display-format.ts'
 
 interface Props {
-  /** Compared by value. Omitted fields are as in the paper. */
+  /** Compared by value. Omitted fields default to the Raft paper's conventions: S1, S2 and counting from 1. */
   readonly format?: Partial<DisplayFormat>
   readonly children: ReactNode
 }
 
 /**
- * Keeps server names and a numbering in effect while the children are shown. The children do not subscribe to the
- * format, so another one remounts them. Unlike a context, the scope that was mounted last applies to the whole page.
+ * Keeps a format in effect while the children are mounted. The format is global state, not a React context, so the
+ * scope that was mounted last applies to the whole page. The children do not subscribe to that state, so they are
+ * remounted when `format` changes.
  */
 export const DisplayFormatScope = (props: Props) => (
   <FixedFormatScope key={JSON.stringify(props.format)} {...props} />
 )
 
-/** The children wait for the effect, so that their first render has the format. Both happen before the next paint. */
+/**
+ * Activates the format that it was mounted with, and only then renders the children, so that their first render
+ * already uses the format. A layout effect makes both happen before the next paint.
+ */
 function FixedFormatScope({ format = {}, children }: Props) {
   const [initialFormat] = useState(format)
   const [isActive, setActive] = useState(false)
