@@ -1,9 +1,14 @@
+// Answers the questions that a user can ask about a cluster: whether a server would win an election, whether an entry
+// can be lost, what would commit it, and whether a new command would be committed. The answers come from experiments.
+// A `fork` is the cluster's saved state, and a `future` is a copy of the simulation that continues from that state.
+
 import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId, type Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
 import { canHaveEffect } from '#core/simulation/interventions/intervention-traits.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
   type CommitObstacle,
@@ -35,8 +40,7 @@ import {
   maxElectionTimeoutOrRoundTripMicros,
   type SimulationForkPoint,
 } from './forked-simulation.ts'
-import type { EntryStatus } from './loss.ts'
-import { analyzeEntryLoss, type EntryLossAnalysis, getEntryStatus } from './loss.ts'
+import { analyzeEntryLoss, type EntryLossAnalysis, type EntryStatus, getEntryStatus } from './loss.ts'
 
 /** A question that the user can ask about the cluster's current state, such as "Can this entry be lost?" */
 export type ClusterQuestion =
@@ -94,12 +98,15 @@ export interface EntryCommitAnalysis extends EntryStatus {
   readonly knownBy: readonly ServerId[]
   /** How many voters have the log entry on disk, and how many a quorum needs. */
   readonly stored: QuorumCount
+  /** The present conditions that delay or prevent commits, such as too few running servers. */
   readonly obstacles: readonly CommitObstacle[]
+  /** The running leader with the highest term, if there is one. */
   readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasEntry: boolean } | null
   /**
    * The fewest actions, such as restarts, that get the entry committed. `null` if none were found or needed.
    */
   readonly recoveryPlan: CommitRecoveryPlan | null
+  /** How many futures were simulated. */
   readonly tried: number
 }
 
@@ -114,11 +121,11 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
   const elections = hosts
     .filter((host) => host.server.role !== 'leader' && logHasEntry(host.server.log, entry))
     .map(({ id }): CommitRecoveryStep => ({ kind: 'Elect', server: id }))
-  const extraSteps: readonly CommitRecoveryStep[] = [{ kind: 'Command' }, ...elections]
+  const extraActions: readonly CommitRecoveryStep[] = [{ kind: 'Command' }, ...elections]
   const recoveryPlan =
     status.outcome === 'open'
-      ? findSmallestCommitRecoveryPlan(fork, extraSteps, (future, steps) =>
-          tryToCommitEntry(future, steps, entry),
+      ? findSmallestCommitRecoveryPlan(fork, extraActions, (future, actions) =>
+          tryToCommitEntry(future, actions, entry),
         )
       : null
   return {
@@ -140,19 +147,26 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
   }
 }
 
+/** The key that the experiments' commands write to. */
+const PROBE_KEY = 'new'
+
+/** How long an experiment waits for a leader or a commit, in election timeouts or round trips, whichever is longer. */
+const TIMEOUTS_TO_WAIT = { forEntry: 4, forNewCommand: 6 }
+
+/** Performs the `Elect` and `Command` actions among `actions`, and returns whether `entry` is then committed. */
 function tryToCommitEntry(
   future: ForkedSimulation,
-  steps: readonly CommitRecoveryStep[],
+  actions: readonly CommitRecoveryStep[],
   entry: LogEntryRef,
 ): boolean {
-  const timeout = 4 * maxElectionTimeoutOrRoundTripMicros(future.world)
+  const timeout = TIMEOUTS_TO_WAIT.forEntry * maxElectionTimeoutOrRoundTripMicros(future.world)
   const isDecided = (world: World) => getEntryCommitOutcome(world, entry) !== 'open'
-  for (const step of steps) if (step.kind === 'Elect' && !future.elect(step.server)) return false
-  if (steps.some(({ kind }) => kind === 'Command')) {
-    const leads = ({ hosts }: World) => findLeaderHost(hosts) !== null
-    if (!future.runUntil((world) => leads(world) || isDecided(world), timeout)) return false
+  for (const action of actions) if (action.kind === 'Elect' && !future.elect(action.server)) return false
+  if (actions.some(({ kind }) => kind === 'Command')) {
+    const hasLeader = ({ hosts }: World) => findLeaderHost(hosts) !== null
+    if (!future.runUntil((world) => hasLeader(world) || isDecided(world), timeout)) return false
     const leader = findLeaderHost(future.world.hosts)
-    if (leader !== null) future.sendCommand(leader.id, { kind: 'Put', key: 'new', value: '1' })
+    if (leader !== null) future.sendCommand(leader.id, { kind: 'Put', key: PROBE_KEY, value: '1' })
   }
   return future.runUntil(isDecided, timeout) && getEntryCommitOutcome(future.world, entry) === 'committed'
 }
@@ -160,10 +174,11 @@ function tryToCommitEntry(
 /** The answer to "Would a command sent now be committed?" */
 export interface ClusterProgressAnalysis {
   readonly kind: 'progress'
-  /** True if it is proven that no new command can be committed without an intervention. */
+  /** True if it is proven that no new command can be committed without an outside action, such as a restart. */
   readonly isRuledOut: boolean
-  /** Whether the future with no intervention ends because a server reaches a state that correct Raft rules out. */
+  /** Whether the simulation, left to itself, halts because a server reaches a state that correct Raft rules out. */
   readonly haltsUnaided: boolean
+  /** The present conditions that delay or prevent commits, such as too few running servers. */
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: ServerId | null
   /**
@@ -171,30 +186,23 @@ export interface ClusterProgressAnalysis {
    * failed.
    */
   readonly recoveryPlan: CommitRecoveryPlan | null
+  /** How many futures were simulated. */
   readonly tried: number
 }
 
 /** Tests whether a new command would commit. If not, searches for actions, such as restarts, that let it. */
 export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgressAnalysis {
   const cluster = summarizeCluster(fork.state)
-  const past = fork.setup.script.slice(0, fork.state.scriptDone)
-  // A membership change in progress could shrink the quorum.
-  const hasFixedMembers = past.every(({ act }) => !canHaveEffect(act, 'voters'))
+  const pastScript = fork.setup.script.slice(0, fork.state.scriptDone)
+  // Being disconnected proves nothing once the voters may have changed: a change in progress could shrink the quorum.
+  const hasFixedMembers = pastScript.every(({ act }) => !canHaveEffect(act, 'voters'))
   const isDisconnected = cluster.servers.every((server) => !canServerReachQuorum(cluster, server))
-  const values = new Set(
-    past.map(({ act }) =>
-      act.kind === 'Command' && act.command.kind === 'Put' && act.command.key === PROBE_KEY
-        ? act.command.value
-        : null,
-    ),
-  )
-  let unused = 1
-  while (values.has(`${unused}`)) unused++
+  const probeValue = findUnusedProbeValue(pastScript)
   let haltsUnaided = false
-  const recoveryPlan = findSmallestCommitRecoveryPlan(fork, [], (future, steps) => {
-    const commits = tryToCommitCommand(future, `${unused}`)
-    if (steps.length === 0) haltsUnaided = !commits && future.world.halted?.fact.kind === 'Impossible'
-    return commits
+  const recoveryPlan = findSmallestCommitRecoveryPlan(fork, [], (future, actions) => {
+    const isCommitted = tryToCommitCommand(future, probeValue)
+    if (actions.length === 0) haltsUnaided = !isCommitted && future.world.halted?.fact.kind === 'Impossible'
+    return isCommitted
   })
   return {
     kind: 'progress',
@@ -207,22 +215,32 @@ export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgre
   }
 }
 
-const PROBE_KEY = 'new'
+/** Returns a value that `script` never writes to `PROBE_KEY`, so that no earlier command looks like the test one. */
+function findUnusedProbeValue(script: readonly ScriptItem[]): string {
+  const usedValues = new Set<string>()
+  for (const { act } of script)
+    if (act.kind === 'Command' && act.command.kind === 'Put' && act.command.key === PROBE_KEY)
+      usedValues.add(act.command.value)
+  let candidate = 1
+  while (usedValues.has(`${candidate}`)) candidate++
+  return `${candidate}`
+}
 
 /** The maximum number of successive leaders to which `analyzeClusterProgress` sends a test command. */
 const MAX_LEADERS = 4
 
+/** Sends a test command to the leader, and again to each later leader. Returns whether the command is committed. */
 function tryToCommitCommand(future: ForkedSimulation, value: string): boolean {
   const { world } = future
-  const timeout = 6 * maxElectionTimeoutOrRoundTripMicros(world)
+  const timeout = TIMEOUTS_TO_WAIT.forNewCommand * maxElectionTimeoutOrRoundTripMicros(world)
   const command = { kind: 'Put', key: PROBE_KEY, value } as const
   const isCommitted = watchCommit(world, command)
-  let term = 0
-  const hasNewLeader = () => (findLeaderHost(world.hosts)?.server.currentTerm ?? 0) > term
-  for (let sent = 0; future.runUntil(() => isCommitted() || hasNewLeader(), timeout); sent++) {
+  let lastLeaderTerm = 0
+  const hasNewLeader = () => (findLeaderHost(world.hosts)?.server.currentTerm ?? 0) > lastLeaderTerm
+  for (let sentCount = 0; future.runUntil(() => isCommitted() || hasNewLeader(), timeout); sentCount++) {
     const leader = findLeaderHost(world.hosts)
-    if (isCommitted() || leader === null || sent === MAX_LEADERS) break
-    term = leader.server.currentTerm
+    if (isCommitted() || leader === null || sentCount === MAX_LEADERS) break
+    lastLeaderTerm = leader.server.currentTerm
     future.sendCommand(leader.id, command)
   }
   return isCommitted()
@@ -233,17 +251,14 @@ function tryToCommitCommand(future: ForkedSimulation, value: string): boolean {
  * matches by payload because the command's index is not known in advance.
  */
 function watchCommit({ hosts }: World, command: EntryPayload): () => boolean {
-  const checked = hosts.map(({ server }) => server.commitIndex)
+  const lastSeenCommitIndexes = new Map(hosts.map(({ id, server }) => [id, server.commitIndex]))
   let isCommitted = false
   return () => {
     for (const { id, server } of hosts) {
-      const newlyCommitted = entriesBetween(
-        server.log,
-        logIndex((checked[id - 1] ?? 0) + 1),
-        server.commitIndex,
-      )
+      const firstUnseen = logIndex((lastSeenCommitIndexes.get(id) ?? 0) + 1)
+      const newlyCommitted = entriesBetween(server.log, firstUnseen, server.commitIndex)
       isCommitted ||= newlyCommitted.some((entry) => isSamePayload(entry.command, command))
-      checked[id - 1] = server.commitIndex
+      lastSeenCommitIndexes.set(id, server.commitIndex)
     }
     return isCommitted
   }

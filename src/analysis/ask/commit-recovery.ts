@@ -1,3 +1,7 @@
+// Finds what a user could do to get a stalled cluster to commit, such as "restart S2 and heal the network". It lists
+// the actions that might help and tries sets of them, smallest first. Each set gets its own `future`: a copy of the
+// simulation that continues from `fork`, the cluster's saved state.
+
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { type ClusterSummary, countVotersTowardQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
@@ -21,6 +25,7 @@ export type CommitRecoveryStep =
  * demonstrates them. A smaller set may exist.
  */
 export interface CommitRecoveryPlan {
+  /** The actions to take. Empty if waiting is enough. */
   readonly steps: readonly CommitRecoveryStep[]
   /** Other sets of actions, of the same size as `steps`, that also lead to a commit. */
   readonly alternatives: readonly (readonly CommitRecoveryStep[])[]
@@ -36,42 +41,42 @@ const MAX_ALTERNATIVES = 2
 /**
  * Searches for the fewest actions, such as restarts, that get the cluster to commit. Returns `null` if it
  * finds none.
- * @param extraSteps Actions to try besides restarting, resuming, healing and crashing the leader.
- * @param succeeds Tests one set of actions. It must perform any `Elect` and `Command` steps itself.
+ * @param extraActions Actions to try besides restarting, resuming, healing and crashing the leader.
+ * @param succeeds Tests one set of actions. It must perform any `Elect` and `Command` actions itself.
  */
 export function findSmallestCommitRecoveryPlan(
   fork: SimulationForkPoint,
-  extraSteps: readonly CommitRecoveryStep[],
-  succeeds: (future: ForkedSimulation, steps: readonly CommitRecoveryStep[]) => boolean,
+  extraActions: readonly CommitRecoveryStep[],
+  succeeds: (future: ForkedSimulation, actions: readonly CommitRecoveryStep[]) => boolean,
 ): CommitRecoveryPlan | null {
   const cluster = summarizeCluster(fork.state)
-  const possibleSteps = [...listRepairSteps(fork), ...extraSteps, ...listStepsToDeposeLeader(cluster)]
+  const possibleActions = [...listRepairActions(fork), ...extraActions, ...listActionsToDeposeLeader(cluster)]
   const maxForkCount = fork.forkCount + MAX_FUTURES
   let plan: CommitRecoveryPlan | null = null
   // Smaller sets come first, so the first that succeeds is the plan, and later ones are its alternatives.
-  for (const steps of subsets(possibleSteps)) {
+  for (const actions of subsets(possibleActions)) {
     if (fork.isBudgetExhausted || fork.forkCount >= maxForkCount) break
-    if (plan !== null && !canAddAlternative(plan, steps)) break
-    if (!isWorthTrying(cluster, steps)) continue
-    const future = createFutureWith(fork, steps)
-    if (!succeeds(future, steps)) continue
-    plan = plan === null ? buildPlan(fork, future, steps) : addAlternative(plan, steps)
+    if (plan !== null && !canAddAlternative(plan, actions)) break
+    if (!isWorthTrying(cluster, actions)) continue
+    const future = createFutureWith(fork, actions)
+    if (!succeeds(future, actions)) continue
+    plan = plan === null ? buildPlan(fork, future, actions) : addAlternative(plan, actions)
   }
   return plan
 }
 
-/** Lists the steps that undo the present faults. */
-function listRepairSteps(fork: SimulationForkPoint): CommitRecoveryStep[] {
+/** Lists the actions that undo the present faults. */
+function listRepairActions(fork: SimulationForkPoint): CommitRecoveryStep[] {
   const { hosts, network } = fork.state
-  const hasCut = hosts.some((a) => hosts.some((b) => network.isCut(a.id, b.id)))
-  return [
-    ...(hasCut ? [{ kind: 'Heal' } as const] : []),
-    ...hosts.filter(({ paused }) => paused).map(({ id }) => ({ kind: 'Resume', server: id }) as const),
-    ...hosts.filter(({ up }) => !up).map(({ id }) => ({ kind: 'Restart', server: id }) as const),
-  ]
+  const hasCut = hosts.some((from) => hosts.some((to) => network.isCut(from.id, to.id)))
+  const actions: CommitRecoveryStep[] = []
+  if (hasCut) actions.push({ kind: 'Heal' })
+  for (const { id, paused } of hosts) if (paused) actions.push({ kind: 'Resume', server: id })
+  for (const { id, up } of hosts) if (!up) actions.push({ kind: 'Restart', server: id })
+  return actions
 }
 
-function listStepsToDeposeLeader({ servers }: ClusterSummary): CommitRecoveryStep[] {
+function listActionsToDeposeLeader({ servers }: ClusterSummary): CommitRecoveryStep[] {
   const leader = currentLeader(servers)
   if (leader === null) return []
   return [
@@ -80,14 +85,17 @@ function listStepsToDeposeLeader({ servers }: ClusterSummary): CommitRecoverySte
   ]
 }
 
-/** Starts a continuation and takes the steps in it, except for `Elect` and `Command`. */
-function createFutureWith(fork: SimulationForkPoint, steps: readonly CommitRecoveryStep[]): ForkedSimulation {
+/** Starts a future and performs the actions in it, except for `Elect` and `Command`, which are left to `succeeds`. */
+function createFutureWith(
+  fork: SimulationForkPoint,
+  actions: readonly CommitRecoveryStep[],
+): ForkedSimulation {
   const future = fork.createFuture()
-  for (const step of steps) {
-    if (step.kind === 'Reboot') {
-      future.intervene({ kind: 'Crash', server: step.server })
-      future.intervene({ kind: 'Restart', server: step.server })
-    } else if (step.kind !== 'Command' && step.kind !== 'Elect') future.intervene(step)
+  for (const action of actions) {
+    if (action.kind === 'Reboot') {
+      future.intervene({ kind: 'Crash', server: action.server })
+      future.intervene({ kind: 'Restart', server: action.server })
+    } else if (action.kind !== 'Command' && action.kind !== 'Elect') future.intervene(action)
   }
   return future
 }
@@ -95,19 +103,24 @@ function createFutureWith(fork: SimulationForkPoint, steps: readonly CommitRecov
 function buildPlan(
   fork: SimulationForkPoint,
   future: ForkedSimulation,
-  steps: readonly CommitRecoveryStep[],
+  actions: readonly CommitRecoveryStep[],
 ): CommitRecoveryPlan {
   const script = future.toScript()
-  return { steps, future: script, timeToCommit: (script.until - fork.at) as Micros, alternatives: [] }
+  return {
+    steps: actions,
+    future: script,
+    timeToCommit: (script.until - fork.at) as Micros,
+    alternatives: [],
+  }
 }
 
-const canAddAlternative = (plan: CommitRecoveryPlan, steps: readonly CommitRecoveryStep[]): boolean =>
-  steps.length === plan.steps.length && plan.alternatives.length < MAX_ALTERNATIVES
+const canAddAlternative = (plan: CommitRecoveryPlan, actions: readonly CommitRecoveryStep[]): boolean =>
+  actions.length === plan.steps.length && plan.alternatives.length < MAX_ALTERNATIVES
 
 const addAlternative = (
   plan: CommitRecoveryPlan,
-  steps: readonly CommitRecoveryStep[],
-): CommitRecoveryPlan => ({ ...plan, alternatives: [...plan.alternatives, steps] })
+  actions: readonly CommitRecoveryStep[],
+): CommitRecoveryPlan => ({ ...plan, alternatives: [...plan.alternatives, actions] })
 
 /** Yields all subsets, ordered by size and then lexicographically. */
 function* subsets<T>(all: readonly T[]): Generator<readonly T[]> {
@@ -117,21 +130,31 @@ function* subsets<T>(all: readonly T[]): Generator<readonly T[]> {
 function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly T[]> {
   if (size === 0) return yield []
   for (const [i, item] of all.entries())
-    for (const rest of subsetsOfSize(all.slice(i + 1), size - 1)) yield [item, ...rest]
+    for (const laterItems of subsetsOfSize(all.slice(i + 1), size - 1)) yield [item, ...laterItems]
 }
 
 /** Whether a set of recovery actions is free of contradictions and leaves a quorum of servers running. */
-function isWorthTrying({ servers, settings }: ClusterSummary, steps: readonly CommitRecoveryStep[]): boolean {
+function isWorthTrying(
+  { servers, settings }: ClusterSummary,
+  actions: readonly CommitRecoveryStep[],
+): boolean {
   // Simply waiting is always tried.
-  if (steps.length === 0) return true
-  const has = (kind: CommitRecoveryStep['kind'], id: ServerId) =>
-    steps.some((step) => step.kind === kind && 'server' in step && step.server === id)
-  const runs = (id: ServerId) =>
-    servers[id - 1]?.state === 'up' ? !has('Crash', id) : has('Restart', id) || has('Resume', id)
-  if (steps.filter(({ kind }) => kind === 'Elect').length > 1) return false
-  if (steps.some((step) => (step.kind === 'Elect' || step.kind === 'Reboot') && !runs(step.server)))
-    return false
+  if (actions.length === 0) return true
+  const hasAction = (kind: CommitRecoveryStep['kind'], id: ServerId) =>
+    actions.some((action) => action.kind === kind && 'server' in action && action.server === id)
+  const willRun = (id: ServerId) => {
+    const isRunningNow = servers[id - 1]?.state === 'up'
+    return isRunningNow ? !hasAction('Crash', id) : hasAction('Restart', id) || hasAction('Resume', id)
+  }
+
+  const electsSeveralServers = actions.filter(({ kind }) => kind === 'Elect').length > 1
+  if (electsSeveralServers) return false
+  const needsStoppedServer = actions.some(
+    (action) => (action.kind === 'Elect' || action.kind === 'Reboot') && !willRun(action.server),
+  )
+  if (needsStoppedServer) return false
+  // Servers can disagree about the membership, so a quorum of any running server's configuration will do.
   return servers.some(
-    ({ id, members }) => runs(id) && isQuorum(countVotersTowardQuorum(members, settings, runs)),
+    ({ id, members }) => willRun(id) && isQuorum(countVotersTowardQuorum(members, settings, willRun)),
   )
 }

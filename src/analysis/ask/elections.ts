@@ -1,3 +1,7 @@
+// Answers "Who could win an election now?" Each server gets a trial: on a copy of the simulation, that server times out
+// while the election timers of all the others are stopped, and the votes and refusals are recorded. The trial's result
+// is then compared with the present state, because logs and terms can change while the vote requests travel.
+
 import { unreachable } from '#core/base/assert.ts'
 import { type Micros, NEVER, type ServerId, type Term } from '#core/base/ids.ts'
 import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
@@ -30,8 +34,9 @@ import { maxRoundTripMicros } from './forked-simulation.ts'
 export interface ElectionForecast extends ElectionTrial {
   /** Whether the server can currently exchange messages with a quorum. */
   readonly reachesQuorum: boolean
-  /** Its one-way links, if it has any and cannot exchange messages with a quorum. */
+  /** The server's links that work in only one direction. `null` if it has none, or reaches a quorum anyway. */
   readonly oneWayLinks: OneWayLinks | null
+  /** Whether its log lacks the last committed entry (§5.4.1). */
   readonly lacksCommitted: boolean
   /** Set if a bug keeps candidates from voting for themselves. */
   readonly skipsOwnVote?: true
@@ -45,7 +50,7 @@ export interface ElectionForecast extends ElectionTrial {
    * reasons in `refusals` can be seen in the present state.
    */
   readonly futureReasons: readonly AmendedRefusalReason['kind'][]
-  /** Whether each voter that refuses because of its log is ahead already, or has entries on their way to it. */
+  /** Whether every voter that refuses with `LogBehind` is either ahead already or about to receive entries. */
   readonly areEntriesInFlight: boolean
   /** Whether the server wins the vote of a server whose log is, at present, more up-to-date than its own. */
   readonly catchesUpFirst: boolean
@@ -74,20 +79,21 @@ interface ElectionTrial {
 
 /** The simulated election's time limit, in election timeouts. A candidate may need several terms to win. */
 const MAX_TIMEOUTS = 6
+/** The most events that one trial simulates. */
 const MAX_EVENTS = 5_000
 
 /** Predicts for each server whether it would win an election if it were the only one to time out (§5.2). */
-export function forecastElections(setup: SimulationConfig, from: WorldState): readonly ElectionForecast[] {
-  const cluster = summarizeCluster(from)
+export function forecastElections(setup: SimulationConfig, present: WorldState): readonly ElectionForecast[] {
+  const cluster = summarizeCluster(present)
   return cluster.servers.map((server) => {
-    const trial = tryCandidate(setup, from, server)
+    const trial = tryCandidate(setup, present, server)
     return {
       ...trial,
-      ...compareWithPresent(trial, from),
+      ...compareWithPresent(trial, present),
       reachesQuorum: canServerReachQuorum(cluster, server),
       oneWayLinks: findOneWayLinks(cluster, server),
-      lacksCommitted: lacksCommittedEntry(from, (from.hosts[server.id - 1] as Host).server.log),
-      ...(isBugEffectActive(from.settings, 'skipsOwnVote') && { skipsOwnVote: true }),
+      lacksCommitted: lacksCommittedEntry(present, (present.hosts[server.id - 1] as Host).server.log),
+      ...(isBugEffectActive(present.settings, 'skipsOwnVote') && { skipsOwnVote: true }),
       isRuledOut: isCandidateUnableToWin(cluster, server),
     }
   })
@@ -100,7 +106,8 @@ function compareWithPresent(
 ): Pick<ElectionForecast, 'futureReasons' | 'areEntriesInFlight' | 'catchesUpFirst'> {
   const stateOf = (id: ServerId) => (hosts[id - 1] as Host).server
   const isAhead = (voter: ServerId) => isLogBehind(stateOf(candidate).log, stateOf(voter).log)
-  const future = refusals.filter(({ voter, why }) => {
+  // A refusal lies in the future if the voter's present state does not yet give the reason for it.
+  const futureRefusals = refusals.filter(({ voter, why }) => {
     const { currentTerm, votedFor, leaderId } = stateOf(voter)
     switch (why.kind) {
       case 'LogBehind':
@@ -123,8 +130,10 @@ function compareWithPresent(
       .some(({ message, lost }) => lost === null && message.to === voter && carriesEntries(message))
   const comparesLogs = !isBugEffectActive(settings, 'votesForOutdatedLog')
   return {
-    futureReasons: [...new Set(future.map(({ why }) => why.kind))],
-    areEntriesInFlight: future.every(({ voter, why }) => why.kind !== 'LogBehind' || awaitsEntries(voter)),
+    futureReasons: [...new Set(futureRefusals.map(({ why }) => why.kind))],
+    areEntriesInFlight: futureRefusals.every(
+      ({ voter, why }) => why.kind !== 'LogBehind' || awaitsEntries(voter),
+    ),
     catchesUpFirst: wins && comparesLogs && voters.some(isAhead),
   }
 }
@@ -132,54 +141,58 @@ function compareWithPresent(
 /** Whether a refusal is due to the candidate's log, which a later term does not change. */
 const isAboutLog = ({ kind }: AmendedRefusalReason): boolean => kind === 'LogBehind' || kind === 'LogShorter'
 
+/** Finds out whether one server can become leader or, if it already is leader, whether a quorum still follows it. */
 function tryCandidate(
   setup: SimulationConfig,
-  from: WorldState,
+  present: WorldState,
   { id, state, role, members }: ServerSummary,
 ): ElectionTrial {
-  if (state !== 'up') return abstention(id, state)
-  const trial = runElectionTrial(setup, from, id, role !== 'leader')
+  if (state !== 'up') return withoutElection(id, state)
+  const trial = runElectionTrial(setup, present, id, { timesOutNow: role !== 'leader' })
   if (trial.wins) return trial
-  if (trial.noElectionReason === 'waits' && isLearner(members, id)) return abstention(id, 'learner')
+  if (trial.noElectionReason === 'waits' && isLearner(members, id)) return withoutElection(id, 'learner')
   if (role === 'leader') return { ...trial, noElectionReason: 'unconfirmed' }
-  // A new election discards the votes that a candidate has already been given.
-  const ongoing = role === 'candidate' ? runElectionTrial(setup, from, id, false) : trial
-  return ongoing.wins ? ongoing : trial
+  if (role !== 'candidate') return trial
+  // Timing out discards the votes that a candidate already has, so also try letting its current election finish.
+  const ongoingElection = runElectionTrial(setup, present, id, { timesOutNow: false })
+  return ongoingElection.wins ? ongoingElection : trial
 }
 
+/** Simulates the cluster with only `id` able to start elections, until the result is known or a limit is reached. */
 function runElectionTrial(
   setup: SimulationConfig,
-  from: WorldState,
+  present: WorldState,
   id: ServerId,
-  timesOutNow: boolean,
+  { timesOutNow }: { readonly timesOutNow: boolean },
 ): ElectionTrial {
-  const script = setup.script.slice(0, from.scriptDone)
-  if (timesOutNow) script.push({ ...getWorldPosition(from), act: { kind: 'TimeOut', server: id } })
+  const script = setup.script.slice(0, present.scriptDone)
+  if (timesOutNow) script.push({ ...getWorldPosition(present), act: { kind: 'TimeOut', server: id } })
   const world = new World({ ...setup, script })
-  world.restore(from)
+  world.restore(present)
   const host = world.hostOf(id) as Host
   const { server } = host
-  const { currentTerm, lastRpcId } = server
-  const hasAcknowledged = (peer: ServerId) =>
-    peer === id || (findPeer(server, peer)?.ackedRpc ?? 0) > lastRpcId
+  const { currentTerm: initialTerm, lastRpcId: lastRpcIdBeforeTrial } = server
+  const hasAnsweredDuringTrial = (peer: ServerId) =>
+    peer === id || (findPeer(server, peer)?.ackedRpc ?? 0) > lastRpcIdBeforeTrial
+  const isConfirmedAsLeader = () =>
+    server.role === 'leader' &&
+    server.currentTerm === initialTerm &&
+    isQuorum(countVotersTowardQuorum(currentConfiguration(server), world.settings, hasAnsweredDuringTrial))
   const observer = new VoteObserver(host)
   world.observer = observer
-  const horizon = from.now + MAX_TIMEOUTS * from.settings.electionTimeoutMax + 2 * maxRoundTripMicros(from)
+  const deadline =
+    present.now + MAX_TIMEOUTS * present.settings.electionTimeoutMax + 2 * maxRoundTripMicros(present)
   for (let eventCount = 0; eventCount < MAX_EVENTS && !observer.isDecided(world); eventCount++) {
-    const stillLeads = server.role === 'leader' && server.currentTerm === currentTerm
-    if (
-      stillLeads &&
-      isQuorum(countVotersTowardQuorum(currentConfiguration(server), world.settings, hasAcknowledged))
-    )
-      return { ...abstention(id, 'leads'), wins: true }
+    if (isConfirmedAsLeader()) return { ...withoutElection(id, 'leads'), wins: true }
     disableOtherElectionTimers(world, id)
     spendEvents(1)
-    if (world.nextAt() > horizon || !world.advance()) break
+    if (world.nextAt() > deadline || !world.advance()) break
   }
   return observer.result()
 }
 
-const abstention = (
+/** Returns the result for a server that starts no election. */
+const withoutElection = (
   server: ServerId,
   noElectionReason: ElectionForecast['noElectionReason'],
 ): ElectionTrial => ({
@@ -201,7 +214,7 @@ function disableOtherElectionTimers(world: World, id: ServerId): void {
   }
 }
 
-/** Collects the votes and refusals that one candidate receives. */
+/** Collects one candidate's votes and refusals from the facts, which are the records of what each event did. */
 class VoteObserver implements SimulationObserver {
   private readonly id: ServerId
   private readonly host: Host
@@ -224,20 +237,16 @@ class VoteObserver implements SimulationObserver {
     switch (fact.kind) {
       case 'BecameCandidate':
       case 'PreVoteStarted':
-        if (fact.server === this.id) this.begin(fact.term)
+        if (fact.server === this.id) this.beginElection(fact.term)
         return
       case 'VoteGranted':
       case 'PreVoteGranted':
-        if (fact.candidate === this.id && fact.term === this.term && !this.voters.includes(fact.server))
+        if (this.isForCurrentElection(fact) && !this.voters.includes(fact.server))
           this.voters.push(fact.server)
         return
       case 'VoteRefused':
       case 'PreVoteRefused':
-        if (
-          fact.candidate === this.id &&
-          fact.term === this.term &&
-          this.refusals.every(({ voter }) => voter !== fact.server)
-        )
+        if (this.isForCurrentElection(fact) && this.refusals.every(({ voter }) => voter !== fact.server))
           this.refusals.push({ voter: fact.server, why: fact.why })
         return
       case 'BecameLeader':
@@ -251,7 +260,12 @@ class VoteObserver implements SimulationObserver {
     }
   }
 
-  private begin(term: Term): void {
+  private isForCurrentElection(answer: { readonly candidate: ServerId; readonly term: Term }): boolean {
+    return answer.candidate === this.id && answer.term === this.term
+  }
+
+  private beginElection(term: Term): void {
+    // `this.term` is still the term of the election that has just timed out.
     this.waitedForDisk ||= this.host.writing.heldMessages.some(
       ({ message }) => message.kind === 'RequestVote' && message.term === this.term,
     )
@@ -265,7 +279,8 @@ class VoteObserver implements SimulationObserver {
   /** Whether the candidate has won, declines to run, or has a log too outdated to win in any term. */
   isDecided({ settings, network }: World): boolean {
     if (this.wins) return true
-    // Entries that are already on their way may make the server a voter.
+    // A server's decision not to run is final only if its configuration is unchanged and no entries are on their way
+    // to it, because those entries could make it a voter.
     if (this.declinedIn !== null)
       return (
         this.declinedIn === currentConfiguration(this.host.server) &&
@@ -285,13 +300,22 @@ class VoteObserver implements SimulationObserver {
 
   result(): ElectionTrial {
     const { id: server, wins, waitedForDisk, voters, refusals, term } = this
-    const waits = this.declinedIn !== null
+    const hasDeclined = this.declinedIn !== null
     const { previousResult } = this
-    // The trial can end in the middle of an election, before all the answers are in.
+    // The trial can end in the middle of an election, before all the answers are in. The previous election is then
+    // reported instead, unless the unfinished one was won or shows that the candidate's log is outdated.
     const isCutShort =
       previousResult !== null &&
       voters.length + refusals.length < previousResult.voters.length + previousResult.refusals.length
     if (!wins && isCutShort && !refusals.some(({ why }) => isAboutLog(why))) return previousResult
-    return { server, wins, noElectionReason: waits ? 'waits' : null, waitedForDisk, voters, refusals, term }
+    return {
+      server,
+      wins,
+      noElectionReason: hasDeclined ? 'waits' : null,
+      waitedForDisk,
+      voters,
+      refusals,
+      term,
+    }
   }
 }

@@ -1,3 +1,7 @@
+// Runs experiments on copies of a simulation, to answer questions such as "Can this entry be lost?" A fork point saves
+// the cluster's state. Each continuation from it, called a future, can be given its own interventions: outside actions
+// such as crashes, partitions and commands. A script is a timed list of interventions.
+
 import { type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
@@ -57,48 +61,55 @@ export class SimulationForkPoint {
 export class ForkedSimulation {
   readonly world: World
   private readonly fork: SimulationForkPoint
-  private readonly prefixLength: number
+  /** How many items at the start of `script` had been applied before the fork. */
+  private readonly pastScriptLength: number
   private readonly script: ScriptItem[]
-  /** An intervention happens at the time of the fork if the world has executed exactly this many events. */
-  private eventsAtFork: number
+  /** While the world's event count still equals this, the next intervention happens at the time of the fork. */
+  private eventCountAtFork: number
 
   constructor(fork: SimulationForkPoint) {
     const { setup, state } = fork
     this.fork = fork
-    this.prefixLength = state.scriptDone
-    this.eventsAtFork = state.eventCount
+    this.pastScriptLength = state.scriptDone
+    this.eventCountAtFork = state.eventCount
     this.script = setup.script.slice(0, state.scriptDone)
     // The world reads its script lazily, so items can be appended while it runs.
     this.world = new World({ ...setup, script: this.script })
     this.world.restore(state)
   }
 
+  /** Adds an intervention to the script, and runs the simulation until the intervention has been applied. */
   intervene(intervention: Intervention): void {
     const { world, script } = this
-    const isImmediate = world.eventCount === this.eventsAtFork
+    const isImmediate = world.eventCount === this.eventCountAtFork
     // Round later interventions up to whole milliseconds to keep the script readable.
-    const at = isImmediate ? this.fork.at : millis(Math.floor(world.now / 1000) + 1)
+    const at = isImmediate ? this.fork.at : nextWholeMillisecond(world.now)
     script.push({ ...getWorldPosition(world, at), act: intervention })
     while (world.scriptDone < script.length && world.advance());
   }
 
-  /** Drops messages that are in flight at the fork. Call it first. The next intervention happens at the same time. */
+  /**
+   * Drops messages that are in flight at the fork. Call this before any other method. No simulated time passes, so the
+   * next intervention also happens at the time of the fork.
+   */
   dropAtFork(messages: readonly MessageId[]): void {
     for (const { from, to, n, copy } of messages) {
       this.intervene({ kind: 'Drop', message: { from, to, n, copy } })
-      this.eventsAtFork = this.world.eventCount
+      this.eventCountAtFork = this.world.eventCount
     }
   }
 
-  /** Makes C1 send a command to a server. If C1's place keeps it from reaching the server, moves it there first. */
+  /**
+   * Makes the user's client send a command to a server. If the client's link to that server is cut, or loses more
+   * messages than the default link, the client is first moved next to the server.
+   */
   sendCommand(server: ServerId, command: KeyValueCommand): void {
     const { network, settings } = this.world
     const client = MANUAL_CLIENT_ID
-    if (
+    const hasFaultyLink =
       network.isCut(client, server) ||
       network.effectiveSettings(client, server, settings).loss > settings.loss
-    )
-      this.intervene({ kind: 'PlaceClient', client, place: { kind: 'server', server } })
+    if (hasFaultyLink) this.intervene({ kind: 'PlaceClient', client, place: { kind: 'server', server } })
     this.intervene({ kind: 'Command', server, command })
   }
 
@@ -121,23 +132,28 @@ export class ForkedSimulation {
     const { world } = this
     const host = world.hostOf(id)
     if (host === undefined) return false
-    // A stale leader of an old term does not count as having won.
-    const oldTerm = isLeaderHost(host) ? host.server.currentTerm : -1
-    const hasWon = () => isLeaderHost(host) && host.server.currentTerm > oldTerm
+    // A server that already acts as leader may have been deposed without knowing it, so it must win a later term.
+    const termAlreadyLed = isLeaderHost(host) ? host.server.currentTerm : null
+    const hasWon = () =>
+      isLeaderHost(host) && (termAlreadyLed === null || host.server.currentTerm > termAlreadyLed)
     for (let i = 0; i < MAX_ELECTION_ATTEMPTS && !hasWon(); i++) {
       this.intervene({ kind: 'TimeOut', server: id })
-      this.runUntil(hasWon, Math.max(world.settings.electionTimeoutMin / 2, maxRoundTripMicros(world)))
+      const waitForVotesMicros = Math.max(world.settings.electionTimeoutMin / 2, maxRoundTripMicros(world))
+      this.runUntil(hasWon, waitForVotesMicros)
     }
     return hasWon()
   }
 
+  /** Returns the interventions since the fork, and the time that the simulation has reached. */
   toScript(): ForkedSimulationScript {
-    const { world, script, prefixLength, fork } = this
-    return { script: script.slice(prefixLength), until: Math.max(world.now, fork.at) as Micros }
+    const { world, script, pastScriptLength, fork } = this
+    return { script: script.slice(pastScriptLength), until: Math.max(world.now, fork.at) as Micros }
   }
 }
 
 const MAX_ELECTION_ATTEMPTS = 6
+
+const nextWholeMillisecond = (time: Micros): Micros => millis(Math.floor(time / 1000) + 1)
 
 /** Returns the worst-case RPC round trip: the slowest link, plus a write to the slowest disk at each end. */
 export function maxRoundTripMicros(world: WorldState): number {
@@ -147,8 +163,9 @@ export function maxRoundTripMicros(world: WorldState): number {
     ...listNetworkLinkOverrides(world).map((link) => link.settings),
     ...world.network.topology.latencies.flat().map(toLatencyRange),
   ]
-  const disks = hosts.map(({ writing }) => writing.latency ?? settings.diskLatency)
-  return 2 * (Math.max(...links.map(({ latencyMax }) => latencyMax)) + Math.max(...disks))
+  const slowestLinkMicros = Math.max(...links.map(({ latencyMax }) => latencyMax))
+  const slowestDiskMicros = Math.max(...hosts.map(({ writing }) => writing.latency ?? settings.diskLatency))
+  return 2 * (slowestLinkMicros + slowestDiskMicros)
 }
 
 /**

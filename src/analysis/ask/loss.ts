@@ -1,3 +1,7 @@
+// Answers "Can this entry still be lost?" by trying to lose it. For each server that lacks the entry, an experiment
+// partitions the network so that this server can be elected, and has it commit another entry at the same index.
+// `fork` is the cluster's saved state, and each `future` is a copy of the simulation that continues from that state.
+
 import { isServer, type ServerId, type Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
@@ -29,11 +33,13 @@ import {
 /** What every answer about a log entry says about its present state. */
 export interface EntryStatus {
   readonly entry: LogEntryRef
+  /** `replaced` if another entry is committed at this index, and `open` if none is committed there yet. */
   readonly outcome: 'committed' | 'replaced' | 'open'
   /** True if no bug or fault has broken Raft's assumptions. Only then is a committed entry safe. */
   readonly rulesIntact: boolean
-  /** Set if `committed` is known only for the entry's index and term. */
+  /** Whether the committed entry, although it has this index and term, could hold a different command. */
   readonly mayBeOtherCommand?: boolean
+  /** The servers that hold a different command with this index and term, which violates Log Matching. */
   readonly conflicts: readonly CommandConflict[]
   /** The total number of servers, including non-members. */
   readonly servers: number
@@ -71,6 +77,7 @@ export interface EntryLossAnalysis extends EntryStatus {
     /** Whether the future begins with a power cut, which erases the copies that were never synced. */
     readonly needsPowerCut: boolean
   } | null
+  /** How many futures were simulated. */
   readonly tried: number
 }
 
@@ -94,13 +101,14 @@ export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef):
 
 /** Whether an undelivered AppendEntries or an unfinished disk write could still erase `entry` (§5.3). */
 function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef): boolean {
-  if (hosts.some(({ writing: { content } }) => content !== null && !logHasEntry(content.disk.log, entry)))
-    return true
-  const pending = [
+  const isWritingLogWithoutEntry = ({ writing: { content } }: Host) =>
+    content !== null && !logHasEntry(content.disk.log, entry)
+  if (hosts.some(isWritingLogWithoutEntry)) return true
+  const undelivered = [
     ...network.inFlight.all(),
     ...hosts.flatMap(({ inbox, writing }) => [...inbox, ...writing.heldMessages]),
   ]
-  return pending.some(({ message }) => {
+  return undelivered.some(({ message }) => {
     if (message.kind !== 'AppendEntries') return false
     const { log, currentTerm } = (hosts[message.to - 1] as Host).server
     return (
@@ -110,15 +118,18 @@ function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef):
   })
 }
 
-/** A cut link does not stop a message that is past halfway, so the second round drops the messages in flight. */
+/**
+ * Searches for a future in which the entry is lost. If there is none, searches again with the messages between servers
+ * dropped, because a partition does not stop a message that is already more than halfway to its recipient.
+ */
 function findLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnalysis['lossExample'] {
   const arriving = fork.state.network.inFlight
     .all()
     .filter(({ message, lost }) => lost === null && isServer(message.from) && isServer(message.to))
     .map(({ name }) => name)
-  return (
-    findLossWithout(fork, entry, []) ?? (arriving.length > 0 ? findLossWithout(fork, entry, arriving) : null)
-  )
+  const loss = findLossWithout(fork, entry, [])
+  if (loss !== null || arriving.length === 0) return loss
+  return findLossWithout(fork, entry, arriving)
 }
 
 /** Tries each possible winner in a future in which the `dropped` messages never arrive. */
@@ -129,14 +140,18 @@ function findLossWithout(
 ): EntryLossAnalysis['lossExample'] {
   const { hosts } = fork.state
   const lacking = hosts.filter(({ server }) => !logHasEntry(server.log, entry)).sort(runningFirst)
+  // These servers would lack the entry after a power cut, because their log is only in the page cache.
   const unsynced = hosts.filter(
     ({ writing, disk }) => writing.cache !== null && !logHasEntry(disk.log, entry),
   )
-  for (const [i, candidate] of [...lacking, ...unsynced].entries()) {
+  const attempts = [
+    ...lacking.map((candidate) => ({ candidate, needsPowerCut: false })),
+    ...unsynced.map((candidate) => ({ candidate, needsPowerCut: true })),
+  ]
+  for (const { candidate, needsPowerCut } of attempts) {
     if (fork.isBudgetExhausted) return null
     const future = fork.createFuture()
     future.dropAtFork(dropped)
-    const needsPowerCut = i >= lacking.length
     if (needsPowerCut) cutPower(future, hosts)
     const term = tryToOverwrite(future, candidate.id, entry)
     if (term === null) continue
@@ -155,14 +170,14 @@ function cutPower(future: ForkedSimulation, hosts: readonly Host[]): void {
 /** A comparator that sorts running servers before crashed and paused ones. */
 const runningFirst = (a: Host, b: Host): number => Number(isHostRunning(b)) - Number(isHostRunning(a))
 
-/** How long each step of an overwrite may take, in election timeouts or round trips, whichever is longer. */
-const TIMEOUTS_PER_STEP = 4
+/** How long each phase of an overwrite may take, in election timeouts or round trips, whichever is longer. */
+const TIMEOUTS_PER_PHASE = 4
 
 /** Tries to make `winner` leader and have it overwrite `entry`. Returns its term, or `null` on failure. */
 function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEntryRef): Term | null {
   const { world } = future
   const { hosts } = world
-  const timeout = TIMEOUTS_PER_STEP * maxElectionTimeoutOrRoundTripMicros(world)
+  const timeout = TIMEOUTS_PER_PHASE * maxElectionTimeoutOrRoundTripMicros(world)
   const winnerHost = hosts[winner - 1] as Host
   if (findLeaderHost(hosts) !== winnerHost) {
     connectVoters(future, winnerHost)
@@ -175,20 +190,18 @@ function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEn
   if (!future.runUntil(() => getEntryCommitOutcome(world, entry) === 'replaced', timeout)) return null
   // Reconnect the other servers so that the user sees them erase the entry too.
   if (hasCutLink(future, hosts)) future.intervene(HEAL_NETWORK)
-  future.runUntil(
-    () => hosts.every(({ up, paused, server }) => !up || paused || !logHasEntry(server.log, entry)),
-    timeout,
-  )
+  const isRunningWithEntry = ({ up, paused, server }: Host) => up && !paused && logHasEntry(server.log, entry)
+  future.runUntil(() => !hosts.some(isRunningWithEntry), timeout)
   return term
 }
 
 /** Sends commands until the log has `length` entries or the leader steps down. Returns false on a timeout (µs). */
 function growLog(future: ForkedSimulation, leader: Host, length: number, timeout: number): boolean {
   while (leader.server.role === 'leader' && leader.server.log.length < length) {
-    const before = leader.server.log.length
-    const command = { kind: 'Put', key: 'new', value: `${before + 1}` } as const
+    const lengthBefore = leader.server.log.length
+    const command = { kind: 'Put', key: 'new', value: `${lengthBefore + 1}` } as const
     future.sendCommand(leader.id, command)
-    if (!future.runUntil(() => leader.server.log.length > before, timeout)) return false
+    if (!future.runUntil(() => leader.server.log.length > lengthBefore, timeout)) return false
   }
   return true
 }
@@ -215,9 +228,9 @@ function chooseVoters(future: ForkedSimulation, candidate: Host): Host[] {
     !isLogBehind(candidate.server.log, server.log)
   const possibleVoters = hosts.filter((host) => host === candidate || (host !== leader && mayVote(host)))
   const group = possibleVoters.filter((host) => host === candidate || isHostRunning(host))
-  const isEnough = () =>
+  const isGroupQuorum = () =>
     hasQuorum(currentConfiguration(candidate.server), (id) => group.some((host) => host.id === id))
-  for (const host of possibleVoters) if (!isEnough() && !group.includes(host)) group.push(host)
+  for (const host of possibleVoters) if (!isGroupQuorum() && !group.includes(host)) group.push(host)
   return group
 }
 
@@ -225,12 +238,14 @@ function chooseVoters(future: ForkedSimulation, candidate: Host): Host[] {
 function separateGroup(future: ForkedSimulation, group: readonly Host[]): void {
   const { hosts } = future.world
   const ids = group.map(({ id }) => id).sort((a, b) => a - b)
-  const others = hosts.filter((host) => !group.includes(host) && host.up)
-  const isPartitioned = others.every((a) => group.every((b) => future.world.network.isCut(a.id, b.id)))
+  const outsiders = hosts.filter((host) => !group.includes(host) && host.up)
+  const isPartitioned = outsiders.every((outsider) =>
+    group.every((member) => future.world.network.isCut(outsider.id, member.id)),
+  )
   if (!isPartitioned) future.intervene({ kind: 'Partition', groups: [ids] })
   else if (hasCutLink(future, group))
-    future.intervene(others.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL_NETWORK)
+    future.intervene(outsiders.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL_NETWORK)
 }
 
 const hasCutLink = ({ world }: ForkedSimulation, hosts: readonly Host[]): boolean =>
-  hosts.some((a) => hosts.some((b) => world.network.isCut(a.id, b.id)))
+  hosts.some((from) => hosts.some((to) => world.network.isCut(from.id, to.id)))
