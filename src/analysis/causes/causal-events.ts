@@ -1,46 +1,53 @@
-// The events behind another event or a violation, as data. The page puts them into words, so that the simulation
-// worker starts without the narration.
+// Lists the events that led to a given event, or to a safety violation. Each simulated event records the index of the
+// event that triggered it, such as the sending of the message that arrives, so the causes form a chain.
+// The results are plain data. The page puts them into words, so that the simulation worker need not load any text.
 
-import type { Micros, ServerId } from '#core/base/ids.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import type { ExactPosition } from '#core/simulation/history/position.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { findEventsExplainingViolation } from '../search/conflicting-events.ts'
 import type { FoundViolation } from '../search/counterexample.ts'
 import { findHarmlessFaults } from './harmless-faults.ts'
+import { NO_EVENT } from './no-event.ts'
 import type { StateCause } from './state-origins.ts'
 import type { TimeoutCause, TimeoutCauseOrigin } from './timeout-causes.ts'
 import { isHarmless } from './violation-causes.ts'
 
-/** One link in a chain of causes, with its position in the run. */
-export interface CausalEvent {
+/** One link in a chain of causes. Its position in the run is just after its event. */
+export interface CausalEvent extends ExactPosition {
+  /** The event's index in the run, or `NO_EVENT` if the link describes a setting or the state at the start. */
   readonly event: number
-  readonly at: Micros
-  /** The event's 1-based position among the events that share the timestamp `at`. */
-  readonly skip: number
   readonly subject: CausalSubject
-  /** Whether the event deserves a step, whatever happened in it. */
+  /** Whether an explanation must include this event, even if nothing notable happened in it. */
   readonly isMilestone: boolean
-  /** Set if nothing within the run caused this. A setting and the start of the run have the event index -1. */
+  /** Set if no earlier event caused this link. An intervention is an outside action, such as a crash. */
   readonly origin?: 'intervention' | 'setting' | 'start'
 }
 
-/** What there is to say about a `CausalEvent`: all of its facts, the most important ones, or a reason. */
+/** What the text for a `CausalEvent` describes. A fact is a structured record of something that an event did. */
 export type CausalSubject =
+  /** All of the event's facts. */
   | { readonly kind: 'facts'; readonly facts: readonly Fact[] }
+  /** The event's most important facts. `what` is its trigger, such as a message or a timer. */
   | ({ readonly kind: 'summary' } & Pick<ExecutedEvent, 'facts' | 'what'>)
+  /** A state that a later event depends on, such as a cut link. */
   | { readonly kind: 'state'; readonly cause: StateCause }
+  /** One reason why a timer of `server` ran out. */
   | { readonly kind: 'timeout'; readonly cause: TimeoutCause; readonly server: ServerId }
+  /** The setting or initial state behind such a reason. */
   | { readonly kind: 'origin'; readonly origin: Exclude<TimeoutCauseOrigin, { kind: 'event' }> }
 
 /** Returns `event` and its chain of causes, oldest first. Leaves `history` positioned just after `event`. */
 export function findCausalChain(history: SimulationHistory<unknown>, event: number): CausalEvent[] {
   const chain: CausalEvent[] = []
-  for (let at = event; at >= 0; ) {
-    const executed = replayEvent(history, at)
+  let next = event
+  while (next !== NO_EVENT) {
+    const executed = replayEvent(history, next)
     if (executed === null) break
     chain.push(toCausalEvent(executed, history.world.eventCountNow))
-    at = executed.cause
+    next = executed.cause
   }
   history.seek(event + 1)
   return chain.reverse()
@@ -58,20 +65,20 @@ export function findEventsBehindViolation(
   history.record(finding.event)
   const harmless = findHarmlessFaults(history.world.setup, finding)
   const facts = history.recording.facts.filter((record) => !isHarmless(record, harmless))
-  const anchors = [finding.event, ...findEventsExplainingViolation(facts, finding)]
-  const found = new Map<number, CausalEvent>()
-  for (const anchor of anchors) {
-    for (const link of findCausalChain(history, anchor)) found.set(link.event, link)
-    const last = found.get(anchor)
-    if (last !== undefined) found.set(anchor, { ...last, isMilestone: true })
+  const milestones = [finding.event, ...findEventsExplainingViolation(facts, finding)]
+  const linksByEvent = new Map<number, CausalEvent>()
+  for (const milestone of milestones) {
+    for (const link of findCausalChain(history, milestone)) linksByEvent.set(link.event, link)
+    const milestoneLink = linksByEvent.get(milestone)
+    if (milestoneLink !== undefined) linksByEvent.set(milestone, { ...milestoneLink, isMilestone: true })
   }
   for (const event of history.interventionEvents) {
-    if (event > finding.event || found.has(event)) continue
+    if (event > finding.event || linksByEvent.has(event)) continue
     const executed = replayEvent(history, event)
-    if (executed !== null) found.set(event, toCausalEvent(executed, history.world.eventCountNow))
+    if (executed !== null) linksByEvent.set(event, toCausalEvent(executed, history.world.eventCountNow))
   }
   history.seek(finding.event + 1)
-  return [...found.values()].sort((a, b) => a.event - b.event)
+  return [...linksByEvent.values()].sort((a, b) => a.event - b.event)
 }
 
 /** Seeks to just after an event and returns it, or returns `null` if the run ends before it. */
@@ -81,5 +88,6 @@ export function replayEvent(history: SimulationHistory<unknown>, event: number):
 }
 
 function toCausalEvent({ event, at, facts, what }: ExecutedEvent, skip: number): CausalEvent {
-  return { event, at, skip, subject: { kind: 'facts', facts }, isMilestone: what.kind === 'Act' }
+  const isIntervention = what.kind === 'Act'
+  return { event, at, skip, subject: { kind: 'facts', facts }, isMilestone: isIntervention }
 }

@@ -1,4 +1,6 @@
-// Finds the edits to a server's state that an event depends on: those whose value it read before anything replaced it.
+// A user can edit a server's variables or log by hand. When asked why a later event happened, this file finds the edits
+// that the event depends on: the event made a decision that reads the edited value, and the value was still in place.
+// An event's decisions are known from its facts, the structured records of what it did (such as `VoteGranted`).
 
 import { logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
@@ -17,7 +19,7 @@ const CAMPAIGNING: readonly FactKind[] = ['BecameCandidate', 'PreVoteStarted']
 const VOTING: readonly FactKind[] = ['VoteGranted', 'VoteRefused', 'PreVoteGranted', 'PreVoteRefused']
 const COMMITTING: readonly FactKind[] = ['Committed', 'CommitHeld']
 
-/** For each part of a server's state, its decisions that depend on that part. */
+/** For each part of a server's state, the kinds of fact that report a decision that reads that part. */
 const READERS: Readonly<Record<EditableVariable | 'log', readonly FactKind[]>> = {
   currentTerm: [...CAMPAIGNING, ...VOTING, 'TermAdopted'],
   votedFor: VOTING,
@@ -39,9 +41,9 @@ const READERS: Readonly<Record<EditableVariable | 'log', readonly FactKind[]>> =
 }
 
 /**
- * Returns the indexes of the events that edited a variable or a log that `executed` read. Changes the history's
+ * Returns the indexes of the events that edited a variable or a log that the given event read. Changes the history's
  * position.
- * @param recipient Limits the event's messages to those for this node, if the chain of causes came through one.
+ * @param recipient If not `null`, only the event's message to this node is being explained, and not its other messages.
  */
 export function findEditsReadBy(
   history: SimulationHistory<unknown>,
@@ -49,55 +51,72 @@ export function findEditsReadBy(
   recipient: NodeId | null,
 ): number[] {
   const { script } = history.world.setup
-  const readAfter = (seen: number, edit: StateEdit, fact: Fact) => {
-    history.seek(seen + 1)
-    return readEditedValue(hostOf(history.world, edit.server).server, edit, fact)
+  const editEventsByTarget = new Map<string, number>()
+  for (const [scriptIndex, editEvent] of [...history.interventionEvents].entries()) {
+    const edit = script[scriptIndex]?.act
+    if (editEvent >= event || (edit?.kind !== 'SetVariable' && edit?.kind !== 'SetLog')) continue
+    if (!facts.some((fact) => readsEditedState(fact, edit, recipient))) continue
+    if (!isStillInEffect(history, edit, editEvent, event)) continue
+    // A later edit of the same variable replaces an earlier one. Every edit of a log is kept.
+    const target = edit.kind === 'SetLog' ? `${editEvent}` : `${edit.server} ${edit.name} ${edit.peer}`
+    editEventsByTarget.set(target, editEvent)
   }
-  const found = new Map<string, number>()
-  for (const [i, origin] of [...history.interventionEvents].entries()) {
-    const edit = script[i]?.act
-    if (origin >= event || (edit?.kind !== 'SetVariable' && edit?.kind !== 'SetLog')) continue
-    if (!facts.some((fact) => reads(fact, edit, recipient))) continue
-    history.seek(origin + 1)
-    const report = history.lastEvent?.facts.find((fact) => 'isTolerated' in fact)
-    if (report === undefined || readAfter(origin, edit, report) !== readAfter(event - 1, edit, report))
-      continue
-    // A later edit of the same variable takes the place of an earlier one.
-    found.set(edit.kind === 'SetLog' ? `${origin}` : `${edit.server} ${edit.name} ${edit.peer}`, origin)
-  }
-  return [...found.values()]
+  return [...editEventsByTarget.values()]
 }
 
-function reads(fact: Fact, edit: StateEdit, recipient: NodeId | null): boolean {
+/** Whether the decision that `fact` reports reads the part of the state that `edit` changed. */
+function readsEditedState(fact: Fact, edit: StateEdit, recipient: NodeId | null): boolean {
   const part = edit.kind === 'SetLog' ? 'log' : edit.name
   const peer = edit.kind === 'SetLog' ? undefined : edit.peer
-  // The follower keeps rejecting because of its leader's matchIndex.
+  // This is the one decision that depends on another server's variable: a follower keeps rejecting requests while its
+  // leader's matchIndex covers entries that the follower does not have.
   if (fact.kind === 'AppendRefused' && part === 'matchIndex')
     return fact.staleMatchIndex !== undefined && fact.leader === edit.server && fact.server === peer
   if (!READERS[part].includes(fact.kind) || !('server' in fact) || fact.server !== edit.server) return false
   if (peer === undefined) return true
-  return (
-    listFollowersIn(fact)?.includes(peer) !== false &&
-    (!SENDING.includes(fact.kind) || peer === (recipient ?? peer))
-  )
+
+  // A leader has a nextIndex and a matchIndex for each follower, so the decision must concern the edited follower.
+  const followers = listFollowersIn(fact)
+  if (followers !== null && !followers.includes(peer)) return false
+  const isExplainingOtherMessage = SENDING.includes(fact.kind) && recipient !== null && recipient !== peer
+  return !isExplainingOtherMessage
 }
 
-/** Returns the followers that a leader's decision is about, or `null` if it is about all of them. */
+/** Returns the followers that a leader's decision concerns, or `null` if it concerns all of them. */
 function listFollowersIn(fact: Fact): readonly NodeId[] | null {
   if ('follower' in fact && fact.follower !== undefined) return [fact.follower]
   if (fact.kind === 'Committed') return fact.storedOn
   return 'to' in fact ? ([fact.to].flat() as ServerId[]) : null
 }
 
-/** Returns a value that stays the same for as long as the edit is in effect. `report` is the edit's fact. */
-function readEditedValue(server: Server, edit: StateEdit, report: Fact): unknown {
+/** Whether the edit made in event `editEvent` took effect, and its value is unchanged just before `laterEvent`. */
+function isStillInEffect(
+  history: SimulationHistory<unknown>,
+  edit: StateEdit,
+  editEvent: number,
+  laterEvent: number,
+): boolean {
+  history.seek(editEvent + 1)
+  // Only the facts that report an edit have this field.
+  const editFact = history.lastEvent?.facts.find((fact) => 'isTolerated' in fact)
+  if (editFact === undefined) return false
+  const readValueAfter = (event: number) => {
+    history.seek(event + 1)
+    return readEditedValue(hostOf(history.world, edit.server).server, edit, editFact)
+  }
+  return readValueAfter(editEvent) === readValueAfter(laterEvent - 1)
+}
+
+/** Returns a value that stays the same (by `===`) for as long as the edit is in effect. */
+function readEditedValue(server: Server, edit: StateEdit, editFact: Fact): unknown {
   if (edit.kind === 'SetLog') {
-    const first = report.kind === 'LogEdited' ? report.first : edit.from
-    return entriesBetween(server.log, first, logIndex(first))[0]
+    const firstEdited = editFact.kind === 'LogEdited' ? editFact.first : edit.from
+    return entriesBetween(server.log, firstEdited, logIndex(firstEdited))[0]
   }
   const { name, peer } = edit
+  if (name === 'commitIndex' || name === 'lastApplied') return server[name]
   const value =
     name === 'nextIndex' || name === 'matchIndex' ? peer && findPeer(server, peer)?.[name] : server[name]
-  // A vote and a leader's variables belong to one term.
-  return name === 'commitIndex' || name === 'lastApplied' ? value : `${server.currentTerm} ${value}`
+  // The remaining variables belong to one term, so an equal value in another term is no longer the edited one.
+  return `${server.currentTerm} ${value}`
 }

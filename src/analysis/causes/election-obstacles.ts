@@ -1,5 +1,6 @@
-// Reduces what *Why?* finds about election timeouts to what a caption has room for: the main obstacle behind the
-// latest election and, if elections keep repeating, their standing cause.
+// Finds the reason that a caption gives for an election. `explainTimeout` replays the events before a timeout and lists
+// several causes, but a caption has space for only one. This file picks that obstacle, such as a cut link or a slow
+// disk. If elections keep repeating, it also finds their standing cause: the most frequent obstacle behind them.
 
 import { greatest, groups, max } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -20,6 +21,7 @@ import {
   runningLeaders,
 } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
+import { NO_EVENT } from './no-event.ts'
 import type { TimeoutCause } from './timeout-causes.ts'
 import { explainTimeout } from './timeouts.ts'
 
@@ -27,7 +29,7 @@ import { explainTimeout } from './timeouts.ts'
 export interface ElectionObstacle {
   readonly kind: TimeoutCause['kind']
   readonly missed: 'heartbeats' | 'votes'
-  /** The leader or the candidate. For a clock or a removal, the server concerned. */
+  /** The leader or the candidate. If a clock drifts or a server was removed, the server that this happened to. */
   readonly server: ServerId
   /** The direction in which messages were missed. Both are `server` if the obstacle is not on a link. */
   readonly from: ServerId
@@ -46,22 +48,26 @@ export interface StandingCause extends ElectionObstacle {
 export interface ElectionDiagnosis {
   /** The term of the latest election. */
   readonly term: Term
-  /** What led to it, or `null` if nothing was in the way, as at the start or after the leader's crash. */
+  /** What led to that election, or `null` if no message was obstructed, as at the start or after a leader's crash. */
   readonly obstacle: ElectionObstacle | null
+  /** `null` unless elections keep repeating and an obstacle explains why. */
   readonly standingCause: StandingCause | null
 }
 
-/** This many elections make a pattern. Auto speed stops holding for them after that. */
+/** Elections count as repeating once this many have followed one another. */
 const PATTERN_ELECTIONS = 4
-/** How many of the longest election timeouts a pattern may span, and how many without an election end it. */
-const PATTERN_TIMEOUTS = { span: 30, quiet: 5 }
+/** The longest time over which those elections may be spread, in maximum election timeouts. */
+const MAX_PATTERN_TIMEOUTS = 30
+/** How long an election counts as recent, in maximum election timeouts. */
+const RECENT_TIMEOUTS = 5
 /** The most timeouts that are replayed to find a standing cause. */
 const MAX_SAMPLED_TIMEOUTS = 12
 const MAX_CACHED_TIMEOUTS = 1000
 
+/** The record of a server starting an election or a pre-vote. Its `cause` is the event that set the timer. */
 type Timeout = FactRecord & { readonly fact: FactOfKind<'BecameCandidate' | 'PreVoteStarted'> }
 
-/** Diagnoses the elections of one history. It remembers its replays, so make a new one after an edit. */
+/** Diagnoses the elections of one run. It caches results by event index, so create a new one if the run is edited. */
 export class ElectionDiagnoser {
   private readonly history: SimulationHistory<unknown>
   private readonly obstaclesByEvent = new Map<number, ElectionObstacle | null>()
@@ -70,15 +76,16 @@ export class ElectionDiagnoser {
     this.history = history
   }
 
-  /** Returns the diagnosis at the history's position, which it keeps, or `null` if no timer has run out lately. */
+  /** Diagnoses the history's current position, and leaves it there. Returns `null` if no election is recent. */
   diagnose(): ElectionDiagnosis | null {
     const { now, settings } = this.history.world
-    const since = now - PATTERN_TIMEOUTS.quiet * settings.electionTimeoutMax
+    const since = now - RECENT_TIMEOUTS * settings.electionTimeoutMax
     const recent = this.listFactsAfter(({ at }) => at < since).filter(isTimeout)
     const latest = recent.at(-1)
     if (latest === undefined) return null
-    // Several candidates of one term share a caption, whose reason should not change as they join.
-    // Rounds of pre-votes all have the same term, so only timeouts since the latest timer was set count.
+    // Several candidates of one term share a caption. The first candidate's timeout is explained, so that the reason
+    // does not change as others join. Successive rounds of pre-votes also share a term, so the search is limited to the
+    // timeouts that happened while the latest timer was running.
     const { term } = latest.fact
     const first = recent.find(({ fact, event }) => fact.term === term && event > latest.cause) ?? latest
     return { term, obstacle: this.findObstacle(first), standingCause: this.findStandingCause() }
@@ -87,30 +94,35 @@ export class ElectionDiagnoser {
   private findStandingCause(): StandingCause | null {
     const { world } = this.history
     const cluster = summarizeCluster(world)
-    const lastChange = findLastChangeOfConditions(this.history)
-    const sinceChange = this.listFactsAfter(({ event }) => event <= lastChange)
-    // The end of a disk stall is the one change of conditions that comes by itself.
-    const facts = sinceChange.slice(
-      sinceChange.findLastIndex(({ fact }) => fact.kind === 'DiskRecovered') + 1,
-    )
-    const audible = listServersThatQuorumHears(cluster)
-    const timeouts = facts.filter(isTimeout).filter(({ fact }) => audible.includes(fact.server))
+    const facts = this.listFactsUnderPresentConditions()
+    const heardByQuorum = listServersThatQuorumHears(cluster)
+    const timeouts = facts.filter(isTimeout).filter(({ fact }) => heardByQuorum.includes(fact.server))
     const elections = listElectionStarts(timeouts, cluster)
     if (!areRepeating(elections, cluster, world.now)) return null
 
-    // The first elections decide, so that the cause stays the same for as long as the conditions do.
+    // Sample only the first few elections, so that the cause stays the same for as long as the conditions do.
     const sampleEnd = elections[PATTERN_ELECTIONS - 1]?.event ?? 0
     const sample = timeouts.filter(({ event }) => event <= sampleEnd).slice(-MAX_SAMPLED_TIMEOUTS)
     const obstacles = sample.flatMap((timeout) => this.findObstacle(timeout) ?? [])
-    // Losing touch with a former leader starts one election, but is not why the next ones fail.
-    const obstacle = chooseMainObstacle(obstacles.filter(({ server }) => audible.includes(server)))
-    // The replays have replaced the objects that `cluster` refers to.
-    if (obstacle === undefined || isOvercome(obstacle, audible, summarizeCluster(world))) return null
+    // Ignore the obstacles of servers that the quorum cannot hear. Losing touch with a former leader starts one
+    // election, but is not why the next ones fail.
+    const obstacle = chooseMainObstacle(obstacles.filter(({ server }) => heardByQuorum.includes(server)))
+    // Summarize the cluster again, because the replays have replaced the objects that `cluster` refers to.
+    if (obstacle === undefined || isOvercome(obstacle, heardByQuorum, summarizeCluster(world))) return null
     const winners = facts.flatMap(({ fact }) => (fact.kind === 'BecameLeader' ? fact.server : []))
     return { ...obstacle, link: getLink(world, obstacle), winners: winners.slice(-PATTERN_ELECTIONS) }
   }
 
-  /** Returns the recorded facts up to the history's position, without the leading ones that are `isEarlier`. */
+  /** Lists the records of what has happened since the conditions last changed, as they do in a crash or a partition. */
+  private listFactsUnderPresentConditions(): FactRecord[] {
+    const lastChange = findLastChangeOfConditions(this.history)
+    const facts = this.listFactsAfter(({ event }) => event <= lastChange)
+    // The end of a disk stall also changes the conditions, although no outside action causes it.
+    const lastDiskRecovery = facts.findLastIndex(({ fact }) => fact.kind === 'DiskRecovered')
+    return facts.slice(lastDiskRecovery + 1)
+  }
+
+  /** Lists the recorded facts up to the history's position, skipping the oldest ones for which `isEarlier` holds. */
   private listFactsAfter(isEarlier: (record: FactRecord) => boolean): FactRecord[] {
     const { recording, world } = this.history
     const end = countLeadingMatches(recording.facts, ({ event }) => event < world.eventCount)
@@ -134,21 +146,28 @@ function isTimeout(record: FactRecord): record is Timeout {
     : fact.kind === 'PreVoteStarted' && !fact.forced
 }
 
-/** Returns the index of the latest intervention other than a command, or -1. */
+/** Returns the event index of the latest outside action, such as a crash, that is not a client's command. */
 const findLastChangeOfConditions = ({ world, interventionEvents }: SimulationHistory<unknown>): number =>
   interventionEvents.findLast(
-    (event, i) => event < world.eventCount && world.setup.script[i]?.act.kind !== 'Command',
-  ) ?? -1
+    (event, scriptIndex) =>
+      event < world.eventCount && world.setup.script[scriptIndex]?.act.kind !== 'Command',
+  ) ?? NO_EVENT
 
-/** Lists the servers whose elections matter to the cluster. A minority that is cut off disturbs nobody. */
+/**
+ * Lists the servers whose messages reach some server that has a quorum. Only their elections matter, because a minority
+ * that is cut off disturbs nobody.
+ */
 function listServersThatQuorumHears(cluster: ClusterSummary): ServerId[] {
   const connected = listServersWithQuorum(cluster)
   return cluster.servers
     .map(({ id }) => id)
-    .filter((id) => connected.some((other) => canSendMessage(cluster, id, other.id)))
+    .filter((id) => connected.some((recipient) => canSendMessage(cluster, id, recipient.id)))
 }
 
-/** Returns each term's first timeout. Pre-votes stay in one term, so while nobody leads, that server's retries count too. */
+/**
+ * Returns one timeout for each election: the first in each term. Failed pre-votes do not raise the term, so while
+ * nobody leads, each retry by the term's first server also counts as an election.
+ */
 function listElectionStarts(timeouts: readonly Timeout[], cluster: ClusterSummary): Timeout[] {
   const hasLeader = runningLeaders(cluster.servers).length > 0
   return groups(timeouts, ({ fact }) => fact.term).flatMap(([, inTerm]) =>
@@ -156,26 +175,33 @@ function listElectionStarts(timeouts: readonly Timeout[], cluster: ClusterSummar
   )
 }
 
-/** Whether several elections have followed one another until lately, and no leader has outlasted them. */
+/** Whether several elections came in quick succession, the last one is recent, and no leader has outlasted them. */
 function areRepeating(elections: readonly Timeout[], cluster: ClusterSummary, now: number): boolean {
   const first = elections.at(-PATTERN_ELECTIONS)
   if (first === undefined) return false
   const lastAt = max(elections, ({ at }) => at) ?? 0
   const { electionTimeoutMax } = cluster.settings
-  return (
-    lastAt - first.at <= PATTERN_TIMEOUTS.span * electionTimeoutMax &&
-    now - lastAt <= PATTERN_TIMEOUTS.quiet * electionTimeoutMax &&
-    (findLeaderWithQuorum(cluster)?.currentTerm ?? Infinity) > first.fact.term
-  )
+  const areCloseTogether = lastAt - first.at <= MAX_PATTERN_TIMEOUTS * electionTimeoutMax
+  const isLastRecent = now - lastAt <= RECENT_TIMEOUTS * electionTimeoutMax
+  if (!areCloseTogether || !isLastRecent) return false
+  const leader = findLeaderWithQuorum(cluster)
+  const hasLeaderOutlastedThem = leader !== undefined && leader.currentTerm <= first.fact.term
+  return !hasLeaderOutlastedThem
 }
 
-/** Returns the latest obstacle of the most frequent kind. Any fault also splits votes, so those come last. */
+/**
+ * Returns the latest obstacle of the most frequent kind. Split votes are chosen only if there is no other kind, because
+ * they are also a side effect of other faults.
+ */
 function chooseMainObstacle(obstacles: readonly ElectionObstacle[]): ElectionObstacle | undefined {
   const byKind = groups(obstacles, ({ kind }) => kind)
-  return greatest(byKind, ([kind, alike]) => (kind === 'SplitVote' ? 0 : alike.length))?.[1].at(-1)
+  const mainGroup = greatest(byKind, ([kind, alike]) => (kind === 'SplitVote' ? 0 : alike.length))
+  if (mainGroup === undefined) return undefined
+  const [, obstaclesOfKind] = mainGroup
+  return obstaclesOfKind.at(-1)
 }
 
-/** Split votes and cut links stop mattering as soon as there is a leader whom everyone hears and accepts. */
+/** Whether the obstacle is a split vote or a cut link, and all of `servers` now hear and accept one leader anyway. */
 function isOvercome(
   { kind }: ElectionObstacle,
   servers: readonly ServerId[],
@@ -193,7 +219,7 @@ function isOvercome(
 const findLeaderWithQuorum = (cluster: ClusterSummary) =>
   runningLeaders(cluster.servers).find((leader) => canServerReachQuorum(cluster, leader))
 
-/** Asks *Why?* for the main obstacle behind a timeout, and returns to the history's position. */
+/** Finds the main obstacle behind a timeout by replaying it, and then restores the history's position. */
 function replayTimeout(
   history: SimulationHistory<unknown>,
   { event, fact }: Timeout,
@@ -203,15 +229,21 @@ function replayTimeout(
   const removal = findRemoval(fact.server, history.world)
   const causes = (history.lastEvent && explainTimeout(history, history.lastEvent))?.timeoutCauses ?? []
   const obstacles = causes.flatMap((cause) => toObstacle(cause) ?? [])
+  // The causes are ordered by importance, with the main one last.
   const main = obstacles.findLast(
     (obstacle) => !isOrdinaryLatency(obstacle, history.world) && !leavesQuorum(obstacle, history.world),
   )
   history.seek(eventCount)
-  // A leader that has crashed would have sent no heartbeats in any case.
-  return removal ?? (causes.some(({ kind }) => kind === 'Crashed') ? null : (main ?? null))
+  if (removal !== null) return removal
+  // After a crash, no obstacle is to blame: the crashed server would have sent no heartbeats in any case.
+  if (causes.some(({ kind }) => kind === 'Crashed')) return null
+  return main ?? null
 }
 
-/** A removed server times out whatever became of its last election, because no leader sends it anything (§6). */
+/**
+ * Returns the obstacle `Removed` if a server is not a member, or else `null`. No leader sends a removed server
+ * anything, so it times out regardless of how its last election went (§6).
+ */
 function findRemoval(server: ServerId, world: World): ElectionObstacle | null {
   const members = listMembers(clusterConfiguration(summarizeCluster(world).servers))
   return members.includes(server)
@@ -219,17 +251,18 @@ function findRemoval(server: ServerId, world: World): ElectionObstacle | null {
     : { kind: 'Removed', missed: 'heartbeats', server, from: server, to: server }
 }
 
+/** Converts a timeout's cause to an obstacle, or returns `null` for a cause that captions do not mention. */
 function toObstacle(cause: TimeoutCause): ElectionObstacle | null {
   const { kind } = cause
   if ('message' in cause) {
     const { from, to, message } = cause
     const missed = message === 'heartbeat' ? 'heartbeats' : 'votes'
-    // A server that is down is plain to see, and the caption warns if too many are.
-    return kind === 'RecipientDown'
-      ? null
-      : { kind, missed, server: message === 'reply' ? to : from, from, to }
+    // A crashed recipient is not reported: the user can see that it is down, and the caption warns if too many are.
+    if (kind === 'RecipientDown') return null
+    const requester = message === 'reply' ? to : from
+    return { kind, missed, server: requester, from, to }
   }
-  const at = (server: ServerId, missed: ElectionObstacle['missed']) => ({
+  const atServer = (server: ServerId, missed: ElectionObstacle['missed']) => ({
     kind,
     missed,
     server,
@@ -238,30 +271,35 @@ function toObstacle(cause: TimeoutCause): ElectionObstacle | null {
   })
   switch (cause.kind) {
     case 'Paused':
-      return at(cause.server, cause.role === 'leader' ? 'heartbeats' : 'votes')
+      return atServer(cause.server, cause.role === 'leader' ? 'heartbeats' : 'votes')
     case 'FastClock':
     case 'SlowClock':
-      return at(cause.server, 'heartbeats')
+      return atServer(cause.server, 'heartbeats')
     case 'RareHeartbeats':
-      return at(cause.leader, 'heartbeats')
+      return atServer(cause.leader, 'heartbeats')
     case 'SplitVote':
-      return at(cause.candidate, 'votes')
+      return atServer(cause.candidate, 'votes')
     default:
       return null
   }
 }
 
-/** Votes that are out of reach do not explain why a candidate lost, if it could reach enough others. */
+/** Whether an obstacle put some voters out of a candidate's reach but left it a quorum, and so explains no defeat. */
 function leavesQuorum({ kind, missed, server }: ElectionObstacle, world: World): boolean {
   if (missed !== 'votes' || (kind !== 'Cut' && kind !== 'RecipientPaused')) return false
   const cluster = summarizeCluster(world)
-  return cluster.servers.some((one) => one.id === server && canServerReachQuorum(cluster, one))
+  return cluster.servers.some(
+    (candidate) => candidate.id === server && canServerReachQuorum(cluster, candidate),
+  )
 }
 
 /** A request, a vote and the winner's first heartbeat must all arrive before a timer runs out. */
 const HOPS_PER_ELECTION = 3
 
-/** On any network, a message may happen to be under way when a timer runs out. */
+/**
+ * Whether the obstacle is only a message in flight on a link that is fast enough for an election. That explains
+ * nothing, because on any network a message may happen to be in flight when a timer runs out.
+ */
 function isOrdinaryLatency(obstacle: ElectionObstacle, world: World): boolean {
   if (obstacle.kind !== 'InFlight') return false
   return HOPS_PER_ELECTION * getLongestLatency(getLink(world, obstacle)) < world.settings.electionTimeoutMin

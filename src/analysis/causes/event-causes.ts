@@ -1,43 +1,54 @@
-import type { NodeId } from '#core/base/ids.ts'
+// Answers the user's question "Why did this happen?" with a chain of links that leads back from an event, ideally to an
+// intervention (an outside action, such as a crash) or a setting. From each event, the chain goes on to one of these:
+// 1. The origin of the state that decided the event's outcome, such as the partition that left a log behind.
+// 2. For a timeout, whatever kept heartbeats or votes from arriving in time.
+// 3. Otherwise, the event that triggered it, such as the sending of the message that arrived.
+
+import type { NodeId, ServerId } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import { findViolationAtEvent } from '../queries/safety.ts'
 import { type CausalEvent, type CausalSubject, replayEvent } from './causal-events.ts'
 import { findHarmlessFaults } from './harmless-faults.ts'
+import { NO_EVENT } from './no-event.ts'
 import { findMissingQuorumCauses, findStateCauses } from './state-causes.ts'
 import type { StateCause } from './state-origins.ts'
-import { findTimeoutCauseOrigin } from './timeout-causes.ts'
+import { findTimeoutCauseOrigin, type TimeoutCause } from './timeout-causes.ts'
 import { explainTimeout, type TimeoutExplanation } from './timeouts.ts'
 import { findViolationCause } from './violation-causes.ts'
 
-/** Under load, each batch of entries is caused by the reply to the previous one, almost without end. */
+/** A chain needs a limit because, under load, each batch of entries is caused by the reply to the previous batch. */
 const MAX_CHAIN_LENGTH = 60
 
 /**
- * Answers "Why?" for an event: returns the event and its causes, newest first. The cause of an election timeout
- * is whatever kept heartbeats or votes from arriving in time. An event that depends on a server's state, such as a
- * rejection, leads to where that state came from. The last link has an `origin` unless the
- * chain was cut short or ends at a routine event. Changes the history's position.
+ * Returns the event with the given index and its causes, newest first, followed by any contributing faults. The last
+ * link has an `origin` unless the chain was cut short or ends at a routine event. Changes the history's position.
  */
 export function findEventCauses(history: SimulationHistory<unknown>, event: number): CausalEvent[] {
   const chain: CausalEvent[] = []
-  // Faults that the chain depends on without passing through them.
+  // Faults that the chain depends on without passing through them. Each list of links ends in one such fault.
   const contributing: CausalEvent[][] = []
+  // If the previous link was the arrival of a message, the node that received it.
   let recipient: NodeId | null = null
-  for (let next = event; next >= 0 && chain.length < MAX_CHAIN_LENGTH; ) {
+  let next = event
+  while (next !== NO_EVENT && chain.length < MAX_CHAIN_LENGTH) {
     const executed = replayEvent(history, next)
     if (executed === null) break
     chain.push(linkToEvent(history, omitRequestsToOthers(executed, recipient)))
+
+    // 1. Follow the state that decided the outcome, if there is one.
     const state = findStateCauses(history, executed, recipient)
     recipient = 'flight' in executed.what ? executed.what.flight.message.to : null
-    const links = state.causes.map((cause) => linksToStateCause(history, cause))
-    if (state.next === null) contributing.push(...links)
-    else {
-      chain.push(...links.flat())
+    const stateLinks = state.causes.map((cause) => linksToStateCause(history, cause))
+    if (state.next !== null) {
+      chain.push(...stateLinks.flat())
       next = state.next
       continue
     }
+    contributing.push(...stateLinks)
+
+    // 2. and 3. Follow a timeout's causes, or else the trigger. Each search moves the history, so seek back in between.
     history.seek(executed.event + 1)
     const explanation = explainTimeout(history, executed)
     contributing.push(...linksToRefusals(history, explanation), ...linksToOtherFaults(history, explanation))
@@ -47,17 +58,22 @@ export function findEventCauses(history: SimulationHistory<unknown>, event: numb
         ? findDirectCause(history, executed)
         : appendTimeoutCauses(history, chain, explanation, executed.cause)
   }
+  appendUnlistedFaults(chain, contributing)
+  return chain
+}
+
+/** Appends the links that lead to each contributing fault, unless the chain already has that fault. */
+function appendUnlistedFaults(chain: CausalEvent[], contributing: readonly (readonly CausalEvent[])[]): void {
   for (const links of contributing) {
     const fault = links.at(-1)
     const isListed = chain.some(({ event, origin }) => event === fault?.event && origin === fault.origin)
     if (!isListed) chain.push(...links)
   }
-  return chain
 }
 
 /**
- * Like `findEventCauses`, but if the event violates safety because of an unsafe edit, the causes include that edit,
- * even if its effect reached the event only through other servers.
+ * Like `findEventCauses`, but if the event violates safety because a server or a message was edited by hand, the causes
+ * include that edit, even if its effect reached the event only through other servers.
  */
 export function findCheckedEventCauses(
   history: SafetyCheckedSimulationHistory,
@@ -75,25 +91,28 @@ export function findCheckedEventCauses(
 }
 
 /**
- * Answers "Why?" for a leader or a candidate that lacks a quorum after an event: returns every fault in its way, latest
- * first. If there is none, explains the event instead. Changes the history's position.
+ * Explains why a leader or a candidate lacks a quorum after an event: returns every fault that blocks it, latest first.
+ * If there is none, explains the event instead. Changes the history's position.
  */
 export function findQuorumCauses(history: SafetyCheckedSimulationHistory, event: number): CausalEvent[] {
   const links = findMissingQuorumCauses(history, event).flatMap((cause) => linksToStateCause(history, cause))
   return links.length > 0 ? links : findCheckedEventCauses(history, event)
 }
 
-/** Finds the interventions behind the lost messages for which a timeout's cause gives only one example. */
+/**
+ * When several network links failed in the same way, a timeout's cause names one of them and lists the rest in
+ * `others`. Finds the interventions behind those others.
+ */
 function linksToOtherFaults(
   history: SimulationHistory<unknown>,
   explanation: TimeoutExplanation | null,
 ): CausalEvent[][] {
-  const others =
-    explanation?.timeoutCauses.flatMap((cause) => ('others' in cause && cause.others) || []) ?? []
+  if (explanation === null) return []
+  const others = explanation.timeoutCauses.flatMap((cause) => ('others' in cause ? (cause.others ?? []) : []))
   return others.flatMap((cause) => {
-    const origin = findTimeoutCauseOrigin(history, cause, -1)
+    const origin = findTimeoutCauseOrigin(history, cause, NO_EVENT)
     const fault = origin.kind === 'event' ? replayEvent(history, origin.event) : null
-    return fault?.what.kind === 'Act' ? [[linkToEvent(history, fault)]] : []
+    return fault !== null && isIntervention(fault) ? [[linkToEvent(history, fault)]] : []
   })
 }
 
@@ -108,15 +127,19 @@ function linksToRefusals(
   return findStateCauses(history, refusal).causes.map((cause) => linksToStateCause(history, cause))
 }
 
-/** Returns a link about the state, unless its origin says it all, and a link for the intervention behind it. */
+/** Returns a link for a state and one for the intervention behind it. Omits the first if the second describes both. */
 function linksToStateCause(history: SimulationHistory<unknown>, cause: StateCause): CausalEvent[] {
-  const isToldByOrigin = cause.kind === 'LostEntry' || cause.kind === 'MessageFault' || cause.kind === 'Edit'
-  const state = isToldByOrigin ? [] : [linkToReason(history, cause.event, { kind: 'state', cause })]
-  const origin = cause.origin < 0 ? null : replayEvent(history, cause.origin)
+  const isDescribedByOrigin =
+    cause.kind === 'LostEntry' || cause.kind === 'MessageFault' || cause.kind === 'Edit'
+  const state = isDescribedByOrigin ? [] : [linkToReason(history, cause.event, { kind: 'state', cause })]
+  const origin = cause.origin === NO_EVENT ? null : replayEvent(history, cause.origin)
   return origin === null ? state : [...state, linkToEvent(history, origin)]
 }
 
-/** A heartbeat is sent because the server is leader, not because it sent the previous heartbeat. */
+/**
+ * Returns the index of the event that triggered `executed`. For a heartbeat, returns the leader's election instead: a
+ * heartbeat is sent because the server is leader, not because it sent the previous heartbeat.
+ */
 function findDirectCause(history: SimulationHistory<unknown>, executed: ExecutedEvent): number {
   const { what, facts, event, cause } = executed
   if (what.kind !== 'Timer' || !facts.some(({ kind }) => kind === 'HeartbeatsSent')) return cause
@@ -125,40 +148,58 @@ function findDirectCause(history: SimulationHistory<unknown>, executed: Executed
     const server = hosts[what.server - 1]?.server
     return server?.role === 'leader' && server.currentTerm === term
   })
+  // The chain must move backward, so the cause is at the latest the previous event.
   return Math.min(elected, event - 1)
 }
 
-/** Appends each cause and its origin. Returns the index of the event at which the chain goes on, or -1. */
+/**
+ * Appends a link for each of a timeout's causes, and one for the intervention or setting behind it. If the last (main)
+ * cause comes from an ordinary event instead, returns that event's index, at which the chain goes on. Otherwise returns
+ * `NO_EVENT`.
+ */
 function appendTimeoutCauses(
   history: SimulationHistory<unknown>,
   chain: CausalEvent[],
   { server, timeoutCauses }: TimeoutExplanation,
   timerSetBy: number,
 ): number {
-  let next = -1
-  for (const timeoutCause of timeoutCauses) {
-    const origin = findTimeoutCauseOrigin(history, timeoutCause, timerSetBy)
-    const link = linkToReason(history, timeoutCause.event, { kind: 'timeout', cause: timeoutCause, server })
-    const cause = origin.kind === 'event' ? replayEvent(history, origin.event) : null
-    const isIntervention = cause?.what.kind === 'Act'
-    // These causes are the intervention itself, which needs no second link.
-    if (isIntervention && cause.event === timeoutCause.event && timeoutCause.kind !== 'NoLeader') {
-      chain.push({ ...link, origin: 'intervention' })
-      next = -1
-      continue
-    }
-    chain.push(link)
-    if (isIntervention) chain.push(linkToEvent(history, cause))
-    else if (origin.kind !== 'event') {
-      const kind = origin.kind === 'start' ? 'start' : 'setting'
-      chain.push({ ...linkToReason(history, -1, { kind: 'origin', origin }), origin: kind })
-    }
-    next = cause === null || isIntervention ? -1 : cause.event
-  }
+  let next = NO_EVENT
+  for (const timeoutCause of timeoutCauses)
+    next = appendTimeoutCause(history, chain, timeoutCause, server, timerSetBy)
   return next
 }
 
-/** One event can send requests to several servers. Keeps only the one that the chain of causes came through. */
+function appendTimeoutCause(
+  history: SimulationHistory<unknown>,
+  chain: CausalEvent[],
+  cause: TimeoutCause,
+  server: ServerId,
+  timerSetBy: number,
+): number {
+  const origin = findTimeoutCauseOrigin(history, cause, timerSetBy)
+  const link = linkToReason(history, cause.event, { kind: 'timeout', cause, server })
+  if (origin.kind !== 'event') {
+    const originLink = linkToReason(history, NO_EVENT, { kind: 'origin', origin })
+    chain.push(link, { ...originLink, origin: origin.kind === 'start' ? 'start' : 'setting' })
+    return NO_EVENT
+  }
+
+  const originEvent = replayEvent(history, origin.event)
+  if (originEvent === null || !isIntervention(originEvent)) {
+    chain.push(link)
+    return originEvent?.event ?? NO_EVENT
+  }
+
+  // A cause such as "the leader crashed" is the intervention itself, which then needs no link of its own.
+  const isInterventionItself = originEvent.event === cause.event && cause.kind !== 'NoLeader'
+  if (isInterventionItself) chain.push({ ...link, origin: 'intervention' })
+  else chain.push(link, linkToEvent(history, originEvent))
+  return NO_EVENT
+}
+
+const isIntervention = ({ what }: ExecutedEvent): boolean => what.kind === 'Act'
+
+/** Omits the records of an event's requests to servers other than `recipient`, unless that would leave no records. */
 function omitRequestsToOthers(executed: ExecutedEvent, recipient: NodeId | null): ExecutedEvent {
   const facts = executed.facts.filter((fact) => {
     if (fact.kind === 'HeartbeatsSent') return fact.to.some((id) => id === recipient)
@@ -182,6 +223,7 @@ function linkToEvent(
   }
 }
 
+/** Returns a link that is positioned at an event, but describes a state, a timeout's cause or a setting. */
 function linkToReason(
   history: SimulationHistory<unknown>,
   event: number,

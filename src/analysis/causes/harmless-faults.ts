@@ -1,5 +1,6 @@
-// A bug can take effect long before a violation without contributing to it. Only an experiment can tell: this
-// file replays the run without each suspect, and looks whether the violation still occurs.
+// A run can have several faults, such as deliberate bugs and data losses, of which only some contribute to a safety
+// violation. This file finds the harmless ones by experiment, so that they are not blamed. It replays the run without
+// one suspect after another. If the violation still occurs, that suspect is harmless and stays out of later replays.
 
 import { dequal } from 'dequal'
 import type { Micros } from '#core/base/ids.ts'
@@ -15,9 +16,13 @@ import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings
 import { findUnsafeSettingKeys } from '#core/simulation/model/unsafe-settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { listViolations } from '../queries/safety.ts'
+import { NO_EVENT } from './no-event.ts'
 import { type HarmlessFaults, NO_HARMLESS_FAULTS } from './violation-causes.ts'
 
-/** A bug or an unsafe setting, or the script index of an intervention that may break Raft's assumptions. */
+/**
+ * The key of a bug or an unsafe setting, or the index of an action that may break Raft's assumptions, such as a disk
+ * loss. The index refers to the run's script, which is its timed list of outside actions (interventions).
+ */
 type Suspect = keyof Settings | number
 
 /** A violation or, if that is `null`, a server's failed invariant. */
@@ -31,8 +36,9 @@ interface Failure {
 const MAX_REPLAYED_EVENTS = 200_000
 
 /**
- * Finds the bugs, unsafe settings, data losses and edits without all of which a failure still occurs. Of two
- * that would each cause it, only one is returned. Returns none if the run is too long to replay.
+ * Finds bugs, unsafe settings, data losses and edits that can all be removed while the failure still occurs. If either
+ * of two faults would cause the failure alone, only one of them counts as harmless. Returns none if there is only one
+ * suspect, if the run is too long to replay, or if the violated property is not one that Raft guarantees.
  */
 export function findHarmlessFaults(setup: SimulationConfig, failure: Failure): HarmlessFaults {
   if (failure.violation !== null && !violatesRaftGuarantee(failure.violation)) return NO_HARMLESS_FAULTS
@@ -41,18 +47,23 @@ export function findHarmlessFaults(setup: SimulationConfig, failure: Failure): H
   if (suspects.length < 2 || suspects.length * failure.event > MAX_REPLAYED_EVENTS) return NO_HARMLESS_FAULTS
   const original = getReplay(setup, script, [])
   original.runUntil(failure.at)
-  // If either of two rules would cause the failure, the one that was broken last is kept.
-  const lastBreach = (suspect: Suspect) =>
-    BUG_IDS.some((rule) => rule === suspect)
-      ? (original.breaches.findLast(({ rule, event }) => rule === suspect && event <= failure.event)?.event ??
-        -1)
-      : failure.event
-  suspects.sort((a, b) => lastBreach(a) - lastBreach(b))
-  const harmless = suspects.filter((suspect) => lastBreach(suspect) < 0)
-  // Faults that make no difference at all are removed before those that shift the failure in time.
-  for (const slack of [0, setup.settings.electionTimeoutMax])
-    for (const suspect of suspects.filter((other) => !harmless.includes(other)))
-      if (getReplay(setup, script, [...harmless, suspect]).repeats(failure, slack)) harmless.push(suspect)
+
+  // Try to remove the bugs in the order in which they last took effect, and the other suspects after them. Then, if
+  // either of two bugs would cause the failure, the one that took effect last keeps the blame.
+  const lastEffectOf = (suspect: Suspect) =>
+    isBug(suspect) ? original.findLastEffectOf(suspect, failure.event) : failure.event
+  suspects.sort((a, b) => lastEffectOf(a) - lastEffectOf(b))
+  // A bug that never took effect is harmless, and needs no replay.
+  const harmless = suspects.filter((suspect) => lastEffectOf(suspect) === NO_EVENT)
+
+  // Remove the faults that make no difference at all, and then those that only shift the failure in time.
+  for (const toleranceMicros of [0, setup.settings.electionTimeoutMax]) {
+    const remaining = suspects.filter((suspect) => !harmless.includes(suspect))
+    for (const suspect of remaining) {
+      const replay = getReplay(setup, script, [...harmless, suspect])
+      if (replay.hasSameFailure(failure, toleranceMicros)) harmless.push(suspect)
+    }
+  }
   return {
     settings: harmless.filter((suspect) => typeof suspect === 'string'),
     events: harmless.flatMap((suspect) =>
@@ -61,19 +72,22 @@ export function findHarmlessFaults(setup: SimulationConfig, failure: Failure): H
   }
 }
 
+const isBug = (suspect: Suspect): boolean => BUG_IDS.some((bug) => bug === suspect)
+
+/** Lists the bugs and unsafe settings that are on at any time, and the interventions that may break an assumption. */
 function listSuspects(setup: SimulationConfig): Suspect[] {
-  const clocks = [
+  const clockRates = [
     DRIFT_FREE_HOST_CLOCK.rate,
     ...setup.script.flatMap(({ act }) => (act.kind === 'SetClock' ? act.rate : [])),
   ]
-  const keys = listSettingsSoFar({ setup, scriptDone: setup.script.length }).flatMap((settings) => [
-    ...BUG_IDS.filter((rule) => settings[rule]),
-    ...findUnsafeSettingKeys(settings, clocks),
+  const settingKeys = listSettingsSoFar({ setup, scriptDone: setup.script.length }).flatMap((settings) => [
+    ...BUG_IDS.filter((bug) => settings[bug]),
+    ...findUnsafeSettingKeys(settings, clockRates),
   ])
-  const indexes = setup.script.flatMap(({ act }, index) =>
+  const scriptIndexes = setup.script.flatMap(({ act }, index) =>
     act.kind === 'Change' || INTERVENTION_TRAITS[act.kind].assumptions === 'kept' ? [] : index,
   )
-  return [...new Set(keys), ...indexes]
+  return [...new Set(settingKeys), ...scriptIndexes]
 }
 
 /** For each setting, the safe value that is closest to its unsafe one. */
@@ -84,43 +98,46 @@ const SAFE_SETTINGS: Settings = {
   followerReads: 'readIndex',
 }
 
+/** Returns the configuration of the same run, with the suspect settings made safe and the suspect actions removed. */
 function removeSuspects(setup: SimulationConfig, suspects: readonly Suspect[]): SimulationConfig {
-  const safe = Object.fromEntries(
+  const safeValues = Object.fromEntries(
     suspects.flatMap((key) => (typeof key === 'string' ? [[key, SAFE_SETTINGS[key]]] : [])),
   )
   const repair = (act: Intervention, index: number): Intervention => {
-    if (act.kind === 'Change') return { ...act, settings: { ...act.settings, ...safe } }
+    if (act.kind === 'Change') return { ...act, settings: { ...act.settings, ...safeValues } }
     if (!suspects.includes(index)) return act
-    // An empty change stands in, so that the events of that instant keep their order.
-    return act.kind === 'RestartWithout' || act.kind === 'RestartWithoutTail'
-      ? { kind: 'Restart', server: act.server }
-      : { kind: 'Change', settings: {} }
+    // A restart that loses data becomes an ordinary restart.
+    if (act.kind === 'RestartWithout' || act.kind === 'RestartWithoutTail')
+      return { kind: 'Restart', server: act.server }
+    // Any other action becomes an empty change of settings, so that the events of that instant keep their order.
+    return { kind: 'Change', settings: {} }
   }
   const script = setup.script.map((item, index) => ({ ...item, act: repair(item.act, index) }))
-  return { ...setup, settings: { ...setup.settings, ...safe }, script }
+  return { ...setup, settings: { ...setup.settings, ...safeValues }, script }
 }
 
-/** The replays of each run. One fault can cause hundreds of violations, which then share them. */
+/** Caches the replays of each run, because one fault can cause hundreds of violations that need the same replays. */
 const replays = new WeakMap<SimulationConfig, Map<string, Replay>>()
 
+/** Returns the replay of a run without some suspects. `script` is a prefix of the run's script. */
 function getReplay(
   setup: SimulationConfig,
   script: readonly ScriptItem[],
   without: readonly Suspect[],
 ): Replay {
-  const known = replays.get(setup) ?? new Map<string, Replay>()
+  const replaysOfRun = replays.get(setup) ?? new Map<string, Replay>()
   const key = `${script.length} ${without}`
-  const replay = known.get(key) ?? new Replay(removeSuspects({ ...setup, script }, without))
-  replays.set(setup, known.set(key, replay))
+  const replay = replaysOfRun.get(key) ?? new Replay(removeSuspects({ ...setup, script }, without))
+  replays.set(setup, replaysOfRun.set(key, replay))
   return replay
 }
 
-/** A checked run that is simulated only as far as it is asked about. */
+/** A simulation with a safety checker. It runs only as far as its callers need. */
 class Replay implements SimulationObserver {
   /** The event index of each script item so far. */
   readonly interventionEvents: number[] = []
   /** Each event in which a bug took effect. */
-  readonly breaches: { readonly rule: BugId; readonly event: number }[] = []
+  private readonly bugEffects: { readonly bug: BugId; readonly event: number }[] = []
   private readonly world: World
   private readonly checker: RunChecker
   private readonly failures: Failure[] = []
@@ -133,17 +150,27 @@ class Replay implements SimulationObserver {
   }
 
   fact(fact: Fact): void {
-    if (fact.kind === 'BugTriggered') this.breaches.push({ rule: fact.bug, event: this.world.event })
+    if (fact.kind === 'BugTriggered') this.bugEffects.push({ bug: fact.bug, event: this.world.event })
   }
 
-  /** Whether the run has the same failure, give or take `slack` microseconds. */
-  repeats({ at, violation }: Failure, slack: number): boolean {
-    this.runUntil(at + slack)
-    return this.failures.some(
-      (other) => Math.abs(other.at - at) <= slack && dequal(identify(other.violation), identify(violation)),
+  /** Returns the index of the last event up to `lastEvent` in which a suspect bug took effect, or `NO_EVENT`. */
+  findLastEffectOf(suspect: Suspect, lastEvent: number): number {
+    return (
+      this.bugEffects.findLast(({ bug, event }) => bug === suspect && event <= lastEvent)?.event ?? NO_EVENT
     )
   }
 
+  /** Whether this run has the same failure, within `toleranceMicros` of the same time. */
+  hasSameFailure({ at, violation }: Failure, toleranceMicros: number): boolean {
+    this.runUntil(at + toleranceMicros)
+    return this.failures.some(
+      (failure) =>
+        Math.abs(failure.at - at) <= toleranceMicros &&
+        dequal(identify(failure.violation), identify(violation)),
+    )
+  }
+
+  /** Simulates up to `time` (µs), and records the failures on the way. */
   runUntil(time: number): void {
     const { world, checker } = this
     while (
@@ -169,9 +196,8 @@ function identify(violation: SafetyViolation | null): unknown {
   const { kind, servers } = violation
   if (kind === 'Linearizability') {
     const { client, serial } = violation.evidence.operation
-    return [kind, client, serial]
+    return { kind, client, serial }
   }
-  return 'index' in violation
-    ? [kind, violation.index]
-    : [kind, servers[0], 'term' in violation && violation.term]
+  if ('index' in violation) return { kind, index: violation.index }
+  return { kind, server: servers[0], term: 'term' in violation ? violation.term : undefined }
 }

@@ -1,4 +1,6 @@
-// Replays the events before a timeout, and records what happened to leaders and messages on the way.
+// Collects the evidence for why a timer ran out. `replay` goes through the events before the timeout, and two observers
+// take notes: `LeadershipLog` on who led and what interrupted them, and `MessageLog` on lost or delayed messages.
+// They read the simulation's state (the `World`) and each event's facts, the structured records of what it did.
 
 import { isServer, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import { hasBugEffect } from '#core/bugs/bugs.ts'
@@ -8,7 +10,8 @@ import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import type { Fact, MessageLossReason } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
-import type { MessageFate, TimeoutCause } from './timeout-causes.ts'
+import { NO_EVENT } from './no-event.ts'
+import type { MessageProblem, TimeoutCause } from './timeout-causes.ts'
 
 interface ReplayObserver {
   /**
@@ -43,18 +46,19 @@ export const isHeartbeat = (kind: MessageKind): boolean =>
 export interface LeadershipPeriod {
   readonly leader: ServerId
   readonly term: Term
-  /** The index of the event that elected the leader, or -1 if that came before the replay. */
-  readonly electedAt: number
+  /** The index of the event that elected the leader, or `NO_EVENT` if that came before the replay. */
+  readonly electionEvent: number
+  /** The event in which the leader was first seen paused, and its total time paused. `null` if it never was. */
   pause: { readonly event: number; duration: number } | null
   /** The indexes of the events in which a bug made the leader skip heartbeats. */
-  readonly skips: number[]
+  readonly skippedHeartbeatEvents: number[]
   /** Why the period ended, and for how long there was no other leader afterward. */
   end: { readonly timeoutCause: TimeoutCause; duration: number } | null
 }
 
 /** Records the leaders that one follower could have heard from. */
 export class LeadershipLog implements ReplayObserver {
-  readonly all: LeadershipPeriod[] = []
+  readonly periods: LeadershipPeriod[] = []
   private readonly follower: ServerId
 
   constructor(follower: ServerId) {
@@ -63,7 +67,8 @@ export class LeadershipLog implements ReplayObserver {
 
   observe(world: World, facts: readonly Fact[], duration: number): void {
     this.startNewPeriods(world, facts)
-    for (const period of this.all) if (period.end === null) this.updatePeriod(period, world, facts, duration)
+    for (const period of this.periods)
+      if (period.end === null) this.updatePeriod(period, world, facts, duration)
     this.countTimeWithoutLeader(duration)
   }
 
@@ -71,11 +76,18 @@ export class LeadershipLog implements ReplayObserver {
     for (const { id, server } of world.hosts) {
       const { role, currentTerm: term } = server
       const isAcceptedLeader = role === 'leader' && id !== this.follower && term >= this.followerTermIn(world)
-      if (!isAcceptedLeader || this.all.some((period) => period.leader === id && period.term === term))
+      if (!isAcceptedLeader || this.periods.some((period) => period.leader === id && period.term === term))
         continue
       const wasJustElected = facts.some((fact) => fact.kind === 'BecameLeader' && fact.server === id)
-      const electedAt = wasJustElected ? world.event : -1
-      this.all.push({ leader: id, term, electedAt, pause: null, skips: [], end: null })
+      const electionEvent = wasJustElected ? world.event : NO_EVENT
+      this.periods.push({
+        leader: id,
+        term,
+        electionEvent,
+        pause: null,
+        skippedHeartbeatEvents: [],
+        end: null,
+      })
     }
   }
 
@@ -86,7 +98,8 @@ export class LeadershipLog implements ReplayObserver {
     duration: number,
   ): void {
     const { event } = world
-    if (facts.some((fact) => isSkippedHeartbeat(fact, period.leader))) period.skips.push(event)
+    if (facts.some((fact) => isSkippedHeartbeat(fact, period.leader)))
+      period.skippedHeartbeatEvents.push(event)
     const timeoutCause = findEndOfLeadership(period, world, facts, this.followerTermIn(world))
     if (timeoutCause !== null) period.end = { timeoutCause, duration: 0 }
     else if (hostOf(world, period.leader).paused) {
@@ -95,9 +108,10 @@ export class LeadershipLog implements ReplayObserver {
     }
   }
 
+  /** If every period has ended, adds `duration` to the time without a leader after the latest one. */
   private countTimeWithoutLeader(duration: number): void {
-    const lastEnd = this.all.at(-1)?.end
-    if (lastEnd && this.all.every(({ end }) => end !== null)) lastEnd.duration += duration
+    const lastEnd = this.periods.at(-1)?.end
+    if (lastEnd && this.periods.every(({ end }) => end !== null)) lastEnd.duration += duration
   }
 
   private followerTermIn(world: World): Term {
@@ -108,6 +122,7 @@ export class LeadershipLog implements ReplayObserver {
 const isSkippedHeartbeat = (fact: Fact, leader: ServerId): boolean =>
   fact.kind === 'BugTriggered' && hasBugEffect(fact.bug, 'skipsHeartbeats') && fact.server === leader
 
+/** Returns why the follower can no longer expect heartbeats from this leader, or `null` if it still can. */
 function findEndOfLeadership(
   { leader, term }: LeadershipPeriod,
   world: World,
@@ -121,17 +136,19 @@ function findEndOfLeadership(
   return { kind: hasCrashed ? 'Crashed' : 'SteppedDown', server: leader, role: 'leader', event }
 }
 
-/** Something that happened to a message between two servers. `duration` is how long it was held up, in µs. */
+/** The loss or delay of one message between two servers. */
 export interface MessageFault {
-  readonly fate: MessageFate
+  readonly problem: MessageProblem
   readonly kind: MessageKind
   readonly from: ServerId
   readonly to: ServerId
+  /** The index of the event that shows the problem. For a message still in flight, the event that sent it. */
   readonly event: number
+  /** How long the message was delayed, in flight or waiting for a disk, in µs. 0 for the other problems. */
   duration: number
 }
 
-const FATE_BY_LOSS_REASON: Readonly<Record<MessageLossReason, MessageFate>> = {
+const PROBLEM_BY_LOSS_REASON: Readonly<Record<MessageLossReason, MessageProblem>> = {
   Cut: 'Cut',
   Loss: 'Loss',
   Dropped: 'Dropped',
@@ -142,13 +159,16 @@ const FATE_BY_LOSS_REASON: Readonly<Record<MessageLossReason, MessageFate>> = {
 /** Records the messages that were lost or held up, the answers to vote requests, and crashes and pauses. */
 export class MessageLog implements ReplayObserver {
   private readonly faults: MessageFault[] = []
+  /** For each message that has waited for its sender's disk, its entry in `faults`. */
   private readonly diskWaits = new Map<object, MessageFault>()
+  /** The answers to vote requests. `SplitVote` is a refusal by a server that had voted for another candidate. */
   readonly votes: {
     readonly candidate: ServerId
     readonly voter: ServerId
     readonly answer: 'Counted' | 'SplitVote' | 'Refused'
     readonly event: number
   }[] = []
+  /** The servers that crashed or were paused. */
   readonly stops: {
     readonly kind: 'Crashed' | 'Paused'
     readonly server: ServerId
@@ -161,15 +181,15 @@ export class MessageLog implements ReplayObserver {
   }
 
   /** Returns what has happened to the messages so far, including those that are still in flight in `world`. */
-  list(world: World): MessageFault[] {
+  listFaults(world: World): MessageFault[] {
     const inFlight = world.network.inFlight.all().toSorted((a, b) => a.serial - b.serial)
-    const late = inFlight.flatMap(
+    const stillInFlight = inFlight.flatMap(
       ({ message: { kind, from, to }, cause: event, sentAt, lost }): MessageFault[] =>
         isServer(from) && isServer(to) && lost === null
-          ? [{ fate: 'InFlight', kind, from, to, event, duration: world.nextAt() - sentAt }]
+          ? [{ problem: 'InFlight', kind, from, to, event, duration: world.nextAt() - sentAt }]
           : [],
     )
-    return [...this.faults, ...late]
+    return [...this.faults, ...stillInFlight]
   }
 
   private recordFact(fact: Fact, event: number): void {
@@ -191,7 +211,7 @@ export class MessageLog implements ReplayObserver {
         break
       }
       case 'MessageLost':
-        this.addFault(FATE_BY_LOSS_REASON[fact.why], fact.message, fact, event)
+        this.addFault(PROBLEM_BY_LOSS_REASON[fact.why], fact.message, fact, event)
         break
       case 'MessageHeld':
         this.addFault('RecipientPaused', fact.message, fact, event)
@@ -217,14 +237,14 @@ export class MessageLog implements ReplayObserver {
 
   /** Records a fault and returns it, or returns `null` for a message to or from a client. */
   private addFault(
-    fate: MessageFate,
+    problem: MessageProblem,
     kind: MessageKind,
     { from, to }: { readonly from: NodeId; readonly to: NodeId },
     event: number,
     duration = 0,
   ): MessageFault | null {
     if (!isServer(from) || !isServer(to)) return null
-    const fault = { fate, kind, from, to, event, duration }
+    const fault = { problem, kind, from, to, event, duration }
     this.faults.push(fault)
     return fault
   }

@@ -1,15 +1,19 @@
-// A rejection or a retry is triggered by a message or a timer, but happens because of a state that an earlier
-// fault left behind. This file finds that fault, to which the chain of triggers does not lead.
+// Helps to answer "Why did this happen?" for a rejection or a retry. Such an event is triggered by a message or a
+// timer, but the real reason is a state that an earlier fault left behind. For example, a follower rejects entries
+// because its log is short, and its log is short because it was cut off. This file finds such states and faults from an
+// event's facts, the structured records of what the event did. Events are identified by their index in the run.
 
 import { isServer, logIndex, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
-import { entriesBetween, firstIndex, termAt } from '#core/raft/model/log.ts'
+import { entriesBetween, firstIndex, type Log, termAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
+import type { World } from '#core/simulation/world.ts'
 import { isLogBehind } from '../queries/world.ts'
 import { findEditsReadBy } from './edit-causes.ts'
+import { NO_EVENT } from './no-event.ts'
 import { hostOf } from './replay-logs.ts'
 import {
   explainMissingEntry,
@@ -25,10 +29,13 @@ import {
 } from './state-origins.ts'
 import { findLastChange } from './timeout-causes.ts'
 
-/** What an event owes to earlier state. */
+/** The earlier states that an event's outcome depends on, and where to look for further causes. */
 export interface StateExplanation {
   readonly causes: readonly StateCause[]
-  /** The index of the event at which the chain goes on, -1 if it ends, or `null` to follow the event's trigger. */
+  /**
+   * The index of the next event to explain. It is `NO_EVENT` if `causes` completes the explanation, and `null` if no
+   * state decided the outcome, so that the caller should go on with the event's trigger.
+   */
   readonly next: number | null
 }
 
@@ -36,29 +43,37 @@ type History = SimulationHistory<unknown>
 
 /**
  * Finds the state, and the faults behind it, that made an event turn out as it did. Changes the history's position.
- * @param recipient Limits the event's messages to those for this node, if the chain of causes came through one.
+ * @param recipient If not `null`, only the event's message to this node is being explained, and not its other messages.
  */
 export function findStateCauses(
   history: History,
   executed: ExecutedEvent,
   recipient: NodeId | null = null,
 ): StateExplanation {
+  // An outside action, such as a crash, has no cause within the run.
   if (executed.what.kind === 'Act') return { causes: [], next: null }
   const edits = findEditsReadBy(history, executed, recipient)
+  // These faults are reported, but they do not decide where the explanation goes on.
   const contributing = [
     ...findMessageFaults(history, executed),
     ...edits.map((origin): StateCause => ({ kind: 'Edit', event: origin, origin })),
   ]
   for (const fact of executed.facts) {
-    const term = findTermOrigin(history, executed.event, fact)
-    if (term >= 0) return { causes: contributing.filter(({ origin }) => origin !== term), next: term }
+    // A refusal for a stale term leads to the event that raised the term, which need not also be listed as a fault.
+    const termOrigin = findTermOrigin(history, executed.event, fact)
+    if (termOrigin !== NO_EVENT)
+      return { causes: contributing.filter(({ origin }) => origin !== termOrigin), next: termOrigin }
+
     const causes = explainFact(history, executed, fact, recipient)
-    if (causes.length > 0) return { causes: withoutRepeatedOrigins([...causes, ...contributing]), next: -1 }
+    if (causes.length > 0)
+      return { causes: withoutRepeatedOrigins([...causes, ...contributing]), next: NO_EVENT }
     contributing.push(...findForgetfulVoters(history, executed.event, fact))
+
+    // A read is stale because its server lacked the latest write, or else because an older write was applied again.
     if (fact.kind !== 'ClientAnswered' || !fact.stale) continue
     const faults = explainStaleRead(history, executed, fact)
     const repeat = faults.length === 0 ? findRepeatedWrite(history, executed, fact) : null
-    if (repeat !== null) return { causes: [...contributing, repeat.cause], next: repeat.appended }
+    if (repeat !== null) return { causes: [...contributing, repeat.cause], next: repeat.appendEvent }
     contributing.push(...faults)
   }
   return { causes: contributing, next: null }
@@ -76,8 +91,11 @@ export function findMissingQuorumCauses(history: History, event: number): StateC
   return withoutRepeatedOrigins(causes).sort((a, b) => b.origin - a.origin)
 }
 
+/** Keeps only the first of the causes that go back to the same fault, and all causes that go back to none. */
 const withoutRepeatedOrigins = (causes: readonly StateCause[]): StateCause[] =>
-  causes.filter(({ origin }, i) => origin < 0 || causes.findIndex((other) => other.origin === origin) === i)
+  causes.filter(
+    ({ origin }, i) => origin === NO_EVENT || causes.findIndex((cause) => cause.origin === origin) === i,
+  )
 
 /**
  * Finds the state behind a refusal, a miscount, a retry, a lost message or a timeout. Returns nothing for other facts.
@@ -103,14 +121,18 @@ function explainFact(
     case 'MatchAdvanced':
     case 'Committed':
     case 'CommitHeld':
+      // `lostBy` lists the servers that are counted as storing the entry, but have lost it.
       return (fact.lostBy ?? []).flatMap((id) => explainStaleMatchIndex(history, event, fact.server, id))
     case 'HeartbeatsSent':
     case 'EntriesSent':
     case 'SnapshotSent':
-    case 'VoteRetried':
-      return (fact.kind === 'HeartbeatsSent' ? fact.behind : [fact.to])
+    case 'VoteRetried': {
+      // A heartbeat needs explaining only if it carries entries, because its recipient is behind.
+      const peers = fact.kind === 'HeartbeatsSent' ? fact.behind : [fact.to]
+      return peers
         .filter((id) => recipient === null || id === recipient)
         .flatMap((id) => explainRequest(history, executed, fact, id))
+    }
     case 'MessageLost':
       return explainMessageLoss(history, event, fact)
     case 'ClientTimedOut':
@@ -141,7 +163,9 @@ function explainVoteRefusal(
   { server, candidate, why }: FactOfKind<'VoteRefused' | 'PreVoteRefused'>,
 ): StateCause[] {
   if (why.kind !== 'LogBehind') return []
-  const missingIndex = logIndex(Math.min(why.theirs.index + 1, why.mine.index))
+  const { theirs: candidateLast, mine: voterLast } = why
+  // Trace the first entry beyond the candidate's log or, if that log is not shorter, the voter's last entry.
+  const missingIndex = logIndex(Math.min(candidateLast.index + 1, voterLast.index))
   return explainMissingEntry(history, event, candidate, missingIndex, server)
 }
 
@@ -180,7 +204,7 @@ function explainMessageLoss(
   return why === 'ServerDown' && isServer(to) ? findOutage(history, event, to) : []
 }
 
-/** Either the client could not reach the server, or the server is a leader that cannot reach a quorum. */
+/** Explains why a client got no reply: it could not reach the server, or that server is a leader without a quorum. */
 function explainClientTimeout(
   history: History,
   executed: ExecutedEvent,
@@ -192,53 +216,62 @@ function explainClientTimeout(
   return role === 'leader' ? explainMissingQuorum(history, executed.event, server) : []
 }
 
-/** For a request that was refused for its term, returns the event that gave the server its higher term, or -1. */
+/** If a request was refused for its term, returns the event that gave the server its higher term. Else `NO_EVENT`. */
 function findTermOrigin(history: History, event: number, fact: Fact): number {
   const isRefusal =
     fact.kind === 'AppendRefused' ||
     fact.kind === 'SnapshotRefused' ||
     fact.kind === 'VoteRefused' ||
     fact.kind === 'PreVoteRefused'
-  if (!isRefusal || fact.why.kind !== 'StaleTerm') return -1
-  const { mine } = fact.why
-  return history.findEventThatMadeTrue(event, (hosts) => hosts[fact.server - 1]?.server.currentTerm === mine)
+  if (!isRefusal || fact.why.kind !== 'StaleTerm') return NO_EVENT
+  const { mine: higherTerm } = fact.why
+  return history.findEventThatMadeTrue(
+    event,
+    (hosts) => hosts[fact.server - 1]?.server.currentTerm === higherTerm,
+  )
 }
 
 /** Explains why the server that answered a read lacked the last acknowledged write to its key. */
 function explainStaleRead(
   history: History,
-  { cause: answered }: ExecutedEvent,
+  { cause: answerEvent }: ExecutedEvent,
   { server, command }: FactOfKind<'ClientAnswered'>,
 ): StateCause[] {
-  const { acked, hosts } = worldAfter(history, answered)
-  const index = isKeyValueCommand(command) ? acked.get(command.key) : undefined
+  const { acked: lastAcknowledgedIndexByKey, hosts } = worldAfter(history, answerEvent)
+  const index = isKeyValueCommand(command) ? lastAcknowledgedIndexByKey.get(command.key) : undefined
   if (index === undefined) return []
-  const holder = hosts.reduce((a, b) => (b.server.commitIndex > a.server.commitIndex ? b : a))
+  // The server with the highest commitIndex serves as one that has the write.
+  const holder = hosts.reduce((best, host) =>
+    host.server.commitIndex > best.server.commitIndex ? host : best,
+  )
   if (hosts[server - 1]?.hasLostLogTail) {
-    // Another entry may have taken the lost one's index since.
+    // Look for the loss here, because `explainMissingEntry` misses it if another entry has since taken the index.
     const origin = findLastChange(
       history,
-      answered,
+      answerEvent,
       'dataLoss',
       (world) => (world.hostOf(server)?.server.log.length ?? 0) < index,
     )
-    if (origin >= 0) return [{ kind: 'LostEntry', server, index, event: origin, origin }]
+    if (origin !== NO_EVENT) return [{ kind: 'LostEntry', server, index, event: origin, origin }]
   }
-  return explainMissingEntry(history, answered, server, index, holder.id)
+  return explainMissingEntry(history, answerEvent, server, index, holder.id)
 }
 
-/** Finds the second copy of a write that brought back the value of a stale read, and the event that appended it. */
+/**
+ * Checks whether a stale read returned an old value because a client's write is in the log twice, so that the second
+ * copy restored that value (§8). If so, returns this cause and the event that appended the second copy.
+ */
 function findRepeatedWrite(
   history: History,
-  { cause: answered }: ExecutedEvent,
+  { cause: answerEvent }: ExecutedEvent,
   { server, command, result }: FactOfKind<'ClientAnswered'>,
-): { cause: StateCause; appended: number } | null {
+): { cause: StateCause; appendEvent: number } | null {
   if (!isKeyValueCommand(command) || !('value' in result)) return null
-  const world = worldAfter(history, answered)
+  const world = worldAfter(history, answerEvent)
   const { log, lastApplied } = hostOf(world, server).server
   // A server that is behind returns an old value whether or not it was written twice.
   if (lastApplied < (world.acked.get(command.key) ?? 0)) return null
-  const writes = entriesBetween(log, firstIndex(log), lastApplied).filter(
+  const writesOfValue = entriesBetween(log, firstIndex(log), lastApplied).filter(
     ({ command: write }) =>
       isKeyValueCommand(write) &&
       write.kind !== 'Get' &&
@@ -246,25 +279,25 @@ function findRepeatedWrite(
       write.key === command.key &&
       (write.kind === 'Delete' ? null : write.value) === result.value,
   )
-  const last = writes.at(-1)
+  const last = writesOfValue.at(-1)
   if (!last?.request) return null
   const { index, term, request } = last
-  const first = writes.find(
+  const first = writesOfValue.find(
     (entry) => entry.request?.client === request.client && entry.request.serial === request.serial,
   )
   if (first === undefined || first === last) return null
-  const appended = history.findEventThatMadeTrue(answered + 1, (hosts) =>
-    hosts.some(
-      ({ server: { log } }) => index <= log.base || (index <= log.length && termAt(log, index) === term),
-    ),
+  const hasSecondCopy = (log: Log) =>
+    index <= log.base || (index <= log.length && termAt(log, index) === term)
+  const appendEvent = history.findEventThatMadeTrue(answerEvent + 1, (hosts) =>
+    hosts.some((host) => hasSecondCopy(host.server.log)),
   )
   return {
-    cause: { kind: 'RepeatedWrite', first: first.index, index, event: answered, origin: -1 },
-    appended,
+    cause: { kind: 'RepeatedWrite', first: first.index, index, event: answerEvent, origin: NO_EVENT },
+    appendEvent,
   }
 }
 
-/** Finds the voters whose vote, granted or counted in this event, their lost data would have prevented. */
+/** For a granted vote or a won election, finds the voters that would have refused if they had not lost data. */
 function findForgetfulVoters(history: History, event: number, fact: Fact): StateCause[] {
   if (fact.kind !== 'VoteGranted' && fact.kind !== 'BecameLeader') return []
   const candidate = fact.kind === 'VoteGranted' ? fact.candidate : fact.server
@@ -272,17 +305,18 @@ function findForgetfulVoters(history: History, event: number, fact: Fact): State
   return voters.flatMap((server): StateCause[] => {
     const { diskFailureCount, hasLostLogTail } = hostOf(worldAfter(history, event), server)
     if (diskFailureCount === 0 && !hasLostLogTail) return []
-    // A new leader appends a no-op, which was not part of its request.
-    const log = { ...hostOf(worldAfter(history, event - 1), candidate).server.log }
-    const origin = findLastChange(history, event, 'dataLoss', (world) => {
+    // Copy the candidate's log from before the event: a new leader appends a no-op, which was not part of its request.
+    const candidateLog = { ...hostOf(worldAfter(history, event - 1), candidate).server.log }
+    const wouldRefuse = (world: World) => {
       const voter = world.hostOf(server)?.server
-      return (
-        voter !== undefined && (hasVotedAgainst(voter, candidate, fact.term) || isLogBehind(log, voter.log))
-      )
-    })
-    return origin < 0 ? [] : [{ kind: 'ForgetfulVoter', server, candidate, event, origin }]
+      if (voter === undefined) return false
+      return hasVotedAgainst(voter, candidate, fact.term) || isLogBehind(candidateLog, voter.log)
+    }
+    const origin = findLastChange(history, event, 'dataLoss', wouldRefuse)
+    return origin === NO_EVENT ? [] : [{ kind: 'ForgetfulVoter', server, candidate, event, origin }]
   })
 }
 
+/** Whether a voter has moved past `term`, or has voted for someone other than `candidate` in it. */
 const hasVotedAgainst = ({ currentTerm, votedFor }: Server, candidate: ServerId, term: Term): boolean =>
   currentTerm > term || (currentTerm === term && votedFor !== null && votedFor !== candidate)

@@ -1,5 +1,7 @@
-// Traces a state, such as a missing entry or an unreachable server, back to the fault that brought it about. Each
-// function looks at the state just after the given event, and changes the history's position.
+// Traces a state, such as a missing entry or an unreachable server, back to the intervention that brought it about.
+// An intervention is an outside action, such as a crash or a partition. The results help to answer "Why did this
+// happen?" Each function takes an event's index, looks at the state just after that event, and changes the history's
+// position. An empty result means that it found nothing to blame.
 
 import { type LogIndex, logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
@@ -8,12 +10,13 @@ import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import type { World } from '#core/simulation/world.ts'
 import { findLeaderHost } from '../queries/world.ts'
+import { NO_EVENT } from './no-event.ts'
 import { hostOf } from './replay-logs.ts'
 import { findCutOrigin, findLastChange } from './timeout-causes.ts'
 
 /**
  * A state that an event depends on. `event` is the index of an event at which it can be seen, and `origin` is the
- * index of the intervention behind it, or -1.
+ * index of the intervention behind it, or `NO_EVENT`.
  */
 export type StateCause = { readonly event: number; readonly origin: number } & (
   | { readonly kind: 'Down' | 'Paused' | 'DiskStalled'; readonly server: ServerId }
@@ -22,7 +25,7 @@ export type StateCause = { readonly event: number; readonly origin: number } & (
   | { readonly kind: 'LostEntry'; readonly server: ServerId; readonly index: LogIndex }
   /** The voter would have refused this candidate if it had not lost data. */
   | { readonly kind: 'ForgetfulVoter'; readonly server: ServerId; readonly candidate: ServerId }
-  /** The leader raised a matchIndex to cover a lost entry. `isLate` if the follower had lost it by then. */
+  /** The leader raised its matchIndex to an entry that is now lost. `isLate` if it was lost before the reply came. */
   | {
       readonly kind: 'Acknowledged'
       readonly leader: ServerId
@@ -34,41 +37,46 @@ export type StateCause = { readonly event: number; readonly origin: number } & (
   | { readonly kind: 'RepeatedWrite'; readonly first: LogIndex; readonly index: LogIndex }
   /** An intervention delayed, duplicated or edited the message that arrived. */
   | { readonly kind: 'MessageFault' }
-  /** The server acted on a value that an edit had set. */
+  /** The server acted on a value that the user had edited by hand. */
   | { readonly kind: 'Edit' }
 )
 
 type History = SimulationHistory<unknown>
 
-/** Explains a matchIndex that covers an entry that the follower has lost. Returns nothing for any other. */
+/**
+ * If the leader's matchIndex covers an entry that the follower has lost, returns the acknowledgment that raised it, the
+ * loss, and any intervention that tampered with the acknowledgment.
+ */
 export function explainStaleMatchIndex(
   history: History,
   event: number,
   leader: ServerId,
   follower: ServerId,
 ): StateCause[] {
-  const matchIndexIn = (server: Server | undefined) =>
-    (server?.role === 'leader' && findPeer(server, follower)?.matchIndex) || logIndex(0)
+  const matchIndexIn = (server: Server | undefined) => {
+    const peer = server?.role === 'leader' ? findPeer(server, follower) : undefined
+    return peer?.matchIndex ?? logIndex(0)
+  }
   const world = worldAfter(history, event)
   const index = matchIndexIn(hostOf(world, leader).server)
   if (index <= hostOf(world, follower).server.log.length) return []
   const loss = findLostEntry(history, event, follower, index)
   if (loss === null) return []
-  const arrival = history.findEventThatMadeTrue(
+  const acknowledgmentEvent = history.findEventThatMadeTrue(
     event + 1,
     (hosts) => matchIndexIn(hosts[leader - 1]?.server) >= index,
   )
-  history.seek(arrival + 1)
+  history.seek(acknowledgmentEvent + 1)
   const faults = history.lastEvent === null ? [] : findMessageFaults(history, history.lastEvent)
-  const isLate = arrival > loss.origin
+  const isLate = acknowledgmentEvent > loss.origin
   const acknowledged: StateCause = {
     kind: 'Acknowledged',
     leader,
     follower,
     index,
     isLate,
-    event: arrival,
-    origin: -1,
+    event: acknowledgmentEvent,
+    origin: NO_EVENT,
   }
   return [acknowledged, loss, ...faults]
 }
@@ -83,14 +91,15 @@ export function explainMissingEntry(
 ): StateCause[] {
   const loss = findLostEntry(history, event, server, index)
   if (loss !== null) return [loss]
-  const stored = history.findEventThatMadeTrue(
+  // Look for what kept the leader from reaching `server` at the time when `holder` got the entry.
+  const storeEvent = history.findEventThatMadeTrue(
     event + 1,
     (hosts) => (hosts[holder - 1]?.server.log.length ?? 0) >= index,
   )
-  const world = worldAfter(history, stored)
+  const world = worldAfter(history, storeEvent)
   const leader = findLeaderHost(world.hosts)
-  if (stored < 0 || leader === null) return []
-  return findBlockers(history, stored, leader.id, server)
+  if (storeEvent === NO_EVENT || leader === null) return []
+  return findBlockers(history, storeEvent, leader.id, server)
 }
 
 /** Finds the last intervention that removed the entry at `index` from a server that has not had one there since. */
@@ -103,17 +112,17 @@ function findLostEntry(
   const lacksEntry = (hosts: World['hosts']) => (hosts[server - 1]?.server.log.length ?? 0) < index
   if (!lacksEntry(worldAfter(history, event).hosts)) return null
   const origin = findLastChange(history, event, 'dataLoss', ({ hosts }) => lacksEntry(hosts))
-  return origin < 0 ? null : { kind: 'LostEntry', server, index, event: origin, origin }
+  return origin === NO_EVENT ? null : { kind: 'LostEntry', server, index, event: origin, origin }
 }
 
 /** Finds what keeps a leader or a candidate from a quorum. Returns nothing if it has one. */
 export function explainMissingQuorum(history: History, event: number, leader: ServerId): StateCause[] {
   const { server } = hostOf(worldAfter(history, event), leader)
   const configuration = currentConfiguration(server)
-  const blockers = new Map(
-    server.peers.map(({ id }) => id).map((id) => [id, explainStalledPeer(history, event, leader, id)]),
-  )
-  return hasQuorum(configuration, (id) => !blockers.get(id)?.length) ? [] : [...blockers.values()].flat()
+  const peerIds = server.peers.map(({ id }) => id)
+  const blockersByPeer = new Map(peerIds.map((id) => [id, explainStalledPeer(history, event, leader, id)]))
+  const isUnblocked = (id: ServerId) => (blockersByPeer.get(id) ?? []).length === 0
+  return hasQuorum(configuration, isUnblocked) ? [] : [...blockersByPeer.values()].flat()
 }
 
 /** Finds what keeps a leader or a candidate from making progress with one peer. */
@@ -134,7 +143,8 @@ export function explainMissingReply(
   sender: NodeId,
   recipient: ServerId,
 ): StateCause[] {
-  // The previous attempt was sent in event `cause`, but a fault may have struck while it was under way.
+  // First look at event `cause`, which sent the previous attempt. If nothing blocked the request then, a fault may have
+  // struck while it was in flight, so look at the present event.
   const whenSent = findBlockers(history, cause, sender, recipient)
   return whenSent.length > 0 ? whenSent : findBlockers(history, event, sender, recipient)
 }
@@ -165,7 +175,7 @@ export function findOutage(history: History, event: number, server: ServerId): S
   return stall === null ? [] : [{ kind: 'DiskStalled', server, event, origin: stall.cause }]
 }
 
-/** Explains each of the links that is cut. */
+/** Returns a cause for each of the `[from, to]` links that is cut. */
 export function findCuts(
   history: History,
   event: number,
@@ -180,14 +190,17 @@ export function findCuts(
 /** Finds the interventions that delayed or edited the message that arrives in this event, or made it as a copy. */
 export function findMessageFaults(history: History, { what, event }: ExecutedEvent): StateCause[] {
   if (what.kind !== 'Arrival') return []
-  const { from, to, n, copy } = what.flight.name
+  // A message is named by its link, its sequence number on that link, and its copy number, which is 0 for the original.
+  const { from, to, n: sequenceNumber, copy } = what.flight.name
   const { script } = history.world.setup
-  return [...history.interventionEvents].flatMap((origin, i): StateCause[] => {
-    const act = script[i]?.act
+  return [...history.interventionEvents].flatMap((origin, scriptIndex): StateCause[] => {
+    const act = script[scriptIndex]?.act
     if (origin > event || act === undefined || !('message' in act)) return []
-    const { message } = act
-    const isSameCopy = act.kind === 'Duplicate' ? message.copy < copy : message.copy === copy
-    if (message.from !== from || message.to !== to || message.n !== n || !isSameCopy) return []
+    const target = act.message
+    const isSameMessage = target.from === from && target.to === to && target.n === sequenceNumber
+    // Duplicating a message creates a copy with a higher number. Other interventions affect only the copy they name.
+    const affectsThisCopy = act.kind === 'Duplicate' ? target.copy < copy : target.copy === copy
+    if (!isSameMessage || !affectsThisCopy) return []
     history.seek(origin + 1)
     const hadNoEffect = history.lastEvent?.facts.some(({ kind }) => kind === 'NothingToDo')
     return hadNoEffect ? [] : [{ kind: 'MessageFault', event: origin, origin }]

@@ -1,4 +1,6 @@
-// What can keep heartbeats or votes from arriving in time, and the intervention or setting behind each.
+// Defines the reasons why heartbeats or votes can fail to arrive before a timer runs out, and traces each reason to its
+// origin. For example, the cause "the link was cut" has its origin in the partition that cut the link. An origin is a
+// setting, an earlier event, or an intervention (an outside action, such as a crash or a partition).
 
 import { dequal } from 'dequal'
 import type { Micros, NodeId, ServerId, Term } from '#core/base/ids.ts'
@@ -6,21 +8,34 @@ import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import { canHaveEffect, type InterventionEffect } from '#core/simulation/interventions/intervention-traits.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
+import { NO_EVENT } from './no-event.ts'
 
 /** Why messages from one server to another did not arrive, or did not arrive in time. */
-export type MessageFate =
-  'Cut' | 'Loss' | 'Dropped' | 'Delayed' | 'InFlight' | 'Disk' | 'RecipientDown' | 'RecipientPaused'
+export type MessageProblem =
+  /** The link was cut. */
+  | 'Cut'
+  /** The link lost the message at random. */
+  | 'Loss'
+  /** An intervention dropped or delayed this particular message. */
+  | 'Dropped'
+  | 'Delayed'
+  /** The message was still in flight when the timer ran out. */
+  | 'InFlight'
+  /** The message had to wait for its sender's disk write. */
+  | 'Disk'
+  | 'RecipientDown'
+  | 'RecipientPaused'
 
-/** One reason why a timer ran out. `event` is the index of an event at which it can be seen, or -1. */
+/** One reason why a timer ran out. `event` is the index of an event at which it can be seen, or `NO_EVENT`. */
 export type TimeoutCause = { readonly event: number } & (
   | {
-      readonly kind: MessageFate
+      readonly kind: MessageProblem
       readonly message: 'heartbeat' | 'vote request' | 'request' | 'reply'
       readonly from: ServerId
       readonly to: ServerId
-      /** How many messages met this fate. */
+      /** How many messages had this problem. */
       readonly count: number
-      /** The same fate on the links to or from other servers, which `count` includes. */
+      /** The same problem on the links to or from other servers, which `count` includes. */
       readonly others?: readonly TimeoutCause[]
     }
   /** The leader or candidate that the server was waiting for stopped acting as one. */
@@ -31,11 +46,14 @@ export type TimeoutCause = { readonly event: number } & (
     }
   /** The follower moved to a later term than its leader's, and so rejects its heartbeats. */
   | { readonly kind: 'StaleLeader'; readonly leader: ServerId; readonly term: Term }
+  /** The follower is no longer one of the leader's peers, so it gets no heartbeats (§6). */
   | { readonly kind: 'Removed'; readonly leader: ServerId; readonly follower: ServerId }
+  /** The leader's first heartbeat had yet to arrive, or a bug made the leader skip heartbeats. */
   | { readonly kind: 'JustElected' | 'SkippedHeartbeats'; readonly leader: ServerId }
+  /** The heartbeat interval is too long for the election timeout. */
   | { readonly kind: 'RareHeartbeats'; readonly leader: ServerId; readonly interval: Micros }
   | { readonly kind: 'FastClock' | 'SlowClock'; readonly server: ServerId }
-  /** `voters` refused the candidate because they had voted for other candidates. */
+  /** `voters` refused the candidate: in a `SplitVote` because they had voted for others, or else for another reason. */
   | {
       readonly kind: 'SplitVote' | 'Refused'
       readonly candidate: ServerId
@@ -50,13 +68,14 @@ export type TimeoutCauseOrigin =
   | { readonly kind: 'event'; readonly event: number }
   /** The cluster has been like this since the scenario began. */
   | { readonly kind: 'start' }
+  /** The remaining kinds are settings that have had their value since the start. */
   | { readonly kind: 'diskLatency'; readonly latency: Micros }
   | { readonly kind: 'loss' | 'latency'; readonly link: NetworkLinkSettings }
   | { readonly kind: 'timing'; readonly interval: Micros; readonly shortestTimeout: Micros }
 
 /**
  * Finds the intervention, setting or earlier event behind a timeout's cause. Changes the history's position.
- * @param timerSetBy The index of the event that set the timer that ran out, or -1 for the start of the run.
+ * @param timerSetBy The index of the event that set the timer that ran out, or `NO_EVENT` for the start of the run.
  */
 export function findTimeoutCauseOrigin(
   history: SimulationHistory<unknown>,
@@ -64,8 +83,8 @@ export function findTimeoutCauseOrigin(
   timerSetBy: number,
 ): TimeoutCauseOrigin {
   const { event } = timeoutCause
-  const lastChange = (effect: InterventionEffect, read: (world: World) => unknown, by = event) =>
-    findLastChange(history, by, effect, read)
+  const lastChange = (effect: InterventionEffect, read: (world: World) => unknown) =>
+    findLastChange(history, event, effect, read)
   switch (timeoutCause.kind) {
     case 'Cut':
       return toOrigin(findCutOrigin(history, event, timeoutCause.from, timeoutCause.to))
@@ -78,17 +97,8 @@ export function findTimeoutCauseOrigin(
     case 'FastClock':
     case 'SlowClock':
       return toOrigin(lastChange('clockRate', (world) => world.hostOf(timeoutCause.server)?.clock.rate))
-    case 'Disk': {
-      history.seek(event + 1)
-      const stall = history.world.hostOf(timeoutCause.from)?.writing.stall
-      if (stall) return toOrigin(stall.cause)
-      // The write that holds the messages may have begun before the disk's speed last changed.
-      const began = history.world.hostOf(timeoutCause.from)?.writing.cause ?? event
-      const read = (world: World) =>
-        world.hostOf(timeoutCause.from)?.writing.latency ?? world.settings.diskLatency
-      const change = lastChange('diskLatency', read, began)
-      return change >= 0 ? toOrigin(change) : { kind: 'diskLatency', latency: read(history.world) }
-    }
+    case 'Disk':
+      return findSlowDiskOrigin(history, event, timeoutCause.from)
     case 'Loss':
     case 'InFlight': {
       const linkOf = (world: World) =>
@@ -98,26 +108,24 @@ export function findTimeoutCauseOrigin(
         const { loss, latencyMin, latencyMax, reorder } = linkOf(world)
         return isLoss ? loss : [latencyMin, latencyMax, reorder]
       })
-      return change >= 0
-        ? toOrigin(change)
-        : { kind: isLoss ? 'loss' : 'latency', link: linkOf(history.world) }
+      if (change !== NO_EVENT) return toOrigin(change)
+      return { kind: isLoss ? 'loss' : 'latency', link: linkOf(history.world) }
     }
     case 'RareHeartbeats': {
       const change = lastChange('timerSettings', ({ settings }) => [
         settings.heartbeatInterval,
         settings.electionTimeoutMin,
       ])
+      if (change !== NO_EVENT) return toOrigin(change)
       const { heartbeatInterval: interval, electionTimeoutMin: shortestTimeout } = history.world.settings
-      return change >= 0 ? toOrigin(change) : { kind: 'timing', interval, shortestTimeout }
+      return { kind: 'timing', interval, shortestTimeout }
     }
-    case 'Removed':
-      return toOrigin(
-        history.findEventThatMadeTrue(event + 1, (hosts) =>
-          (hosts[timeoutCause.leader - 1]?.server.peers ?? []).every(
-            ({ id }) => id !== timeoutCause.follower,
-          ),
-        ),
-      )
+    case 'Removed': {
+      const { leader, follower } = timeoutCause
+      const isRemoved = (hosts: World['hosts']) =>
+        (hosts[leader - 1]?.server.peers ?? []).every(({ id }) => id !== follower)
+      return toOrigin(history.findEventThatMadeTrue(event + 1, isRemoved))
+    }
     case 'SplitVote':
     case 'Refused':
     case 'NoLeader':
@@ -127,7 +135,23 @@ export function findTimeoutCauseOrigin(
   }
 }
 
-/** Returns the index of the intervention that cut a link that is cut at `event`, or -1. */
+/** Finds why a server's disk is holding up its messages just after `event`: a stall, or the disk's latency. */
+function findSlowDiskOrigin(
+  history: SimulationHistory<unknown>,
+  event: number,
+  server: ServerId,
+): TimeoutCauseOrigin {
+  history.seek(event + 1)
+  const writing = history.world.hostOf(server)?.writing
+  if (writing?.stall) return toOrigin(writing.stall.cause)
+  // Search back from the start of the write, because the write may have begun before the disk's speed last changed.
+  const writeStartEvent = writing?.cause ?? event
+  const readLatency = (world: World) => world.hostOf(server)?.writing.latency ?? world.settings.diskLatency
+  const change = findLastChange(history, writeStartEvent, 'diskLatency', readLatency)
+  return change === NO_EVENT ? { kind: 'diskLatency', latency: readLatency(history.world) } : toOrigin(change)
+}
+
+/** For a link that is cut at `event`, returns the event index of the intervention that cut it, or `NO_EVENT`. */
 export const findCutOrigin = (
   history: SimulationHistory<unknown>,
   event: number,
@@ -136,27 +160,28 @@ export const findCutOrigin = (
 ): number => findLastChange(history, event, 'linkCut', ({ network }) => network.isCut(from, to))
 
 const toOrigin = (event: number): TimeoutCauseOrigin =>
-  event < 0 ? { kind: 'start' } : { kind: 'event', event }
+  event === NO_EVENT ? { kind: 'start' } : { kind: 'event', event }
 
 /**
- * Returns the index of the last intervention with the given effect, up to event `by`, that changed the value
- * that `read` returns. If there is none, returns -1 and leaves the history just after `by`.
+ * Returns the event index of the last intervention, up to `lastEvent`, that changed the value that `read` returns. Only
+ * interventions that can have `effect` are tried. If there is none, returns `NO_EVENT` and leaves the history just
+ * after `lastEvent`.
  */
 export function findLastChange(
   history: SimulationHistory<unknown>,
-  by: number,
+  lastEvent: number,
   effect: InterventionEffect,
   read: (world: World) => unknown,
 ): number {
   const { script } = history.world.setup
-  for (const [i, event] of [...history.interventionEvents.entries()].reverse()) {
-    const act = script[i]?.act
-    if (event > by || act === undefined || !canHaveEffect(act, effect)) continue
+  for (const [scriptIndex, event] of [...history.interventionEvents.entries()].reverse()) {
+    const act = script[scriptIndex]?.act
+    if (event > lastEvent || act === undefined || !canHaveEffect(act, effect)) continue
     history.seek(event)
     const before = read(history.world)
     history.seek(event + 1)
     if (!dequal(read(history.world), before)) return event
   }
-  history.seek(by + 1)
-  return -1
+  history.seek(lastEvent + 1)
+  return NO_EVENT
 }

@@ -1,4 +1,9 @@
-// Finds out why a timer ran out, by replaying the events during which it was running.
+// Finds out why an election timer ran out, or why a leader's check for a quorum failed:
+// 1. Replay the events during which the timer was running, and note the leaders and the lost or delayed messages.
+// 2. Give each possible cause a weight: roughly the number of heartbeats or votes that it cost. For example, a leader
+//    that was paused for three heartbeat intervals weighs 3, and one lost heartbeat weighs 1.
+// 3. Keep the heaviest causes.
+// `history.world` is one mutable object, so a `world` variable always shows the position that was last sought.
 
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { isVoter } from '#core/raft/model/configuration.ts'
@@ -8,6 +13,7 @@ import { DRIFT_FREE_HOST_CLOCK } from '#core/simulation/cluster/host.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import type { World } from '#core/simulation/world.ts'
+import { NO_EVENT } from './no-event.ts'
 import {
   hostOf,
   isHeartbeat,
@@ -17,7 +23,7 @@ import {
   MessageLog,
   replay,
 } from './replay-logs.ts'
-import type { TimeoutCause } from './timeout-causes.ts'
+import type { MessageProblem, TimeoutCause } from './timeout-causes.ts'
 
 /** Why `server` did not hear from a leader, or from enough other servers, before a timer ran out. */
 export interface TimeoutExplanation {
@@ -30,7 +36,7 @@ const MAX_TIMEOUT_CAUSES = 3
 
 /**
  * Explains an election timeout (§5.2), or a leader's failed quorum check (Thesis §6.2). Returns `null` for any
- * other event, including a timeout that an intervention forced or timed. Changes the history's position.
+ * other event, including a timeout that the user forced or set the timer for. Changes the history's position.
  */
 export function explainTimeout(
   history: SimulationHistory<unknown>,
@@ -40,7 +46,8 @@ export function explainTimeout(
   if (what.kind !== 'Timer') return null
   const { server } = what
   const { interventionEvents, world } = history
-  if (world.setup.script[interventionEvents.indexOf(timeout.cause)]?.act.kind === 'SetTimer') return null
+  const interventionThatSetTimer = world.setup.script[interventionEvents.indexOf(timeout.cause)]?.act
+  if (interventionThatSetTimer?.kind === 'SetTimer') return null
   for (const fact of facts) {
     if (fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
       return { server, timeoutCauses: rank(explainElectionTimeout(history, timeout, server)) }
@@ -51,84 +58,103 @@ export function explainTimeout(
 }
 
 /** A cause, with roughly the number of heartbeats or votes that it cost. */
-type Weighted = readonly [timeoutCause: TimeoutCause, weight: number]
+interface WeightedCause {
+  readonly cause: TimeoutCause
+  readonly weight: number
+}
 
 /** Keeps the heaviest cause, and others that cost at least one whole message. The heaviest comes last. */
-function rank(weighted: readonly Weighted[]): TimeoutCause[] {
+function rank(weighted: readonly WeightedCause[]): TimeoutCause[] {
   return weighted
-    .toSorted(([, a], [, b]) => b - a)
-    .filter(([, weight], i) => i === 0 || weight >= 1)
+    .toSorted((a, b) => b.weight - a.weight)
+    .filter(({ weight }, i) => i === 0 || weight >= 1)
     .slice(0, MAX_TIMEOUT_CAUSES)
-    .map(([timeoutCause]) => timeoutCause)
+    .map(({ cause }) => cause)
     .reverse()
 }
 
+/** Weighs the causes of server `id`'s timeout, according to what it was waiting for: a leader, a candidate or votes. */
 function explainElectionTimeout(
   history: SimulationHistory<unknown>,
   timeout: ExecutedEvent,
   id: ServerId,
-): Weighted[] {
+): WeightedCause[] {
+  // A timeout's `cause` is the event that last reset the timer.
   history.seek(timeout.cause + 1)
   const { lastEvent: reset, world } = history
   const duration = timeout.at - world.now
-  const flight = reset?.what.kind === 'Arrival' ? reset.what.flight : null
+  const arrived = reset?.what.kind === 'Arrival' ? reset.what.flight : null
   const vote = reset?.facts.find((fact) => fact.kind === 'VoteGranted')
   const { role } = hostOf(world, id).server
+  // The candidate whose victory the server was waiting for: the one that it voted for, or itself.
   const candidate = vote?.candidate ?? (role === 'follower' ? null : id)
-  // The sender of the message that reset the timer may have failed while that message was in flight.
-  const first =
-    flight !== null && (vote !== undefined || isHeartbeat(flight.message.kind)) ? flight.cause : timeout.cause
-  const periods = new LeadershipLog(id)
+
+  // If a heartbeat or a vote request reset the timer, replay from its sending, because its sender may have failed while
+  // the message was in flight.
+  const wasResetByMessage = arrived !== null && (vote !== undefined || isHeartbeat(arrived.message.kind))
+  const firstEvent = wasResetByMessage ? arrived.cause : timeout.cause
+  const leadership = new LeadershipLog(id)
   const messages = new MessageLog()
-  replay(history, first, timeout, periods, messages)
-  if (periods.all.length > 0)
-    return explainMissedHeartbeats(
-      world,
-      { follower: id, duration, event: timeout.event - 1 },
-      periods.all,
-      messages,
-    )
-  const { currentTerm: term } = hostOf(world, id).server
-  const noLeader: Weighted = [{ kind: 'NoLeader', term, event: timeout.cause }, 0]
-  if (candidate === null) {
-    // Granting a vote also resets the timer, so vote requests that were lost or held up for long matter too.
-    const requests = messages.list(world).filter(({ kind, to }) => kind === 'RequestVote' && to === id)
-    const own = requests.filter(({ from }) => from === requests[0]?.from)
-    const missed = weighMessageFaults(own, 'vote request', world.settings.heartbeatInterval)
-    return [[noLeader[0], 1], ...missed.filter(([, weight]) => weight > 1)]
+  replay(history, firstEvent, timeout, leadership, messages)
+
+  if (leadership.periods.length > 0) {
+    const wait = { follower: id, duration, event: timeout.event - 1 }
+    return explainMissedHeartbeats(world, wait, leadership.periods, messages)
   }
+  const { currentTerm: term } = hostOf(world, id).server
+  const noLeader: TimeoutCause = { kind: 'NoLeader', term, event: timeout.cause }
+  if (candidate === null)
+    return [{ cause: noLeader, weight: 1 }, ...explainMissedVoteRequests(world, id, messages)]
   const stop = messages.stops.find(({ server }) => server === candidate && server !== id)
-  if (stop !== undefined) return [[{ ...stop, role: 'candidate' }, 1]]
-  const isElection = (kind: MessageKind) => /^(RequestVote|PreVote)/.test(kind)
-  const granted = messages.votes.flatMap((other) =>
-    other.candidate === candidate && other.answer === 'Counted' ? other.voter : [],
-  )
-  return [...explainMissingReplies(world, candidate, granted, isElection, messages), noLeader]
+  if (stop !== undefined) return [{ cause: { ...stop, role: 'candidate' }, weight: 1 }]
+  // With a weight of 0, `noLeader` is kept only if no other cause is found.
+  return [...explainMissingVotes(world, candidate, messages), { cause: noLeader, weight: 0 }]
 }
 
+/**
+ * Granting a vote also resets the timer, so this weighs the vote requests from one candidate that did not reach a
+ * follower. It keeps only the problems that cost more than one message or one heartbeat interval.
+ */
+function explainMissedVoteRequests(world: World, follower: ServerId, messages: MessageLog): WeightedCause[] {
+  const faults = messages
+    .listFaults(world)
+    .filter(({ kind, to }) => kind === 'RequestVote' && to === follower)
+  const fromFirstCandidate = faults.filter(({ from }) => from === faults[0]?.from)
+  const weighted = weighMessageFaults(fromFirstCandidate, 'vote request', world.settings.heartbeatInterval)
+  return weighted.filter(({ weight }) => weight > 1)
+}
+
+function explainMissingVotes(world: World, candidate: ServerId, messages: MessageLog): WeightedCause[] {
+  const isElectionMessage = (kind: MessageKind) => /^(RequestVote|PreVote)/.test(kind)
+  const supporters = messages.votes
+    .filter((vote) => vote.candidate === candidate && vote.answer === 'Counted')
+    .map(({ voter }) => voter)
+  return explainMissingReplies(world, candidate, supporters, isElectionMessage, messages)
+}
+
+/** Weighs the reasons why a leader heard only from `heard` during the minimum election timeout before its `check`. */
 function explainLostQuorum(
   history: SimulationHistory<unknown>,
   check: ExecutedEvent,
   leader: ServerId,
   heard: readonly ServerId[],
-): Weighted[] {
+): WeightedCause[] {
   history.seek(check.event)
   const { world } = history
   const { electionTimeoutMin, heartbeatInterval: interval } = world.settings
-  history.goTo({
-    kind: 'time',
-    at: Math.max(0, check.at - electionTimeoutMin) as Micros,
-    eventCountAtTime: 0,
-  })
+  const eventBeforeCheck = check.event - 1
+  const periodStart = Math.max(0, check.at - electionTimeoutMin) as Micros
+  history.goTo({ kind: 'time', at: periodStart, eventCountAtTime: 0 })
   const messages = new MessageLog()
-  replay(history, Math.min(world.event, check.event - 1), check, messages)
+  replay(history, Math.min(world.event, eventBeforeCheck), check, messages)
+
   const stop = messages.stops.find(({ server }) => server === leader)
-  const isReplication = (kind: MessageKind) => /^(AppendEntries|InstallSnapshot)/.test(kind)
-  const timeoutCauses = explainMissingReplies(world, leader, heard, isReplication, messages)
-  if (stop !== undefined) timeoutCauses.push([{ ...stop, role: 'leader' }, 1])
+  const isReplicationMessage = (kind: MessageKind) => /^(AppendEntries|InstallSnapshot)/.test(kind)
+  const weighted = explainMissingReplies(world, leader, heard, isReplicationMessage, messages)
+  if (stop !== undefined) weighted.push({ cause: { ...stop, role: 'leader' }, weight: 1 })
   if (interval >= electionTimeoutMin)
-    timeoutCauses.push([{ kind: 'RareHeartbeats', leader, interval, event: check.event - 1 }, 1])
-  return timeoutCauses
+    weighted.push({ cause: { kind: 'RareHeartbeats', leader, interval, event: eventBeforeCheck }, weight: 1 })
+  return weighted
 }
 
 /** The time in which a follower's election timer ran out. */
@@ -144,14 +170,17 @@ interface HeartbeatWait {
 const JUST_ELECTED_WEIGHT = 0.9
 const TIGHT_TIMEOUT_WEIGHT = 0.8
 
+/** Weighs the reasons why a follower got no heartbeat although there was a leader for at least part of its wait. */
 function explainMissedHeartbeats(
   world: World,
   wait: HeartbeatWait,
   periods: readonly LeadershipPeriod[],
   messages: MessageLog,
-): Weighted[] {
+): WeightedCause[] {
   const { heartbeatInterval: interval } = world.settings
-  const faults = messages.list(world).filter(({ kind, to }) => to === wait.follower && isHeartbeat(kind))
+  const faults = messages
+    .listFaults(world)
+    .filter(({ kind, to }) => to === wait.follower && isHeartbeat(kind))
   const leaderCauses = periods.flatMap((period) => {
     const linkFaults = faults.filter(({ from }) => from === period.leader)
     return [
@@ -165,16 +194,22 @@ function explainMissedHeartbeats(
 }
 
 /** Weighs the heartbeats that a leader skipped, or did not send while it was paused. */
-function weighInterruptions({ leader, pause, skips }: LeadershipPeriod, interval: Micros): Weighted[] {
-  const weighted: Weighted[] = []
-  const [firstSkip] = skips
+function weighInterruptions(
+  { leader, pause, skippedHeartbeatEvents }: LeadershipPeriod,
+  interval: Micros,
+): WeightedCause[] {
+  const weighted: WeightedCause[] = []
+  const [firstSkip] = skippedHeartbeatEvents
   if (firstSkip !== undefined)
-    weighted.push([{ kind: 'SkippedHeartbeats', leader, event: firstSkip }, skips.length])
+    weighted.push({
+      cause: { kind: 'SkippedHeartbeats', leader, event: firstSkip },
+      weight: skippedHeartbeatEvents.length,
+    })
   if (pause !== null)
-    weighted.push([
-      { kind: 'Paused', server: leader, role: 'leader', event: pause.event },
-      pause.duration / interval,
-    ])
+    weighted.push({
+      cause: { kind: 'Paused', server: leader, role: 'leader', event: pause.event },
+      weight: pause.duration / interval,
+    })
   return weighted
 }
 
@@ -182,61 +217,75 @@ function weighInterruptions({ leader, pause, skips }: LeadershipPeriod, interval
 function weighLeaderState(
   world: World,
   { follower, duration, event }: HeartbeatWait,
-  { leader, electedAt, skips, end }: LeadershipPeriod,
+  { leader, electionEvent, skippedHeartbeatEvents, end }: LeadershipPeriod,
   linkFaults: readonly MessageFault[],
-): Weighted[] {
+): WeightedCause[] {
   const { heartbeatInterval: interval } = world.settings
-  if (end !== null) return [[end.timeoutCause, end.duration / interval]]
+  if (end !== null) return [{ cause: end.timeoutCause, weight: end.duration / interval }]
   if (findPeer(hostOf(world, leader).server, follower) === undefined)
-    return [[{ kind: 'Removed', leader, follower, event }, duration / interval]]
-  const isHeartbeatUnderWay = linkFaults.length > 0 && linkFaults.every(({ fate }) => fate === 'InFlight')
-  if (electedAt >= 0 && skips.length === 0 && isHeartbeatUnderWay)
-    return [[{ kind: 'JustElected', leader, event: electedAt }, JUST_ELECTED_WEIGHT]]
+    return [{ cause: { kind: 'Removed', leader, follower, event }, weight: duration / interval }]
+  const isNewLeader = electionEvent !== NO_EVENT
+  const isHeartbeatInFlight =
+    linkFaults.length > 0 && linkFaults.every(({ problem }) => problem === 'InFlight')
+  if (isNewLeader && skippedHeartbeatEvents.length === 0 && isHeartbeatInFlight)
+    return [{ cause: { kind: 'JustElected', leader, event: electionEvent }, weight: JUST_ELECTED_WEIGHT }]
   const speed = getClockSpeed(world, leader)
   const timeLost = (1 - speed) * duration
-  return speed < 1 ? [[{ kind: 'SlowClock', server: leader, event }, timeLost / interval]] : []
+  return speed < 1
+    ? [{ cause: { kind: 'SlowClock', server: leader, event }, weight: timeLost / interval }]
+    : []
 }
 
-/** A timeout of less than two intervals leaves little or no room for the next heartbeat, even without a fault. */
+/** Blames the heartbeat interval if the timeout was under two intervals, which leaves little or no time to spare. */
 function weighRareHeartbeats(
   world: World,
   { follower, duration, event }: HeartbeatWait,
   { leader, end }: LeadershipPeriod,
-): Weighted[] {
+): WeightedCause[] {
   const { heartbeatInterval: interval } = world.settings
   const timeoutOnOwnClock = duration * getClockSpeed(world, follower)
   if (end !== null || timeoutOnOwnClock >= 2 * interval) return []
   const weight = timeoutOnOwnClock < interval ? 1 : TIGHT_TIMEOUT_WEIGHT
-  return [[{ kind: 'RareHeartbeats', leader, interval, event }, weight]]
+  return [{ cause: { kind: 'RareHeartbeats', leader, interval, event }, weight }]
 }
 
-function weighFastClock(world: World, { follower, duration, event }: HeartbeatWait): Weighted[] {
+function weighFastClock(world: World, { follower, duration, event }: HeartbeatWait): WeightedCause[] {
   const speed = getClockSpeed(world, follower)
   if (speed <= 1) return []
   const timeGained = (speed - 1) * duration
-  return [[{ kind: 'FastClock', server: follower, event }, timeGained / world.settings.heartbeatInterval]]
+  const weight = timeGained / world.settings.heartbeatInterval
+  return [{ cause: { kind: 'FastClock', server: follower, event }, weight }]
 }
 
 /** Returns 1 for a clock without drift, and more for a fast one. */
 const getClockSpeed = (world: World, id: ServerId): number =>
   hostOf(world, id).clock.rate / DRIFT_FREE_HOST_CLOCK.rate
 
-/** Groups the faults on one link by fate. A holdup weighs as many heartbeat intervals as it lasted. */
+/** Whether a message with this problem is only waiting for a disk or traveling on a slow link. */
+const isMerelySlow = (problem: MessageProblem): boolean => problem === 'Disk' || problem === 'InFlight'
+
+/**
+ * Returns one cause for each problem that the messages on one link had. Slowness weighs as many heartbeat intervals as
+ * the longest wait lasted. Any other problem weighs as many messages as it affected.
+ */
 function weighMessageFaults(
   faults: readonly MessageFault[],
   message: 'heartbeat' | 'vote request',
   interval: Micros,
-): Weighted[] {
-  const isDelayed = faults.some(({ fate }) => fate === 'Delayed')
-  return [...new Set(faults.map(({ fate }) => fate))].flatMap((kind): Weighted[] => {
-    const group = faults.filter(({ fate }) => fate === kind)
-    const longest = group.reduce((a, b) => (b.duration > a.duration ? b : a))
-    // Heartbeats that a paused follower queued are handled before its timer, and a delay is counted once.
-    if (kind === 'RecipientPaused' || kind === 'RecipientDown' || (kind === 'InFlight' && isDelayed))
-      return []
-    const { from, to, event, duration } = longest
-    const weight = kind === 'Disk' || kind === 'InFlight' ? duration / interval : group.length
-    return [[{ kind, message, from, to, count: message === 'heartbeat' ? group.length : 1, event }, weight]]
+): WeightedCause[] {
+  const problems = new Set(faults.map(({ problem }) => problem))
+  return [...problems].flatMap((kind): WeightedCause[] => {
+    // Neither explains a timeout: a paused server handles its queue first, and a restart resets the timer.
+    if (kind === 'RecipientPaused' || kind === 'RecipientDown') return []
+    // A message that the user delayed is also still in flight. Count it only as delayed.
+    if (kind === 'InFlight' && problems.has('Delayed')) return []
+    const group = faults.filter(({ problem }) => problem === kind)
+    const { from, to, event, duration } = group.reduce((longest, fault) =>
+      fault.duration > longest.duration ? fault : longest,
+    )
+    const count = message === 'heartbeat' ? group.length : 1
+    const weight = isMerelySlow(kind) ? duration / interval : group.length
+    return [{ cause: { kind, message, from, to, count, event }, weight }]
   })
 }
 
@@ -250,44 +299,66 @@ function explainMissingReplies(
   answered: readonly ServerId[],
   isRelevant: (kind: MessageKind) => boolean,
   messages: MessageLog,
-): Weighted[] {
+): WeightedCause[] {
   const configuration = currentConfiguration(hostOf(world, sender).server)
   const missing = world
     .ids()
     .filter((id) => id !== sender && isVoter(configuration, id) && !answered.includes(id))
-  const faults = messages.list(world).filter(({ kind }) => isRelevant(kind))
+  const faults = messages.listFaults(world).filter(({ kind }) => isRelevant(kind))
   const refusals = missing.flatMap(
     (id) => messages.votes.find(({ candidate, voter }) => candidate === sender && voter === id) ?? [],
   )
-  const weighted: Weighted[] = []
+  const silent = missing.filter((id) => !refusals.some(({ voter }) => voter === id))
+  const worstFaults = silent.flatMap((id) => findWorstFault(faults, sender, id) ?? [])
+  return [...weighRefusals(sender, refusals), ...weighFailedExchanges(sender, worstFaults)]
+}
+
+/** Returns one cause for the voters that had voted for another candidate, and one for all other refusals. */
+function weighRefusals(candidate: ServerId, refusals: MessageLog['votes']): WeightedCause[] {
+  const weighted: WeightedCause[] = []
   for (const kind of ['SplitVote', 'Refused'] as const) {
     const group = refusals.filter(({ answer }) => answer === kind)
     const voters = group.map(({ voter }) => voter)
     if (group[0] !== undefined)
-      weighted.push([{ kind, candidate: sender, voters, event: group[0].event }, group.length])
+      weighted.push({ cause: { kind, candidate, voters, event: group[0].event }, weight: group.length })
   }
-  const worst = missing.flatMap((id) => {
-    if (refusals.some(({ voter }) => voter === id)) return []
-    const exchange = faults.filter(({ kind, from, to }) =>
-      kind.endsWith('Reply') ? from === id && to === sender : from === sender && to === id,
-    )
-    // A message that is merely slow counts only if none was lost.
-    const severity = ({ fate, duration }: MessageFault) =>
-      fate === 'Disk' || fate === 'InFlight' ? duration : Number.MAX_VALUE
-    return exchange.toSorted((a, b) => severity(b) - severity(a)).slice(0, 1)
+  return weighted
+}
+
+/** Returns the most serious fault among `sender`'s requests to `peer` and their replies. */
+function findWorstFault(
+  faults: readonly MessageFault[],
+  sender: ServerId,
+  peer: ServerId,
+): MessageFault | undefined {
+  const exchange = faults.filter(({ kind, from, to }) =>
+    kind.endsWith('Reply') ? from === peer && to === sender : from === sender && to === peer,
+  )
+  // A message that is merely slow counts only if there was no other problem, and then the slowest one does.
+  return (
+    exchange.find(({ problem }) => !isMerelySlow(problem)) ??
+    exchange.toSorted((a, b) => b.duration - a.duration)[0]
+  )
+}
+
+/** Makes a failed exchange outweigh a refusal by the same number of voters. */
+const FAILED_EXCHANGE_TIE_BREAK = 0.5
+
+/** Weighs `faults`, which has one fault for each peer that did not answer `sender`, and merges those that are alike. */
+function weighFailedExchanges(sender: ServerId, faults: readonly MessageFault[]): WeightedCause[] {
+  const causes = faults.map(({ problem, kind: messageKind, from, to, event }) => {
+    const request = isHeartbeat(messageKind) ? 'request' : 'vote request'
+    const message = from === sender ? request : 'reply'
+    return { kind: problem, message, from, to, count: 1, event } as const
   })
-  const toCause = ({ fate: kind, kind: sent, from, to, event }: MessageFault) => {
-    const message = from !== sender ? 'reply' : isHeartbeat(sent) ? 'request' : 'vote request'
-    return { kind, message, from, to, count: 1, event } as const
-  }
-  const causes = worst.map(toCause)
+  const weighted: WeightedCause[] = []
   for (const cause of causes) {
     const alike = causes.filter(({ kind, message }) => kind === cause.kind && message === cause.message)
-    const weight = alike.length + 0.5
-    // Each crash or pause is a cause of its own. One example stands for the others.
-    if (cause.kind === 'RecipientDown' || cause.kind === 'RecipientPaused') weighted.push([cause, weight])
+    const weight = alike.length + FAILED_EXCHANGE_TIE_BREAK
+    // Each crash or pause is a cause of its own. For any other problem, the first cause represents all that are alike.
+    if (cause.kind === 'RecipientDown' || cause.kind === 'RecipientPaused') weighted.push({ cause, weight })
     else if (alike[0] === cause)
-      weighted.push([{ ...cause, count: alike.length, others: alike.slice(1) }, weight])
+      weighted.push({ cause: { ...cause, count: alike.length, others: alike.slice(1) }, weight })
   }
   return weighted
 }

@@ -1,4 +1,7 @@
-// Finds what to blame for a safety violation: the point at which the run left what Raft allows or assumes.
+// Finds what to blame for a safety violation. Correct Raft is safe, so the search is for a breach: an event in which
+// the run left what Raft allows or assumes, such as a deliberate bug taking effect, a disk losing data, or a user
+// editing a server's state. Breaches are found among the run's facts, the structured records of what each event did.
+// Of several breaches, the one that is most closely tied to the violation is blamed.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { hasBugEffect } from '#core/bugs/bugs.ts'
@@ -30,7 +33,9 @@ export type ViolationCause =
   | { readonly kind: BreachKind; readonly record: FactRecord }
 
 type BreachKind =
+  /** A deliberate bug took effect. */
   | 'Bug'
+  /** A data loss, an unsafe edit, or a configuration that an operator forced on a server. */
   | BrokenAssumption
   /** A server that was behind answered a read without consulting a majority (Thesis §6.4). */
   | 'UnconfirmedRead'
@@ -41,7 +46,7 @@ type BreachKind =
   /** A leader changed the voters before it had committed an entry from its own term. */
   | 'EarlyConfigurationChange'
 
-/** The faults that a violation does not need, as `findHarmlessFaults` finds them. */
+/** The faults without which a violation still occurs, as `findHarmlessFaults` finds them. */
 export interface HarmlessFaults {
   /** Bugs and unsafe settings. */
   readonly settings: readonly (keyof Settings)[]
@@ -70,19 +75,21 @@ export function findViolationCause(
   notes: readonly NonFatalCheckerFinding[],
   harmless: HarmlessFaults,
 ): ViolationCause | null {
-  // The description of this violation gives its cause.
+  // A command without a client session may be applied twice. No fault is needed, and the violation's own text says so.
   if (violation?.kind === 'ExactlyOnce' && !violation.promised) return null
   if (violation?.kind === 'Linearizability') return findCauseOfWrongReply(facts, violation, notes, harmless)
-  const breaches = listBreaches(facts, harmless).filter(
-    ({ record }) =>
-      record.fact.kind !== 'BugTriggered' ||
-      listViolable(record.fact).some((kind) => kind !== 'Linearizability'),
-  )
-  const direct = violation === null ? [] : breaches.filter((breach) => isDirectCause(breach, violation))
-  const closest = violation && direct.findLast(({ record }) => !isEditElsewhere(record.fact, violation))
-  // Without a direct cause, one violation has led to another.
-  return closest ?? direct.at(-1) ?? breaches.at(-1) ?? null
+  const breaches = listBreaches(facts, harmless).filter(({ record }) => !isBugOnlyInReplies(record.fact))
+  // Without a direct cause, one violation has led to another, so the latest breach of any kind is blamed.
+  const latestBreach = breaches.at(-1) ?? null
+  if (violation === null) return latestBreach
+  const directCauses = breaches.filter((breach) => isDirectCause(breach, violation))
+  const closest = directCauses.findLast(({ record }) => !isEditElsewhere(record.fact, violation))
+  return closest ?? directCauses.at(-1) ?? latestBreach
 }
+
+/** Whether a fact reports a bug that can make a reply to a client wrong, but can violate nothing else. */
+const isBugOnlyInReplies = (fact: Fact): boolean =>
+  fact.kind === 'BugTriggered' && listViolableByBug(fact).every((property) => property === 'Linearizability')
 
 /**
  * Finds why a client got an impossible reply. A run may have several faults, so the possible causes are tried in order
@@ -95,11 +102,12 @@ function findCauseOfWrongReply(
   harmless: HarmlessFaults,
 ): ViolationCause | null {
   const breaches = listBreaches(facts, harmless)
+  // A lagging read was answered from a state that lacked committed entries.
   const laggingRead = violation.evidence.operations
     .flatMap((operation) => findLaggingRead(facts, operation) ?? [])
     .at(-1)
 
-  // 1. These account for the very value that was returned, whatever else went wrong.
+  // 1. These causes account for the very value that was returned, whatever else went wrong.
   const direct =
     blameRepeatedWrite(facts, violation, laggingRead) ??
     (laggingRead && blameReadHandling(breaches, laggingRead, harmless)) ??
@@ -113,7 +121,7 @@ function findCauseOfWrongReply(
     return findViolationCause(factsUntilLoss, loss, notes, harmless)
   }
 
-  // 3. These are blamed by elimination. An edit comes first, because it can make a read lag under a valid lease.
+  // 3. Otherwise, blame by elimination. An edit comes first, because it can make a read lag under a valid lease.
   return (
     breaches.findLast(({ kind }) => kind === 'UnsafeEdit') ??
     (laggingRead && blameLease(facts, breaches, laggingRead)) ??
@@ -142,10 +150,10 @@ function blameReadHandling(
   read: ReadRecord,
   harmless: HarmlessFaults,
 ): Breach | undefined {
-  const { server, way } = read.fact
-  const leader = way.kind === 'follower' ? way.leader : server
+  const { server, way: readMethod } = read.fact
+  const leader = readMethod.kind === 'follower' ? readMethod.leader : server
   const listReadBugs = (id: ServerId) =>
-    breaches.filter(({ record }) => canViolate(record.fact, 'Linearizability', id))
+    breaches.filter(({ record }) => isBugThatCanViolate(record.fact, 'Linearizability', id))
   return (
     listReadBugs(server).findLast(({ record }) => record.event === read.event) ??
     blameUnconfirmedRead(read, harmless) ??
@@ -153,10 +161,11 @@ function blameReadHandling(
   )
 }
 
+/** Blames the setting that let a leader (`local`) or a follower (`stale`) answer a read from its own state alone. */
 function blameUnconfirmedRead(read: ReadRecord, harmless: HarmlessFaults): Breach | undefined {
-  const { way } = read.fact
-  if (way.kind !== 'local' && way.kind !== 'stale') return undefined
-  const setting = way.kind === 'local' ? 'reads' : 'followerReads'
+  const { way: readMethod } = read.fact
+  if (readMethod.kind !== 'local' && readMethod.kind !== 'stale') return undefined
+  const setting = readMethod.kind === 'local' ? 'reads' : 'followerReads'
   return harmless.settings.includes(setting) ? undefined : { kind: 'UnconfirmedRead', record: read }
 }
 
@@ -165,6 +174,7 @@ function blameForgedValue(
   breaches: readonly Breach[],
   { evidence }: LinearizabilityViolation,
 ): Breach | undefined {
+  // `found` is the value that the client got, and `source` is the write that it could have come from.
   const isForged = evidence.found !== null && evidence.source === null
   if (!isForged) return undefined
   return breaches.findLast(
@@ -176,23 +186,23 @@ function blameForgedValue(
 
 /** If a lagging read relied on a lease, blames any server's bug in a rule that leases depend on, or else the clocks. */
 function blameLease(facts: Records, breaches: readonly Breach[], read: ReadRecord): Breach | undefined {
-  const use = findLeaseUse(facts, read)
-  if (use === undefined) return undefined
+  const leaseUse = findLeaseUse(facts, read)
+  if (leaseUse === undefined) return undefined
   const bug = breaches.findLast(
     ({ record: { event, fact } }) =>
-      event <= use.event && fact.kind === 'BugTriggered' && BUG_DEFINITIONS[fact.bug].needs === 'lease',
+      event <= leaseUse.event && fact.kind === 'BugTriggered' && BUG_DEFINITIONS[fact.bug].needs === 'lease',
   )
-  return bug ?? { kind: 'OutlivedLease', record: use }
+  return bug ?? { kind: 'OutlivedLease', record: leaseUse }
 }
 
 /** Finds where a leader relied on its lease for a read: in answering it, or in granting a follower's read index. */
 function findLeaseUse(facts: Records, read: ReadRecord): FactRecord | undefined {
-  const { way } = read.fact
-  if (way.kind === 'lease') return read
-  if (way.kind !== 'follower') return undefined
+  const { way: readMethod } = read.fact
+  if (readMethod.kind === 'lease') return read
+  if (readMethod.kind !== 'follower') return undefined
   const grant = facts.findLast(
     ({ event, fact }) =>
-      event <= read.event && fact.kind === 'ReadIndexGranted' && fact.server === way.leader,
+      event <= read.event && fact.kind === 'ReadIndexGranted' && fact.server === readMethod.leader,
   )
   return grant?.fact.kind === 'ReadIndexGranted' && grant.fact.byLease ? grant : undefined
 }
@@ -218,17 +228,19 @@ function findLaggingRead(
       record.fact.key === command.key &&
       record.fact.value === value,
   )
-  if (read === undefined) return null
-  // A data loss can undo commits, so the earlier ones count only if nothing has been committed since.
+  return read !== undefined && lacksCommittedEntries(facts, read) ? read : null
+}
+
+/** Whether an entry beyond the index that a read saw had been committed by the time of the read. */
+function lacksCommittedEntries(facts: Records, read: ReadRecord): boolean {
   const commits = facts.filter(({ event, fact }) => event <= read.event && fact.kind === 'Committed')
-  const loss = facts.findLast(
-    ({ event, fact }) => event < (commits.at(-1)?.event ?? 0) && isLogTailLoss(fact),
-  )
-  const isBehind = commits.some(
-    ({ event, fact }) =>
-      event > (loss?.event ?? -1) && fact.kind === 'Committed' && fact.last > read.fact.index,
-  )
-  return isBehind ? read : null
+  const lastCommit = commits.at(-1)
+  if (lastCommit === undefined) return false
+  // A data loss can undo commits. If the cluster has committed again since such a loss, ignore the commits before it.
+  const loss = facts.findLast(({ event, fact }) => event < lastCommit.event && isLogTailLoss(fact))
+  return commits
+    .filter(({ event }) => loss === undefined || event > loss.event)
+    .some(({ fact }) => fact.kind === 'Committed' && fact.last > read.fact.index)
 }
 
 const wasRetried = (facts: Records, { client, command }: RepeatedWrite): boolean =>
@@ -241,10 +253,11 @@ const wasRetried = (facts: Records, { client, command }: RepeatedWrite): boolean
       isSamePayload(fact.command, command),
   )
 
-/** Whether a fact reports the effect of a fault that a violation does not need. */
+/** Whether a fact reports the effect of one of the harmless faults. */
 export function isHarmless({ event, fact }: FactRecord, { settings, events }: HarmlessFaults): boolean {
   if (fact.kind === 'BugTriggered') return settings.includes(fact.bug)
   if (findBrokenAssumption(fact) === null) return false
+  // A crash loses data only because of the setting `replyBeforeFsync`, so that setting is the fault.
   return fact.kind === 'ServerCrashed' ? settings.includes('replyBeforeFsync') : events.includes(event)
 }
 
@@ -264,11 +277,14 @@ function listBreaches(facts: Records, harmless: HarmlessFaults): Breach[] {
   return breaches.filter((breach) => !isHarmlessBreach(breach, harmless))
 }
 
-/** @param leadersWithoutCommit The servers that have committed nothing since they were last elected. */
+/**
+ * Returns the kind of breach that a fact reports, or `null` if it reports none.
+ * @param leadersWithoutCommit The servers that have committed nothing since they were last elected.
+ */
 function classifyBreach(fact: Fact, leadersWithoutCommit: ReadonlySet<ServerId>): BreachKind | null {
   if (fact.kind === 'ConfigurationAppended')
     return classifyConfigurationChange(fact.was, fact.configuration, !leadersWithoutCommit.has(fact.server))
-  return listViolable(fact).length > 0 ? 'Bug' : findBrokenAssumption(fact)
+  return listViolableByBug(fact).length > 0 ? 'Bug' : findBrokenAssumption(fact)
 }
 
 /** Without joint consensus, a leader may change only one voter (Thesis §4.1), and only after a commit in its term. */
@@ -297,29 +313,33 @@ function isDirectCause({ kind, record: { fact } }: Breach, violation: SafetyViol
   const [offender] = violation.servers
   if (kind === 'UnsafeEdit') return listViolableByEdit(fact).includes(violation.kind)
   const changesVoters = CHANGES_VOTERS[kind]
-  const byRule = canViolate(fact, violation.kind)
+  // Each deliberate bug lists the properties that it can violate.
+  const isMatchingBug = isBugThatCanViolate(fact, violation.kind)
   switch (violation.kind) {
     case 'OneVote':
     case 'TermsRise':
     case 'CommitRises':
-      return canViolate(fact, violation.kind, offender)
+      return isBugThatCanViolate(fact, violation.kind, offender)
     case 'ElectionSafety':
-      return changesVoters || fact.kind === 'StorageLost' || byRule
+      return changesVoters || fact.kind === 'StorageLost' || isMatchingBug
     case 'IndexOrder': {
+      // A bug that applies uncommitted entries explains lastApplied > commitIndex. Other bugs explain the other cases.
       const appliesEarly = fact.kind === 'BugTriggered' && hasBugEffect(fact.bug, 'appliesUncommitted')
       const isAppliedEarly = violation.lastApplied > violation.commitIndex
-      return canViolate(fact, violation.kind, offender) && appliesEarly === isAppliedEarly
+      return isBugThatCanViolate(fact, violation.kind, offender) && appliesEarly === isAppliedEarly
     }
     case 'CommittedStays':
-      return losesEntry(fact, violation.index) || (!violation.outside && (changesVoters || byRule))
+      // `outside` means that a disk lost data, in which case only a data loss is a direct cause.
+      return losesEntry(fact, violation.index) || (!violation.outside && (changesVoters || isMatchingBug))
     case 'LeaderCompleteness':
     case 'StateMachineSafety':
-      return changesVoters || losesEntry(fact, violation.index) || byRule
+      return changesVoters || losesEntry(fact, violation.index) || isMatchingBug
     default:
-      return byRule
+      return isMatchingBug
   }
 }
 
+/** Whether a breach is an unsafe change of the voters, after which two majorities need not overlap. */
 const CHANGES_VOTERS: Readonly<Record<BreachKind, boolean>> = {
   Bug: false,
   DataLoss: false,
@@ -372,7 +392,7 @@ function listViolableByEdit(fact: Fact): readonly SafetyPropertyId[] {
   return fact.kind === 'LogEdited' ? LOG_PROPERTIES : []
 }
 
-/** Whether a fact reports an edit of other servers, or of later entries, than a violation is about. */
+/** Whether a fact reports an edit that touches only servers outside the violation, or only entries after its index. */
 function isEditElsewhere(fact: Fact, violation: SafetyViolation): boolean {
   const { servers } = violation
   if (fact.kind === 'LogEdited') return 'index' in violation && fact.first > violation.index
@@ -381,19 +401,20 @@ function isEditElsewhere(fact: Fact, violation: SafetyViolation): boolean {
 }
 
 /** Returns the properties that the bug in a fact can violate by itself. Other facts have none. */
-const listViolable = (fact: Fact): readonly SafetyPropertyId[] =>
-  (fact.kind === 'BugTriggered' && BUG_DEFINITIONS[fact.bug].violates) || []
+const listViolableByBug = (fact: Fact): readonly SafetyPropertyId[] =>
+  fact.kind === 'BugTriggered' ? (BUG_DEFINITIONS[fact.bug].violates ?? []) : []
 
-const canViolate = (fact: Fact, property: SafetyPropertyId, server?: ServerId): boolean =>
+/** Whether a fact reports a bug that can violate `property`. If `server` is given, the bug must be in that server. */
+const isBugThatCanViolate = (fact: Fact, property: SafetyPropertyId, server?: ServerId): boolean =>
   fact.kind === 'BugTriggered' &&
-  listViolable(fact).includes(property) &&
-  fact.server === (server ?? fact.server)
+  listViolableByBug(fact).includes(property) &&
+  (server === undefined || fact.server === server)
 
 /** Whether a data loss covered the log index. */
 function losesEntry(fact: Fact, index: number): boolean {
   if (fact.kind === 'StorageLost') return fact.what === 'disk'
   if (fact.kind === 'LogTailLost') return fact.first <= index && index <= fact.last
-  return (
-    fact.kind === 'ServerCrashed' && fact.lastIndex < index && index <= fact.lastIndex + (fact.unwritten ?? 0)
-  )
+  if (fact.kind !== 'ServerCrashed') return false
+  // A crash loses the `unwritten` entries that followed `lastIndex` in memory.
+  return fact.lastIndex < index && index <= fact.lastIndex + (fact.unwritten ?? 0)
 }
