@@ -1,3 +1,6 @@
+// Finds the user's commands that have had no reply, so that the page can point them out and offer to retry them.
+// An operation is one request by a simulated client. Its `serial` number rises with each new request of that client.
+
 import { dequal } from 'dequal'
 import type { Micros } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -6,8 +9,8 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { ClusterSummary } from './cluster.ts'
 
 /**
- * Whether a write is waiting with no reply in sight. No message about it is on the way, and its server has crashed,
- * does not lead, or has been silent for the client timeout. The write may still be committed.
+ * Whether a write is waiting for a reply that is unlikely to come. Neither its request nor its reply is in flight, and
+ * its server has crashed, does not lead, or has been silent for the client timeout. The write may still be committed.
  * @param cluster The cluster, and the time of its latest event.
  */
 export function isWriteStranded(
@@ -17,14 +20,14 @@ export function isWriteStranded(
   if (state !== 'waiting' || command.kind === 'Get') return false
   const target = servers[server - 1]
   const canAnswer = target?.state === 'paused' || (target?.state === 'up' && target.role === 'leader')
-  // Any other write is sent again at that point.
+  // Only a write that is sent just once can be overdue. The client resends any other write when its timeout ends.
   const isOverdue = once === true && at - sentAt >= settings.clientTimeout
-  const isAboutIt = ({ message }: InFlightMessage) =>
+  const isRequestOrReply = ({ message }: InFlightMessage) =>
     (message.kind === 'ClientRequest' || message.kind === 'ClientReply') && message.serial === serial
-  return (!canAnswer || isOverdue) && !inFlightMessages.some(isAboutIt)
+  return (!canAnswer || isOverdue) && !inFlightMessages.some(isRequestOrReply)
 }
 
-/** The clients of a frame or a world. The user's is the first, and a trace has none. */
+/** Each client's unfinished and finished operations. The user's client is first. An imported trace has no clients. */
 type Clients = readonly Readonly<Record<'open' | 'done', readonly ClientOperation[]>>[]
 
 /** Lists the user's open and recently finished requests, oldest first. */
@@ -32,23 +35,21 @@ export const listUserOperations = ([client]: Clients): ClientOperation[] =>
   [...(client?.done ?? []), ...(client?.open ?? [])].sort((a, b) => a.serial - b.serial)
 
 /**
- * Lists the latest attempt at each of the user's commands that has no reply, oldest first. One that is lost or given
- * up is left out once the user has moved on to a new command.
+ * Lists the latest attempt at each of the user's key-value commands that has no reply, oldest first. An attempt that
+ * was lost, or that the client gave up on, is left out once the user has issued a new command after that failure.
  */
 export function listUnansweredCommands(clients: Clients): ClientOperation[] {
   const operations = listUserOperations(clients)
-  const newCommands = operations.filter((later) => !operations.some((other) => repeats(later, other)))
+  const firstAttempts = operations.filter((later) => !operations.some((earlier) => isRetryOf(later, earlier)))
   return operations.filter((operation) => {
     const { result, command, lostIn, state, cause } = operation
-    const failedIn = lostIn ?? (state === 'given up' ? cause : Infinity)
-    return (
-      result === null &&
-      isKeyValueCommand(command) &&
-      !operations.some((later) => repeats(later, operation)) &&
-      !newCommands.some(({ issuedIn }) => issuedIn > failedIn)
-    )
+    if (result !== null || !isKeyValueCommand(command)) return false
+    if (operations.some((later) => isRetryOf(later, operation))) return false
+    const failureEvent = lostIn ?? (state === 'given up' ? cause : null)
+    return failureEvent === null || !firstAttempts.some(({ issuedIn }) => issuedIn > failureEvent)
   })
 }
 
-const repeats = ({ serial, command }: ClientOperation, earlier: ClientOperation): boolean =>
+/** Whether the first operation sends the same command as `earlier`, at a later time. */
+const isRetryOf = ({ serial, command }: ClientOperation, earlier: ClientOperation): boolean =>
   serial > earlier.serial && dequal(command, earlier.command)

@@ -1,5 +1,6 @@
-// Shared definitions of who leads, who the members are, what is committed, and who can be elected. A `Frame`
-// satisfies these types directly; `summarizeCluster` builds them from a simulation's state.
+// Shared definitions of who leads, who the members are, what is committed, and who can be elected. They take a
+// `ClusterSummary`, so that both threads can use them: the state that the page receives (a `Frame`) already has that
+// shape, and the simulation worker builds one with `summarizeCluster`.
 
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { isBugEffectActive, quorumSize } from '#core/bugs/bugs.ts'
@@ -56,6 +57,7 @@ export interface ClusterSummary {
   readonly committed: LogIndex
   /** Directed links that are cut, as `[from, to]`. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
+  /** The directed links that override the cluster-wide network settings. */
   readonly links: readonly {
     readonly from: ServerId
     readonly to: ServerId
@@ -98,16 +100,16 @@ export const compareLogRecency = (a: ServerLogSummary, b: ServerLogSummary): num
 export function findServerWithCurrentMembership<T extends ServerLogSummary>(servers: readonly T[]): T | null {
   const [leader] = listLeaders(servers)
   if (leader !== undefined && servers.every(({ lastTerm }) => lastTerm <= leader.currentTerm)) return leader
-  const ranked = servers
+  const mostUpToDateFirst = servers
     .filter(({ members }) => members.voters.length > 0)
     .sort((a, b) => compareLogRecency(b, a))
-  const best = ranked.find(({ state }) => state !== 'down')
+  const best = mostUpToDateFirst.find(({ state }) => state !== 'down')
   const isElectable =
     best !== undefined &&
     hasQuorum(best.members, (id) =>
       servers.some((server) => server.id === id && compareLogRecency(best, server) >= 0),
     )
-  return isElectable ? best : (ranked[0] ?? null)
+  return isElectable ? best : (mostUpToDateFirst[0] ?? null)
 }
 
 /**
@@ -159,8 +161,9 @@ export function countVotersTowardQuorum(
     ...(learners !== undefined && { hasLearners: true }),
   })
   if (next === null) return countIn('only', voters)
-  const [before, after] = [countIn('old', voters), countIn('new', next)]
-  return before.count - before.needed <= after.count - after.needed ? before : after
+  const oldCount = countIn('old', voters)
+  const newCount = countIn('new', next)
+  return oldCount.count - oldCount.needed <= newCount.count - newCount.needed ? oldCount : newCount
 }
 
 /** Whether the count is enough to win an election or to commit. */
@@ -175,8 +178,9 @@ const isRunning = ({ servers }: ClusterSummary, id: ServerId): boolean => server
 export function canSendMessage(cluster: ClusterSummary, from: ServerId, to: ServerId): boolean {
   if (!isRunning(cluster, from) || !isRunning(cluster, to)) return false
   if (from === to) return true
-  const { loss } = (cluster.links.find((link) => link.from === from && link.to === to) ?? cluster).settings
-  return loss < TOTAL_LOSS_PPM && !cluster.cuts.some(([a, b]) => a === from && b === to)
+  const override = cluster.links.find((link) => link.from === from && link.to === to)
+  const { loss } = override?.settings ?? cluster.settings
+  return loss < TOTAL_LOSS_PPM && !cluster.cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
 }
 
 /** Whether two servers can exchange messages in both directions. */
@@ -203,13 +207,13 @@ export function listServersWithQuorum(cluster: ClusterSummary): ServerSummary[] 
 /** The running peers with which a server's messages pass in only one direction. */
 export interface OneWayLinks {
   readonly server: ServerId
-  /** They get the server's messages, but it does not get theirs. */
+  /** The peers that get the server's messages, but whose own messages do not reach it. */
   readonly onlyReaches: readonly ServerId[]
-  /** The server gets their messages, but they do not get its own. */
+  /** The peers whose messages reach the server, but that do not get its messages. */
   readonly onlyHears: readonly ServerId[]
 }
 
-/** Returns a server's one-way links if it cannot exchange messages with a quorum. Otherwise, or if it has none, `null`. */
+/** Returns a server's one-way links, or `null` if it has none or can exchange messages with a quorum anyway. */
 export function findOneWayLinks(cluster: ClusterSummary, server: ServerLogSummary): OneWayLinks | null {
   if (canServerReachQuorum(cluster, server)) return null
   const links = findOneWayLinksTo(cluster, server.id, listVoters(server.members))
@@ -230,9 +234,11 @@ export function findOneWayLinksTo(
   }
 }
 
-/** Returns the one-way links of each leader and candidate that they keep from a quorum. */
+/** Lists the one-way links of each leader and candidate that cannot exchange messages with a quorum. */
 export const listOneWayLinks = (cluster: ClusterSummary): OneWayLinks[] =>
-  cluster.servers.flatMap((server) => (server.role !== 'follower' && findOneWayLinks(cluster, server)) || [])
+  cluster.servers.flatMap((server) =>
+    server.role === 'follower' ? [] : (findOneWayLinks(cluster, server) ?? []),
+  )
 
 /** Returns the followers that have lost entries after acknowledging them to this leader. */
 const followersWithLostEntries = (
@@ -241,53 +247,65 @@ const followersWithLostEntries = (
 ): readonly ServerId[] =>
   leader.peers.flatMap(({ id, matchIndex }) => {
     const follower = servers[id - 1]
-    // A leader of a later term may truncate a log legitimately.
+    // Ignore a follower in a later term, because that term's leader may have truncated its log legitimately.
     const hasLost =
       follower !== undefined && follower.currentTerm <= leader.currentTerm && follower.lastIndex < matchIndex
     return hasLost ? [id] : []
   })
 
 /**
- * Whether `candidate` provably cannot win the next election without an intervention. `false` does not mean
- * that it can win.
+ * Whether `candidate` provably cannot win the next election without an outside action, such as a restart. `false` does
+ * not mean that it can win. The proof counts every server that might still vote for it, and finds no quorum.
  */
 export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: ServerSummary): boolean {
   const { servers, settings, inFlightMessages } = cluster
   if (candidate.state !== 'up') return true
-  // A leader can change logs and membership, and stale votes or unlisted messages could come from any server.
-  if (
-    servers.some(isRunningLeader) ||
-    isBugEffectActive(settings, 'countsStaleVotes') ||
-    inFlightMessages.length < cluster.inFlightCount
-  )
-    return false
+
+  // Nothing can be proved in these cases. A leader can change logs and membership. A vote could come from any server if
+  // a bug counts the votes of earlier terms, or if the summary omits some of the messages in flight.
+  if (servers.some(isRunningLeader)) return false
+  if (isBugEffectActive(settings, 'countsStaleVotes')) return false
+  if (inFlightMessages.length < cluster.inFlightCount) return false
+
+  // Nor can anything be proved if entries that have yet to arrive could change who the voters are.
   const arriving = inFlightMessages.flatMap(({ message, lost }) => (lost === null ? [message] : []))
   const logsMayChange = arriving.some(carriesEntries) || servers.some(hasHeldMessages)
   const membersMayDiffer =
     servers.some(({ members }) => members.index > 0) || arriving.some(carriesConfiguration)
   if (logsMayChange && membersMayDiffer) return false
+
   if (isLearner(candidate.members, candidate.id)) return true
   const ignoresLogs = logsMayChange || isBugEffectActive(settings, 'votesForOutdatedLog')
   const mayVote = (id: ServerId): boolean => {
     const voter = servers[id - 1]
     if (voter === undefined) return false
-    if (areConnected(cluster, candidate.id, id) && (ignoresLogs || compareLogRecency(candidate, voter) >= 0))
-      return true
-    if (candidate.role !== 'candidate') return false
-    // A vote already in flight counts, even if the voter has since crashed or been cut off.
-    const between = (kind: Message['kind'], from: ServerId, to: ServerId) =>
-      arriving.some((message) => message.kind === kind && message.from === from && message.to === to)
-    return (
-      candidate.peers.some((peer) => peer.id === id && peer.vote === 'granted') ||
-      between('RequestVoteReply', id, candidate.id) ||
-      (canSendMessage(cluster, id, candidate.id) &&
-        (hasHeldMessages(voter) || between('RequestVote', candidate.id, id)))
-    )
+    const mayGrantNewRequest =
+      areConnected(cluster, candidate.id, id) && (ignoresLogs || compareLogRecency(candidate, voter) >= 0)
+    return mayGrantNewRequest || mayVoteInOngoingElection(cluster, candidate, voter, arriving)
   }
   return !isQuorum(countVotersTowardQuorum(candidate.members, settings, mayVote))
 }
 
-/** Whether any running server has outgoing messages that are waiting for a disk write. */
+/**
+ * Whether a server that is already a candidate has the voter's vote, or may get it from an exchange that has begun.
+ * A vote in flight counts, even if the voter has since crashed or been cut off.
+ */
+function mayVoteInOngoingElection(
+  cluster: ClusterSummary,
+  candidate: ServerSummary,
+  voter: ServerSummary,
+  arriving: readonly Message[],
+): boolean {
+  if (candidate.role !== 'candidate') return false
+  if (candidate.peers.some(({ id, vote }) => id === voter.id && vote === 'granted')) return true
+  const isArriving = (kind: Message['kind'], from: ServerId, to: ServerId) =>
+    arriving.some((message) => message.kind === kind && message.from === from && message.to === to)
+  if (isArriving('RequestVoteReply', voter.id, candidate.id)) return true
+  const mayStillReply = hasHeldMessages(voter) || isArriving('RequestVote', candidate.id, voter.id)
+  return mayStillReply && canSendMessage(cluster, voter.id, candidate.id)
+}
+
+/** Whether a server is running and has outgoing messages that are waiting for a disk write. */
 const hasHeldMessages = ({ state, writing }: ServerSummary): boolean =>
   state === 'up' && writing !== null && writing.held > 0
 
@@ -300,7 +318,7 @@ const carriesConfiguration = (message: Message): boolean =>
   (message.kind === 'AppendEntries' &&
     message.entries.some(({ command }) => command.kind === 'Configuration'))
 
-/** Returns the counts of running and needed members if too few are running for a quorum; otherwise `null`. */
+/** Returns the counts of running and needed voters if too few are running for a quorum; otherwise `null`. */
 export function findRunningVoterShortage(cluster: ClusterSummary): QuorumCount | null {
   const { servers, settings } = cluster
   const running = countVotersTowardQuorum(clusterConfiguration(servers), settings, (id) =>
@@ -309,7 +327,7 @@ export function findRunningVoterShortage(cluster: ClusterSummary): QuorumCount |
   return running.size === 0 || isQuorum(running) ? null : running
 }
 
-/** Whether the cluster has no running leader and provably cannot elect one without an intervention. */
+/** Whether the cluster has no running leader and provably cannot elect one without an outside action. */
 export const isClusterStuckWithoutLeader = (cluster: ClusterSummary): boolean =>
   cluster.servers.every((server) => isCandidateUnableToWin(cluster, server))
 
@@ -337,10 +355,10 @@ export type CommitObstacle =
 export function findCommitObstacles(cluster: ClusterSummary): readonly CommitObstacle[] {
   const { servers } = cluster
   const leader = currentLeader(servers)
-  const running = findRunningVoterShortage(cluster)
+  const shortage = findRunningVoterShortage(cluster)
   const connected = servers.filter((server) => canServerReachQuorum(cluster, server))
   const obstacles: CommitObstacle[] = []
-  if (running !== null) obstacles.push({ kind: 'TooFewRunning', running, servers: servers.length })
+  if (shortage !== null) obstacles.push({ kind: 'TooFewRunning', running: shortage, servers: servers.length })
   else if (connected.length === 0) obstacles.push({ kind: 'NoConnectedQuorum' })
   else if (leader !== null && !connected.includes(leader)) {
     const followers = connected.filter(
@@ -354,7 +372,7 @@ export function findCommitObstacles(cluster: ClusterSummary): readonly CommitObs
       obstacles.push({ kind: 'LostEntries', leader: leader.id, follower })
   const stalled = servers.filter(({ state, stalledUntil }) => state === 'up' && stalledUntil !== null)
   if (stalled.length > 0) obstacles.push({ kind: 'StalledDisks', servers: stalled.map(({ id }) => id) })
-  const writing = servers.filter(hasHeldMessages).map(({ id }) => id)
-  if (writing.length > 0) obstacles.push({ kind: 'WaitingForDisk', servers: writing })
+  const waiting = servers.filter(hasHeldMessages).map(({ id }) => id)
+  if (waiting.length > 0) obstacles.push({ kind: 'WaitingForDisk', servers: waiting })
   return obstacles
 }

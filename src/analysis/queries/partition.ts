@@ -1,3 +1,6 @@
+// Divides a cluster with cut links into the sides of a network partition, and works out which side has a majority.
+// A cut is a `[from, to]` pair of servers, and blocks messages in that direction only.
+
 import { cross } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
@@ -14,11 +17,17 @@ export interface PartitionSide {
    * the answer depends on which of its servers' configurations is used.
    */
   readonly share: 'majority' | 'minority' | 'neither' | 'disputed'
-  /** The number of running voters on this side, out of all voters; `null` during joint consensus or if its servers count differently. */
+  /**
+   * The number of running voters on this side, out of all voters. `null` during joint consensus, or if the
+   * configurations of this side's servers give different numbers.
+   */
   readonly voters: { readonly running: number; readonly total: number } | null
 }
 
 type Cluster = Pick<ClusterSummary, 'servers' | 'cuts'>
+
+const isCut = (cuts: Cluster['cuts'], from: ServerId, to: ServerId): boolean =>
+  cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
 
 /** Returns the servers on each side of a cluster's partition, or no sides if there is none. */
 export const getSides = ({ servers, cuts }: Cluster): Sides =>
@@ -26,12 +35,12 @@ export const getSides = ({ servers, cuts }: Cluster): Sides =>
     ? []
     : findSides(
         servers.map(({ id }) => id),
-        (from, to) => cuts.some(([a, b]) => a === from && b === to),
+        (from, to) => isCut(cuts, from, to),
       )
 
 /** Lists the directed links that are cut between the sides of a partition. */
 export const listCutsBetween = (sides: Sides): Cluster['cuts'] =>
-  cross(sides, sides).flatMap(([a, b]) => (a === b ? [] : cross(a, b)))
+  cross(sides, sides).flatMap(([fromSide, toSide]) => (fromSide === toSide ? [] : cross(fromSide, toSide)))
 
 /**
  * Lists the sides into which cut links divide a cluster, or none if all servers are still linked, even if only
@@ -39,36 +48,41 @@ export const listCutsBetween = (sides: Sides): Cluster['cuts'] =>
  * what its elections use. A side with enough voters but with cuts between them is left out: it may have no quorum.
  */
 export function listPartitionSides({ servers, cuts }: Cluster): readonly PartitionSide[] {
-  const isCut = (from: ServerId, to: ServerId) => cuts.some(([a, b]) => a === from && b === to)
   return getSides({ servers, cuts }).flatMap((ids): PartitionSide[] => {
     const side = servers.filter(({ id }) => ids.includes(id))
-    const up = side.filter(({ state }) => state === 'up')
-    const running = up.map(({ id }) => id)
+    const running = side.filter(({ state }) => state === 'up')
+    const runningIds = running.map(({ id }) => id)
     const members = findServerWithCurrentMembership(side)?.members ?? clusterConfiguration(servers)
-    const { share, voters } = countVoters(running, members)
-    const voting = running.filter((id) => members.voters.includes(id) || members.next?.includes(id))
-    if (share === 'majority' && voting.some((a) => voting.some((b) => isCut(a, b)))) return []
-    const views = up
+    const { share, voters } = countVoters(runningIds, members)
+
+    const voterIds = runningIds.filter((id) => members.voters.includes(id) || members.next?.includes(id))
+    if (share === 'majority' && voterIds.some((from) => voterIds.some((to) => isCut(cuts, from, to))))
+      return []
+
+    // During a membership change, the servers of one side can have different configurations. Count with each one.
+    const countsByServer = running
       .filter((server) => server.members.voters.length > 0)
-      .map((server) => countVoters(running, server.members))
-    if (views.some((view) => view.share !== share)) return [{ servers: ids, share: 'disputed', voters: null }]
-    const isSameCount = views.every(
-      (view) => view.voters?.running === voters?.running && view.voters?.total === voters?.total,
+      .map((server) => countVoters(runningIds, server.members))
+    const isDisputed = countsByServer.some((count) => count.share !== share)
+    if (isDisputed) return [{ servers: ids, share: 'disputed', voters: null }]
+    const isSameCount = countsByServer.every(
+      (count) => count.voters?.running === voters?.running && count.voters?.total === voters?.total,
     )
     return [{ servers: ids, share, voters: isSameCount ? voters : null }]
   })
 }
 
-/** Says what share of a configuration's voters some running servers are. */
+/** Counts the `running` servers among a configuration's voters. During joint consensus, `next` has the new voters. */
 function countVoters(
   running: readonly ServerId[],
   { voters, next }: Configuration,
 ): Omit<PartitionSide, 'servers'> {
-  const count = (set: readonly ServerId[]) => running.filter((id) => set.includes(id)).length
-  const margins = (next === null ? [voters] : [voters, next]).map((set) => 2 * count(set) - set.length)
-  const isMinority = margins.every((margin) => margin < 0)
-  return {
-    share: margins.every((margin) => margin > 0) ? 'majority' : isMinority ? 'minority' : 'neither',
-    voters: next === null ? { running: count(voters), total: voters.length } : null,
-  }
+  const countRunning = (set: readonly ServerId[]) => running.filter((id) => set.includes(id)).length
+  const voterSets = next === null ? [voters] : [voters, next]
+  const counts = next === null ? { running: countRunning(voters), total: voters.length } : null
+  if (voterSets.every((set) => countRunning(set) > set.length / 2))
+    return { share: 'majority', voters: counts }
+  if (voterSets.every((set) => countRunning(set) < set.length / 2))
+    return { share: 'minority', voters: counts }
+  return { share: 'neither', voters: counts }
 }

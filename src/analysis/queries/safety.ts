@@ -1,4 +1,6 @@
-// The one definition of a run's safety verdict, which the page and the command line share.
+// Summarizes what the safety checker has found in a simulation. The page and the command line both use this summary, so
+// they always agree. The checker reports in two ways: `notes` are findings after which the simulation goes on, and
+// `end.verdict` is a violation that stopped it.
 
 import type { ServerId } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
@@ -21,13 +23,13 @@ export interface SafetyCheckSummary {
   readonly notes: readonly NonFatalCheckerFinding[]
   /** The safety properties that were violated although Raft guarantees them under the cluster's settings. */
   readonly violatedProperties: readonly SafetyPropertyId[]
-  /** The indexes of the events after which playback pauses: those with a violation or, in Build Raft, a breakpoint. */
+  /** The indexes of the events after which playback pauses: violations, and breakpoints in a learner's own Raft. */
   readonly pauseEvents: readonly number[]
   /** Servers that have lost persistent state. */
   readonly serversWithDataLoss: readonly ServerId[]
   /** An assumption of Raft that the run has broken, if any. */
   readonly brokenAssumption: BrokenAssumption | null
-  /** Whether there has been an edit that Raft does not tolerate. */
+  /** Whether a server's state or a message has been edited by hand in a way that Raft does not tolerate. */
   readonly hasUnsafeEdit: boolean
   /** Whether a bug or another setting has put Raft's invariants at risk, even if it is off by now. */
   readonly hasHadUnsafeSetting: boolean
@@ -39,10 +41,12 @@ export function summarizeSafetyChecks({
   end,
   world,
 }: SafetyCheckedSimulationHistory): SafetyCheckSummary {
-  const past = notes.filter(({ event }) => event < world.eventCount)
-  const last = end !== null && end.event < world.eventCount ? end.verdict : null
-  const all: readonly NonFatalCheckerFinding[] = last === null ? past : [...past, last]
-  const violations = listViolations(all).filter(violatesRaftGuarantee)
+  const hasHappened = ({ event }: { readonly event: number }) => event < world.eventCount
+  const pastNotes = notes.filter(hasHappened)
+  const fatalViolation = end !== null && hasHappened(end) ? end.verdict : null
+  const findings: readonly NonFatalCheckerFinding[] =
+    fatalViolation === null ? pastNotes : [...pastNotes, fatalViolation]
+  const violations = listViolations(findings).filter(violatesRaftGuarantee)
   const violatedProperties = [...new Set(violations.map(({ kind }) => kind))]
   const pauseEvents = violations.map(({ event }) => event)
   const heldPropertyCount = FIGURE_3_PROPERTIES.filter((id) => !violatedProperties.includes(id)).length
@@ -51,7 +55,7 @@ export function summarizeSafetyChecks({
     .map(({ id }) => id)
   return {
     heldPropertyCount,
-    notes: all,
+    notes: findings,
     violatedProperties,
     pauseEvents,
     serversWithDataLoss,
@@ -61,7 +65,7 @@ export function summarizeSafetyChecks({
   }
 }
 
-/** Returns the checker's findings without the inconclusive ones. */
+/** Returns the checker's findings, except those that say that a key's linearizability could not be decided. */
 export const listViolations = (notes: readonly NonFatalCheckerFinding[]): SafetyViolation[] =>
   notes.filter((note) => note.kind !== 'UndecidedKey')
 
@@ -71,6 +75,6 @@ export function findViolationAtEvent(
   event: number,
 ): SafetyViolation | null {
   if (end !== null && end.event === event && end.verdict !== null) return end.verdict
-  const here = listViolations(notes).filter((note) => note.event === event)
-  return here.find(violatesRaftGuarantee) ?? here[0] ?? null
+  const violations = listViolations(notes).filter((note) => note.event === event)
+  return violations.find(violatesRaftGuarantee) ?? violations[0] ?? null
 }

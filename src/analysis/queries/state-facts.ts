@@ -1,4 +1,6 @@
-// Other people's programs report no facts. These are worked out from how a server's state changed.
+// Captions are written from facts: structured records, such as `BecameLeader`, that the built-in Raft reports as it
+// runs. A learner's own Raft program and an imported trace report no facts, so this file derives them by comparing a
+// server's state before and after it handles a message or a timeout.
 
 import { AssertionFailedError } from '#core/base/assert.ts'
 import {
@@ -23,21 +25,25 @@ import { CORRECT_PROCEDURES } from '#core/raft/procedures.ts'
 interface ObservedState {
   readonly term: Term | null
   readonly role: Role | null
+  /** The server's commitIndex. */
   readonly commit: LogIndex | null
   readonly log: Log | null
 }
 
-/** One step of a server, as seen from outside. */
+/** One state transition of a server, and what triggered it, as seen from outside the server. */
 export interface ObservedStep {
   readonly server: ServerId
   readonly before: ObservedState
   readonly after: ObservedState
+  /** Whether a timeout triggered the transition. */
   readonly isTimeout: boolean
+  /** The message that triggered the transition, if any. */
   readonly received: {
     readonly kind: MessageKind
     readonly term: number | null
     readonly from: ServerId
   } | null
+  /** Returns the current leader, or `null` if that is unknown. */
   readonly findLeader: () => ServerId | null
   /** Returns who has voted for the server, and how many could have. */
   readonly countVotes: () => { readonly voters: readonly ServerId[]; readonly servers: number }
@@ -46,19 +52,25 @@ export interface ObservedStep {
 }
 
 /**
- * Returns the facts of a step, in the order in which the built-in Raft would report them. A fact is omitted if it would
- * state an unknown value.
- * @param decisions Facts about the message, which come before those about the log.
+ * Returns the facts of a transition, in the order in which the built-in Raft would report them. A fact is omitted if it
+ * would state an unknown value.
+ * @param decisions The caller's facts about how the server answered the message, such as a granted vote.
  */
-export const deriveStateFacts = (step: ObservedStep, decisions: readonly ServerFact[]): ServerFact[] => [
-  ...termFacts(step),
-  ...roleFacts(step),
+export const deriveStateFacts = (
+  transition: ObservedStep,
+  decisions: readonly ServerFact[],
+): ServerFact[] => [
+  ...termFacts(transition),
+  ...roleFacts(transition),
   ...decisions,
-  ...logFacts(step),
-  ...commitFacts(step),
+  ...logFacts(transition),
+  ...commitFacts(transition),
 ]
 
-/** Returns what the built-in Raft reports for a message in a state, which it leaves unchanged. This supplies reasons. */
+/**
+ * Has the built-in Raft handle `message` on a copy of `state`, and returns the facts that it reports, or none if it
+ * rejects the state. These facts include the reason for a decision, which a change of state does not show.
+ */
 export function listReferenceFacts(state: Server, message: ServerMessage): RaftFact[] {
   const facts: RaftFact[] = []
   const context: RaftContext = {
@@ -95,59 +107,67 @@ function termFacts({
 function roleFacts({ before, after, isTimeout, server, findLeader, countVotes }: ObservedStep): RaftFact[] {
   const { role, term } = after
   if (term === null) return []
-  const isNew = before.role !== null && (role !== before.role || term > (before.term ?? term))
-  if (!isNew && !isTimeout) return []
-  const asks = { server, term, again: before.role === role, waited: null }
-  if (role === 'candidate') return [{ ...asks, kind: 'BecameCandidate', rule: '§5.2', why: 'TimedOut' }]
+  const hasNewRoleOrTerm = before.role !== null && (role !== before.role || term > (before.term ?? term))
+  if (!hasNewRoleOrTerm && !isTimeout) return []
+  const campaign = { server, term, again: before.role === role, waited: null }
+  if (role === 'candidate') return [{ ...campaign, kind: 'BecameCandidate', rule: '§5.2', why: 'TimedOut' }]
   if (role === 'pre-candidate')
-    return [{ ...asks, kind: 'PreVoteStarted', rule: 'Thesis §9.6', term: toTerm(term + 1), forced: false }]
-  if (role === 'leader' && isNew)
+    return [
+      { ...campaign, kind: 'PreVoteStarted', rule: 'Thesis §9.6', term: toTerm(term + 1), forced: false },
+    ]
+  if (role === 'leader' && hasNewRoleOrTerm)
     return [{ kind: 'BecameLeader', rule: '§5.2', server, term, ...countVotes() }]
   const leader = findLeader()
-  if (before.role !== 'candidate' || role !== 'follower' || term !== before.term) return []
-  return leader === null || leader === server
-    ? []
-    : [{ kind: 'YieldedToLeader', rule: '§5.2', server, leader, term }]
+  const hasLostElection = before.role === 'candidate' && role === 'follower' && term === before.term
+  if (!hasLostElection || leader === null || leader === server) return []
+  return [{ kind: 'YieldedToLeader', rule: '§5.2', server, leader, term }]
 }
 
 /** Facts about log changes (Raft §5.3). */
-function logFacts(context: ObservedStep): RaftFact[] {
-  const { before, after, received, server, findLeader } = context
-  const [old, log] = [before.log, after.log]
-  if (old === null || log === null || old === log) return []
-  if (log.base !== old.base) return snapshotFacts(context, old, log)
-  const kept = lastInCommon(old, log)
-  const [first, last] = [logIndex(kept + 1), logIndex(log.length)]
-  if (after.role === 'leader')
-    return log.buffer.slice(kept - log.base, last - log.base).map(({ index, term, command }) => {
+function logFacts(transition: ObservedStep): RaftFact[] {
+  const { before, after, received, server, findLeader } = transition
+  const oldLog = before.log
+  const newLog = after.log
+  if (oldLog === null || newLog === null || oldLog === newLog) return []
+  // `base` is the last index that a snapshot has replaced.
+  if (newLog.base !== oldLog.base) return snapshotFacts(transition, oldLog, newLog)
+  const lastKept = findLastCommonIndex(oldLog, newLog)
+  const first = logIndex(lastKept + 1)
+  const last = logIndex(newLog.length)
+  const hasNewEntries = first <= last
+
+  if (after.role === 'leader') {
+    const newEntries = newLog.buffer.slice(lastKept - newLog.base, last - newLog.base)
+    return newEntries.map(({ index, term, command }) => {
       const text = command.kind === 'Recorded' ? command.text : ''
       return { kind: 'EntryAdded', rule: '§5.3', server, index, term, text }
     })
+  }
+
   const leader = received?.kind === 'AppendEntries' ? received.from : findLeader()
   if (leader === null || leader === server) return []
   const facts: RaftFact[] = []
-  if (kept < old.length) {
-    const terms = { mine: termAt(old, first), theirs: first > last ? null : termAt(log, first) }
+  if (lastKept < oldLog.length)
     facts.push({
       kind: 'EntriesErased',
       rule: '§5.3',
       server,
       leader,
       first,
-      last: logIndex(old.length),
-      ...terms,
-      removed: sampleEntriesFrom(old, first),
+      last: logIndex(oldLog.length),
+      mine: termAt(oldLog, first),
+      theirs: hasNewEntries ? termAt(newLog, first) : null,
+      removed: sampleEntriesFrom(oldLog, first),
     })
-  }
-  if (first <= last) facts.push({ kind: 'EntriesAppended', rule: '§5.3', server, leader, first, last })
+  if (hasNewEntries) facts.push({ kind: 'EntriesAppended', rule: '§5.3', server, leader, first, last })
   return facts
 }
 
 /** Facts about installing a snapshot (Raft §7). */
-function snapshotFacts({ received, server }: ObservedStep, old: Log, log: Log): RaftFact[] {
-  const { base: lastIncludedIndex, baseTerm: lastIncludedTerm } = log
-  if (received?.kind !== 'InstallSnapshot' || log.base < old.base) return []
-  const counts = { kept: log.length - log.base, dropped: Math.max(0, old.length - log.length) }
+function snapshotFacts({ received, server }: ObservedStep, oldLog: Log, newLog: Log): RaftFact[] {
+  const { base: lastIncludedIndex, baseTerm: lastIncludedTerm } = newLog
+  if (received?.kind !== 'InstallSnapshot' || newLog.base < oldLog.base) return []
+  const counts = { kept: newLog.length - newLog.base, dropped: Math.max(0, oldLog.length - newLog.length) }
   const leader = received.from
   return [
     { kind: 'SnapshotInstalled', rule: '§7', server, leader, lastIncludedIndex, lastIncludedTerm, ...counts },
@@ -165,19 +185,25 @@ function commitFacts({ before, after, server, findLeader, listHolders }: Observe
     if (leader === null || leader === server) return []
     return [{ kind: 'CommitLearned', rule: '§5.3', server, leader, first, last }]
   }
-  let earlier = 0
-  for (let index = Math.max(first, log.base + 1); index <= last; index++)
-    if (termAt(log, logIndex(index)) < term) earlier++
+  const earlier = countEntriesBeforeTerm(log, first, last, term)
   return [
     { kind: 'Committed', rule: '§5.4.2', server, first, last, storedOn: listHolders(log, last), earlier },
   ]
 }
 
+/** Counts the entries from `first` to `last` that are from terms before `term`. Compacted entries do not count. */
+function countEntriesBeforeTerm(log: Log, first: LogIndex, last: LogIndex, term: Term): number {
+  let count = 0
+  for (let index = Math.max(first, log.base + 1); index <= last; index++)
+    if (termAt(log, logIndex(index)) < term) count++
+  return count
+}
+
 /** Returns the last index of the common prefix of two logs with the same base, relying on Log Matching. */
-function lastInCommon(a: Log, b: Log): number {
-  let index = logIndex(Math.min(a.length, b.length))
-  // Term 0 is unknown, so it is no evidence of a conflict.
-  const conflicts = (x: number, y: number) => x !== y && x > 0 && y > 0
-  while (index > a.base && conflicts(termAt(a, index), termAt(b, index))) index--
+function findLastCommonIndex(oldLog: Log, newLog: Log): number {
+  let index = logIndex(Math.min(oldLog.length, newLog.length))
+  // An entry whose term was not observed has term 0, which is no evidence of a conflict.
+  const conflicts = (oldTerm: Term, newTerm: Term) => oldTerm !== newTerm && oldTerm > 0 && newTerm > 0
+  while (index > oldLog.base && conflicts(termAt(oldLog, index), termAt(newLog, index))) index--
   return index
 }

@@ -1,4 +1,6 @@
-// Queries on a simulation's state, and its adapter to the queries in cluster.ts.
+// Queries on the full state of a simulation (a `World`), such as which servers store an entry and whether the entry is
+// committed. `summarizeCluster` reduces that state to the summary that the queries in cluster.ts take.
+// A host is the simulated machine that runs one server. `hosts` is ordered by server ID, starting at 1.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'
@@ -59,12 +61,17 @@ export function findLeaderHost(hosts: readonly Host[]): Host | null {
   return leader && (hosts[leader.id - 1] ?? null)
 }
 
-const statusOf = ({ id, up, paused, server }: Host): ServerStatus => ({
-  id,
-  state: up ? (paused ? 'paused' : 'up') : 'down',
-  role: server.role,
-  currentTerm: server.currentTerm,
+const statusOf = (host: Host): ServerStatus => ({
+  id: host.id,
+  state: processStateOf(host),
+  role: host.server.role,
+  currentTerm: host.server.currentTerm,
 })
+
+function processStateOf({ up, paused }: Host): ServerStatus['state'] {
+  if (!up) return 'down'
+  return paused ? 'paused' : 'up'
+}
 
 function summaryOf(host: Host): ServerSummary {
   const { log, configurations, commitIndex, leaderId, peers } = host.server
@@ -89,7 +96,7 @@ function summaryOf(host: Host): ServerSummary {
 
 /** Identifies a log entry across servers by its index and term (Log Matching, §5.3). */
 export interface LogEntryRef extends EntryId {
-  /** Tells entries apart once a bug or an edit has violated Log Matching. Any command matches if omitted. */
+  /** Distinguishes entries with the same index and term, which a fault can create. If omitted, any command matches. */
   readonly command?: EntryPayload
 }
 
@@ -105,6 +112,8 @@ export function getEntryCommitOutcome(
 ): 'committed' | 'replaced' | 'open' {
   const { index, term } = entry
   if (world.committed < index) return 'open'
+  // Prefer the logs of the servers that have committed this index and have not compacted past it (`log.base`), because
+  // a log also shows the command. Otherwise, only the term of the committed entry is known.
   const committers = world.hosts.filter(
     ({ server: { log, commitIndex } }) => log.base <= index && index <= Math.min(commitIndex, log.length),
   )
@@ -116,16 +125,19 @@ export function getEntryCommitOutcome(
 }
 
 /**
- * Whether the outcome `committed` may be about another command: a fault may have given a term two leaders, and no log
- * still shows which command was committed at the entry's index.
+ * Whether an entry whose outcome is `committed` could differ in its command from the one that was really committed.
+ * That takes a fault that may have given one term two leaders, and no log that still shows the committed command.
  */
-export const isCommittedCommandUnknown = (hosts: readonly Host[], { index }: LogEntryRef): boolean =>
-  hosts.some((host) => host.wasConfigurationForced || host.diskFailureCount + host.unsafeEditCount > 0) &&
-  !hosts.some(
-    ({ server: { log, commitIndex } }) => log.base < index && index <= Math.min(commitIndex, log.length),
+export function isCommittedCommandUnknown(hosts: readonly Host[], { index }: LogEntryRef): boolean {
+  const mayHaveHadTwoLeaders = hosts.some(
+    (host) => host.wasConfigurationForced || host.diskFailureCount > 0 || host.unsafeEditCount > 0,
   )
+  const showsCommittedCommand = ({ server: { log, commitIndex } }: Host) =>
+    log.base < index && index <= Math.min(commitIndex, log.length)
+  return mayHaveHadTwoLeaders && !hosts.some(showsCommittedCommand)
+}
 
-/** Whether a log lacks the last committed entry. Such a server cannot be elected while the rules hold (§5.4.1). */
+/** Whether a log lacks the last committed entry. In correct Raft, such a server cannot be elected (§5.4.1). */
 export function lacksCommittedEntry({ committed, committedTerms }: WorldState, log: Log): boolean {
   const last = committedTerms.at(-1)
   return last !== undefined && !logHasEntry(log, { index: committed, term: last.term })
@@ -151,10 +163,11 @@ export const listCommandConflicts = (hosts: readonly Host[], entry: LogEntryRef)
     return command === null ? [] : { server: id, command }
   })
 
+/** Returns the command that `log` has with the entry's index and term if it differs from the entry's, or `null`. */
 function findOtherCommand(log: Log, { index, term, command }: LogEntryRef): EntryPayload | null {
   if (command === undefined || index <= log.base || index > log.length) return null
-  const own = entryAt(log, index)
-  return own.term === term && !isSamePayload(own.command, command) ? own.command : null
+  const stored = entryAt(log, index)
+  return stored.term === term && !isSamePayload(stored.command, command) ? stored.command : null
 }
 
 /** Returns the servers that have an entry both in their in-memory log and on disk. */
