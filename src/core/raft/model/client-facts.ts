@@ -1,3 +1,6 @@
+// The facts that a server emits about clients' requests. A fact is a structured record of something that the server
+// did, from which captions and the event log are written.
+
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { ClientCommand, CommandResult } from './commands.ts'
 
@@ -10,6 +13,7 @@ export type CommandHandlingFact =
       readonly term: Term
       readonly command: ClientCommand
     }
+  /** A server that is not the leader rejected a command. `leader` is `null` if it knows none. */
   | {
       readonly kind: 'CommandRedirected'
       readonly client: ClientId
@@ -33,8 +37,10 @@ export type CommandHandlingFact =
       readonly skipped: 'Repeated' | 'SessionExpired' | null
     }
   /**
-   * The command changed nothing (Thesis §6.3): it was applied before, its session has ended, or it is `Closed`,
-   * which means that the client has had the reply or given up, and the session has forgotten which.
+   * A committed command changed nothing (Thesis §6.3).
+   * - `Repeated`: it was applied before.
+   * - `Closed`: its client had already received a reply or given up, and the session no longer records which.
+   * - `SessionExpired`: its session has ended.
    */
   | {
       readonly kind: 'CommandSkipped'
@@ -44,6 +50,7 @@ export type CommandHandlingFact =
       readonly why: 'Repeated' | 'Closed' | 'SessionExpired'
     }
   | { readonly kind: 'SessionOpened'; readonly client: ClientId; readonly session: LogIndex }
+  /** A session was evicted so that a new one could be opened. */
   | { readonly kind: 'SessionEnded'; readonly client: ClientId; readonly session: LogIndex }
 
 /**
@@ -51,6 +58,7 @@ export type CommandHandlingFact =
  * to `index`.
  */
 export type ReadOnlyQueryFact =
+  /** The leader chose `index` as the readIndex, and began to confirm its leadership with heartbeats. */
   | {
       readonly kind: 'ReadStarted'
       readonly client: ClientId
@@ -61,7 +69,9 @@ export type ReadOnlyQueryFact =
       /** The follower that asked for the readIndex. Absent if the client asked the leader itself. */
       readonly follower?: ServerId
     }
+  /** The read has to wait until the leader has committed an entry in its `term`. */
   | { readonly kind: 'ReadHeld'; readonly client: ClientId; readonly key: string; readonly term: Term }
+  /** The leader has no valid lease, so it has to confirm its leadership before it answers. */
   | { readonly kind: 'LeaseOver'; readonly client: ClientId; readonly key: string }
   | {
       readonly kind: 'ReadAnswered'
@@ -71,7 +81,9 @@ export type ReadOnlyQueryFact =
       readonly index: LogIndex
       readonly way: ReadMethod
     }
+  /** A leader stepped down and rejected its unanswered reads. */
   | { readonly kind: 'ReadsDropped'; readonly count: number }
+  /** A follower asked the leader for a readIndex, in order to answer the client itself. */
   | {
       readonly kind: 'ReadIndexRequested'
       readonly client: ClientId
@@ -91,6 +103,7 @@ export type ReadOnlyQueryFact =
       readonly follower: ServerId
       readonly why: 'NotLeader' | 'StaleTerm'
     }
+  /** No read was waiting for this reply. */
   | { readonly kind: 'ReadIndexReplyIgnored'; readonly leader: ServerId }
   /** A follower has the readIndex, `index`, but has not applied that entry yet. */
   | {
@@ -110,6 +123,9 @@ export type ReadOnlyQueryFact =
 
 /** How a server made sure that the value it read is not stale. */
 export type ReadMethod =
+  /** The leader confirmed its leadership with heartbeats. `heard` lists the other voters that replied. */
   | { readonly kind: 'readIndex'; readonly heard: readonly ServerId[] }
+  /** The leader held a lease, with `left` microseconds remaining. */
   | { readonly kind: 'lease'; readonly left: Micros }
+  /** A follower got a readIndex from the leader and applied its log that far. */
   | { readonly kind: 'follower'; readonly leader: ServerId; readonly readIndex: LogIndex }

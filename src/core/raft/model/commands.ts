@@ -1,3 +1,5 @@
+// What clients can ask of the cluster, what log entries contain, and the results that clients get back.
+
 import { unreachable } from '../../base/assert.ts'
 import type { ClientId, LogIndex, ServerId } from '../../base/ids.ts'
 import { type Configuration, isSameConfiguration } from './configuration.ts'
@@ -76,6 +78,7 @@ export type EntryPayload =
 export type CommandResult =
   | { readonly kind: 'Done' }
   | { readonly kind: 'Found'; readonly value: string | null }
+  /** A CompareAndSet changed nothing, because the key's `value` was not the expected one. */
   | { readonly kind: 'Mismatch'; readonly value: string | null }
   | { readonly kind: 'SessionOpened'; readonly session: LogIndex }
   /**

@@ -1,3 +1,6 @@
+// A cluster's configuration, which says who its members are, and the majority arithmetic on it (§6). During joint
+// consensus, the cluster moves from one set of voters to another, and a decision needs a majority of each.
+
 import type { LogIndex, ServerId } from '../../base/ids.ts'
 
 /** The servers that may vote (§6). During joint consensus, it holds both the old and the new voters. */
@@ -93,6 +96,7 @@ export function highestValueReachedByQuorum(
   reached: (id: ServerId) => number,
   size = majoritySize,
 ): number {
+  // In descending order, the nth value is the highest that n servers have reached.
   const highestIn = (set: readonly ServerId[]) => set.map(reached).sort((a, b) => b - a)[size(set) - 1] ?? 0
   return next === null ? highestIn(voters) : Math.min(highestIn(voters), highestIn(next))
 }

@@ -1,3 +1,6 @@
+// The interface between the Raft core and whatever runs it, such as the simulator. The core reads the time and the
+// settings from a `RaftContext`, and sends messages and writes to disk through it.
+
 import type { Micros } from '../../base/ids.ts'
 import type { RaftProcedures } from '../procedures.ts'
 import type { InvariantViolation, RaftFact } from './facts.ts'
@@ -15,15 +18,16 @@ export interface RaftEffects {
    * (§5.1).
    */
   persist(server: Server): void
+  /** Records what the server did and why. Captions and the event log are written from these facts. */
   fact(fact: RaftFact): void
 }
 
-/** The environment of one server transition: clock, settings, randomness and side effects. */
+/** What a server needs to handle one input: clock, settings, randomness and side effects. */
 export interface RaftContext {
   /** The current time on the server's local clock. */
   now: Micros
   readonly settings: RaftSettings
-  /** The procedures of the algorithm that can be replaced. For Raft itself, this is `CORRECT_PROCEDURES`. */
+  /** The functions of the algorithm that a deliberate bug can replace. Correct Raft uses `CORRECT_PROCEDURES`. */
   readonly procedures: RaftProcedures
   readonly out: RaftEffects
   /**
@@ -31,7 +35,10 @@ export interface RaftContext {
    * reporter does not even build the arguments.
    */
   readonly rules?: RuleReporter | undefined
-  /** Whether an unsafe edit has been made, which can put a matchIndex or an acknowledgment past a leader's log. */
+  /**
+   * Whether the user has edited a server's state in a way that Raft does not tolerate. A follower may then
+   * acknowledge an index past the end of the leader's log, so the leader does not treat that as a violation.
+   */
   readonly wasStateEdited?: boolean
   /** Draws a random election timeout from the configured range. */
   electionTimeout(): Micros

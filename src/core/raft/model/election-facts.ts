@@ -1,3 +1,7 @@
+// The facts that a server emits about elections. A fact is a structured record of something that the server did, from
+// which captions and the event log are written. An imported trace, which is the recording of another Raft
+// implementation, is described with the same facts, but lacks some details.
+
 import type { Micros, ServerId, Term } from '../../base/ids.ts'
 import type { EntryId } from './log.ts'
 import type { MessageKind } from './messages.ts'
@@ -10,19 +14,23 @@ export interface ComparedLogs {
 }
 
 /** Time since the election timer was reset. `null` in imported traces, which do not record it. */
-type Waited = Micros | null
+type TimeWaited = Micros | null
 
 /** What a server can report about elections and term changes (§5.1, §5.2). */
 export type ElectionFact =
+  /** `again` means that the server was already a candidate, in an election that it did not win. */
   | {
       readonly kind: 'BecameCandidate'
       readonly term: Term
       readonly again: boolean
-      readonly waited: Waited
+      readonly waited: TimeWaited
       readonly why: CandidacyReason
     }
+  /** The user tried to fire a leader's election timer. */
   | { readonly kind: 'LeaderHasNoElectionTimer'; readonly term: Term }
+  /** The server resent an unanswered request for a vote or pre-vote. */
   | { readonly kind: 'VoteRetried'; readonly to: ServerId; readonly term: Term }
+  /** `again` means that the voter had already voted for this candidate in this term. */
   | {
       readonly kind: 'VoteGranted'
       readonly candidate: ServerId
@@ -31,6 +39,7 @@ export type ElectionFact =
       /** Absent if an imported trace does not show both logs. */
       readonly logs?: ComparedLogs
     }
+  /** The voter refused its vote. The candidate's side of this is `VoteDenied`. */
   | {
       readonly kind: 'VoteRefused'
       readonly candidate: ServerId
@@ -40,6 +49,7 @@ export type ElectionFact =
   | ({ readonly kind: 'VoteCounted'; readonly voter: ServerId; readonly term: Term } & VoteTally)
   /** The candidate's vote for itself has reached its disk and now counts. */
   | ({ readonly kind: 'OwnVoteWritten'; readonly term: Term } & VoteTally)
+  /** The candidate received a refusal. */
   | { readonly kind: 'VoteDenied'; readonly voter: ServerId; readonly term: Term }
   | {
       readonly kind: 'VoteReplyIgnored'
@@ -49,12 +59,14 @@ export type ElectionFact =
       /** Set for a vote in an election that the server has already won. */
       readonly isSurplus?: true
     }
+  /** `voters` are the servers that voted for the winner, and `servers` is how many have a vote. */
   | {
       readonly kind: 'BecameLeader'
       readonly term: Term
       readonly voters: readonly ServerId[]
       readonly servers: number
     }
+  /** The server saw a higher term in a message. `was` and `role` are its term and role before that. */
   | {
       readonly kind: 'TermAdopted'
       readonly was: Term
@@ -63,9 +75,10 @@ export type ElectionFact =
       readonly from: ServerId
       readonly message: MessageKind
     }
+  /** A candidate or pre-candidate heard from the leader of its term and became a follower. */
   | { readonly kind: 'YieldedToLeader'; readonly leader: ServerId; readonly term: Term }
 
-/** The rule that a fact cites if it is about a pre-vote, as opposed to a real election. */
+/** The section that a fact cites in its `rule` field if it is about a pre-vote, as opposed to a real election. */
 export const PRE_VOTE_RULE = 'Thesis §9.6'
 
 /**
@@ -80,7 +93,10 @@ export type CandidacyReason = 'TimedOut' | 'Forced' | 'PreVotes' | 'Transfer'
 export type IgnoredVoteReason =
   'OldElection' | 'LaterElection' | 'NotCandidate' | 'PreVoteOver' | 'CountedBefore'
 
-/** How many votes a candidate has and needs. In joint consensus, `joint` counts the new voters (§6). */
+/**
+ * How many votes a candidate has and needs. In joint consensus (§6), `votes` and `needed` count the old voters, and
+ * `joint` counts the new ones.
+ */
 export interface VoteTally {
   readonly votes: number
   readonly needed: number
@@ -96,7 +112,7 @@ export type PreVoteFact =
       readonly kind: 'PreVoteStarted'
       readonly term: Term
       readonly again: boolean
-      readonly waited: Waited
+      readonly waited: TimeWaited
       readonly forced: boolean
     }
   | {

@@ -36,19 +36,23 @@ export type InvariantViolationFact = { readonly kind: 'Impossible'; readonly wha
 
 /** A violation of Raft's invariants (Figure 3) that a single server can detect locally. */
 export type InvariantViolation =
+  /** A leader heard from `other`, which leads the same term. */
   | { readonly kind: 'TwoLeaders'; readonly term: Term; readonly other: ServerId }
+  /** commitIndex would decrease. */
   | { readonly kind: 'CommitMovesBack'; readonly from: LogIndex; readonly to: LogIndex }
+  /** A follower acknowledged an index beyond the leader's `lastIndex`. */
   | {
       readonly kind: 'AcknowledgedPastLog'
       readonly follower: ServerId
       readonly acknowledged: LogIndex
       readonly lastIndex: LogIndex
     }
+  /** A leader's request would make a follower delete the committed entry at `index`. */
   | {
       readonly kind: 'ErasesCommitted'
       readonly index: LogIndex
       readonly commitIndex: LogIndex
       readonly leader: ServerId
     }
-  /** An internal assertion failed in a run that has left Raft's assumptions. */
+  /** An assertion in the code failed, in a run that has broken Raft's assumptions. `assumed` is its text. */
   | { readonly kind: 'Contradiction'; readonly assumed: string }

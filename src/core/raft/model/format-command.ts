@@ -1,3 +1,5 @@
+// Turns commands and their results into text for the user. Command syntax, such as `put x 3`, is not translated.
+
 import { unreachable } from '../../base/assert.ts'
 import { formatNodeName } from '../../base/ids.ts'
 import { joinPhrases } from '../../i18n/join.ts'

@@ -1,3 +1,6 @@
+// The Raft log (§5.3): reading, appending, truncating and compacting. Indexes start at 1, as in the paper, and
+// compaction does not change them: the entry at `index` is stored in `buffer[index - 1 - base]`.
+
 import { AssertionFailedError, assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Term, term } from '../../base/ids.ts'
 import { type EntryPayload, isSamePayload, type RequestId } from './commands.ts'
@@ -8,7 +11,7 @@ export interface EntryId {
   readonly term: Term
 }
 
-/** An immutable log entry (§5.3), shared between servers, messages and keyframes. */
+/** An immutable log entry (§5.3), shared between servers, messages and saved copies of the simulation. */
 export interface LogEntry {
   readonly index: LogIndex
   /** The term in which a leader created the entry. */
@@ -28,7 +31,10 @@ export interface Log {
   buffer: LogEntry[]
   /** The index of the last entry, which equals the number of entries including compacted ones. */
   length: number
-  /** The last compacted index, or 0. It is the snapshot's lastIncludedIndex unless entries are retained. */
+  /**
+   * The last compacted index, or 0. This is the snapshot's lastIncludedIndex, unless the log retains some of the
+   * entries that the snapshot covers.
+   */
   base: LogIndex
   /** The term of the entry at `base`. */
   baseTerm: Term
@@ -77,7 +83,10 @@ export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): readonly
 }
 const NO_ENTRIES: readonly LogEntry[] = []
 
-/** The most entries that a fact lists, so that removing a long log does not fill the records. */
+/**
+ * The most entries that a fact lists. A fact is the record of what a server did, from which captions are written. The
+ * limit keeps that record small when a long log is removed.
+ */
 const MAX_REPORTED_ENTRIES = 32
 
 /** Returns the first few entries from `index` on, for a fact that reports their removal. */
@@ -88,7 +97,7 @@ export const sampleEntriesFrom = (log: Log, index: LogIndex): readonly LogEntry[
 export const sampleEntriesUpTo = (log: Log, index: LogIndex): readonly LogEntry[] =>
   entriesBetween(log, logIndex(Math.max(1, index - MAX_REPORTED_ENTRIES + 1)), index)
 
-/** Part of a fact that takes entries out of a log. */
+/** The part of a fact that lists the entries that were deleted or compacted. */
 export interface RemovedEntries {
   /** The entries that left the log, or a few dozen of them. Absent if there are none or they are unknown. */
   readonly removed?: readonly LogEntry[]
@@ -104,13 +113,15 @@ export const reportRemovedEntries = (removed: readonly LogEntry[]): RemovedEntri
  */
 export function appendToLog(log: Log, entry: LogEntry): void {
   assert(entry.index === log.length + 1, 'entries are appended in order')
-  const at = log.length - log.base
-  if (log.buffer.length > at) {
-    if (isSameEntry(log.buffer[at] as LogEntry, entry)) {
+  const slot = log.length - log.base
+  // The slot may hold an entry that this log truncated or that a copy appended. Reuse that entry if it is equal.
+  // Otherwise copy the array, because another log may still contain the entry.
+  if (log.buffer.length > slot) {
+    if (isSameEntry(log.buffer[slot] as LogEntry, entry)) {
       log.length++
       return
     }
-    log.buffer = log.buffer.slice(0, at)
+    log.buffer = log.buffer.slice(0, slot)
   }
   log.buffer.push(entry)
   log.length++
@@ -157,9 +168,9 @@ export const emptyLogAfterSnapshot = (base: LogIndex, baseTerm: Term): Log => ({
 
 /** Returns the index of the first uncompacted entry with the same term as the entry at `index`. */
 export function firstIndexOfTerm(log: Log, index: LogIndex): LogIndex {
-  const wanted = termAt(log, index)
+  const wantedTerm = termAt(log, index)
   let first: number = index
-  while (first > log.base + 1 && termAt(log, logIndex(first - 1)) === wanted) first--
+  while (first > log.base + 1 && termAt(log, logIndex(first - 1)) === wantedTerm) first--
   return logIndex(first)
 }
 
@@ -167,11 +178,11 @@ export function firstIndexOfTerm(log: Log, index: LogIndex): LogIndex {
  * Searches backward from an index for the last entry of a term. Returns its index, or `null` if there is
  * none.
  */
-export function lastIndexOfTerm(log: Log, wanted: Term, from: LogIndex): LogIndex | null {
+export function lastIndexOfTerm(log: Log, wantedTerm: Term, from: LogIndex): LogIndex | null {
   for (let i: number = Math.min(from, log.length); i >= Math.max(1, log.base); i--) {
-    const found = termAt(log, logIndex(i))
-    if (found === wanted) return logIndex(i)
-    if (found < wanted) return null
+    const entryTerm = termAt(log, logIndex(i))
+    if (entryTerm === wantedTerm) return logIndex(i)
+    if (entryTerm < wantedTerm) return null // terms never decrease along a log
   }
   return null
 }

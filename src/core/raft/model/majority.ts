@@ -1,15 +1,17 @@
+// Counts majorities in a server's current configuration: of votes, of replies, and of copies of a log entry.
+
 import type { ServerId } from '../../base/ids.ts'
 import { hasQuorum, highestValueReachedByQuorum, listVoters } from './configuration.ts'
 import type { RaftContext } from './effects.ts'
 import type { QuorumCount, RuleReporter } from './rules.ts'
 import { currentConfiguration, findPeer, type Server } from './server.ts'
 
-/** The rules that turn on whether a majority agrees. */
+/** The rules of the algorithm whose condition is whether a majority agrees. */
 type MajorityRule = 'candidate.majority' | 'preVote.majority' | 'checkQuorum.stepDown' | 'read.confirm'
 
 /**
  * Whether a majority of the voters agree (§5.2), or in joint consensus a majority of both sets (§6). Reports the
- * count under `rule`.
+ * count as an evaluation of `rule`, for the Algorithm panel.
  */
 export function hasMajority(
   server: Server,
@@ -17,12 +19,13 @@ export function hasMajority(
   rule: MajorityRule,
   context: RaftContext,
 ): boolean {
-  const counts = (voter: ServerId) => agrees(server, voter)
-  const isMajority = hasQuorum(currentConfiguration(server), counts, context.procedures.majoritySize)
-  if (context.rules) reportCount(rule, isMajority, countVoters(server, counts, context), context.rules)
+  const isInFavor = (voter: ServerId) => agrees(server, voter)
+  const isMajority = hasQuorum(currentConfiguration(server), isInFavor, context.procedures.majoritySize)
+  if (context.rules) reportCount(rule, isMajority, countVoters(server, isInFavor, context), context.rules)
   return isMajority
 }
 
+/** Reports whether a rule took effect. Stepping down does so without a majority, and the other rules with one. */
 function reportCount(
   rule: MajorityRule,
   isMajority: boolean,
@@ -47,13 +50,19 @@ export function countVoters(
   }
 }
 
-/** Whether `voter` has voted for a candidate or pre-candidate. A candidate's own vote counts once it is on disk. */
+/**
+ * Whether `voter` has voted for `server`, which is a candidate or pre-candidate. A candidate's own vote counts once
+ * it is on disk. A pre-candidate's own vote always counts.
+ */
 export function hasVoteOf(server: Server, voter: ServerId): boolean {
   if (voter !== server.id) return findPeer(server, voter)?.vote === 'granted'
   return server.role !== 'candidate' || (server.hasOwnVote && server.durableTerm === server.currentTerm)
 }
 
-/** Returns a follower's matchIndex or, for the leader itself, the last index that has reached its disk. */
+/**
+ * Returns a follower's matchIndex or, for the leader itself, the last index that has reached its disk. A matchIndex
+ * is capped at the end of the leader's log, which it can exceed after the user has edited the state.
+ */
 export const matchIndexOf = (leader: Server, voter: ServerId): number =>
   voter === leader.id
     ? leader.durableIndex

@@ -1,3 +1,6 @@
+// The facts that a server emits about membership changes and leadership transfers. A fact is a structured record of
+// something that the server did, from which captions and the event log are written.
+
 import type { LogIndex, Micros, ServerId } from '../../base/ids.ts'
 import type { MembershipRefusalReason } from './commands.ts'
 import type { Configuration } from './configuration.ts'
@@ -7,32 +10,43 @@ import type { Configuration } from './configuration.ts'
  * 4).
  */
 export type MembershipFact =
+  /** The leader appended a configuration entry at `index`. `was` is the configuration that it replaces. */
   | {
       readonly kind: 'ConfigurationAppended'
       readonly index: LogIndex
       readonly was: Configuration
       readonly configuration: Configuration
     }
+  /** A follower stored a configuration entry and began to use it. */
   | {
       readonly kind: 'ConfigurationAdopted'
       readonly index: LogIndex
       readonly was: Configuration
       readonly configuration: Configuration
     }
+  /** A follower deleted the entry at `index`, which held `was`, and went back to `configuration`. */
   | {
       readonly kind: 'ConfigurationRolledBack'
       readonly index: LogIndex
       readonly was: Configuration
       readonly configuration: Configuration
     }
+  /**
+   * The leader told the client to retry a change later.
+   * - `CatchingUp`: the new servers of an earlier change are still catching up.
+   * - `AnotherChange`: an earlier change is in the log, but is not complete.
+   * - `NoOwnEntry`: the leader has not committed an entry in its term yet.
+   */
   | {
       readonly kind: 'ChangeHeld'
-      /** An earlier change is either `CatchingUp` its new servers, or is `AnotherChange` in the log. */
       readonly why: 'CatchingUp' | 'AnotherChange' | 'NoOwnEntry'
     }
   | { readonly kind: 'ChangeRefused'; readonly why: MembershipRefusalReason }
+  /** The requested configuration is already in effect. */
   | { readonly kind: 'ChangeNeedless' }
+  /** The leader began to send the joining servers its log, through `upTo`, before it gives them a vote. */
   | { readonly kind: 'CatchUpStarted'; readonly learners: readonly ServerId[]; readonly upTo: LogIndex }
+  /** `fast` means that the round took less than the minimum election timeout, so the servers have caught up. */
   | {
       readonly kind: 'CatchUpRoundDone'
       readonly learners: readonly ServerId[]
@@ -56,10 +70,12 @@ export type LeadershipTransferFact =
       readonly why: 'NotLeader' | 'NotAVoter' | 'Itself' | 'UnderWay'
     }
   | { readonly kind: 'TimeoutNowSent'; readonly to: ServerId }
+  /** The target received TimeoutNow and is starting an election. */
   | { readonly kind: 'TimeoutNowTaken'; readonly leader: ServerId }
   | {
       readonly kind: 'TimeoutNowIgnored'
       readonly leader: ServerId
       readonly why: 'StaleTerm' | 'Leader' | 'Learner' | 'NotAMember'
     }
+  /** The transfer timed out, and the leader accepts commands again. */
   | { readonly kind: 'TransferAbandoned'; readonly to: ServerId }

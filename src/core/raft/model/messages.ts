@@ -1,3 +1,6 @@
+// The messages on the simulated network: the RPCs of Figures 2 and 13, those of the extensions, and clients'
+// requests. An RPC is two separate messages, a request and a reply. Fields that the paper defines keep its names.
+
 import {
   type ClientId,
   type LogIndex,
@@ -144,8 +147,9 @@ export interface TimeoutNow extends PeerEnvelope {
 }
 
 /**
- * A follower's request for a readIndex (Thesis §6.4). It is identified by the client's Get, so any reply to
- * it was computed after that Get began, however long it was delayed.
+ * A follower's request for a readIndex: the index that it must apply before it answers a client's Get (Thesis §6.4).
+ * `client` and `serial` identify the Get, so a matching reply was computed after that Get began, however long the
+ * reply was delayed.
  */
 export interface ReadIndex extends PeerEnvelope {
   readonly kind: 'ReadIndex'
@@ -167,8 +171,11 @@ export interface ClientRequest extends Envelope {
   readonly kind: 'ClientRequest'
   readonly from: ClientId
   readonly to: ServerId
+  /** The client's sequence number for this request. A retry has the same number. */
   readonly serial: number
+  /** The ID of the client's session (Thesis §6.3), or `null` if it has none. */
   readonly session: LogIndex | null
+  /** The serial number of the client's oldest unanswered request. */
   readonly firstOpen: number
   readonly command: ClientCommand
 }

@@ -1,10 +1,16 @@
-// Apart from `server.ts`, so that the first screen does not have to download the server's model.
+// Before a leader answers a read that bypasses the log, it confirms its leadership with a round of heartbeats
+// (Thesis §6.4). The page recognizes that round in order to label its messages and slow playback down for them.
+// This is not in `server.ts`, so that the first screen does not have to download that module.
 
 import type { PendingRead } from './server.ts'
 
-/** Whether an RPC is among the first that a leader with `peerCount` peers sent after it started a read. */
+/**
+ * Whether an RPC belongs to the first round of heartbeats for a read. A leader numbers its RPCs consecutively and
+ * sends one to each peer, so that round has the `peerCount` IDs that follow `lastRpcIdBeforeRead`. A read without a
+ * readIndex has not started its round yet.
+ */
 export const isInFirstReadRound = (
-  { index, after }: PendingRead,
+  { index: readIndex, after: lastRpcIdBeforeRead }: PendingRead,
   rpcId: number,
   peerCount: number,
-): boolean => index !== null && rpcId > after && rpcId <= after + peerCount
+): boolean => readIndex !== null && rpcId > lastRpcIdBeforeRead && rpcId <= lastRpcIdBeforeRead + peerCount

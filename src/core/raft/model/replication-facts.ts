@@ -1,3 +1,7 @@
+// The facts that a server emits about replication, commitment and snapshots. A fact is a structured record of
+// something that the server did, from which captions and the event log are written. `first` and `last` are the
+// inclusive bounds of a range of log entries.
+
 import type { LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { RemovedEntries } from './log.ts'
 
@@ -21,6 +25,7 @@ export type ReplicationFact =
   | { readonly kind: 'EntryAdded'; readonly index: LogIndex; readonly term: Term; readonly text: string }
   | { readonly kind: 'AppendRefused'; readonly leader: ServerId; readonly why: AppendEntriesRefusalReason }
   | { readonly kind: 'HeartbeatAccepted'; readonly leader: ServerId; readonly upTo: LogIndex }
+  /** A follower deleted conflicting entries. `mine` is the term of its entry at `first`. */
   | (RemovedEntries & {
       readonly kind: 'EntriesErased'
       readonly leader: ServerId
@@ -38,26 +43,29 @@ export type ReplicationFact =
       /** How many entries at the start of the request the server already had. Absent if none. */
       readonly known?: number
     }
+  /** A follower already had every entry in the request. */
   | {
       readonly kind: 'EntriesKnown'
       readonly leader: ServerId
       readonly first: LogIndex
       readonly last: LogIndex
     }
+  /** The leader raised a follower's matchIndex. */
   | {
       readonly kind: 'MatchAdvanced'
       readonly follower: ServerId
       readonly from: LogIndex
       readonly to: LogIndex
     }
+  /** The leader chose a new nextIndex for a follower that failed the consistency check. */
   | ({
       readonly kind: 'NextBackedUp'
       readonly follower: ServerId
       readonly conflictTerm: Term | null
     } & BackUp)
   /**
-   * The leader corrected a nextIndex that only an edit can produce: one past the end of its log, or one that an
-   * acknowledgment has overtaken although matchIndex did not advance.
+   * The leader corrected a nextIndex that only the user's edit of its state can produce. Either nextIndex was past
+   * the end of the log, or a reply raised nextIndex without raising matchIndex.
    */
   | {
       readonly kind: 'NextCorrected'
@@ -74,16 +82,27 @@ export type ReplicationFact =
 
 /** A change of a follower's nextIndex after a rejection. */
 export interface BackUp {
-  /** A pipelining leader backtracks from the rejected request instead, so `to` can even be higher. */
+  /** The old nextIndex. With pipelining, `to` is computed from the rejected request and can be higher than this. */
   readonly from: LogIndex
   readonly to: LogIndex
-  /** `ToMatchIndex`: the follower's hint points below what it has since acknowledged. */
+  /**
+   * How `to` was chosen:
+   * - `PastTerm`: the follower's first index with the conflicting term, which skips that whole term.
+   * - `ToOwnTerm`: just after the leader's own last entry with the conflicting term.
+   * - `LogEnds`: just after the end of the follower's log.
+   * - `OneByOne`: one entry before the start of the rejected request.
+   * - `ToMatchIndex`: matchIndex + 1, because the follower has since acknowledged the index that was chosen.
+   */
   readonly why: 'PastTerm' | 'ToOwnTerm' | 'LogEnds' | 'OneByOne' | 'ToMatchIndex'
 }
 
 /**
- * Why a leader ignored an AppendEntries reply. `Removed`: the follower has left the configuration. `NotAMember`: the
- * leader knows of none that had it.
+ * Why a leader ignored an AppendEntries reply. The less obvious reasons are:
+ * - `Removed`: the follower has left the configuration.
+ * - `NotAMember`: the sender is in no configuration that the leader knows of.
+ * - `KnownToMatch`: a rejection at an index that the follower has since acknowledged.
+ * - `AlreadyBackedUp`: a rejection of a request that was sent with a different nextIndex than the current one.
+ * - `NothingNew`: a success that raises neither matchIndex nor nextIndex.
  */
 export type IgnoredAppendReplyReason =
   | 'OldTerm'
@@ -105,6 +124,7 @@ export type ReplicationOptimizationFact =
    * The leader postponed sending entries because follower `to` has too many unanswered RPCs (Thesis §10.2.2).
    */
   | { readonly kind: 'PipelineFull'; readonly to: ServerId; readonly inFlight: number }
+  /** The leader started pipelining to a follower (`replicate`), or went back to one request at a time (`probe`). */
   | {
       readonly kind: 'ModeChanged'
       readonly follower: ServerId
@@ -132,6 +152,7 @@ export type CommitFact =
       /** How many of the newly committed entries are from terms before the leader's. */
       readonly earlier: number
     }
+  /** A majority stores the entry at `index`, but it is from an earlier term, so the leader cannot commit it yet. */
   | {
       readonly kind: 'CommitHeld'
       readonly index: LogIndex
@@ -140,6 +161,7 @@ export type CommitFact =
       /** Set if the entry is on the two majorities of joint consensus (§6). */
       readonly storedBy?: 'Majorities'
     }
+  /** A follower raised its commitIndex after hearing the leader's. */
   | {
       readonly kind: 'CommitLearned'
       readonly first: LogIndex
@@ -161,6 +183,7 @@ export type SnapshotFact =
       /** How many of the entries up to `last` stay in the log. Absent if none do. */
       readonly retained?: number
     })
+  /** The leader sent one chunk, of size `bytes`, of a snapshot of size `total`. */
   | {
       readonly kind: 'SnapshotSent'
       readonly to: ServerId
@@ -184,6 +207,7 @@ export type SnapshotFact =
         | { readonly kind: 'StaleTerm'; readonly mine: Term; readonly theirs: Term }
         | { readonly kind: 'ChunkMissing'; readonly received: number; readonly offset: number }
     }
+  /** The follower had already committed everything in the snapshot. */
   | {
       readonly kind: 'SnapshotIgnored'
       readonly leader: ServerId
@@ -197,6 +221,7 @@ export type SnapshotFact =
       readonly lastIncludedTerm: Term
       /** The number of log entries after the installed snapshot that the follower kept. */
       readonly kept: number
+      /** The number of entries in the follower's log if it discarded the whole log, otherwise 0. */
       readonly dropped: number
     })
   | {

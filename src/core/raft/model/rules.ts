@@ -1,3 +1,7 @@
+// The rules of Raft, as a server reports them while it runs. A rule is one statement of Figure 2 or of an extension,
+// such as "Reply false if term < currentTerm". Each time the server evaluates one, it reports the rule's ID, whether
+// the rule took effect, and the values involved. The Algorithm panel shows these evaluations.
+
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { Configuration } from './configuration.ts'
 import type { EntryId } from './log.ts'
@@ -20,6 +24,7 @@ export interface RuleValues {
   /** `leaderTerm` is the term of the request's entry at `first`, or `null` if it has none. */
   'appendEntries.truncate': { erased: (IndexRange & { ownTerm: Term; leaderTerm: Term | null }) | null }
   'appendEntries.append': { entryCount: number; appended: IndexRange | null }
+  /** `to` is min(leaderCommit, lastNewIndex), which becomes commitIndex if it is higher. */
   'appendEntries.commit': {
     leaderCommit: LogIndex
     lastNewIndex: LogIndex
@@ -37,6 +42,7 @@ export interface RuleValues {
   // Figure 2, "All Servers"
   'server.apply': { commitIndex: LogIndex; lastApplied: LogIndex; to: LogIndex }
   'server.higherTerm': TermComparison & { role: Role }
+  /** `isSynced` is `false` if an unsafe setting lets the server go on before the write has reached its disk. */
   'server.persist': { term: Term; lastIndex: LogIndex; isSynced: boolean }
   'server.restart': { stored: TermAndVote; restored: TermAndVote; lastIndex: LogIndex }
   'server.retry': { peer: ServerId }
@@ -49,7 +55,7 @@ export interface RuleValues {
   'follower.redirect': { leaderId: ServerId | null }
 
   // Figure 2, "Candidates"
-  /** `votedFor` is the new value. */
+  /** `to` is the new term, and `votedFor` is the new value. */
   'candidate.start': {
     currentTerm: Term
     to: Term
@@ -70,6 +76,7 @@ export interface RuleValues {
   'leader.backUp': { peer: ServerId; rejectedIndex: LogIndex; to: LogIndex }
   /** `index` is the paper's N: the highest index that a quorum stores. `holders` are the voters that store it. */
   'leader.commit': { index: LogIndex; commitIndex: LogIndex; holders: readonly ServerId[] }
+  /** Takes effect when the entry at `index` cannot be committed because it is from an earlier term (§5.4.2). */
   'leader.ownTerm': { index: LogIndex; entryTerm: Term; currentTerm: Term }
   'leader.noOp': EntryId
 
@@ -155,12 +162,12 @@ export type BasicRuleId = Extract<RuleId, `${Figure2Section}.${string}`>
 export type ExtensionRuleId = Exclude<RuleId, BasicRuleId>
 
 /**
- * What came of evaluating a rule: it took `effect`, its condition was false (`none`), or a replaced procedure
- * did something that the rule forbids (`broken`).
+ * The outcome of evaluating a rule: it took `effect`, its condition was false (`none`), or a deliberate bug did
+ * something that the rule forbids (`broken`). For a rule such as "Reply false if…", the effect is the rejection.
  */
 export type RuleOutcome = 'effect' | 'none' | 'broken'
 
-/** One evaluation of a rule, with the values that it used. */
+/** One evaluation of a rule, with the values that it used. This is a union with one member for each rule. */
 export type RuleEvaluation<Id extends RuleId = RuleId> = {
   [Rule in Id]: {
     readonly rule: Rule
@@ -202,7 +209,10 @@ interface TermAndVote {
   votedFor: ServerId | null
 }
 
-/** An expired election timer. `isForced` means that the user fired it. */
+/**
+ * An expired election timer. `isForced` means that the user fired it. `obstacle` is what keeps the server from
+ * starting an election, or `null` if nothing does.
+ */
 export interface ElectionTimeout {
   waited: Micros
   isForced: boolean

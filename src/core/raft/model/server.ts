@@ -1,3 +1,7 @@
+// The state of one Raft server (Figure 2, "State"), and the functions that create, query and copy it. A timer is a
+// field that ends in `Due` and holds a deadline, or `NEVER` while the timer is off. A learner is a member that
+// receives the log but has no vote (Thesis §4.2.1).
+
 import { assert } from '../../base/assert.ts'
 import {
   type ClientId,
@@ -59,11 +63,14 @@ export interface Server extends PersistentState {
   electionDue: Micros
   /** When the election timer was last set. */
   electionSetAt: Micros
-  /** When the server last heard from a leader. */
+  /** When the server last heard from a leader. Starts as `LONG_AGO`. */
   heardAt: Micros
   /** Whether the current election was triggered by a leadership transfer (Thesis §3.10). */
   byTransfer: boolean
-  /** Whether a candidate has its own vote. The votes of the others are in `peers`. Unused in other roles. */
+  /**
+   * Whether a candidate has voted for itself, which only a deliberate bug prevents. The votes of the other servers
+   * are in `peers`. Unused in other roles.
+   */
   hasOwnVote: boolean
 
   /** The last log index on disk. A leader counts its own copy only up to this index (Thesis §10.2.1). */
@@ -96,11 +103,9 @@ export interface Server extends PersistentState {
   quorumDue: Micros
   /** Whether a leadership transfer has disabled lease reads for the rest of the term (Thesis §6.4.1). */
   isLeaseDisabled: boolean
-  /**
-   * When the leader will send the commands that it is batching, or `NEVER`. The batch starts at index
-   * `batchFrom`.
-   */
+  /** When the leader will send the commands that it is batching, or `NEVER`. */
   batchDue: Micros
+  /** The index of the first entry in that batch. */
   batchFrom: LogIndex
   /** The leadership transfer in progress (Thesis §3.10). `told` is set once TimeoutNow has been sent. */
   transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
@@ -137,11 +142,11 @@ export interface RaftPeerState {
   mode: 'probe' | 'replicate' | 'snapshot'
   /** Unanswered RPCs, oldest first. Tracked only for pipelining and lease reads. */
   inFlight: readonly InFlightRpc[]
-  /** When the leader last heard from this peer in the current term. */
+  /** When the peer last replied in the current term. Until it does, when the leader began to replicate to it. */
   heardAt: Micros
-  /** The highest RPC ID that the peer has answered in this term. */
+  /** The highest RPC ID that the peer has answered in this term, or 0 if it has answered none. */
   ackedRpc: number
-  /** When the latest RPC that the peer has answered was sent. */
+  /** When the latest RPC that the peer has answered was sent, or -1 if unknown. Read leases start from it. */
   ackedSentAt: Micros
   /**
    * The snapshot being sent to this peer and the number of bytes acknowledged, or `null` if there is none.
@@ -152,26 +157,30 @@ export interface RaftPeerState {
 /** Why a leader has queued an AppendEntries for a follower. */
 export type AppendEntriesReason = 'Heartbeat' | (ReplicationFact & { kind: 'EntriesSent' })['why']
 
-/** An AppendEntries that a follower has not answered. */
+/** An AppendEntries or InstallSnapshot that a follower has not answered. */
 export interface InFlightRpc {
   readonly rpcId: number
   readonly sentAt: Micros
-  /** The index of the last entry in the request, or 0 for a heartbeat. */
+  /** The index of the last entry in the request, or 0 for an empty heartbeat or a snapshot chunk. */
   readonly last: LogIndex
 }
 
 /** A membership change whose new servers are still catching up as non-voting learners (Thesis §4.2.1). */
 export interface PendingMembershipChange {
   readonly request: RequestId
+  /** How the voters will be changed: the `membership` setting at the time of the request. */
   readonly way: 'single' | 'joint' | 'jump'
   /** The voters after the membership change. */
   readonly target: readonly ServerId[]
+  /** The joining servers. */
   readonly learners: readonly ServerId[]
   /** The permanent learners that the change also removes. Absent if there are none. */
   readonly removedLearners?: readonly ServerId[]
+  /** The current round of catching up, counted from 1. */
   readonly round: number
   /** The log index that the joining servers must reach to finish this round of catching up. */
   readonly upTo: LogIndex
+  /** When the current round began. */
   readonly startedAt: Micros
   /** The deadline at which the leader abandons the membership change. */
   readonly due: Micros
@@ -219,10 +228,10 @@ export const initialConfiguration = (voters: readonly ServerId[]): Configuration
 })
 
 /**
- * Creates a follower from its persistent state, as on startup or after a crash (§5.1). It uses the given
+ * Creates a follower from its persistent state, as on startup or after a crash (§5.1). It uses the `initial`
  * configuration if the disk has none. No timers run until it receives a `Started` or `Restarted` input.
  */
-export function startServer(id: ServerId, first: ConfigurationWithLogIndex, disk: PersistentState): Server {
+export function startServer(id: ServerId, initial: ConfigurationWithLogIndex, disk: PersistentState): Server {
   const { currentTerm, votedFor, snapshot } = disk
   const log = copyLog(disk.log)
   const server: Server = {
@@ -237,7 +246,7 @@ export function startServer(id: ServerId, first: ConfigurationWithLogIndex, disk
     lastApplied: logIndex(0),
     store: new Map(),
     sessions: new Map(),
-    configurations: listStoredConfigurations(first, disk),
+    configurations: listStoredConfigurations(initial, disk),
     peers: [],
     electionDue: NEVER,
     electionSetAt: 0 as Micros,

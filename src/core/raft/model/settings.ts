@@ -2,8 +2,9 @@ import type { Micros } from '../../base/ids.ts'
 import { micros, millis } from '../../base/ids.ts'
 
 /**
- * Adjustable protocol settings. Durations are measured on each server's local clock. The unsafe values take effect
- * only through `core/bugs`; by itself, `handleInput` falls back on a safe one.
+ * Adjustable protocol settings. Durations are measured on each server's local clock.
+ * A value that is described as unsafe or stale takes effect only when a deliberate bug from `core/bugs` implements
+ * it. Without that bug, the server treats the value like one of the safe ones.
  */
 export interface RaftSettings {
   /** The lower bound of the randomized election timeout (§5.2). */

@@ -1,3 +1,7 @@
+// The state machine that Raft replicates, and its snapshots (§7). It consists of a key-value store and the clients'
+// sessions. A session remembers the results of a client's recent commands, so that a command that is retried, and
+// therefore appears twice in the log, takes effect only once (Thesis §6.3).
+
 import { assert, unreachable } from '../../base/assert.ts'
 import { type ClientId, type LogIndex, logIndex, type Term } from '../../base/ids.ts'
 import { type CommandResult, incrementValue, isKeyValueCommand, type KeyValueCommand } from './commands.ts'
@@ -35,7 +39,7 @@ export interface ApplyEntryResult {
   readonly result: CommandResult | null
   /** Why the command was skipped (a duplicate, or an expired session), or `null` if it was not. */
   readonly skipped: 'Repeated' | 'SessionExpired' | null
-  /** The client sessions that were evicted to make room for a new one. */
+  /** The client sessions that were evicted so that a new one could be opened. */
   readonly ended: readonly EndedSession[]
 }
 
@@ -48,26 +52,28 @@ export function applyEntry(state: StateMachine, entry: LogEntry): ApplyEntryResu
   if (command.kind === 'OpenSession') return openSession(state, entry, command.most)
   if (command.kind === 'Configuration') return { result: DONE, skipped: null, ended: NO_SESSIONS }
   if (!isKeyValueCommand(command)) return NO_EFFECT
-  const session = request?.session ?? null
-  if (request === null || session === null)
+  const sessionId = request?.session ?? null
+  if (request === null || sessionId === null)
     return { result: applyKeyValueCommand(state.store, command), skipped: null, ended: NO_SESSIONS }
-  const open = state.sessions.get(session)
-  if (open === undefined) return EXPIRED
-  if (request.serial < open.firstOpen) return ANSWERED
-  const known = open.answers.get(request.serial)
-  const result = known ?? applyKeyValueCommand(state.store, command)
-  const firstOpen = Math.max(open.firstOpen, request.firstOpen)
+  const session = state.sessions.get(sessionId)
+  if (session === undefined) return EXPIRED
+  if (request.serial < session.firstOpen) return NO_LONGER_AWAITED
+  const cachedResult = session.answers.get(request.serial)
+  const result = cachedResult ?? applyKeyValueCommand(state.store, command)
+  // Cache this result, and drop the results that the client no longer waits for.
+  const firstOpen = Math.max(session.firstOpen, request.firstOpen)
   const answers = new Map<number, CommandResult>()
-  for (const [serial, answer] of open.answers) if (serial >= firstOpen) answers.set(serial, answer)
+  for (const [serial, answer] of session.answers) if (serial >= firstOpen) answers.set(serial, answer)
   answers.set(request.serial, result)
-  state.sessions.set(session, { client: open.client, usedAt: entry.index, firstOpen, answers })
-  return { result, skipped: known === undefined ? null : 'Repeated', ended: NO_SESSIONS }
+  state.sessions.set(sessionId, { client: session.client, usedAt: entry.index, firstOpen, answers })
+  return { result, skipped: cachedResult === undefined ? null : 'Repeated', ended: NO_SESSIONS }
 }
 
 const DONE: CommandResult = { kind: 'Done' }
 const NO_SESSIONS: readonly EndedSession[] = []
 const NO_EFFECT: ApplyEntryResult = { result: null, skipped: null, ended: NO_SESSIONS }
-const ANSWERED: ApplyEntryResult = { result: null, skipped: 'Repeated', ended: NO_SESSIONS }
+/** The outcome of a request that is older than its session's `firstOpen`. It is neither applied nor answered. */
+const NO_LONGER_AWAITED: ApplyEntryResult = { result: null, skipped: 'Repeated', ended: NO_SESSIONS }
 const EXPIRED: ApplyEntryResult = {
   result: { kind: 'SessionExpired' },
   skipped: 'SessionExpired',
@@ -96,15 +102,15 @@ function openSession(
 }
 
 function leastRecentlyUsed(sessions: ClientSessions): EndedSession {
-  let found: EndedSession | null = null
+  let oldest: EndedSession | null = null
   let oldestUse = Infinity
   for (const [session, { client, usedAt }] of sessions) {
     if (usedAt >= oldestUse) continue
     oldestUse = usedAt
-    found = { session, client }
+    oldest = { session, client }
   }
-  assert(found !== null, 'there are sessions')
-  return found
+  assert(oldest !== null, 'there are sessions')
+  return oldest
 }
 
 /** The contents of the replicated key-value store that serves as Raft's state machine (§2). */
@@ -125,8 +131,8 @@ export function applyKeyValueCommand(store: KeyValueStore, command: KeyValueComm
       store.set(command.key, incrementValue(store.get(command.key) ?? null))
       return { kind: 'Done' }
     case 'CompareAndSet': {
-      const found = store.get(command.key) ?? null
-      if (found !== command.expected) return { kind: 'Mismatch', value: found }
+      const actual = store.get(command.key) ?? null
+      if (actual !== command.expected) return { kind: 'Mismatch', value: actual }
       store.set(command.key, command.value)
       return { kind: 'Done' }
     }
@@ -156,17 +162,20 @@ export const lastSnapshotIndex = ({ snapshot }: { readonly snapshot: Snapshot | 
  * with the given initial configuration.
  */
 export function listStoredConfigurations(
-  first: ConfigurationWithLogIndex,
+  initial: ConfigurationWithLogIndex,
   { snapshot, log }: { readonly snapshot: Snapshot | null; readonly log: Log },
 ): ConfigurationWithLogIndex[] {
-  const found: ConfigurationWithLogIndex[] = [snapshot?.configuration ?? first]
+  const configurations: ConfigurationWithLogIndex[] = [snapshot?.configuration ?? initial]
   const from = logIndex(lastSnapshotIndex({ snapshot }) + 1)
   for (const { index, command } of entriesBetween(log, from, lastIndex(log)))
-    if (command.kind === 'Configuration') found.push({ index, configuration: command.configuration })
-  return found
+    if (command.kind === 'Configuration') configurations.push({ index, configuration: command.configuration })
+  return configurations
 }
 
-/** Returns a snapshot's simulated size in bytes: a header, one byte per character, and 8 bytes per number. */
+/**
+ * Returns a snapshot's simulated size in bytes: 32 for a header, 2 for each key-value pair plus 1 per character, 24
+ * for each session, and 16 for each cached result.
+ */
 export function snapshotBytes(store: Snapshot['store'], sessions: Snapshot['sessions']): number {
   let bytes = 32
   for (const [key, value] of store) bytes += 2 + key.length + value.length
