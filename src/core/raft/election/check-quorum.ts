@@ -35,7 +35,8 @@ const hasHeardFrom = (server: Server, id: ServerId, { now, settings }: RaftConte
 
 /** Makes a leader that has lost contact with a majority a follower. It keeps its term and its vote. */
 export function stepDownWithoutQuorum(server: Server, context: RaftContext): void {
-  // `heardAt` is initialized when a peer joins, so leave out peers that have never replied.
+  // List the voters that replied recently. A peer's `heardAt` is set even before its first reply, so also require
+  // that it has answered an RPC.
   const heard = listVoters(currentConfiguration(server)).filter(
     (voter) => hasHeardFrom(server, voter, context) && getPeer(server, voter).ackedRpc > 0,
   )

@@ -1,4 +1,5 @@
-// The replies that turn requests away. They are in this folder because a leader sends them as it steps down.
+// Replies that tell a client to retry, and replies to a follower's ReadIndex request. They are in the election folder
+// because a leader that steps down sends them for every request that it can no longer complete.
 
 import { type ClientId, type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'

@@ -11,25 +11,30 @@ import { startPreVote } from './pre-vote.ts'
 
 /**
  * If the election timeout elapses, starts an election.
- * @param forced Whether the user fired the timer.
+ * @param isForced Whether the user fired the timer.
  */
-export function onElectionTimeout(server: Server, forced: boolean, context: RaftContext): void {
+export function onElectionTimeout(server: Server, isForced: boolean, context: RaftContext): void {
   if (server.role === 'leader') report.leaderCannotTimeOut(server, context)
-  else if (mayBecomeCandidate(server, forced, context)) context.procedures.campaign(server, forced, context)
+  else if (mayBecomeCandidate(server, isForced, context))
+    context.procedures.campaign(server, isForced, context)
 }
 
 /** Starts an election or, with PreVote, the round that comes before one (Thesis §9.6). */
-export function campaign(server: Server, forced: boolean, context: RaftContext): void {
-  if (context.settings.preVote) startPreVote(server, forced, context)
-  else startElection(server, forced ? 'Forced' : 'TimedOut', context)
+export function campaign(server: Server, isForced: boolean, context: RaftContext): void {
+  if (context.settings.preVote) startPreVote(server, isForced, context)
+  else startElection(server, isForced ? 'Forced' : 'TimedOut', context)
 }
 
-/** In basic Raft, every server may. Extensions hold back one that has no vote, or that a read lease depends on. */
-function mayBecomeCandidate(server: Server, forced: boolean, context: RaftContext): boolean {
+/**
+ * Whether a server whose timer has expired may start an election. In basic Raft, it always may. With extensions, it
+ * may not if the configuration rules that out, which also stops its timer, or if the user fired the timer while a
+ * leader may still hold a read lease.
+ */
+function mayBecomeCandidate(server: Server, isForced: boolean, context: RaftContext): boolean {
   const ineligibility = findReasonNotToStartElection(server)
   const obstacle =
-    ineligibility ?? (forced && mustWaitForLeaderLease(server, context) ? 'LeaseMayBeValid' : null)
-  report.electionTimedOut(server, forced, obstacle, context)
+    ineligibility ?? (isForced && mustWaitForLeaderLease(server, context) ? 'LeaseMayBeValid' : null)
+  report.electionTimedOut(server, isForced, obstacle, context)
   if (ineligibility !== null) server.electionDue = NEVER
   return obstacle === null
 }

@@ -1,3 +1,6 @@
+// The election timer (§5.2): when it is started and reset, and which servers run none. A server runs no timer if it
+// is the leader, or if its configuration does not let it start an election.
+
 import { type Micros, NEVER, type ServerId } from '../../base/ids.ts'
 import { isLearner, isVoter, listVoters } from '../model/configuration.ts'
 import type { RaftContext } from '../model/effects.ts'
@@ -11,13 +14,14 @@ import * as report from '../reports/elections.ts'
  */
 export function resetElectionTimer(server: Server, context: RaftContext): void {
   server.electionSetAt = context.now
-  const waits = server.role !== 'leader' && findReasonNotToStartElection(server) === null
-  server.electionDue = waits ? ((context.now + context.electionTimeout()) as Micros) : NEVER
+  const needsTimer = server.role !== 'leader' && findReasonNotToStartElection(server) === null
+  server.electionDue = needsTimer ? ((context.now + context.electionTimeout()) as Micros) : NEVER
 }
 
 /** Starts the election timer of a server that has just come up as a follower (§5.2). */
 export function onStart(server: Server, context: RaftContext): void {
-  // Assume that this server extended a leader's lease just before it went down (Thesis §6.4.1).
+  // The server may have extended a leader's read lease just before it went down. So it acts as if it had just heard
+  // from a leader, and refuses to vote until that lease would have expired (Thesis §6.4.1).
   if (context.settings.reads === 'lease') server.heardAt = context.now
   resetElectionTimer(server, context)
 }
@@ -59,8 +63,9 @@ export function findReasonNotToStartElection(server: Server): IneligibilityReaso
 }
 
 /**
- * Whether a non-member had no vote before the latest change either, in a cluster that uses learners. No
- * election can depend on such a server.
+ * Whether a server that is not in the latest configuration is a learner that has been removed or is yet to be added.
+ * That is assumed if it had no vote in the previous configuration either, and the cluster uses learners. No election
+ * can depend on such a server.
  */
 function isFormerOrFutureLearner({ id, configurations, wasAddedAsLearner }: Server): boolean {
   const previous = configurations.at(-2)?.configuration

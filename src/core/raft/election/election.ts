@@ -99,11 +99,13 @@ export function findReasonToIgnoreVote(
 ): IgnoredVoteReason | null {
   if (requestTerm < server.currentTerm) return 'OldElection'
   if (requestTerm > server.currentTerm || term > server.currentTerm) return 'LaterElection'
-  // A voter stays in an earlier term only if it disregarded the request (Thesis §4.2.3). Then it refuses.
+  // A current reply can carry an earlier term only if the voter disregarded the request because it has a leader
+  // (leader stickiness, Thesis §4.2.3). Such a reply is always a refusal.
   if (term < server.currentTerm && (voteGranted || !isLeaderStickinessEnabled(settings))) return 'OldElection'
   if (server.role !== 'candidate') return 'NotCandidate'
   const vote = findPeer(server, from)?.vote
   if (vote === undefined) return 'OldElection'
+  // Each voter is counted once, except that a vote may replace that voter's earlier refusal.
   return vote === 'granted' || (vote === 'refused' && !voteGranted) ? 'CountedBefore' : null
 }
 

@@ -1,3 +1,5 @@
+// Figure 2, "Leaders": what a server does when it wins an election, and how a leader appends to its own log.
+
 import { assert } from '../../base/assert.ts'
 import { logIndex, NEVER } from '../../base/ids.ts'
 import type { EntryPayload, RequestId } from '../model/commands.ts'

@@ -69,7 +69,7 @@ function findReasonToRefuse(
   const hasLeader = hasRecentLeaderContact(server, context)
   rules?.report('preVote.leaderContact', hasLeader, describeLeaderContact(server, context))
   if (hasLeader) return 'HearsLeader'
-  // The server has not voted in a term that it has not reached.
+  // The server cannot have voted in a term that it has not reached, so in that case the check is only reported.
   if (request.term > server.currentTerm) report.votedForChecked(server, request, false, context)
   else if (procedures.hasVotedForAnother(server, request, context)) return 'AlreadyVoted'
   return procedures.isLogUpToDate(server, request, context) ? null : 'LogBehind'

@@ -1,3 +1,5 @@
+// The rules that make a server a follower: it sees a higher term (§5.1), or hears from its term's leader (§5.2).
+
 import { NEVER, type Term } from '../../base/ids.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
 import type { AppendEntries, InstallSnapshot, PeerMessage } from '../model/messages.ts'
@@ -64,8 +66,8 @@ export function acknowledgeLeader(
 }
 
 /**
- * Figure 2, "Candidates": if AppendEntries is received from a new leader, converts to follower. votedFor stays, because
- * the term does.
+ * Figure 2, "Candidates": if AppendEntries is received from a new leader, converts to follower. The term does not
+ * change, so the server keeps its votedFor.
  */
 export function yieldToLeader(
   server: Server,

@@ -1,4 +1,6 @@
-// Extension: leadership transfer (Thesis §3.10).
+// Extension: leadership transfer (Thesis §3.10). The leader stops accepting commands, brings the target's log up to
+// date, and sends it TimeoutNow, which makes the target start an election at once. If the leader is still in office
+// after the maximum election timeout, it gives up.
 
 import type { Micros, ServerId } from '../../base/ids.ts'
 import { isVoter } from '../model/configuration.ts'
@@ -25,19 +27,23 @@ export function startLeadershipTransfer(server: Server, to: ServerId, context: R
     out.fact({ kind: 'TransferRefused', server: id, rule: 'Thesis §3.10', to, why: why ?? 'NotAVoter' })
     return
   }
-  server.transfer = { to, due: findDeadline(context), told: false }
+  server.transfer = { to, due: transferDeadline(context), told: false }
   context.procedures.giveUpLease(server, context)
   const behind = peer.matchIndex < server.log.length
   out.fact({ kind: 'TransferStarted', server: id, rule: 'Thesis §3.10', to, behind })
   if (behind) peer.sendReason = 'StillBehind'
 }
 
-/** Stops serving reads under a lease, because voters will not wait for it to end in this election (Thesis §6.4.1). */
+/**
+ * Stops serving reads under a lease for the rest of the term. A lease relies on servers refusing to vote until it
+ * expires, but they vote at once in an election that a transfer starts (Thesis §6.4.1).
+ */
 export function giveUpLease(server: Server, _context: RaftContext): void {
   server.isLeaseDisabled = true
 }
 
-const findDeadline = ({ now, settings }: RaftContext): Micros => (now + settings.electionTimeoutMax) as Micros
+const transferDeadline = ({ now, settings }: RaftContext): Micros =>
+  (now + settings.electionTimeoutMax) as Micros
 
 function reasonToRefuse(
   server: Server,
@@ -95,6 +101,6 @@ function reasonToIgnore(
 ): (LeadershipTransferFact & { kind: 'TimeoutNowIgnored' })['why'] | null {
   if (term < server.currentTerm) return 'StaleTerm'
   if (server.role === 'leader') return 'Leader'
-  const obstacle = findReasonNotToStartElection(server)
-  return obstacle === 'NoConfiguration' ? 'NotAMember' : obstacle
+  const ineligibility = findReasonNotToStartElection(server)
+  return ineligibility === 'NoConfiguration' ? 'NotAMember' : ineligibility
 }
