@@ -1,4 +1,6 @@
-// Figure 2, "Leaders": what a leader does with the reply to an AppendEntries (§5.3).
+// Figure 2, "Leaders": what a leader does with the reply to an AppendEntries (§5.3). After a success, it raises the
+// follower's matchIndex and nextIndex. After a rejection, it lowers nextIndex and tries again. Nothing is sent here:
+// setting a follower's `sendReason` queues a request, which goes out once the reply has been handled.
 
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
@@ -84,16 +86,18 @@ function chooseLowerNextIndex(
   return to > matchIndex ? { from, to, why } : { from, to: logIndex(matchIndex + 1), why: 'ToMatchIndex' }
 }
 
-/** The optimization at the end of §5.3: one rejection passes all of the follower's entries in the conflicting term. */
+/** The optimization at the end of §5.3: one rejection skips all of the follower's entries in the conflicting term. */
 function skipConflictingTerm(
   { log }: Server,
   rejectedIndex: LogIndex,
   { conflictTerm, conflictIndex }: LogConflictHint,
 ): Omit<BackUp, 'from'> {
   if (conflictTerm === null) return { to: conflictIndex, why: 'LogEnds' }
-  const own = lastIndexOfTerm(log, conflictTerm, logIndex(rejectedIndex - 1))
-  // In a scenario's hand-written initial logs, a term may start at different indexes, so `own` can be too low.
-  if (own !== null && own >= conflictIndex) return { to: logIndex(own + 1), why: 'ToOwnTerm' }
+  const leaderLastInTerm = lastIndexOfTerm(log, conflictTerm, logIndex(rejectedIndex - 1))
+  // If the leader has entries of that term too, resume after its last one. In hand-written initial logs, a term may
+  // start at different indexes on different servers, so that entry can lie before `conflictIndex`.
+  if (leaderLastInTerm !== null && leaderLastInTerm >= conflictIndex)
+    return { to: logIndex(leaderLastInTerm + 1), why: 'ToOwnTerm' }
   return { to: conflictIndex, why: 'PastTerm' }
 }
 
@@ -115,13 +119,15 @@ export function findReasonToIgnoreAppendReply(
       ? 'Removed'
       : 'NotAMember'
   if (reply.success) return null
+  // A rejection is out of date if the leader has since started a snapshot or learned that the logs match there.
   if (peer.mode === 'snapshot') return 'SnapshotUnderWay'
   if (reply.prevLogIndex <= peer.matchIndex) return 'KnownToMatch'
+  // Unless pipelining has moved nextIndex ahead of the replies, only a rejection at the current nextIndex counts.
   if (peer.mode === 'replicate') return null
   return reply.prevLogIndex === peer.nextIndex - 1 ? null : 'AlreadyBackedUp'
 }
 
-/** Leaves nextIndex and matchIndex as they are. */
+/** Only reports the reply, and leaves nextIndex and matchIndex as they are. */
 export const ignoreAppendReply = report.appendReplyIgnored
 
 function assertInLog(
@@ -142,7 +148,7 @@ function assertInLog(
 
 function setMatchIndex(peer: RaftPeerState, to: LogIndex): void {
   peer.matchIndex = to
-  // The snapshot has arrived, even if its answer has not.
+  // A follower that matches through the end of the snapshot being sent no longer needs that transfer.
   if (peer.sending !== null && peer.sending.snapshot.lastIncludedIndex <= to) endSnapshotTransfer(peer)
 }
 
@@ -165,6 +171,10 @@ function queueRemainingEntries(server: Server, peer: RaftPeerState): void {
 const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: RaftPeerState): boolean =>
   batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
 
+/**
+ * Stops the retry timer if the reply answers the awaited request or a later one. After a success, the timer keeps
+ * running while a snapshot or later entries are still unacknowledged.
+ */
 function stopRetryingIfAnswered(peer: RaftPeerState, reply: AppendEntriesReply): void {
   const { rpcId, success, conflict, lastNewEntryIndex } = reply
   assert(success === (conflict === null), 'a refusal in the current term names the conflict')

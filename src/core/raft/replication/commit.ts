@@ -69,7 +69,10 @@ export function applyNextEntry(server: Server, context: RaftContext): void {
   respondToClient(server, entry, outcome, context)
 }
 
-/** Only the leader that appended an entry responds (§8). In joint consensus, it waits for the final configuration. */
+/**
+ * Sends an applied entry's result to its client. Only the leader that appended the entry responds (§8). A joint
+ * configuration gets no response, because the client is answered when the final configuration is applied.
+ */
 function respondToClient(server: Server, entry: LogEntry, outcome: ApplyEntryResult, context: RaftContext) {
   const { command, index, term, request } = entry
   const { result } = outcome

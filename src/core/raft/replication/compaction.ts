@@ -1,3 +1,5 @@
+// Log compaction (§7): a server takes a snapshot of its state machine, and discards the entries that it covers.
+
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
 import type { ConfigurationWithLogIndex } from '../model/configuration.ts'
@@ -28,9 +30,9 @@ export function compactLog(server: Server, context: RaftContext): void {
   const removed = reportRemovedEntries(sampleEntriesUpTo(log, logIndex(Math.max(0, lastDiscarded))))
   if (lastDiscarded > log.base) compactLogTo(log, logIndex(lastDiscarded))
   const retained = lastApplied - log.base
-  // The snapshot's configuration is committed, so a rollback never needs an older one.
-  const { configuration: latest } = server.snapshot
-  server.configurations = [latest, ...server.configurations.filter(({ index }) => index > latest.index)]
+  // Forget the configurations before the snapshot's. That one is committed, so a rollback never needs an older one.
+  const { configuration: oldest } = server.snapshot
+  server.configurations = [oldest, ...server.configurations.filter(({ index }) => index > oldest.index)]
   context.rules?.report('snapshot.take', true, { first, last: lastApplied, retained })
   context.out.persist(server)
   const { bytes } = server.snapshot
@@ -54,7 +56,7 @@ export function createSnapshot(server: Server, _context: RaftContext): Snapshot 
 
 /** Returns the cluster configuration in effect at log index `index`. */
 function configurationUpTo(server: Server, index: LogIndex): ConfigurationWithLogIndex {
-  const found = server.configurations.findLast((configuration) => configuration.index <= index)
-  assert(found !== undefined, 'the first configuration is older than every entry')
-  return found
+  const inEffect = server.configurations.findLast((configuration) => configuration.index <= index)
+  assert(inEffect !== undefined, 'the first configuration is older than every entry')
+  return inEffect
 }

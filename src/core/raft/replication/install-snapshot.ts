@@ -21,7 +21,7 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
   if (isLeaderStale(server, request, context)) return reply(server, request, 0, context)
   acknowledgeLeader(server, request, context)
 
-  // Not in the figure: a delayed snapshot that has nothing new would roll the server back.
+  // Not in the figure: skip a delayed snapshot that has nothing new, because it would roll the server back.
   if (procedures.isSnapshotObsolete(server, request, context))
     return acknowledgeObsoleteSnapshot(server, request, context)
 
@@ -149,9 +149,11 @@ export function resetStateMachine(server: Server, snapshot: Snapshot, context: R
 function loadConfiguration(server: Server, snapshot: Snapshot, context: RaftContext): void {
   server.configurations = listStoredConfigurations(snapshot.configuration, server)
   syncPeersWithConfiguration(server, context.now)
+  // The timer is off while a server may not start elections. The new configuration may allow it to.
   if (server.electionDue === NEVER) resetElectionTimer(server, context)
 }
 
+/** Tells the leader how many bytes of the snapshot have been `received`. The full size ends the transfer. */
 function reply(server: Server, request: InstallSnapshot, received: number, { out }: RaftContext): void {
   out.send({
     kind: 'InstallSnapshotReply',

@@ -1,4 +1,5 @@
-// Extension: configuration entries in the log (§6).
+// Extension: configuration entries in the log (§6). A server uses the latest configuration in its log, committed or
+// not. So it switches when it appends such an entry, and switches back if the entry is deleted.
 
 import { type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../../base/ids.ts'
 import { resetElectionTimer } from '../election/election-timer.ts'
@@ -39,7 +40,7 @@ export function appendConfiguration(
  * Makes `voters` the whole configuration without the old quorum's consent. This is an operator's last resort
  * and not part of Raft: committed entries that this server lacks are lost.
  *
- * The new entry gets `term`, which must be higher than that of every survivor. This makes the server's log
+ * The new entry gets `term`, which must be higher than that of every surviving server. This makes the server's log
  * the most up-to-date among them, so they elect it and copy its log as usual.
  */
 export function forceConfiguration(
@@ -79,6 +80,7 @@ function adoptConfiguration(
   activateConfiguration(server, index, members, context)
   const details = { server: server.id, rule: '§6', index, was, configuration: members } as const
   context.out.fact({ kind: 'ConfigurationAdopted', ...details })
+  // The timer is off while a server may not start elections. The new configuration may allow it to.
   if (server.electionDue === NEVER) resetElectionTimer(server, context)
 }
 
@@ -89,6 +91,7 @@ function activateConfiguration(
   { now, rules }: RaftContext,
 ): void {
   server.configurations = [...server.configurations, { index, configuration: members }]
+  // Replication to a new peer starts with the configuration entry itself.
   syncPeersWithConfiguration(server, now, logIndex(index - 1))
   rules?.report('membership.adopt', true, { index, configuration: members })
 }
@@ -113,7 +116,7 @@ export function rollBackConfigurations(server: Server, from: LogIndex, context: 
 }
 
 /**
- * Takes the next step once a configuration is committed (§6). After a joint configuration, the leader appends
+ * Continues a change once its configuration is committed (§6). After a joint configuration, the leader appends
  * the final one. After the final one, it steps down if it is no longer a member.
  */
 export function finishConfigurationChange(server: Server, context: RaftContext): void {

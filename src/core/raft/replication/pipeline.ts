@@ -1,27 +1,26 @@
+// Extension: pipelining, by which a leader sends more entries without waiting for replies (Thesis §10.2.2).
+// A follower starts in `probe` mode, with one request at a time, until the leader knows where their logs match. In
+// `replicate` mode, nextIndex then runs ahead of the replies, with up to `settings.pipeline` requests in flight. A
+// rejection or a timeout leads back to `probe`. If the setting is 0, nextIndex moves only when a reply arrives.
+// This file also tracks which RPCs each follower has answered, which CheckQuorum and reads depend on.
+
 import { type LogIndex, logIndex, type Micros } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { AppendEntriesReply, InstallSnapshotReply } from '../model/messages.ts'
 import type { ReplicationOptimizationFact } from '../model/replication-facts.ts'
 import { findPeer, NO_IN_FLIGHT_RPCS, type RaftPeerState, type Server } from '../model/server.ts'
 
-/*
- * Extension: pipelining (Thesis §10.2.2). With it, the leader sends entries without waiting for answers. First it probes, one message at a time,
- * until it knows where the logs agree. Then it replicates: nextIndex runs ahead of the answers, with up to `pipeline`
- * messages in flight. After a refusal or a timeout it probes again. If `pipeline` is 0, nextIndex moves only with the
- * answers.
- */
-
 /** Maximum number of unanswered RPCs tracked per follower. */
 const MAX_TRACKED_RPCS = 64
 
 type ModeChangeReason = (ReplicationOptimizationFact & { kind: 'ModeChanged' })['why']
 
-/** Whether the leader may send this follower more entries now. */
+/** Whether the leader may send this follower more entries now. RPCs without entries (`last` is 0) do not count. */
 export function hasPipelineCapacity(peer: RaftPeerState, { settings: { pipeline } }: RaftContext): boolean {
   if (pipeline === 0) return true
-  let withEntries = 0
-  for (const { last } of peer.inFlight) if (last > 0) withEntries++
-  return withEntries < (peer.mode === 'replicate' ? pipeline : 1)
+  let rpcsWithEntries = 0
+  for (const { last } of peer.inFlight) if (last > 0) rpcsWithEntries++
+  return rpcsWithEntries < (peer.mode === 'replicate' ? pipeline : 1)
 }
 
 /**
@@ -36,6 +35,7 @@ export function trackSentRpc(
 ): void {
   if (settings.pipeline === 0 && settings.reads !== 'lease') return
   const sent = { rpcId: server.lastRpcId, sentAt: now, last }
+  // Keep only the newest `MAX_TRACKED_RPCS`, including this one.
   peer.inFlight = [...peer.inFlight.slice(1 - MAX_TRACKED_RPCS), sent]
 }
 
@@ -70,13 +70,13 @@ export function acknowledgePipelinedRpcs(
   acknowledged: LogIndex,
   context: RaftContext,
 ): void {
-  const waiting = peer.inFlight.length
-  if (waiting > 0) peer.inFlight = peer.inFlight.filter(({ last }) => last === 0 || last > acknowledged)
+  const countBefore = peer.inFlight.length
+  if (countBefore > 0) peer.inFlight = peer.inFlight.filter(({ last }) => last === 0 || last > acknowledged)
   const { pipeline, rpcTimeout } = context.settings
   if (pipeline === 0 || peer.mode === 'snapshot') return
-  // Only progress extends the wait: the answer to a heartbeat says nothing about lost entries.
-  const hasMoved = peer.inFlight.length < waiting
-  if (hasMoved && hasUnacknowledgedData(peer, acknowledged))
+  // Restart the retry timer only if entries were acknowledged. A heartbeat's reply says nothing about lost entries.
+  const hasProgressed = peer.inFlight.length < countBefore
+  if (hasProgressed && hasUnacknowledgedData(peer, acknowledged))
     peer.retryDue = (context.now + rpcTimeout) as Micros
   const isMatchKnown = acknowledged >= peer.nextIndex - 1
   if (peer.mode === 'probe' && isMatchKnown) changeMode(server, peer, 'replicate', 'Matched', context)

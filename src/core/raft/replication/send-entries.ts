@@ -1,4 +1,6 @@
-// Figure 2, "Leaders": sending heartbeats and entries (§5.2, §5.3).
+// Figure 2, "Leaders": sending heartbeats and entries (§5.2, §5.3). Handlers queue a request by setting a follower's
+// `sendReason`, and `sendQueuedAppendEntries` sends them all once the input has been handled. A follower in
+// `replicate` mode is sent entries without waiting for replies (pipelining, Thesis §10.2.2).
 
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
@@ -25,6 +27,7 @@ function sendAppendEntries(server: Server, peer: RaftPeerState, context: RaftCon
   return last
 }
 
+/** Sends one AppendEntries with the next RPC ID, and schedules the follower's next heartbeat. */
 function transmit(
   server: Server,
   peer: RaftPeerState,
@@ -34,10 +37,10 @@ function transmit(
 ): void {
   const { settings, now, out } = context
   server.lastRpcId++
-  const due = now + settings.heartbeatInterval
-  // Entries that wait for the disk do not take the place of a heartbeat.
-  const isHeld = entries.length > 0 && bypassesDisk(server, context)
-  peer.heartbeatDue = (isHeld ? Math.min(peer.heartbeatDue, due) : due) as Micros
+  const nextHeartbeat = now + settings.heartbeatInterval
+  // A request postpones the next heartbeat, unless it waits for the disk and heartbeats are set to bypass the disk.
+  const waitsForDisk = entries.length > 0 && mustHeartbeatsBypassDisk(server, context)
+  peer.heartbeatDue = (waitsForDisk ? Math.min(peer.heartbeatDue, nextHeartbeat) : nextHeartbeat) as Micros
   const last = entries.length === 0 ? logIndex(0) : logIndex(prevLogIndex + entries.length)
   trackSentRpc(server, peer, last, context)
   out.send({
@@ -116,7 +119,11 @@ function sendHeartbeats(server: Server, to: readonly RaftPeerState[], context: R
   for (const peer of to) {
     if (needsSnapshot(server, peer))
       context.procedures.startSnapshotTransfer(server, peer, 'TooFarBehind', context)
-    else if (peer.mode === 'snapshot' || !hasPipelineCapacity(peer, context) || bypassesDisk(server, context))
+    else if (
+      peer.mode === 'snapshot' ||
+      !hasPipelineCapacity(peer, context) ||
+      mustHeartbeatsBypassDisk(server, context)
+    )
       sendBareHeartbeat(server, peer, context)
     else {
       if (peer.nextIndex <= lastIndex(server.log)) behind.push(peer.id)
@@ -129,14 +136,18 @@ function sendHeartbeats(server: Server, to: readonly RaftPeerState[], context: R
 /** Sends an empty heartbeat to a follower that cannot be sent entries now. */
 export function sendBareHeartbeat(server: Server, peer: RaftPeerState, context: RaftContext): void {
   const { base, length } = server.log
+  // prevLogIndex is the follower's matchIndex, clamped to the indexes whose terms the leader still knows.
   transmit(server, peer, logIndex(Math.min(Math.max(peer.matchIndex, base), length)), [], context)
 }
 
 /** Whether heartbeats must travel without entries, because a message with entries would wait for the disk. */
-const bypassesDisk = ({ durableIndex, log }: Server, { settings }: RaftContext): boolean =>
+const mustHeartbeatsBypassDisk = ({ durableIndex, log }: Server, { settings }: RaftContext): boolean =>
   settings.heartbeatsBypassDisk && !settings.parallelWrite && durableIndex < log.length
 
-/** Only an edit can put nextIndex past the end of the log. Any value is safe, because the follower checks each request. */
+/**
+ * Lowers a nextIndex that is beyond the last log index + 1, which only the user's edit of the state can cause. Any
+ * nextIndex is safe, because the follower checks each request against its log.
+ */
 function limitNextIndex(server: Server, peer: RaftPeerState, context: RaftContext): void {
   const end = logIndex(lastIndex(server.log) + 1)
   if (peer.nextIndex <= end) return

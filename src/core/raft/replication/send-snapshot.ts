@@ -1,4 +1,6 @@
-// Figure 13, "InstallSnapshot RPC": the leader's side (§7).
+// Figure 13, "InstallSnapshot RPC": the leader's side (§7). A follower that needs compacted entries is sent the
+// leader's snapshot instead, one chunk at a time. Each reply says how many bytes have arrived, and the next chunk
+// starts there.
 
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Micros } from '../../base/ids.ts'
@@ -40,10 +42,11 @@ export function sendSnapshot(
   assert(peer.sending !== null, 'the leader knows which snapshot it is sending')
   const { snapshot, offset } = peer.sending
   const { lastIncludedIndex, lastIncludedTerm, bytes: total } = snapshot
-  const rest = total - offset
-  const bytes = settings.snapshotChunk === 0 ? rest : Math.min(rest, settings.snapshotChunk)
+  const remainingBytes = total - offset
+  const bytes =
+    settings.snapshotChunk === 0 ? remainingBytes : Math.min(remainingBytes, settings.snapshotChunk)
   server.lastRpcId++
-  trackSentRpc(server, peer, logIndex(0), context)
+  trackSentRpc(server, peer, logIndex(0), context) // 0: the RPC carries no entries
   peer.unackedRpcId = server.lastRpcId
   peer.retryDue = (now + settings.rpcTimeout) as Micros
   peer.heartbeatDue = (now + settings.heartbeatInterval) as Micros
@@ -59,7 +62,7 @@ export function sendSnapshot(
     lastIncludedTerm,
     offset,
     bytes,
-    done: bytes === rest,
+    done: bytes === remainingBytes,
     snapshot,
     rpcId: server.lastRpcId,
   })
@@ -87,7 +90,10 @@ export function onInstallSnapshotReply(
   sendSnapshot(server, peer, received > offset ? 'NextChunk' : 'ChunkMissing', context)
 }
 
-/** Whether an InstallSnapshot reply is still relevant to the transfer, rather than late or duplicated. */
+/**
+ * Whether an InstallSnapshot reply is still relevant to the transfer, rather than late or duplicated. It must be for
+ * the snapshot being sent, and either show progress or answer the latest chunk.
+ */
 function isFreshReply(
   { unackedRpcId }: RaftPeerState,
   { snapshot, offset }: NonNullable<RaftPeerState['sending']>,
@@ -97,7 +103,7 @@ function isFreshReply(
   return done || received > offset || rpcId === unackedRpcId
 }
 
-/** Goes on with the entries after a snapshot that the follower now has. */
+/** Resumes log replication with the entries after a snapshot that the follower now has. */
 export function resumeAfterSnapshot(
   server: Server,
   peer: RaftPeerState,
