@@ -5,7 +5,10 @@ import type { RaftContext } from '../model/effects.ts'
 import { lastIndex } from '../model/log.ts'
 import { queueAppendEntries, type Server } from '../model/server.ts'
 
-/** Leaves the leader's last entry to the current batch, or starts the timer of a new one. */
+/**
+ * Adds the entry that the leader has just appended to a batch. A batch covers all entries from `batchFrom` on, so an
+ * open one needs no update. If none is open, this starts one, to be sent after `batchDelay`.
+ */
 export function joinBatch(server: Server, { now, settings, out, rules }: RaftContext): void {
   if (server.batchDue !== NEVER) return
   server.batchDue = (now + settings.batchDelay) as Micros

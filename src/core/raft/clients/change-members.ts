@@ -1,4 +1,8 @@
-// Extension: requests to add, promote and remove servers (§6, Thesis chapter 4).
+// Extension: requests to add, promote and remove servers (§6, Thesis chapter 4). A leader handles one in four steps:
+// 1. It tells the client to retry if it cannot start a change yet, for example because another one is under way.
+// 2. It refuses a change that is invalid.
+// 3. With the `catchUp` setting, it first replicates its log to the joining servers as learners, which have no vote.
+// 4. It appends the new configuration, or the joint configuration that leads to it.
 
 import { logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import { rejectClientRequest } from '../election/client-replies.ts'
@@ -55,32 +59,33 @@ export function onMembershipChangeRequest(
   context: RaftContext,
 ): void {
   const requestId = requestIdOf(request)
-  const fact = (details: MembershipFact) =>
+  const emitFact = (details: MembershipFact) =>
     context.out.fact({ server: server.id, rule: 'Thesis §4.1', ...details })
-  const held = reasonToHold(server, context)
-  if (held !== null) {
-    const rule = held === 'NoOwnEntry' ? '2015 erratum' : 'Thesis §4.1'
-    context.out.fact({ server: server.id, rule, kind: 'ChangeHeld', why: held })
+  const holdReason = reasonToHold(server, context)
+  if (holdReason !== null) {
+    // Waiting for an entry of the leader's own term comes from a correction that was published after the thesis.
+    const rule = holdReason === 'NoOwnEntry' ? '2015 erratum' : 'Thesis §4.1'
+    context.out.fact({ server: server.id, rule, kind: 'ChangeHeld', why: holdReason })
     rejectClientRequest(server, requestId, server.id, context)
     return
   }
   const current = currentConfiguration(server)
   const wanted = applyMembershipCommand(current, command)
-  const { voters: target } = wanted
+  const { voters: newVoters } = wanted
   const joining =
     command.kind === 'ChangeMembers' ? [...new Set(command.add)].filter((id) => !isVoter(current, id)) : []
-  const differences = [...current.voters, ...target].filter(
+  const changedVoters = [...current.voters, ...newVoters].filter(
     (id) => isVoter(current, id) !== isVoter(wanted, id),
   )
-  const refused =
+  const refusal =
     reasonToRefuseLearners(server, command, context) ??
-    context.procedures.findReasonToRefuseChange(server, target, differences.length, context)
-  if (refused !== null) {
+    context.procedures.findReasonToRefuseChange(server, newVoters, changedVoters.length, context)
+  if (refusal !== null) {
     const rule = command.kind === 'ChangeMembers' ? 'Thesis §4.1' : 'Thesis §4.2.1'
-    context.out.fact({ kind: 'ChangeRefused', server: server.id, rule, why: refused })
-    replyToClient(server, requestId, { kind: 'ChangeRefused', why: refused }, context)
+    context.out.fact({ kind: 'ChangeRefused', server: server.id, rule, why: refusal })
+    replyToClient(server, requestId, { kind: 'ChangeRefused', why: refusal }, context)
   } else if (isSameConfiguration(wanted, current)) {
-    fact({ kind: 'ChangeNeedless' })
+    emitFact({ kind: 'ChangeNeedless' })
     replyToClient(server, requestId, { kind: 'Done' }, context)
   } else if (joining.length > 0 && context.settings.catchUp) {
     startCatchUp(server, requestId, wanted, joining, context)
@@ -112,7 +117,7 @@ function reasonToRefuseLearners(
 ): MembershipRefusalReason | null {
   const members = currentConfiguration(server)
   if (command.kind === 'AddLearner') return isVoter(members, command.server) ? 'AlreadyVoter' : null
-  // A retried promotion finds the server already promoted, and succeeds.
+  // Adding a learner as a voter promotes it. A retried PromoteLearner finds a voter, which needs no check.
   const promoted =
     command.kind === 'ChangeMembers'
       ? command.add.filter((id) => isLearner(members, id))
@@ -124,7 +129,10 @@ function reasonToRefuseLearners(
   return null
 }
 
-/** A voter that is unreachable or far behind could stall commits, so a learner must keep up (Thesis §4.2.1). */
+/**
+ * Returns why a learner cannot become a voter, or `null` if it can. It must have replied recently and have most of
+ * the committed entries, because a voter that is unreachable or far behind could stall commits (Thesis §4.2.1).
+ */
 function reasonToRefusePromotion(
   server: Server,
   id: ServerId,
@@ -156,7 +164,10 @@ function reasonToHold(
   return context.procedures.mustHoldChange(server, context) ? 'NoOwnEntry' : null
 }
 
-/** Whether the leader has yet to commit an entry in its term. Only joint consensus is safe without this rule. */
+/**
+ * Whether a change must wait because the leader has not committed an entry in its term yet. Only joint consensus is
+ * safe without this wait, so turning `changeAfterOwnEntry` off has no effect here on the other methods.
+ */
 export function mustHoldChange(server: Server, context: RaftContext): boolean {
   const { changeAfterOwnEntry, membership } = context.settings
   const mustWait = (changeAfterOwnEntry || membership !== 'joint') && !hasCommittedInCurrentTerm(server)
@@ -240,12 +251,12 @@ function startCatchUp(
 function changeTo(
   server: Server,
   wanted: Configuration,
-  way: PendingMembershipChange['way'],
+  method: PendingMembershipChange['way'],
   request: RequestId,
   context: RaftContext,
 ): void {
   const { voters } = currentConfiguration(server)
-  const isJoint = way === 'joint' && !isSameServerSet(voters, wanted.voters)
+  const isJoint = method === 'joint' && !isSameServerSet(voters, wanted.voters)
   const members = isJoint ? createConfiguration(voters, wanted.learners, wanted.voters) : wanted
   appendConfiguration(server, members, request, context)
 }
@@ -255,10 +266,10 @@ function changeTo(
  * was appended.
  */
 export function continueMembershipChange(server: Server, context: RaftContext): boolean {
-  const { length } = server.log
+  const { length: lengthBefore } = server.log
   continueCatchUp(server, context)
   finishConfigurationChange(server, context)
-  return server.log.length > length
+  return server.log.length > lengthBefore
 }
 
 /**
@@ -268,7 +279,7 @@ export function continueMembershipChange(server: Server, context: RaftContext): 
  */
 function continueCatchUp(server: Server, context: RaftContext): void {
   const { change } = server
-  // During a transfer, a new entry would only delay the new leader (Thesis §3.10).
+  // Wait during a leadership transfer, because a new entry would delay it (Thesis §3.10).
   if (change === null || server.transfer !== null) return
   const { learners, upTo, round, startedAt } = change
   if (!learners.every((id) => isCaughtUp(server, id, upTo))) return
@@ -281,10 +292,10 @@ function continueCatchUp(server: Server, context: RaftContext): void {
   if (fast) {
     server.change = null
     const { target, removedLearners = [], way, request } = change
-    const remaining = listLearners(currentConfiguration(server)).filter(
+    const remainingLearners = listLearners(currentConfiguration(server)).filter(
       (learner) => !target.includes(learner) && !removedLearners.includes(learner),
     )
-    changeTo(server, createConfiguration(target, remaining), way, request, context)
+    changeTo(server, createConfiguration(target, remainingLearners), way, request, context)
   } else if (round === MAX_CATCH_UP_ROUNDS) abandonMembershipChange(server, context)
   else {
     server.change = { ...change, round: round + 1, upTo: lastIndex(server.log), startedAt: now }

@@ -1,3 +1,6 @@
+// How a server handles a client's request (§8). A leader appends the command to its log, and any other server
+// redirects the client. The second half of the file routes the requests that an extension handles differently.
+
 import { rejectClientRequest } from '../election/client-replies.ts'
 import { appendLeaderEntry } from '../election/leadership.ts'
 import {
@@ -17,7 +20,7 @@ import { onMembershipChangeRequest } from './change-members.ts'
 export function onClientRequest(server: Server, request: ClientRequest, context: RaftContext): void {
   const { procedures } = context
   if (server.role !== 'leader') {
-    if (!servesFollowerRead(server, request, context)) procedures.redirectClient(server, request, context)
+    if (!tryFollowerRead(server, request, context)) procedures.redirectClient(server, request, context)
   } else if (isBasicCommand(server, request.command, context))
     procedures.appendCommand(server, request, request.command, context)
   else onExtensionRequest(server, request, context)
@@ -34,7 +37,7 @@ export function appendCommand(
   const entry = appendLeaderEntry(server, payload, { client, serial, session, firstOpen }, context)
   report.commandAppended(server, request, entry, context)
   if (context.settings.batchDelay === 0) queueAppendEntries(server.peers, 'NewCommand')
-  else joinBatch(server, context) // for batching
+  else joinBatch(server, context)
 }
 
 /** Rejects a client's request and names the leader, if the server knows it (§8). */
@@ -45,11 +48,12 @@ export function redirectClient(server: Server, request: ClientRequest, context: 
 
 // Extensions: follower reads, leadership transfer, membership changes, client sessions and reads that bypass the log.
 
-const servesFollowerRead = (server: Server, request: ClientRequest, context: RaftContext): boolean =>
+/** Starts serving the request on this server if it is a Get that a follower may answer. Returns whether it did. */
+const tryFollowerRead = (server: Server, request: ClientRequest, context: RaftContext): boolean =>
   request.command.kind === 'Get' &&
   context.procedures.acceptFollowerRead(server, request, request.command.key, context)
 
-/** Whether no extension has a say in how the leader handles a command. */
+/** Whether the leader simply appends the command to its log, as in Figure 2, with no extension involved. */
 const isBasicCommand = (
   { transfer }: Server,
   command: ClientCommand,
@@ -57,6 +61,7 @@ const isBasicCommand = (
 ): command is KeyValueCommand =>
   transfer === null && isKeyValueCommand(command) && (command.kind !== 'Get' || settings.reads === 'log')
 
+/** Handles a request that is not a basic command. Outside a transfer, the only such key-value command is a Get. */
 function onExtensionRequest(server: Server, request: ClientRequest, context: RaftContext): void {
   const { from: client, serial, command } = request
   const { procedures, settings } = context

@@ -1,4 +1,5 @@
-// Extension: reads that a follower serves, with a readIndex from the leader (Thesis §6.4).
+// Extension: reads that a follower serves (Thesis §6.4). The follower asks the leader for a readIndex, which is the
+// leader's commitIndex. It waits until it has applied its log that far, and then answers from its own state machine.
 
 import type { LogIndex } from '../../base/ids.ts'
 import { rejectClientRequest, sendReadIndexReply } from '../election/client-replies.ts'
@@ -24,10 +25,10 @@ export function acceptFollowerRead(
   const { id, leaderId: leader, currentTerm: term } = server
   if (settings.followerReads === 'off' || !isMember(server) || leader === null) return false
   // Forget an earlier attempt at this read, and the reads that the client no longer waits for.
-  const others = server.followerReads.filter(
+  const keptReads = server.followerReads.filter(
     (read) => read.client !== client || (read.serial !== serial && read.serial >= firstOpen),
   )
-  server.followerReads = [...others, { client, serial, key, leader, index: null }]
+  server.followerReads = [...keptReads, { client, serial, key, leader, index: null }]
   rules?.report('read.askLeader', true, { leaderId: leader })
   out.fact({ kind: 'ReadIndexRequested', server: id, rule: 'Thesis §6.4', client, key, leader })
   out.send({ kind: 'ReadIndex', from: id, to: leader, leader, term, client, serial, key })
@@ -110,6 +111,7 @@ export function answerFollowerReads(server: Server, context: RaftContext): void 
   }
 }
 
+/** Drops a read and tells the client to retry. The reply names a leader only if it is not the one that was asked. */
 function failRead(server: Server, read: PendingFollowerRead, context: RaftContext): void {
   const { client, key, leader } = read
   removeRead(server, read)

@@ -1,4 +1,8 @@
-// Extension: reads that bypass the log, by ReadIndex or under a lease (§8, Thesis §6.4).
+// Extension: reads that bypass the log (§8, Thesis §6.4). With the ReadIndex method, the leader:
+// 1. waits until it has committed an entry in its term;
+// 2. records its commitIndex as the read's readIndex;
+// 3. confirms with a round of heartbeats that it is still the leader, and then answers.
+// With a lease, it skips the heartbeats for as long as no other leader can have been elected (Thesis §6.4.1).
 
 import type { Micros, ServerId } from '../../base/ids.ts'
 import { sendReadIndexReply } from '../election/client-replies.ts'
@@ -26,7 +30,7 @@ export function onReadRequest(
   const { id, currentTerm: term } = server
   const { client, serial, key, follower } = request
   const read: PendingRead = { ...request, index: null, after: server.lastRpcId }
-  // A retried get replaces the earlier one: one answer is enough.
+  // A retried Get replaces the earlier attempt, because the client needs only one answer.
   server.reads = server.reads.filter(
     (other) => other.client !== client || other.serial !== serial || other.follower !== follower,
   )
@@ -44,9 +48,9 @@ export function onReadRequest(
 
 /** Whether the leader has yet to commit an entry in its term, and so may not know all that is committed (step 1). */
 export function mustHoldRead(server: Server, context: RaftContext): boolean {
-  const isEarly = !hasCommittedInCurrentTerm(server)
-  report.ownEntryChecked(server, 'read.ownEntry', isEarly, context)
-  return isEarly
+  const mustWait = !hasCommittedInCurrentTerm(server)
+  report.ownEntryChecked(server, 'read.ownEntry', mustWait, context)
+  return mustWait
 }
 
 /** Answers a read at once if the leader's lease is valid (Thesis §6.4.1). Returns whether it is. */
@@ -70,12 +74,12 @@ function startRead(server: Server, read: PendingRead, { out, rules }: RaftContex
   const { commitIndex: index, lastRpcId: after } = server
   const { client, key, follower } = read
   const isJoint = currentConfiguration(server).next !== null
-  const by = {
+  const details = {
     ...(isJoint && { askedOf: 'Majorities' as const }),
     ...(follower !== undefined && { follower }),
   }
   rules?.report('read.start', true, { readIndex: index })
-  out.fact({ kind: 'ReadStarted', server: server.id, rule: 'Thesis §6.4', client, key, index, ...by })
+  out.fact({ kind: 'ReadStarted', server: server.id, rule: 'Thesis §6.4', client, key, index, ...details })
   queueAppendEntries(server.peers, 'Heartbeat')
   return { ...read, index, after }
 }
@@ -151,8 +155,9 @@ export function leaseExpiryTime(
   if (server.isLeaseDisabled) return now
   const sentAt = (_: Server, id: ServerId) =>
     id === server.id ? now : (findPeer(server, id)?.ackedSentAt ?? 0)
-  const since = highestOnMajority(server, sentAt, context)
-  return since > 0 ? ((since + settings.electionTimeoutMin) as Micros) : now
+  const leaseStart = highestOnMajority(server, sentAt, context)
+  // A start of 0 or `NOT_SENT` means that no majority has acknowledged a heartbeat, so there is no lease.
+  return leaseStart > 0 ? ((leaseStart + settings.electionTimeoutMin) as Micros) : now
 }
 
 /**
@@ -160,10 +165,12 @@ export function leaseExpiryTime(
  * (Thesis §6.4.1).
  */
 export function invalidateLease(server: Server, { now }: RaftContext): void {
+  // A non-leader acts as if it had just heard from a leader, so it refuses to vote for the length of a lease.
   if (server.role !== 'leader') server.heardAt = now
   for (const peer of server.peers) {
     peer.ackedSentAt = NOT_SENT
     peer.inFlight = peer.inFlight.map((sent) => ({ ...sent, sentAt: NOT_SENT }))
   }
 }
+/** Replaces the send time of an RPC whose reply must not establish a lease. */
 const NOT_SENT = -1 as Micros
