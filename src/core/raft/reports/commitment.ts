@@ -1,4 +1,6 @@
-// What a server reports about client commands, and about committing and applying them.
+// What a server reports about client commands, and about committing and applying them. The algorithm calls each
+// function at the point that its comment describes. `out.fact` records what happened, for captions and the event log.
+// `rules?.report` records a rule of Raft and whether it took effect, for the Algorithm panel.
 
 import { type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
 import { isKeyValueCommand } from '../model/commands.ts'
@@ -32,6 +34,7 @@ export function clientRedirected(
   out.fact({ kind: 'CommandRedirected', server: id, rule: '§8', client, leader, command })
 }
 
+/** Returns the voters that the leader knows to store the entry at `index`. */
 const listHolders = (server: Server, index: LogIndex): ServerId[] =>
   listVoters(currentConfiguration(server)).filter((voter) => matchIndexOf(server, voter) >= index)
 
@@ -47,8 +50,9 @@ export function committing(server: Server, index: LogIndex, { out, rules }: Raft
 }
 
 /**
- * The leader cannot commit `index`, the last entry on a majority. It checks after every input, so it remembers in
- * `lastReportedHeldIndex` which entry from an earlier term it has reported.
+ * The leader has nothing new to commit. `index` is the last entry that a majority stores. If that entry is
+ * uncommitted, it is from an earlier term (§5.4.2). The leader checks after every input, so it uses
+ * `lastReportedHeldIndex` to report each such entry only once.
  */
 export function nothingCommitted(server: Server, index: LogIndex, { out, rules }: RaftContext): void {
   const { id, log, commitIndex, currentTerm: term } = server
@@ -109,6 +113,7 @@ export function sessionsChanged(
   const { client, serial } = request
   if (command.kind === 'OpenSession')
     rules?.report('session.open', true, { client, index, evictedCount: ended.length })
+  // A repeated command has no result if its client has stopped waiting for it.
   const isClosed = skipped === 'Repeated' && result === null
   if (skipped === 'Repeated') rules?.report('session.duplicate', true, { client, serial, index, isClosed })
   if (skipped === 'SessionExpired') rules?.report('session.expired', true, { client, serial, index })

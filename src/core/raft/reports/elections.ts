@@ -1,4 +1,6 @@
-// What a server reports about terms, votes and elections. Nothing here changes its state.
+// What a server reports about terms, votes and elections. The algorithm calls each function at the point that its
+// comment describes, and none changes the server's state. `out.fact` records what happened, for captions and the
+// event log. `rules?.report` records a rule of Raft and whether it took effect, for the Algorithm panel.
 
 import { type LogIndex, logIndex, micros, NEVER, type ServerId, type Term } from '../../base/ids.ts'
 import { listVoters } from '../model/configuration.ts'
@@ -74,6 +76,7 @@ export function timerReset(
   rules?.report('follower.resetTimer', timeout !== null, { peer, cause, timeout })
 }
 
+/** The section to cite for each reason not to start an election. */
 const OBSTACLE_SECTIONS = {
   LeaseMayBeValid: 'Thesis §6.4.1',
   Learner: 'Thesis §4.2.1',
@@ -128,6 +131,7 @@ export function votedForChecked(
   hasVoted: boolean,
   { rules }: RaftContext,
 ): void {
+  // A PreVote can ask about a term that the voter has not reached.
   const term = requestTerm > currentTerm ? requestTerm : currentTerm
   rules?.report('requestVote.votedFor', hasVoted, { term, candidateId, rival: hasVoted ? votedFor : null })
 }
@@ -152,7 +156,7 @@ export function grantDecided(
   rules?.report('requestVote.grant', true, { candidateId, isRepeated })
 }
 
-/** The voter has granted its vote, perhaps `again`. */
+/** The voter has granted its vote. `again` means that it had already voted for this candidate in this term. */
 export function voteGranted(
   server: Server,
   request: RequestVote,
@@ -164,6 +168,7 @@ export function voteGranted(
   out.fact({ kind: 'VoteGranted', server: id, rule: '§5.2', ...vote })
 }
 
+/** The section to cite for each reason to refuse a vote. */
 const REFUSAL_SECTIONS = {
   StaleTerm: '§5.1',
   AlreadyVoted: '§5.2',
@@ -204,6 +209,7 @@ export function electionStarted(server: Server, before: Server, why: CandidacyRe
   context.out.fact({ kind: 'BecameCandidate', server: id, rule: '§5.2', ...candidacy })
 }
 
+/** Counts a candidate's votes. In joint consensus, the old voters come first, and `joint` counts the new ones. */
 function tallyVotes(server: Server, context: RaftContext): VoteTally {
   const { sets } = countVoters(server, (voter) => hasVoteOf(server, voter), context)
   const [first, joint = null] = sets.map(({ count, needed }) => ({ votes: count, needed }))
@@ -249,7 +255,7 @@ export function yieldingToLeader(
   out.fact({ kind: 'YieldedToLeader', server: id, rule, leader: leaderId, term })
 }
 
-/** The candidate has won, and still remembers who voted for it. */
+/** The candidate has won. Call this before its peers are reset, which erases their votes. */
 export function electionWon(server: Server, { out }: RaftContext): void {
   const { id, currentTerm: term, peers, hasOwnVote } = server
   const voters = peers.filter(({ vote }) => vote === 'granted').map((peer) => peer.id)

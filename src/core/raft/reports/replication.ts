@@ -1,4 +1,6 @@
-// What followers and leaders report about AppendEntries (§5.3). Nothing here changes their state.
+// What followers and leaders report about AppendEntries (§5.3). The algorithm calls each function at the point that
+// its comment describes, and none changes a server's state. `out.fact` records what happened, for captions and the
+// event log. `rules?.report` records a rule of Raft and whether it took effect, for the Algorithm panel.
 
 import { type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
@@ -140,15 +142,15 @@ export function leaderCommitChecked(
 /** The leader is about to record that a follower's log matches its own up to `index`. */
 export function acknowledged(
   { id }: Server,
-  { id: follower, matchIndex, nextIndex: was }: RaftPeerState,
+  { id: follower, matchIndex, nextIndex: oldNextIndex }: RaftPeerState,
   index: LogIndex,
   { out, rules }: RaftContext,
 ): void {
-  const nextIndex = logIndex(Math.max(was, index + 1))
+  const nextIndex = logIndex(Math.max(oldNextIndex, index + 1))
   if (index > matchIndex)
     out.fact({ kind: 'MatchAdvanced', server: id, rule: '§5.3', follower, from: matchIndex, to: index })
-  else if (nextIndex > was)
-    out.fact({ kind: 'NextCorrected', server: id, rule: '§5.3', follower, from: was, to: nextIndex })
+  else if (nextIndex > oldNextIndex)
+    out.fact({ kind: 'NextCorrected', server: id, rule: '§5.3', follower, from: oldNextIndex, to: nextIndex })
   else
     out.fact({
       kind: 'AppendReplyIgnored',
@@ -209,7 +211,7 @@ export function entriesSent(
   reason: Exclude<AppendEntriesReason, 'Heartbeat'>,
   { out }: RaftContext,
 ): void {
-  // Older entries may fill the message, so that the new one has to wait.
+  // If older entries filled the request, the new command is not in it, so report that the follower is behind.
   const why = reason === 'NewCommand' && range.last < log.length ? 'StillBehind' : reason
   out.fact({ kind: 'EntriesSent', server: id, rule: '§5.3', to, ...range, why })
 }

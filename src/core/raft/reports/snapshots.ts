@@ -1,4 +1,6 @@
-// What followers and leaders report about InstallSnapshot (§7; Figure 13). Nothing here changes their state.
+// What followers and leaders report about InstallSnapshot (§7; Figure 13). The algorithm calls each function at the
+// point that its comment describes, and none changes a server's state. `out.fact` records what happened, for captions
+// and the event log. `rules?.report` records a rule of Raft and whether it took effect, for the Algorithm panel.
 
 import type { LogIndex } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
@@ -41,7 +43,10 @@ export function snapshotIgnored(
   out.fact({ kind: 'SnapshotIgnored', server: id, rule: '§7', leader, lastIncludedIndex, commitIndex })
 }
 
-/** The follower has checked a chunk's offset, and refuses it if it would leave a gap. It then has `received` bytes. */
+/**
+ * The follower has checked a chunk's offset, and refuses the chunk if it would leave a gap. `received` counts the
+ * bytes that the follower has afterward.
+ */
 export function chunkChecked(
   { id }: Server,
   { leaderId: leader, offset, snapshot }: InstallSnapshot,
@@ -93,6 +98,7 @@ export function snapshotInstalled(
   { leaderId: leader, snapshot: { lastIncludedIndex, lastIncludedTerm } }: InstallSnapshot,
   { out }: RaftContext,
 ): void {
+  // Discarding the log increments logVersion, whereas compacting it does not.
   const wasDiscarded = logVersion !== before.logVersion
   const removed = sampleEntriesUpTo(before.log, wasDiscarded ? lastIndex(before.log) : lastIncludedIndex)
   out.fact({
