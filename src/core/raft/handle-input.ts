@@ -1,3 +1,7 @@
+// The entry point of the Raft core. `handleInput` gives a server one input, such as a message or an expired timer,
+// and passes it to the handler for that kind of input. A call through `context.procedures` runs the function of that
+// name, unless a deliberate bug has replaced it.
+
 import { unreachable } from '../base/assert.ts'
 import { type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../base/ids.ts'
 import { flushCommandBatch } from './clients/batching.ts'
@@ -39,7 +43,9 @@ export type ServerInput =
   | ({ readonly kind: 'Written' } & CompletedDiskWrite)
   /** The user forces the election timer to expire now. */
   | { readonly kind: 'ElectionTimeout' }
+  /** The user makes a leader send its heartbeats now. */
   | { readonly kind: 'Heartbeat' }
+  /** The user makes the server resend its unanswered RPC to `peer` now. */
   | { readonly kind: 'Retry'; readonly peer: ServerId }
   /** The user requests a leadership transfer (Thesis §3.10). */
   | { readonly kind: 'Transfer'; readonly to: ServerId }
@@ -49,7 +55,8 @@ export type ServerInput =
   | { readonly kind: 'SettingsChanged'; readonly was: RaftSettings }
 
 /**
- * Runs one Raft transition. Mutates `server` and emits messages, disk writes and facts through `context.out`.
+ * Makes a server handle one input. Mutates `server`, and uses `context.out` to send messages, write to disk and emit
+ * facts, which are records of what the server did and why.
  * @throws InvariantViolationError if the server detects a state that correct Raft rules out.
  */
 export function handleInput(server: Server, input: ServerInput, context: RaftContext): void {
@@ -66,7 +73,7 @@ function settle(server: Server, context: RaftContext): void {
     if (server.role === 'leader' && server.commitIndex < server.log.length)
       advanceCommitIndex(server, context)
     context.procedures.applyCommitted(server, context)
-    // A membership change may add an entry that the leader can commit alone.
+    // Repeat if a membership change appends an entry, because the leader may be able to commit it alone.
   } while (server.role === 'leader' && continueMembershipChange(server, context))
   if (server.followerReads.length > 0) answerFollowerReads(server, context)
   if (server.role !== 'leader') return
@@ -154,6 +161,7 @@ function dispatch(
   }
 }
 
+/** Fires the timers that are due. A snapshot or an election timeout is handled alone, without the other timers. */
 function onTick(server: Server, context: RaftContext): void {
   const { now, procedures } = context
   if (server.compactDue <= now) return compactLog(server, context)
@@ -169,7 +177,7 @@ function onTick(server: Server, context: RaftContext): void {
 function fireExtensionTimers(server: Server, context: RaftContext): void {
   const { now } = context
   if (server.quorumDue <= now) checkQuorum(server, context)
-  else if (server.quorumDue === NEVER) scheduleQuorumCheck(server, context) // the setting may have been turned on
+  else if (server.quorumDue === NEVER) scheduleQuorumCheck(server, context) // CheckQuorum may have been turned on
   if (server.batchDue <= now) flushCommandBatch(server, context)
   if (server.transfer !== null && server.transfer.due <= now)
     context.procedures.abandonLeadershipTransfer(server, context)
@@ -206,13 +214,13 @@ function onWriteDone(
   context.out.fact({ kind: 'WriteDone', server: server.id, rule: 'Thesis §10.2.1', upTo })
 }
 
-/** Adapts the server's read lease, batching and pipelining to new settings. `was` holds the old settings. */
-function onSettingsChanged(server: Server, was: RaftSettings, context: RaftContext): void {
+/** Adapts the server's read lease, batching and pipelining to new settings. */
+function onSettingsChanged(server: Server, previous: RaftSettings, context: RaftContext): void {
   const { reads, electionTimeoutMin, pipeline, batchDelay } = context.settings
-  if (reads === 'lease' && (was.reads !== reads || was.electionTimeoutMin !== electionTimeoutMin))
+  if (reads === 'lease' && (previous.reads !== reads || previous.electionTimeoutMin !== electionTimeoutMin))
     invalidateLease(server, context)
   // Without batching, the commands collected so far go out now.
   if (batchDelay === 0 && server.batchDue !== NEVER) server.batchDue = context.now
-  if (pipeline === 0 && was.pipeline !== 0)
+  if (pipeline === 0 && previous.pipeline !== 0)
     for (const peer of server.peers) stopPipelining(server, peer, context)
 }

@@ -47,8 +47,9 @@ import { queueDueHeartbeats, sendEntries } from './replication/send-entries.ts'
 import { resumeAfterSnapshot, startSnapshotTransfer } from './replication/send-snapshot.ts'
 
 /**
- * The decisions and actions that the handlers call through `context.procedures`, so that a caller can replace one. Read
- * `procedures.voteForSelf(…)` as a plain call of `voteForSelf`.
+ * The procedures of correct Raft: the decisions and actions that a deliberate bug can replace. The handlers call them
+ * through `context.procedures`, so a bug only has to supply a table with a different entry. With this table,
+ * `procedures.voteForSelf(…)` is a plain call of `voteForSelf`.
  */
 export const CORRECT_PROCEDURES = {
   // Figure 2, "All Servers"
