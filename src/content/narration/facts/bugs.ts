@@ -1,3 +1,9 @@
+// The sentences for a server that breaks a rule of Raft. The user can turn on deliberate bugs, such as voting twice,
+// to see what each rule is for. When a bug changes what a server does, the caption and the event list name the mistake.
+//
+// A *claim* is such a sentence, with an ID by which tests check it. `msg` marks a string for translation, `<b>` marks
+// the words to show in bold, and an `id:` comment gives a message a name that tests can refer to.
+
 import type { BugId, BugTriggeredFact } from '#core/bugs/bugs.ts'
 import { msg } from '#core/i18n/translate.ts'
 import type { InvariantViolationFact } from '#core/raft/model/facts.ts'
@@ -11,8 +17,9 @@ export const BUG_FORMATTERS: FactFormatters<(BugTriggeredFact | InvariantViolati
   Impossible: describeImpossibility,
 }
 
-/** What a server does when each bug is triggered. The bug's ID is also that of the claim. */
+/** For each bug, the sentence that says what the server has just done wrong. The bug's ID doubles as the claim's ID. */
 const BUG_MESSAGES: Readonly<Record<BugId, string>> = {
+  // Elections and terms (§5.1, §5.2, §5.4.1)
   voteWithoutComparing: msg(
     /* id: voteWithoutComparing */
     '{server} breaks a rule: it <b>votes for a server with a less up-to-date log</b>.',
@@ -41,6 +48,8 @@ const BUG_MESSAGES: Readonly<Record<BugId, string>> = {
   ),
   leadInHigherTerm: msg('{server} breaks a rule: it <b>adopts a higher term but keeps leading</b>.'),
   ignoreTermsInReplies: msg('{server} breaks a rule: it <b>ignores a higher term in a reply</b>.'),
+
+  // Replication, commitment and replies to clients (§5.3, §5.4.2, §8)
   commitOldTerms: msg(
     /* id: commitOldTerms */
     '{server} breaks a rule: it <b>commits an entry from an earlier term by counting replicas</b>.',
@@ -82,6 +91,8 @@ const BUG_MESSAGES: Readonly<Record<BugId, string>> = {
   neverRetry: msg('{server} breaks a rule: it <b>does not resend an unanswered request</b>.'),
   waitForHeartbeat: msg('{server} breaks a rule: it <b>does not send a new entry right away</b>.'),
   neverRedirect: msg('{server} breaks a rule: it <b>ignores a client instead of redirecting it</b>.'),
+
+  // Snapshots (§7)
   ignoreSnapshotBoundary: msg(
     '{server} breaks a rule: it <b>ignores the snapshot’s last entry when comparing logs</b>.',
   ),
@@ -107,6 +118,8 @@ const BUG_MESSAGES: Readonly<Record<BugId, string>> = {
   keepStateOnSnapshot: msg(
     '{server} breaks a rule: it <b>keeps its old state instead of loading the snapshot</b>.',
   ),
+
+  // Reads, leases and keeping a stable leader (Thesis §4.2.3, §6.2, §6.4)
   readBeforeOwnEntry: msg(
     '{server} breaks a rule: it <b>starts a read before it has committed an entry from its own term</b>.',
   ),
@@ -127,6 +140,8 @@ const BUG_MESSAGES: Readonly<Record<BugId, string>> = {
   voteDespiteLeader: msg(
     '{server} breaks a rule: it <b>considers a candidate although a leader may still be active</b>.',
   ),
+
+  // Leadership transfer (Thesis §3.10)
   keepLeaseDuringTransfer: msg(
     '{server} breaks a rule: it <b>keeps its lease although it is transferring leadership</b>.',
   ),

@@ -1,17 +1,26 @@
+// Caption sentences that depend on more than the event itself. A caption usually has a headline and a second sentence,
+// both taken from the event. But whether a new entry "can still be lost", for example, depends on the other servers'
+// logs and changes as the run goes on. The caption checks the state of the run, and picks such a sentence from here.
+//
+// Each sentence is a *claim*: a message and its values, with an ID by which tests check that it is true.
+
 import type { ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 
-/** The headline for a command that a leader has appended, while it is on its way to a majority. */
+/** Returns the headline to show while a leader replicates a command that it has appended but not yet committed. */
 export const describeCopying = (server: ServerId, command: ClientCommand): Claim =>
   claim('isCopyingCommand', '{server} is copying {command} to the followers.', { server, command })
 
-/** Follows a crash, if the server's last entry is in no other log. */
+/** Returns the second sentence for a crashed server whose last entry, `command`, is in no other log. */
 export const describeOnlyCopy = (command: ClientCommand): Claim =>
   claim('onlyCopyIsOnDisk', 'Its entry {command} stays on disk, but no other server has it.', { command })
 
-/** Follows the record of an erasure, if a majority had the entry (Figure 8). Returns `null` for any other record. */
+/**
+ * Returns the second sentence for a follower that has deleted an uncommitted entry that was on a majority (Figure 8).
+ * Returns `null` if `fact`, the record of what happened, reports anything else.
+ */
 export const describeErasedMajority = ({ fact }: { readonly fact: Fact }): Claim | null =>
   fact.kind === 'EntriesErased' && fact.wasOnMajority
     ? claim('erasedEntryWasOnMajority', 'A majority had entry {index}, but it was not committed.', {
@@ -27,10 +36,16 @@ export const describeFirstTimeouts = (servers: readonly ServerId[]): Claim =>
     { servers, count: servers.length },
   )
 
-/** Sentences that depend on the state of the run, and take the place of a summary's second sentence. */
+/** Sentences that replace or supply a caption's second sentence, grouped by the headline that they follow. */
 export const CAPTION_UPDATES = {
+  // After the first election that a server wins following a split vote.
   randomTimeoutsEndedSplit: claim('randomTimeoutsEndedSplit', 'Random timeouts ended the split vote.'),
+
+  // After "Entry 3 is committed", when the leader cannot tell that it is (§5.4.2).
   nobodyKnowsCommit: claim('nobodyKnowsCommit', 'No running server knows that the entry is committed.'),
+
+  // After a commit: Raft's guarantee, or the reason why it does not apply to this run. An *edit* is a change that the
+  // user makes by hand to a server's state or to a message.
   entryIsNeverLost: claim('neverLost', 'Raft guarantees it will never be lost.'),
   entriesAreNeverLost: claim('neverLost', 'Raft guarantees they will never be lost.'),
   guaranteeExcludesForcing: claim(
@@ -47,6 +62,8 @@ export const CAPTION_UPDATES = {
     'guaranteeExcludesUnsafeSettings',
     'A bug or unsafe setting has voided Raft’s guarantees.',
   ),
+
+  // After a leader appends an entry: how close the entry is to being committed.
   leaderWasSuperseded: (server: ServerId) =>
     claim('leaderWasSuperseded', 'But another leader was elected after {server}.', { server }),
   leaderLacksMajority: (server: ServerId) =>

@@ -1,9 +1,16 @@
-// The IDs of the claims about events. An ID that is listed here and has no oracle in
-// `src/ui/cluster/caption/testing/oracles` is a type error.
+// The IDs of the sentences that captions say about events. Such a sentence is called a *claim*, and its ID names what
+// it asserts: "S1 votes for S2." and "S1 voted for S2 in term 3." both have the ID `voted`. To see an ID's wording,
+// search for the ID in this folder.
+//
+// Tests use the ID to pick an *oracle*, a function that checks the sentence against the run. The oracles are in
+// `src/ui/cluster/caption/testing/oracles`. Listing an ID here without giving it an oracle is a type error.
 
 import type { BugId } from '#core/bugs/bugs.ts'
 
-/** A claim that is checked against the state before and after its event. The groups follow the oracles' files. */
+/**
+ * The ID of a claim that is checked against the cluster's state before and after its event. Each group below matches
+ * one file of oracles, and is in alphabetical order.
+ */
 export type EventClaimId =
   // Elections
   | 'abandonedElection'
@@ -339,7 +346,7 @@ export type EventClaimId =
   | 'snapshotReplyIsOutdated'
   | 'snapshotWasAcknowledged'
   | 'tookSnapshot'
-  // Faults
+  // Faults, such as crashes and disk failures. `noEffect…` says why an action of the user's changed nothing.
   | 'clockRate'
   | 'configurationWasForced'
   | 'crashed'
@@ -385,7 +392,7 @@ export type EventClaimId =
   | 'timerDidNothing'
   | 'usesClusterDiskLatency'
   | 'writesInstantly'
-  // Edits
+  // Edits, which the user makes by hand to a server's state or to a message
   | 'correctedNextIndex'
   | 'editIsTolerated'
   | 'editIsUnsafe'
@@ -412,7 +419,7 @@ export type EventClaimId =
   | 'variableWasEdited'
   | 'voteWasCleared'
   | 'voteWasEdited'
-  // The network
+  // The network, including sites: groups of servers such as data centers
   | 'clientIsAtServer'
   | 'clientIsInSite'
   | 'clientIsOutside'
@@ -456,7 +463,7 @@ export type EventClaimId =
   | 'siteIsUp'
   | 'siteRestarted'
   | 'siteServers'
-  // Simultaneous events
+  // Simultaneous events that one action causes, such as crashing all servers
   | 'areNotMembersYet'
   | 'linkCarriesMessagesBothWays'
   | 'linkChangedBothWays'
@@ -476,7 +483,7 @@ export type EventClaimId =
   | 'serversLostUnwrittenEntries'
   | 'serversRestarted'
   | 'serversWereAdded'
-  // Groups of servers or commands
+  // Sentences that cover several servers or commands, such as "S1 and S2 vote for S3."
   | 'catchesUp'
   | 'commandIsCommitted'
   | 'commandsAreCommitted'
@@ -502,7 +509,10 @@ export type EventClaimId =
   | 'groupWasSentEntriesAgain'
   | 'messagesWereDropped'
 
-/** A claim that passes on what a server or the simulator reports, and is checked against that report. */
+/**
+ * The ID of a claim for which the cluster's state offers no evidence, such as which rule a bug broke or why the run
+ * halted. Its oracle only checks that the sentence matches what the server or the simulator reported.
+ */
 export type ReportClaimId =
   | BugId
   | 'acknowledgedPastLog'

@@ -1,5 +1,10 @@
-// A caption is made of claims: sentences that keep their ID and their values as data until they are shown.
-// `caption-properties.test.ts` picks an oracle by the ID and checks the values, so the wording is free to change.
+// A caption is made of *claims*: sentences that keep their ID and their raw values as data until they are shown.
+// This file creates claims, and turns them into translated text:
+//
+//   formatClaim(claim('voted', '{server} votes for {candidate}.', { server: 1, candidate: 2 }))  // "S1 votes for S2."
+//
+// Keeping the data lets tests check that captions are true without parsing text. `caption-properties.test.ts` uses the
+// ID to pick an *oracle*, a function that checks the values against the run, so the wording is free to change.
 
 import type { QuorumCount } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type LogIndex, type Micros, type NodeId } from '#core/base/ids.ts'
@@ -38,19 +43,21 @@ import { STATE_MESSAGES, type StateClaimId } from './state-claims.ts'
 
 /** One sentence of a caption, before it is translated. */
 export interface Claim {
-  /** Names what the sentence asserts, and so its oracle. `null` for a remark, which is not checked. */
+  /** Names what the sentence asserts, and selects the oracle that checks it. `null` for an unchecked `remark`. */
   readonly id: ClaimId | null
-  /** The English message, in which `<b>…</b>` marks what happened. */
+  /** The English message in ICU MessageFormat, in which `<b>…</b>` marks what happened. */
   readonly message: string
   readonly values: ClaimValues
 }
 
-/** Each kind of ID has a table of oracles, whose type requires one for every ID. */
+/** The ID of any claim. The tests have a table of oracles for each of these types, so no ID can go unchecked. */
 export type ClaimId = EventClaimId | ReportClaimId | StageClaimId | StateClaimId | OpeningClaimId
 
 /**
  * Declares a sentence about an event: `claim('voted', '{server} votes for {candidate}.', { server, candidate })`.
  * @param id Sentences that assert the same thing share an ID. Add a new one to `claim-ids.ts`.
+ * @param message A string literal, so that it can be extracted for translation. An `id:` comment before it gives this
+ * wording a name of its own, by which tests can refer to it.
  * @param values Raw values, such as server IDs. A placeholder's name decides how its value is printed.
  */
 export const claim = (
@@ -63,14 +70,21 @@ export const claim = (
   values,
 })
 
-/** Returns a sentence about the state. `values` must include those of its placeholders, and whoever it calls "it". */
+/**
+ * Returns a sentence about the cluster's current state, such as "There is no leader."
+ * @param values A value for each placeholder. If the sentence calls a server or client "it", include that one too, so
+ * that the oracle knows whom to check.
+ */
 export const stateClaim = (id: StateClaimId, values: ClaimValues = {}): Claim => ({
   id,
   message: STATE_MESSAGES[id],
   values,
 })
 
-/** Returns a sentence about a stage of a command or a repair. `values` are as for `stateClaim`. */
+/**
+ * Returns a sentence about one stage of replicating a command or repairing a log, such as the deletion of conflicting
+ * entries. `values` are as for `stateClaim`.
+ */
 export const stageClaim = (id: StageClaimId, values: ClaimValues): Claim => ({
   id,
   message: STAGE_MESSAGES[id],
@@ -80,14 +94,15 @@ export const stageClaim = (id: StageClaimId, values: ClaimValues): Claim => ({
 /** Declares a sentence that asserts nothing about the run, such as an invitation or a general truth about Raft. */
 export const remark = (message: string): Claim => ({ id: null, message, values: {} })
 
-/** Translates a claim and fills in its values. */
+/** Translates a claim and fills in its values. Returns the sentence split into bold and plain parts. */
 export function formatClaimParts({ message, values }: Claim): SentencePart[] {
+  // `ClaimValues` ensures that each value fits the format of its name, but TypeScript loses that link in a loop.
   const formats: Readonly<Record<string, ((value: never) => string | number) | undefined>> = VALUE_FORMATS
-  const printed = Object.entries(values).map(([name, value]) => [
+  const printedValues = Object.entries(values).map(([name, value]) => [
     name,
     formats[name]?.(value as never) ?? value,
   ])
-  return tSentence(message, Object.fromEntries(printed)).map((part) => ({
+  return tSentence(message, Object.fromEntries(printedValues)).map((part) => ({
     ...part,
     text: removeSpacesWithinChinese(part.text),
   }))
@@ -100,10 +115,34 @@ export const formatClaim = (sentence: Claim): string => formatSentenceParts(form
 type RunningMembers = QuorumCount & { readonly serverCount: number }
 
 /** Formats a duration from the settings, which is usually a whole number of milliseconds. */
-const formatSetDuration = (micros: number): string => `${micros / 1000} ms`
+const formatDurationSetting = (micros: number): string => `${micros / 1000} ms`
 
-/** How each placeholder that is not a plain number is printed. Durations are in microseconds. */
+/** The log entries from index `first` through `last`. */
+interface EntryRange {
+  readonly first: number
+  readonly last: number
+}
+
+const formatEntries = ({ first, last }: EntryRange): string =>
+  formatEntryRange(first as LogIndex, last as LogIndex)
+
+/** Names entries by their commands, or by their indexes if `commands` is empty. */
+const formatEntryContents = (
+  entries: EntryRange & { readonly commands: readonly ClientCommand[] },
+): string => (entries.commands.length > 0 ? formatCommandList(entries.commands) : formatEntries(entries))
+
+/** Formats the candidates' vote counts as a score, such as "2 to 2 to 1". */
+const formatVoteTallies = (tallies: readonly { votes: number }[]): string =>
+  tallies
+    .map(({ votes }) => String(votes))
+    .reduce((votes, otherVotes) => t('{votes} to {otherVotes}', { votes, otherVotes }))
+
+/**
+ * Maps a placeholder's name to the function that prints its value. The function's parameter is also the type that
+ * `ClaimValues` requires for that name. Plain numbers need no function, and are listed in `PlainNumberName`.
+ */
 const VALUE_FORMATS = {
+  // Servers and clients
   server: formatNodeName,
   client: formatNodeName,
   candidate: formatNodeName,
@@ -124,6 +163,8 @@ const VALUE_FORMATS = {
   followers: formatNodeList,
   laggingFollowers: formatNodeList,
   faultyServers: formatNodeList,
+
+  // Terms and log indexes, in the numbering that the user has chosen
   term: displayTerm,
   oldTerm: displayTerm,
   staleTerm: displayTerm,
@@ -136,6 +177,8 @@ const VALUE_FORMATS = {
   last: displayIndex,
   lastIndex: displayIndex,
   lastApplied: displayIndex,
+
+  // The network and the state of the cluster
   groups: formatPartitionGroups,
   cutLinks: formatLinkList,
   restoredLinks: formatLinkList,
@@ -146,25 +189,19 @@ const VALUE_FORMATS = {
   members: (running: RunningMembers) => describeQuorumCount(running, running.serverCount),
   shortage: (running: RunningMembers) => describeRunningVoterShortage(running, running.serverCount),
   state: (state: 'down' | 'paused') => state,
+
+  // Durations, in microseconds, and the speed of a clock
   duration: describeDuration,
-  delay: formatSetDuration,
-  timeout: formatSetDuration,
-  longestTimeout: formatSetDuration,
+  delay: formatDurationSetting,
+  timeout: formatDurationSetting,
+  longestTimeout: formatDurationSetting,
   latency: (latency: number) => formatSiteLatency(latency as Micros),
   reverseLatency: (latency: number) => formatSiteLatency(latency as Micros),
   rate: formatClockRate,
-  entries: ({ first, last }: { first: number; last: number }) =>
-    formatEntryRange(first as LogIndex, last as LogIndex),
-  contents: ({
-    first,
-    last,
-    commands,
-  }: {
-    first: number
-    last: number
-    commands: readonly ClientCommand[]
-  }) =>
-    commands.length > 0 ? formatCommandList(commands) : formatEntryRange(first as LogIndex, last as LogIndex),
+
+  // Entries, messages, commands and vote counts
+  entries: formatEntries,
+  contents: formatEntryContents,
   log: (count: number) =>
     count === 0
       ? t('an empty log')
@@ -174,16 +211,16 @@ const VALUE_FORMATS = {
   command: (command: ClientCommand | string) =>
     typeof command === 'string' ? command : formatCommandInSentence(command),
   commands: formatCommandList,
-  tallies: (tallies: readonly { votes: number }[]) =>
-    tallies
-      .map(({ votes }) => String(votes))
-      .reduce((votes, otherVotes) => t('{votes} to {otherVotes}', { votes, otherVotes })),
+  tallies: formatVoteTallies,
   result: ({ command, result }: { command: ClientCommand; result: CommandResult }) =>
     formatCommandResult(command, result),
   writes: (writes: MissingCommittedEntries['writes']) => formatList(writes.map(describeLostWrite)),
+
   // `null` is a link that has gone back to the cluster's settings.
   settings: (settings: Partial<Settings> | null) =>
     settings === null ? describeLinkSettings(null) : describeSettingsChange(settings),
+
+  // Keys, edited fields and failed assertions, which are not translated
   key: (key: string) => key,
   variable: (name: string) => name,
   field: (name: MessageField | 'entries') => (name === 'entries' ? name : getMessageProperty(name)),
@@ -192,23 +229,31 @@ const VALUE_FORMATS = {
   assertion: (assertion: string) => assertion,
 }
 
-type NumberName =
-  | ('from' | 'to' | 'length' | 'candidateLength')
-  | (
-      | 'count'
-      | 'votes'
-      | 'needed'
-      | 'newVotes'
-      | 'newNeeded'
-      | 'copyCount'
-      | 'voterCount'
-      | 'learnerCount'
-      | 'total'
-      | 'limit'
-    )
-  | ('percent' | 'bytes' | 'received' | 'round' | 'attempt' | 'serial' | 'session')
+/** The placeholders whose values are printed as they are. */
+type PlainNumberName =
+  | 'from'
+  | 'to'
+  | 'length'
+  | 'candidateLength'
+  | 'count'
+  | 'votes'
+  | 'needed'
+  | 'newVotes'
+  | 'newNeeded'
+  | 'copyCount'
+  | 'voterCount'
+  | 'learnerCount'
+  | 'total'
+  | 'limit'
+  | 'percent'
+  | 'bytes'
+  | 'received'
+  | 'round'
+  | 'attempt'
+  | 'serial'
+  | 'session'
 
 /** The values that a claim can state, by placeholder name. */
 export type ClaimValues = {
   readonly [Name in keyof typeof VALUE_FORMATS]?: Parameters<(typeof VALUE_FORMATS)[Name]>[0]
-} & { readonly [Name in NumberName]?: number }
+} & { readonly [Name in PlainNumberName]?: number }

@@ -1,22 +1,22 @@
+// The sentences that captions and the event list show about clients: their commands, retries and sessions (Raft §8,
+// Thesis §6.3), and reads that bypass the log (Thesis §6.4).
+//
+// Each formatter takes a *fact*, the record of one thing that a server or client did. It returns a technical
+// `statement`, and may add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by
+// which tests check it against the run, and an `id:` comment lets them name one wording. A `remark` is a general truth.
+
 import { unreachable } from '#core/base/assert.ts'
 import type { ClientId, ServerId } from '#core/base/ids.ts'
 import type { CommandHandlingFact, ReadOnlyQueryFact } from '#core/raft/model/client-facts.ts'
 import type { ClientSideFact, FactOfKind } from '#core/simulation/model/facts.ts'
-import type { ClaimValues } from './claim.ts'
-import { type Claim, claim, remark } from './claim.ts'
-import type { FactDescription } from './fact-description.ts'
-import { type FactFormatters, type Reason, simpleReason } from './fact-description.ts'
+import { type Claim, type ClaimValues, claim, remark } from './claim.ts'
+import { type FactDescription, type FactFormatters, type Reason, simpleReason } from './fact-description.ts'
 import { CHANGE_REFUSAL_REASONS } from './membership.ts'
 
-const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
+/** Formatters for what a server does with a client's command or session. */
+const SERVER_SIDE_FORMATTERS: FactFormatters<CommandHandlingFact['kind']> = {
   CommandAppended: ({ client, index, term, command }, server) => {
-    const values = {
-      server,
-      client,
-      command,
-      index,
-      term,
-    }
+    const values = { server, client, command, index, term }
     return {
       summary: [
         claim('appendedCommand', '{server} appends {command} to its log.', values),
@@ -29,25 +29,8 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
       ),
     }
   },
-  CommandRedirected: ({ client, leader }, server) => {
-    const names = { server, client }
-    if (leader === null) {
-      const reason = claim('knowsNoLeader', 'It knows of no leader.')
-      return {
-        summary: [claim('rejectedRequest', '{server} rejects {client}’s request.', names), reason],
-        statement: claim('rejectedRequest', '{server} <b>rejected {client}’s request</b>.', names),
-        explanation: [reason],
-      }
-    }
-    const values = { ...names, leader }
-    const reason = remark('Only the leader accepts commands.')
-    return {
-      summary: [claim('redirected', '{server} redirects {client} to {leader}.', values), reason],
-      statement: claim('redirected', '{server} <b>redirected {client} to {leader}</b>.', values),
-      explanation: [reason],
-    }
-  },
-  CommandAnswered: ({ client, index, command, result, skipped }, server) => ({
+  CommandRedirected: describeRedirect,
+  CommandAnswered: ({ client, index, command, result, skipped: skipReason }, server) => ({
     statement: claim('answeredCommand', '{server} <b>replied to {client}’s {command}</b>: {result}.', {
       server,
       client,
@@ -55,7 +38,7 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
       result: { command, result },
     }),
     explanation:
-      skipped === null ? [claim('entryWasApplied', 'Entry {index} has been applied.', { index })] : [],
+      skipReason === null ? [claim('entryWasApplied', 'Entry {index} has been applied.', { index })] : [],
   }),
   CommandHeldOff: ({ client, to }, server) => ({
     statement: claim('askedToRetry', '{server} <b>asked {client} to retry</b>.', { server, client }),
@@ -63,29 +46,8 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
       claim('transferIsUnderWay', 'Leadership is being transferred to {target}.', { target: to }),
     ],
   }),
-  CommandSkipped: ({ client, index, serial, why }, server) => {
-    const values = { server, client, index, serial }
-    const reasons: Record<typeof why, Reason> = {
-      Repeated: [
-        claim('commandIsRepeated', 'It has already applied that command.'),
-        claim('commandIsRepeated', '{client}’s request {serial} has already been applied.', values),
-      ],
-      Closed: [
-        claim('commandIsClosed', '{client} is no longer waiting for that command.', values),
-        claim('commandIsClosed', '{client} is no longer waiting for request {serial}.', values),
-      ],
-      SessionExpired: [
-        claim('commandHasNoSession', '{client}’s session has expired.', values),
-        claim('commandHasNoSession', 'The session for {client}’s request {serial} has expired.', values),
-      ],
-    }
-    const [summary, reason] = reasons[why]
-    return {
-      summary: [claim('skippedEntry', '{server} skips entry {index}.', values), summary],
-      statement: claim('skippedEntry', '{server} <b>did not apply entry {index}</b>.', values),
-      explanation: [reason],
-    }
-  },
+  CommandSkipped: describeSkippedCommand,
+  // A session's ID is the index of the log entry that opened it.
   SessionOpened: ({ client, session }, server) => ({
     statement: claim('openedSession', '{server} <b>opened a session for {client}</b> with entry {index}.', {
       server,
@@ -104,63 +66,15 @@ const SERVER_SIDE: FactFormatters<CommandHandlingFact['kind']> = {
   },
 }
 
-const describeRequest = (
-  values: { client: ClientId } & Pick<FactOfKind<'ClientSent'>, 'command' | 'server'>,
-): Claim =>
-  values.command.kind === 'ChangeMembers'
-    ? claim(
-        'clientSent',
-        /* id: clientAskedForChange */ '{client} <b>asked {server} for the membership change</b> {command}.',
-        values,
-      )
-    : claim('clientSent', '{client} <b>sent {command}</b> to {server}.', values)
-
-const describeGivingUp = (values: ClaimValues): FactDescription => ({
-  summary: [
-    claim('clientGaveUp', '{client} gives up on {command}.', values),
-    claim('clientGaveUp', 'It does not know the outcome.'),
-  ],
-  statement: claim('clientGaveUp', '{client} <b>gave up on {command}</b>.', values),
-})
-
-const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost' | 'CommandDuplicated'> = {
-  ClientSent: ({ command, server, attempt }, client) => {
-    const values = { client, command, server, attempt }
-    if (attempt > 1)
-      return {
-        statement: claim(
-          'clientResent',
-          '{client} <b>sent {command}</b> to {server} (attempt {attempt}).',
-          values,
-        ),
-      }
-    return {
-      summary: [
-        command.kind === 'ChangeMembers'
-          ? claim(
-              'clientSent',
-              /* id: clientAsksForChange */ '{client} asks {server} for the change {command}.',
-              values,
-            )
-          : claim('clientSent', /* id: clientSends */ '{client} sends {command} to {server}.', values),
-      ],
-      statement: describeRequest(values),
-    }
-  },
+/** Formatters for what a client does, and for what becomes of its commands. */
+const CLIENT_SIDE_FORMATTERS: FactFormatters<ClientSideFact['kind'] | 'CommandLost' | 'CommandDuplicated'> = {
+  ClientSent: describeClientSent,
   ClientRedirected: ({ command, server, leader }, client) => ({
-    statement: describeRequest({
-      client,
-      command,
-      server: leader,
-    }),
+    statement: describeRequest({ client, command, server: leader }),
     explanation: [claim('wasRedirected', '{server} said that {leader} is the leader.', { server, leader })],
   }),
   ClientIgnoredRedirect: ({ command, leader, next }, client) => ({
-    statement: describeRequest({
-      client,
-      command,
-      server: next,
-    }),
+    statement: describeRequest({ client, command, server: next }),
     explanation: [
       claim('ignoredRedirect', 'It was redirected to {server}, which it had already tried twice.', {
         server: leader,
@@ -211,6 +125,8 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost' | 'Comm
       ),
     ],
   }),
+  // No server has the command's entry anymore. `hasOtherAttempt` means that the user has also sent an equal command,
+  // which is not lost.
   CommandLost: ({ command, index, term, hasOtherAttempt }, client) => ({
     summary: hasOtherAttempt
       ? [
@@ -234,29 +150,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost' | 'Comm
       }),
     ],
   }),
-  CommandDuplicated: ({ command, index, copyCount, hasSession }, client) => {
-    const values = { client, command, index, copyCount }
-    const remedy = hasSession
-      ? claim('duplicateHasSession', 'Its session skips the copy.')
-      : claim('duplicateLacksSession', 'Sessions detect such retries.')
-    return {
-      summary: [
-        claim(
-          'committedAgain',
-          /* id: isCommittedTwice */ 'The command {command} is committed {copyCount, plural, =2 {twice} other {# times}}.',
-          values,
-        ),
-        remedy,
-      ],
-      statement: claim(
-        'committedAgain',
-        '{client} <b>had {command} committed again</b>, as entry {index}.',
-        values,
-      ),
-      explanation: [remedy],
-      rule: '§8',
-    }
-  },
+  CommandDuplicated: describeDuplicatedCommand,
   ClientAnswered: (fact, client) => ({
     summary: summarizeReply(fact, client),
     statement: claim(
@@ -270,19 +164,7 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost' | 'Comm
         result: { command: fact.command, result: fact.result },
       },
     ),
-    explanation: fact.stale
-      ? [
-          fact.newerValueWasRead
-            ? claim(
-                'newerValueWasRead',
-                'The result is stale: a newer value was read before the request was sent.',
-              )
-            : claim(
-                'readIsStale',
-                'The result is stale: a newer write was acknowledged before the request was sent.',
-              ),
-        ]
-      : [],
+    explanation: fact.stale ? [explainStaleResult(fact)] : [],
   }),
   ClientReplyIgnored: ({ server }, client) => ({
     statement: claim('ignoredLateReply', '{client} ignored a late reply from {server}.', { client, server }),
@@ -290,7 +172,135 @@ const CLIENT_SIDE: FactFormatters<ClientSideFact['kind'] | 'CommandLost' | 'Comm
 }
 
 /** Formatters for client requests, replies, retries and sessions (Raft §8). */
-export const CLIENT_FACT_FORMATTERS = { ...SERVER_SIDE, ...CLIENT_SIDE }
+export const CLIENT_FACT_FORMATTERS = { ...SERVER_SIDE_FORMATTERS, ...CLIENT_SIDE_FORMATTERS }
+
+/** Describes a server that turns a client away because it is not the leader. `leader` is `null` if it knows of none. */
+function describeRedirect(
+  { client, leader }: FactOfKind<'CommandRedirected'>,
+  server: ServerId,
+): FactDescription {
+  const names = { server, client }
+  if (leader === null) {
+    const reason = claim('knowsNoLeader', 'It knows of no leader.')
+    return {
+      summary: [claim('rejectedRequest', '{server} rejects {client}’s request.', names), reason],
+      statement: claim('rejectedRequest', '{server} <b>rejected {client}’s request</b>.', names),
+      explanation: [reason],
+    }
+  }
+  const values = { ...names, leader }
+  const reason = remark('Only the leader accepts commands.')
+  return {
+    summary: [claim('redirected', '{server} redirects {client} to {leader}.', values), reason],
+    statement: claim('redirected', '{server} <b>redirected {client} to {leader}</b>.', values),
+    explanation: [reason],
+  }
+}
+
+/**
+ * Describes a committed command that the state machine does not apply, so that no command takes effect twice (Thesis
+ * §6.3). `serial` is the client's number for the request. Each reason is worded for beginners, and then technically.
+ */
+function describeSkippedCommand(
+  { client, index, serial, why }: FactOfKind<'CommandSkipped'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, client, index, serial }
+  const reasons: Record<typeof why, Reason> = {
+    Repeated: [
+      claim('commandIsRepeated', 'It has already applied that command.'),
+      claim('commandIsRepeated', '{client}’s request {serial} has already been applied.', values),
+    ],
+    Closed: [
+      claim('commandIsClosed', '{client} is no longer waiting for that command.', values),
+      claim('commandIsClosed', '{client} is no longer waiting for request {serial}.', values),
+    ],
+    SessionExpired: [
+      claim('commandHasNoSession', '{client}’s session has expired.', values),
+      claim('commandHasNoSession', 'The session for {client}’s request {serial} has expired.', values),
+    ],
+  }
+  const [summary, reason] = reasons[why]
+  return {
+    summary: [claim('skippedEntry', '{server} skips entry {index}.', values), summary],
+    statement: claim('skippedEntry', '{server} <b>did not apply entry {index}</b>.', values),
+    explanation: [reason],
+  }
+}
+
+function describeClientSent(
+  { command, server, attempt }: FactOfKind<'ClientSent'>,
+  client: ClientId,
+): FactDescription {
+  const values = { client, command, server, attempt }
+  if (attempt > 1)
+    return {
+      statement: claim(
+        'clientResent',
+        '{client} <b>sent {command}</b> to {server} (attempt {attempt}).',
+        values,
+      ),
+    }
+  return {
+    summary: [
+      command.kind === 'ChangeMembers'
+        ? claim(
+            'clientSent',
+            /* id: clientAsksForChange */ '{client} asks {server} for the change {command}.',
+            values,
+          )
+        : claim('clientSent', /* id: clientSends */ '{client} sends {command} to {server}.', values),
+    ],
+    statement: describeRequest(values),
+  }
+}
+
+const describeRequest = (
+  values: { client: ClientId } & Pick<FactOfKind<'ClientSent'>, 'command' | 'server'>,
+): Claim =>
+  values.command.kind === 'ChangeMembers'
+    ? claim(
+        'clientSent',
+        /* id: clientAskedForChange */ '{client} <b>asked {server} for the membership change</b> {command}.',
+        values,
+      )
+    : claim('clientSent', '{client} <b>sent {command}</b> to {server}.', values)
+
+const describeGivingUp = (values: ClaimValues): FactDescription => ({
+  summary: [
+    claim('clientGaveUp', '{client} gives up on {command}.', values),
+    claim('clientGaveUp', 'It does not know the outcome.'),
+  ],
+  statement: claim('clientGaveUp', '{client} <b>gave up on {command}</b>.', values),
+})
+
+/** Describes a write that is committed again because its request was repeated. `copyCount` includes this copy. */
+function describeDuplicatedCommand(
+  { command, index, copyCount, hasSession }: FactOfKind<'CommandDuplicated'>,
+  client: ClientId,
+): FactDescription {
+  const values = { client, command, index, copyCount }
+  const remedy = hasSession
+    ? claim('duplicateHasSession', 'Its session skips the copy.')
+    : claim('duplicateLacksSession', 'Sessions detect such retries.')
+  return {
+    summary: [
+      claim(
+        'committedAgain',
+        /* id: isCommittedTwice */ 'The command {command} is committed {copyCount, plural, =2 {twice} other {# times}}.',
+        values,
+      ),
+      remedy,
+    ],
+    statement: claim(
+      'committedAgain',
+      '{client} <b>had {command} committed again</b>, as entry {index}.',
+      values,
+    ),
+    explanation: [remedy],
+    rule: '§8',
+  }
+}
 
 function summarizeReply(
   { command, result, took, stale }: FactOfKind<'ClientAnswered'>,
@@ -318,7 +328,17 @@ function summarizeReply(
   }
 }
 
-/** Text formatters for client reads that bypass the log: ReadIndex, lease and local reads (Thesis §6.4). */
+/** Gives the evidence that the value in a reply had been replaced before the client sent its request. */
+function explainStaleResult({ newerValueWasRead }: FactOfKind<'ClientAnswered'>): Claim {
+  return newerValueWasRead
+    ? claim('newerValueWasRead', 'The result is stale: a newer value was read before the request was sent.')
+    : claim('readIsStale', 'The result is stale: a newer write was acknowledged before the request was sent.')
+}
+
+/**
+ * Formatters for client reads that bypass the log: ReadIndex, lease and local reads (Thesis §6.4). A read's
+ * *readIndex* is the index up to which a server must have applied the log before it may answer.
+ */
 export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind']> = {
   ReadStarted: (fact, server) => ({
     statement:
@@ -351,10 +371,10 @@ export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind
       }),
     ],
   }),
-  ReadAnswered: ({ client, key, value, index, way }, server) => {
+  ReadAnswered: ({ client, key, value, index, way: method }, server) => {
     const result = { command: { kind: 'Get', key }, result: { kind: 'Found', value } } as const
     const values = { server, client, result, index }
-    const [summary, reason] = explainRead(way)
+    const [summary, reason] = explainRead(method)
     return {
       summary: [claim('answeredRead', '{server} replies to {client}: {result}.', values), summary],
       statement: claim(
@@ -387,19 +407,13 @@ export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind
       ),
     }
   },
-  ReadIndexGranted: ({ follower, index, byLease, unconfirmed }, server) => ({
+  ReadIndexGranted: (fact, server) => ({
     statement: claim('sentReadIndex', '{server} <b>sent readIndex {index} to {follower}</b>.', {
       server,
-      index,
-      follower,
+      index: fact.index,
+      follower: fact.follower,
     }),
-    explanation: [
-      byLease
-        ? claim('hasLease', 'Its lease is still valid.')
-        : unconfirmed
-          ? claim('readWithoutConfirming', 'It did not confirm its leadership.')
-          : claim('confirmedLeadership', 'It has confirmed that it is still the leader.'),
-    ],
+    explanation: [explainReadIndexGrant(fact)],
   }),
   ReadIndexRefused: ({ follower, why }, server) => ({
     statement: claim('refusedReadIndex', '{server} <b>refused {follower}’s ReadIndex request</b>.', {
@@ -449,6 +463,10 @@ const describeWaitingRead = (
   server: ServerId,
 ) => claim('holdsRead', '{server} <b>is holding {client}’s get {key}</b>.', { server, client, key })
 
+/**
+ * Says who must confirm the leadership before a read. `askedOf` is absent for an ordinary majority. It is `Majorities`
+ * during joint consensus (§6), and `Minority` if a bug has shrunk the quorum.
+ */
 function describeReadQuorum({ askedOf, index }: FactOfKind<'ReadStarted'>): Claim {
   switch (askedOf) {
     case undefined:
@@ -474,16 +492,23 @@ function describeReadQuorum({ askedOf, index }: FactOfKind<'ReadStarted'>): Clai
   }
 }
 
-/** Explains why the server answered the read. */
+/** Says how the leader knew that it was still the leader, or that it skipped the check. */
+function explainReadIndexGrant({ byLease, unconfirmed }: FactOfKind<'ReadIndexGranted'>): Claim {
+  if (byLease) return claim('hasLease', 'Its lease is still valid.')
+  if (unconfirmed) return claim('readWithoutConfirming', 'It did not confirm its leadership.')
+  return claim('confirmedLeadership', 'It has confirmed that it is still the leader.')
+}
+
+/** Explains why the server answered the read, first for beginners and then technically. */
 function explainRead(method: FactOfKind<'ReadAnswered'>['way']): Reason {
   switch (method.kind) {
     case 'readIndex': {
-      if (method.heard.length === 0)
+      const servers = method.heard
+      if (servers.length === 0)
         return [
           claim('needsNoConfirmation', 'It needs no confirmation.'),
           claim('needsNoConfirmation', 'No other server has to confirm its leadership.'),
         ]
-      const servers = method.heard
       return [
         claim('othersConfirmed', 'Other servers confirmed its leadership.'),
         claim('othersConfirmed', '{servers} confirmed that it is still the leader.', { servers }),
@@ -503,6 +528,7 @@ function explainRead(method: FactOfKind<'ReadAnswered'>['way']): Reason {
           { index: method.readIndex, leader: method.leader },
         ),
       ]
+    // The remaining methods skip a safety check, so they can return a stale value.
     case 'early':
       return simpleReason(
         claim('didNotApplyReadIndex', 'It had not applied entry {index}, the readIndex.', {

@@ -1,3 +1,9 @@
+// The sentences for one action that changes several servers or links at once, such as "Crash all servers". The
+// simulator records each change as a separate *fact*, but a caption has space for only one, so it merges them first.
+//
+// Each formatter takes a merged fact. It returns a technical `statement`, and may add a `summary` for beginners and an
+// `explanation`. `claim(id, message, values)` declares one sentence, with an ID by which tests check it.
+
 import type { ServerId } from '#core/base/ids.ts'
 import type { CombinedFact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
@@ -19,14 +25,19 @@ export const COMBINED_FACT_FORMATTERS: FactFormatters<CombinedFact['kind']> = {
     ],
     statement: claim('serversWereAdded', '{servers} <b>started</b> with empty logs.', { servers }),
   }),
-  LinkSetBothWays: describeLink,
+  LinkSetBothWays: describeLinkCutOrRestored,
   LinksSet(fact) {
     const headline = summarizeLinks(fact)
-    return { ...(headline && { summary: [headline] }), statement: listLinks(fact) }
+    const statement = listLinks(fact)
+    return headline === null ? { statement } : { summary: [headline], statement }
   },
-  LinkChangedBothWays: describeLinkChange,
+  LinkChangedBothWays: describeLinkSettingsChange,
 }
 
+/**
+ * Describes servers that crashed together, and what they lost. `unsynced` lists the servers that lost changes that they
+ * had treated as durable without an fsync. `unwritten` lists those that lost entries that were still being written.
+ */
 function describeCrashes({ servers, unwritten, unsynced }: FactOfKind<'ServersCrashed'>): FactDescription {
   const headline = claim('serversCrashed', '{servers} have crashed.', { servers })
   const statement = claim('serversCrashed', '{servers} <b>crashed</b>.', { servers })
@@ -38,9 +49,7 @@ function describeCrashes({ servers, unwritten, unsynced }: FactOfKind<'ServersCr
         claim(
           'serversLostUnsyncedChanges',
           '{faultyServers} lost log changes that had not been synced to disk.',
-          {
-            faultyServers: unsynced,
-          },
+          { faultyServers: unsynced },
         ),
         claim('serversLostUnsyncedChanges', 'The cause is the “Reply before fsync” setting.'),
       ],
@@ -50,14 +59,13 @@ function describeCrashes({ servers, unwritten, unsynced }: FactOfKind<'ServersCr
   const loss = claim(
     'serversLostUnwrittenEntries',
     '{faultyServers} lost entries that were not on disk yet.',
-    {
-      faultyServers: unwritten,
-    },
+    { faultyServers: unwritten },
   )
   return { summary: [headline, loss], statement, explanation: [loss], rule: 'Thesis §10.2.1' }
 }
 
-function describeLink({ from, to, cut }: FactOfKind<'LinkSetBothWays'>): FactDescription {
+/** Describes a link whose two directions were both cut, both restored, or cut only from `from` to `to`. */
+function describeLinkCutOrRestored({ from, to, cut }: FactOfKind<'LinkSetBothWays'>): FactDescription {
   const ends = { sender: from, recipient: to }
   if (cut === 'both')
     return {
@@ -92,10 +100,14 @@ function describeLink({ from, to, cut }: FactOfKind<'LinkSetBothWays'>): FactDes
   }
 }
 
-/** Says which group of servers has lost or regained which other, or returns `null` if the change is not that simple. */
+/**
+ * Sums up the changed links as one group of servers that lost or regained contact with another group. Returns `null`
+ * if the links do not run between two such groups, or if some were cut and others restored.
+ */
 function summarizeLinks({ cut, restored }: FactOfKind<'LinksSet'>): Claim | null {
   const groups = findLinkedGroups([...cut, ...restored])
-  if (groups === null || (cut.length > 0 && restored.length > 0)) return null
+  const isMixedChange = cut.length > 0 && restored.length > 0
+  if (groups === null || isMixedChange) return null
   const { isTwoWay, ...values } = groups
   if (cut.length > 0)
     return isTwoWay
@@ -116,7 +128,11 @@ function listLinks({ cut: cutLinks, restored: restoredLinks }: FactOfKind<'Links
   })
 }
 
-function describeLinkChange({
+/**
+ * Describes new settings, such as latency and loss, for both directions of a link. `reverse` is present only if the
+ * direction from `to` to `from` got different ones. `null` settings mean that the link uses the cluster's again.
+ */
+function describeLinkSettingsChange({
   from,
   to,
   settings,
@@ -125,7 +141,7 @@ function describeLinkChange({
   const ends = { sender: from, recipient: to }
   if (reverse !== undefined) return describeUnequalDirections(ends, settings, reverse)
   return {
-    statement: isOnlyLatency(settings)
+    statement: isOnlyFixedLatency(settings)
       ? claim(
           'linkLatencySetBothWays',
           'The <b>latency between {sender} and {recipient}</b> was set to {latency} in each direction.',
@@ -144,7 +160,7 @@ function describeUnequalDirections(
   settings: NetworkLinkSettings | null,
   reverse: NetworkLinkSettings | null,
 ): FactDescription {
-  if (isOnlyLatency(settings) && isOnlyLatency(reverse))
+  if (isOnlyFixedLatency(settings) && isOnlyFixedLatency(reverse))
     return {
       statement: claim(
         'linkLatenciesDiffer',
@@ -168,7 +184,10 @@ function describeUnequalDirections(
   }
 }
 
-const isOnlyLatency = (settings: NetworkLinkSettings | null): settings is NetworkLinkSettings =>
+/** Whether a link has one constant latency, and never loses, duplicates or reorders a message. */
+const isOnlyFixedLatency = (settings: NetworkLinkSettings | null): settings is NetworkLinkSettings =>
   settings !== null &&
   settings.latencyMin === settings.latencyMax &&
-  settings.loss + settings.duplicate + settings.reorder === 0
+  settings.loss === 0 &&
+  settings.duplicate === 0 &&
+  settings.reorder === 0

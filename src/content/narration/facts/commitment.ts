@@ -1,111 +1,28 @@
+// The sentences that captions and the event list show when entries are committed and applied (Raft §5.3, §5.4.2).
+//
+// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
+// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it.
+//
+// A server's belief can be wrong, and no sentence may present it as the truth. So the simulator, which sees every
+// server, adds these fields to a fact:
+// - `lostBy`: the servers whose replicas the leader counted, but which do not have the entry.
+// - `isMiscounted`: the leader's matchIndex may be wrong, so those servers may never have had the entry.
+// - `afterEdit`: the user has changed a server or a message by hand, in a way that voids Raft's guarantees.
+// - `logsDiffer`: another server's log may have a different entry at the same index.
+
 import { unreachable } from '#core/base/assert.ts'
-import { logIndex, type ServerId } from '#core/base/ids.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import type { CommitFact } from '#core/raft/model/replication-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { CAPTION_UPDATES } from './caption-updates.ts'
 import { type Claim, claim } from './claim.ts'
-import type { FactDescription, FactFormatters } from './fact-description.ts'
+import type { FactDescription, FactFormatters, Reason } from './fact-description.ts'
 
 /** Formatters for committing and applying entries (Raft §5.3, §5.4.2). */
 export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
   Committed: describeCommit,
-  CommitHeld: (fact, server) => {
-    const { index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
-    if (fact.afterEdit)
-      return {
-        statement: claim('heldEntryOfOtherTerm', '{server} <b>did not mark entry {index} as committed</b>.', {
-          server,
-          index,
-        }),
-        explanation: [
-          claim(
-            'heldEntryOfOtherTerm',
-            'That entry is from term {entryTerm}, not the current term ({term}).',
-            { entryTerm, term },
-          ),
-        ],
-      }
-    if (alreadyCommitted)
-      return {
-        summary: [
-          claim('isCommitted', 'Entry {index} is committed.', { index }),
-          claim('doesNotKnowCommit', '{server} does not know that yet.', { server }),
-        ],
-        statement: claim(
-          'couldNotTellCommit',
-          '{server} <b>could not tell that entry {index} is committed</b>.',
-          { server, index },
-        ),
-        explanation: [
-          claim(
-            'entryIsFromEarlierTerm',
-            'The entry is from term {entryTerm}, and a leader counts replicas only for entries from its own term ({term}).',
-            { entryTerm, term },
-          ),
-        ],
-      }
-    return {
-      summary:
-        storedBy === 'Minority' || lostBy !== undefined
-          ? [
-              claim('oldEntryIsUncommitted', 'Entry {index} is not committed yet.', { index }),
-              claim('entryIsFromEarlierTerm', 'It is from an earlier term.'),
-            ]
-          : [
-              claim('majorityHasOldEntry', 'A majority has entry {index}.', { index }),
-              claim('entryIsFromEarlierTerm', 'That does not commit an earlier term’s entry.'),
-            ],
-      statement: claim(
-        'oldEntryIsUncommitted',
-        /* id: cannotCommitYet */ '{server} <b>cannot commit entry {index} yet</b>.',
-        {
-          server,
-          index,
-        },
-      ),
-      explanation: [
-        describeReplicas(fact),
-        claim(
-          'entryIsFromEarlierTerm',
-          'But the entry is from term {entryTerm}, not the current term ({term}).',
-          { entryTerm, term },
-        ),
-      ],
-    }
-  },
-  CommitLearned: ({ first, last, leader, isUnverified, afterEdit, logsDiffer }, server) => {
-    const values = { server, leader, first, last }
-    if (isUnverified)
-      return {
-        statement: claim(
-          'copiedLeaderCommit',
-          '{server} <b>advanced its commitIndex to {last}</b>, without knowing that its log matches {leader}’s that far.',
-          values,
-        ),
-      }
-    if (afterEdit || logsDiffer)
-      return {
-        statement: claim(
-          'followedLeaderCommit',
-          '{server} <b>advanced its commitIndex to {last}</b>, based on the leaderCommit in {leader}’s message.',
-          values,
-        ),
-      }
-    return {
-      statement:
-        first === last
-          ? claim(
-              'learnedCommit',
-              /* id: learnedEntryCommitted */ '{server} learned from {leader} that <b>entry {last} is committed</b>.',
-              values,
-            )
-          : claim(
-              'learnedCommit',
-              '{server} learned from {leader} that <b>entries {first}–{last} are committed</b>.',
-              values,
-            ),
-    }
-  },
+  CommitHeld: describeHeldCommit,
+  CommitLearned: describeLearnedCommit,
   Applied: ({ first, last }, server) => ({
     statement: claim('applied', '{server} applied {entries} to its state machine.', {
       server,
@@ -114,105 +31,157 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
   }),
 }
 
+/**
+ * Describes a leader that advances its commitIndex over the entries `fact.first` through `fact.last`. Those up to
+ * `committedBefore` had been committed already without this leader knowing, so only the others count as new.
+ */
 function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDescription {
-  const { last, storedOn, lostBy, committedBefore = fact.first - 1 } = fact
-  if (committedBefore === last || (fact.logsDiffer && !fact.afterEdit))
-    return describeLateCommit(fact, server)
-  const first = committedBefore + 1
-  const lastOlder = fact.first + fact.earlier - 1
-  const entries = { first, last }
-  const statement = claim('committed', /* id: committedEntries */ '{server} <b>committed {entries}</b>.', {
-    server,
-    entries,
-  })
-  const headline = claim('committed', '{server} commits {entries}.', { server, entries })
-  const replicas = { servers: storedOn, count: storedOn.length, index: last }
-  const holders = claim(
-    'replicas',
-    '{servers} {count, plural, one {has} other {have}} entry {index}.',
-    replicas,
+  const { last, lostBy, committedBefore = fact.first - 1 } = fact
+  const commitsNothingNew = committedBefore === last
+  const mayDifferFromEarlierCommit = fact.logsDiffer && !fact.afterEdit
+  if (commitsNothingNew || mayDifferFromEarlierCommit) return describeLateCommit(fact, server)
+
+  const newEntries = { first: committedBefore + 1, last }
+  const values = { server, entries: newEntries }
+  const statement = claim(
+    'committed',
+    /* id: committedEntries */ '{server} <b>committed {entries}</b>.',
+    values,
   )
-  if (lostBy !== undefined && fact.isMiscounted)
-    return {
-      summary: [headline, claim('countedMissingReplica', 'It counted a replica that did not exist.')],
-      statement,
-      explanation: [
-        claim(
-          'countedMissingReplica',
-          'It counted {servers}, but {faultyServers} did not have its entry {index}.',
-          { ...replicas, faultyServers: lostBy },
-        ),
-      ],
-    }
-  if (lostBy !== undefined)
-    return {
-      summary: [headline, claim('countedLostReplica', 'It counted a replica that had been lost.')],
-      statement,
-      explanation: [
-        claim(
-          'countedLostReplica',
-          '{servers} stored entry {index}, but {faultyServers} lost it afterward.',
-          { ...replicas, faultyServers: lostBy },
-        ),
-      ],
-    }
+  const headline = claim('committed', '{server} commits {entries}.', values)
+  if (lostBy !== undefined) {
+    const [summary, reason] = explainMissingReplicas(fact, lostBy)
+    return { summary: [headline, summary], statement, explanation: [reason] }
+  }
   if (fact.afterEdit)
     return {
       summary: [headline, CAPTION_UPDATES.guaranteeExcludesEdits],
       statement,
-      explanation: [holders],
+      explanation: [describeReplicas(fact)],
     }
-  const isCurrentTerm = lastOlder < last
   return {
-    summary: [
-      first === last
-        ? claim('isCommitted', 'Entry {index} is committed.', { index: last })
-        : claim('areCommitted', 'Entries {first}–{last} are committed.', { first, last }),
-      ...listCommitWarnings({ ...fact, first: logIndex(first) }, isCurrentTerm),
-    ],
+    summary: summarizeCommit(fact, newEntries),
     statement,
-    explanation: [
-      isCurrentTerm
-        ? claim(
-            'replicasOfOwnEntry',
-            '{servers} {count, plural, one {has} other {have}} entry {index}, which is from the current term.',
-            replicas,
-          )
-        : holders,
-      isCurrentTerm && lastOlder >= first
-        ? claim('committedOlderEntries', 'This also commits the older {entries}.', {
-            entries: { first, last: lastOlder },
-          })
-        : null,
-      first > fact.first
-        ? claim(
-            'learnedEarlierCommit',
-            '{server} only now learns that {entries} had already been committed.',
-            {
-              server,
-              entries: { first: fact.first, last: committedBefore },
-            },
-          )
-        : null,
-    ],
+    explanation: [...explainCommit(fact, newEntries), describeEarlierCommit(fact, server)],
   }
 }
 
-/** Describes a leader that advances its commitIndex only over entries that had been committed before. */
+/** The log entries from index `first` through `last`. */
+interface EntryRange {
+  readonly first: number
+  readonly last: number
+}
+
+/** Returns where the entries from earlier terms end. There are `earlier` of them, starting at index `first`. */
+const lastIndexOfEarlierTerms = ({ first, earlier }: FactOfKind<'Committed'>): number => first + earlier - 1
+
+/** Whether the last committed entry is from the leader's own term, as §5.4.2 requires. */
+const endsInCurrentTerm = (fact: FactOfKind<'Committed'>): boolean =>
+  lastIndexOfEarlierTerms(fact) < fact.last
+
+/** Returns the values for a sentence about the servers whose replicas of the last entry the leader counted. */
+const getReplicaValues = ({ storedOn, last }: FactOfKind<'Committed'>) => ({
+  servers: storedOn,
+  count: storedOn.length,
+  index: last,
+})
+
+const describeReplicas = (fact: FactOfKind<'Committed'>): Claim =>
+  claim(
+    'replicas',
+    '{servers} {count, plural, one {has} other {have}} entry {index}.',
+    getReplicaValues(fact),
+  )
+
+/** Says that the leader counted replicas that `faultyServers` do not have: first for beginners, then technically. */
+function explainMissingReplicas(fact: FactOfKind<'Committed'>, faultyServers: readonly ServerId[]): Reason {
+  const values = { ...getReplicaValues(fact), faultyServers }
+  if (fact.isMiscounted)
+    return [
+      claim('countedMissingReplica', 'It counted a replica that did not exist.'),
+      claim(
+        'countedMissingReplica',
+        'It counted {servers}, but {faultyServers} did not have its entry {index}.',
+        values,
+      ),
+    ]
+  return [
+    claim('countedLostReplica', 'It counted a replica that had been lost.'),
+    claim(
+      'countedLostReplica',
+      '{servers} stored entry {index}, but {faultyServers} lost it afterward.',
+      values,
+    ),
+  ]
+}
+
+/**
+ * Says which entries are committed, and adds a warning if the leader broke a commit rule. Otherwise there is no second
+ * sentence: the caption adds Raft's guarantee itself, because that depends on the whole run.
+ */
+function summarizeCommit(fact: FactOfKind<'Committed'>, { first, last }: EntryRange): Claim[] {
+  const isSingleEntry = first === last
+  const headline = isSingleEntry
+    ? claim('isCommitted', 'Entry {index} is committed.', { index: last })
+    : claim('areCommitted', 'Entries {first}–{last} are committed.', { first, last })
+  if (fact.onMinority)
+    return [
+      headline,
+      isSingleEntry
+        ? claim('committedOnMinority', 'But only a minority has it.')
+        : claim('committedOnMinority', 'But only a minority has them.'),
+    ]
+  if (!endsInCurrentTerm(fact))
+    return [headline, claim('committedOldTerm', 'But counting old-term replicas is unsafe.')]
+  return [headline]
+}
+
+/** Says which servers have the last entry, and which entries from earlier terms are committed along with it. */
+function explainCommit(fact: FactOfKind<'Committed'>, newEntries: EntryRange): (Claim | null)[] {
+  if (!endsInCurrentTerm(fact)) return [describeReplicas(fact)]
+  const olderEntries = { first: newEntries.first, last: lastIndexOfEarlierTerms(fact) }
+  const hasOlderEntries = olderEntries.last >= olderEntries.first
+  return [
+    claim(
+      'replicasOfOwnEntry',
+      '{servers} {count, plural, one {has} other {have}} entry {index}, which is from the current term.',
+      getReplicaValues(fact),
+    ),
+    hasOlderEntries
+      ? claim('committedOlderEntries', 'This also commits the older {entries}.', { entries: olderEntries })
+      : null,
+  ]
+}
+
+/** Names the entries that had been committed without the leader knowing, or returns `null` if there are none. */
+function describeEarlierCommit(
+  { first, committedBefore }: FactOfKind<'Committed'>,
+  server: ServerId,
+): Claim | null {
+  if (committedBefore === undefined || committedBefore < first) return null
+  return claim(
+    'learnedEarlierCommit',
+    '{server} only now learns that {entries} had already been committed.',
+    {
+      server,
+      entries: { first, last: committedBefore },
+    },
+  )
+}
+
+/** Describes a leader that advances its commitIndex over indexes that had been committed before. */
 function describeLateCommit(
   { first, last, afterEdit, logsDiffer }: FactOfKind<'Committed'>,
   server: ServerId,
 ): FactDescription {
-  // What was committed before had the same terms, but may have had other commands.
+  // The entries that were committed before had the same terms as the leader's, but may have had other commands.
+  // So say only what the leader did, and not that its entries are the committed ones.
   if (afterEdit || logsDiffer)
     return {
       statement: claim(
         'advancedCommitIndex',
         '{server} <b>marked its log as committed up to entry {last}</b>.',
-        {
-          server,
-          last,
-        },
+        { server, last },
       ),
     }
   const values = { server, entries: { first, last } }
@@ -226,23 +195,72 @@ function describeLateCommit(
 }
 
 /**
- * Says why the commit is unsafe, if the leader broke a commit rule. Whether it is safe depends on the whole run, so
- * that promise is one of the `CAPTION_UPDATES`.
+ * Describes a leader that has counted enough replicas of an entry, but may not commit it because the entry is from an
+ * earlier term (§5.4.2). If `alreadyCommitted` is set, the entry is in fact committed, but this leader cannot tell.
  */
-function listCommitWarnings(
-  { first, last, onMinority }: FactOfKind<'Committed'>,
-  isCurrentTerm: boolean,
-): Claim[] {
-  if (onMinority)
-    return [
-      first === last
-        ? claim('committedOnMinority', 'But only a minority has it.')
-        : claim('committedOnMinority', 'But only a minority has them.'),
-    ]
-  return isCurrentTerm ? [] : [claim('committedOldTerm', 'But counting old-term replicas is unsafe.')]
+function describeHeldCommit(fact: FactOfKind<'CommitHeld'>, server: ServerId): FactDescription {
+  const { index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
+  if (fact.afterEdit)
+    return {
+      statement: claim('heldEntryOfOtherTerm', '{server} <b>did not mark entry {index} as committed</b>.', {
+        server,
+        index,
+      }),
+      explanation: [
+        claim('heldEntryOfOtherTerm', 'That entry is from term {entryTerm}, not the current term ({term}).', {
+          entryTerm,
+          term,
+        }),
+      ],
+    }
+  if (alreadyCommitted)
+    return {
+      summary: [
+        claim('isCommitted', 'Entry {index} is committed.', { index }),
+        claim('doesNotKnowCommit', '{server} does not know that yet.', { server }),
+      ],
+      statement: claim(
+        'couldNotTellCommit',
+        '{server} <b>could not tell that entry {index} is committed</b>.',
+        { server, index },
+      ),
+      explanation: [
+        claim(
+          'entryIsFromEarlierTerm',
+          'The entry is from term {entryTerm}, and a leader counts replicas only for entries from its own term ({term}).',
+          { entryTerm, term },
+        ),
+      ],
+    }
+  const mayLackMajority = storedBy === 'Minority' || lostBy !== undefined
+  return {
+    summary: mayLackMajority
+      ? [
+          claim('oldEntryIsUncommitted', 'Entry {index} is not committed yet.', { index }),
+          claim('entryIsFromEarlierTerm', 'It is from an earlier term.'),
+        ]
+      : [
+          claim('majorityHasOldEntry', 'A majority has entry {index}.', { index }),
+          claim('entryIsFromEarlierTerm', 'That does not commit an earlier term’s entry.'),
+        ],
+    statement: claim(
+      'oldEntryIsUncommitted',
+      /* id: cannotCommitYet */ '{server} <b>cannot commit entry {index} yet</b>.',
+      { server, index },
+    ),
+    explanation: [
+      describeOldEntryReplicas(fact),
+      claim(
+        'entryIsFromEarlierTerm',
+        'But the entry is from term {entryTerm}, not the current term ({term}).',
+        { entryTerm, term },
+      ),
+    ],
+  }
 }
 
-function describeReplicas({ storedBy, lostBy, isMiscounted }: FactOfKind<'CommitHeld'>): Claim {
+/** Says that enough servers have the entry, or only that the leader thinks so if some of them lack it. */
+function describeOldEntryReplicas({ storedBy, lostBy, isMiscounted }: FactOfKind<'CommitHeld'>): Claim {
   if (isMiscounted) return claim('oldEntryWasCounted', 'According to matchIndex, enough servers have it.')
   if (lostBy !== undefined) return claim('oldEntryWasAcknowledged', 'Enough servers acknowledged it.')
   switch (storedBy) {
@@ -254,5 +272,47 @@ function describeReplicas({ storedBy, lostBy, isMiscounted }: FactOfKind<'Commit
       return claim('minorityHadOldEntry', 'Only a minority has it, but the leader treats that as a quorum.')
     default:
       return unreachable(storedBy)
+  }
+}
+
+/**
+ * Describes a follower that advances its commitIndex to follow the leader's. If its entries may differ from the
+ * leader's, the sentence does not call them committed. `isUnverified` means that a bug made it go past the entries that
+ * it had compared with the leader's.
+ */
+function describeLearnedCommit(
+  { first, last, leader, isUnverified, afterEdit, logsDiffer }: FactOfKind<'CommitLearned'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, leader, first, last }
+  if (isUnverified)
+    return {
+      statement: claim(
+        'copiedLeaderCommit',
+        '{server} <b>advanced its commitIndex to {last}</b>, without knowing that its log matches {leader}’s that far.',
+        values,
+      ),
+    }
+  if (afterEdit || logsDiffer)
+    return {
+      statement: claim(
+        'followedLeaderCommit',
+        '{server} <b>advanced its commitIndex to {last}</b>, based on the leaderCommit in {leader}’s message.',
+        values,
+      ),
+    }
+  return {
+    statement:
+      first === last
+        ? claim(
+            'learnedCommit',
+            /* id: learnedEntryCommitted */ '{server} learned from {leader} that <b>entry {last} is committed</b>.',
+            values,
+          )
+        : claim(
+            'learnedCommit',
+            '{server} learned from {leader} that <b>entries {first}–{last} are committed</b>.',
+            values,
+          ),
   }
 }

@@ -1,3 +1,9 @@
+// Turns what happens in a run into translated text for captions and the event list.
+//
+// A *fact* is a structured record of something that happened during a simulation event, such as a granted vote. Each
+// kind of fact has a formatter, which returns *claims*: sentences held as an ID, a message and values. The `list…`
+// functions here return those claims, and the `describe…` functions return them as text.
+
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type NodeId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -60,21 +66,26 @@ export function listFactClaims(fact: Fact): FactDescription {
 
 /** Returns the server or client that a fact is about, or `null` for the network or the whole cluster. */
 export function findFactSubject(fact: Fact): NodeId | null {
-  // Both client and server facts can have `client` and `server` fields, but only a server's cite a rule.
-  if ('client' in fact && !('rule' in fact)) return fact.client
+  // A fact can name both a client and a server. Only facts that a server reports cite a rule of the paper.
+  const isReportedByServer = 'rule' in fact
+  if ('client' in fact && !isReportedByServer) return fact.client
   return 'server' in fact ? fact.server : null
 }
 
+/** Translates the statement, keeping its bold parts, and appends the explanation as one plain part. */
 function appendExplanation({ statement, explanation = [] }: FactDescription): readonly SentencePart[] {
   const parts = formatClaimParts(statement)
-  const start = formatSentenceParts(parts)
+  const statementText = formatSentenceParts(parts)
   const reasons = explanation.filter((reason) => reason !== null).map(formatClaim)
-  // The rest includes the space between sentences, if the language has one.
-  const rest = joinSentences(start, ...reasons).slice(start.length)
-  return rest === '' ? parts : [...parts, { text: rest }]
+  // Join all sentences and cut the statement off again, which keeps the space after it if the language uses one.
+  const explanationText = joinSentences(statementText, ...reasons).slice(statementText.length)
+  return explanationText === '' ? parts : [...parts, { text: explanationText }]
 }
 
-/** Returns a sentence for a simulation event that recorded nothing, such as `S1 finished writing to disk.` */
+/**
+ * Returns a sentence for a simulation event that recorded no facts, such as `S1 finished writing to disk.`
+ * @param trigger What caused the event: a message, a timer, a disk, a client or an action in the script (`Act`).
+ */
 export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): EventSentence {
   const description = listClaimsWithoutFacts(trigger)
   const { server, client } = description.statement.values
@@ -92,7 +103,7 @@ export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): Event
 export function listClaimsWithoutFacts(trigger: ExecutedEvent['what']): FactDescription {
   switch (trigger.kind) {
     case 'Client': {
-      // This is the only client event that produces no fact.
+      // A client's event records no fact only if the client had too many unanswered commands to send another.
       const { client } = trigger
       return {
         statement: claim(
@@ -122,9 +133,9 @@ export function listClaimsWithoutFacts(trigger: ExecutedEvent['what']): FactDesc
     case 'Arrival':
     case 'Loss':
     case 'Act': {
-      if (trigger.kind !== 'Act' || trigger.item.act.kind !== 'Retry')
-        return { statement: claim('nothingChanged', '<b>Nothing changed</b>.') }
-      const { server, peer } = trigger.item.act
+      const action = trigger.kind === 'Act' ? trigger.item.act : null
+      if (action?.kind !== 'Retry') return { statement: claim('nothingChanged', '<b>Nothing changed</b>.') }
+      const { server, peer } = action
       return {
         statement: claim('resentNothing', '{server} <b>resent nothing</b> to {peer}.', { server, peer }),
       }

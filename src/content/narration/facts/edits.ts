@@ -1,57 +1,68 @@
+// The sentences that captions and the event list show for an *edit*: a change that the user makes by hand to a server's
+// variable, log or election timer, or to a message in flight. Raft tolerates some edits, and others void its
+// guarantees.
+//
+// A `fact` is the record of the edit. A `claim` is one sentence about it, with an ID by which tests check it, and a
+// `remark` is a general truth about Raft.
+
 import { unreachable } from '#core/base/assert.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { EditFact, EditNoEffectReason } from '#core/simulation/model/edit-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
-import type { FactDescription, FactFormatters, Reason } from './fact-description.ts'
+import type { FactDescription, FactFormatters } from './fact-description.ts'
+
+/** What an edit changed. */
+interface EditSentences {
+  /** A short sentence for beginners. */
+  readonly headline: Claim
+  /** The same change in technical detail. */
+  readonly statement: Claim
+}
 
 /** Formatters for edits. Each says what changed, and whether Raft tolerates it. */
 export const EDIT_FACT_FORMATTERS: FactFormatters<EditFact['kind']> = {
-  VariableEdited: (fact, server) =>
-    describeEdit(
-      fact,
-      describeVariableEdit(fact, server),
+  VariableEdited(fact, server) {
+    const sideEffect =
       fact.name === 'currentTerm'
         ? claim('enteredEditedTerm', 'It entered that term as a follower, with no vote on record.')
-        : null,
-    ),
-  LogEdited: (fact, server) =>
-    describeEdit(
-      fact,
-      [claim('logChanged', '{server}’s log was edited.', { server }), describeLogEdit(fact, server)],
-      fact.isRolledBack
-        ? claim('editRolledBack', 'What it had committed or applied from index {index} on was rolled back.', {
-            index: fact.first,
-          })
-        : null,
-    ),
+        : null
+    return describeEdit(fact, describeVariableEdit(fact, server), sideEffect)
+  },
+  LogEdited(fact, server) {
+    const headline = claim('logChanged', '{server}’s log was edited.', { server })
+    const statement = describeLogEdit(fact, server)
+    const sideEffect = fact.isRolledBack
+      ? claim('editRolledBack', 'What it had committed or applied from index {index} on was rolled back.', {
+          index: fact.first,
+        })
+      : null
+    return describeEdit(fact, { headline, statement }, sideEffect)
+  },
   TimerEdited(fact, server) {
     const values = { server, duration: fact.remaining }
-    return describeEdit(
-      fact,
-      [
-        claim('timerWasEdited', '{server}’s timeout was set to {duration}.', values),
-        claim(
-          'timerWasEdited',
-          '{server} had its election timer <b>set to expire in {duration}</b>.',
-          values,
-        ),
-      ],
-      fact.isTolerated
-        ? null
-        : remark('Lease reads assume that no timer expires before the shortest election timeout.'),
+    const headline = claim('timerWasEdited', '{server}’s timeout was set to {duration}.', values)
+    const statement = claim(
+      'timerWasEdited',
+      '{server} had its election timer <b>set to expire in {duration}</b>.',
+      values,
     )
+    const warning = fact.isTolerated
+      ? null
+      : remark('Lease reads assume that no timer expires before the shortest election timeout.')
+    return describeEdit(fact, { headline, statement }, warning)
   },
   MessageEdited: (fact) =>
-    describeEdit(fact, [
-      claim('messageWasEdited', 'A message to {recipient} was edited.', { recipient: fact.to }),
-      describeMessageEdit(fact),
-    ]),
+    describeEdit(fact, {
+      headline: claim('messageWasEdited', 'A message to {recipient} was edited.', { recipient: fact.to }),
+      statement: describeMessageEdit(fact),
+    }),
 }
 
+/** Adds whether Raft tolerates the edit to both the summary and the explanation. `detail` starts the explanation. */
 function describeEdit(
   { isTolerated }: EditFact,
-  [headline, statement]: Reason,
+  { headline, statement }: EditSentences,
   detail: Claim | null = null,
 ): FactDescription {
   const verdict = isTolerated
@@ -60,46 +71,64 @@ function describeEdit(
   return { summary: [headline, verdict], statement, explanation: [detail, verdict] }
 }
 
+/**
+ * Describes a variable's change from `before` to `value`. Only votedFor can be `null`, and an edit always changes the
+ * value, so the fallbacks to 0 below only satisfy the type checker.
+ */
 function describeVariableEdit(
   { name: variable, peer, before, value }: FactOfKind<'VariableEdited'>,
   server: ServerId,
-): Reason {
-  if (value === null)
-    return [
-      claim('voteWasCleared', '{server}’s votedFor was cleared.', { server }),
-      claim('voteWasCleared', '{server} <b>had its vote for {other} erased</b>.', {
-        server,
-        other: serverId(before ?? 0),
-      }),
-    ]
-  if (variable === 'votedFor') {
-    const vote = { server, candidate: serverId(value) }
-    return [
-      claim('voteWasEdited', '{server}’s votedFor was set to {candidate}.', vote),
-      before === null
-        ? claim('voteWasEdited', '{server} had its votedFor <b>set to {candidate}</b>.', vote)
-        : claim('voteWasEdited', '{server} had its votedFor <b>changed from {other} to {candidate}</b>.', {
-            ...vote,
-            other: serverId(before),
-          }),
-    ]
+): EditSentences {
+  if (value === null) return describeClearedVote(server, serverId(before ?? 0))
+  if (variable === 'votedFor') return describeChangedVote(server, before, serverId(value))
+
+  const values = { server, variable, from: before ?? 0, to: value }
+  if (peer === undefined)
+    return {
+      headline: claim('variableWasEdited', '{server}’s {variable} was set to {to}.', values),
+      statement: claim(
+        'variableWasEdited',
+        '{server} had its {variable} <b>changed from {from} to {to}</b>.',
+        values,
+      ),
+    }
+  // The variable is a leader's nextIndex or matchIndex for the follower `peer`.
+  const peerValues = { ...values, peer }
+  return {
+    headline: claim('variableWasEdited', '{server}’s {variable} for {peer} was set to {to}.', peerValues),
+    statement: claim(
+      'variableWasEdited',
+      '{server} had its {variable} for {peer} <b>changed from {from} to {to}</b>.',
+      peerValues,
+    ),
   }
-  const values = { server, variable, from: before ?? 0, to: value, ...(peer && { peer }) }
-  return peer === undefined
-    ? [
-        claim('variableWasEdited', '{server}’s {variable} was set to {to}.', values),
-        claim('variableWasEdited', '{server} had its {variable} <b>changed from {from} to {to}</b>.', values),
-      ]
-    : [
-        claim('variableWasEdited', '{server}’s {variable} for {peer} was set to {to}.', values),
-        claim(
-          'variableWasEdited',
-          '{server} had its {variable} for {peer} <b>changed from {from} to {to}</b>.',
-          values,
-        ),
-      ]
 }
 
+function describeClearedVote(server: ServerId, oldVote: ServerId): EditSentences {
+  return {
+    headline: claim('voteWasCleared', '{server}’s votedFor was cleared.', { server }),
+    statement: claim('voteWasCleared', '{server} <b>had its vote for {other} erased</b>.', {
+      server,
+      other: oldVote,
+    }),
+  }
+}
+
+function describeChangedVote(server: ServerId, oldVote: number | null, candidate: ServerId): EditSentences {
+  const values = { server, candidate }
+  return {
+    headline: claim('voteWasEdited', '{server}’s votedFor was set to {candidate}.', values),
+    statement:
+      oldVote === null
+        ? claim('voteWasEdited', '{server} had its votedFor <b>set to {candidate}</b>.', values)
+        : claim('voteWasEdited', '{server} had its votedFor <b>changed from {other} to {candidate}</b>.', {
+            ...values,
+            other: serverId(oldVote),
+          }),
+  }
+}
+
+/** Describes a log that changed from index `first` on, and now ends at `lastIndex`. */
 function describeLogEdit({ first, lastIndex }: FactOfKind<'LogEdited'>, server: ServerId): Claim {
   if (lastIndex === 0) return claim('logWasErased', '{server} <b>had its whole log erased</b>.', { server })
   return lastIndex < first
@@ -113,6 +142,7 @@ function describeLogEdit({ first, lastIndex }: FactOfKind<'LogEdited'>, server: 
       })
 }
 
+/** Describes the change of one field. For the field `entries`, `before` and `value` are numbers of entries. */
 function describeMessageEdit({
   from,
   to,
@@ -137,16 +167,11 @@ function describeMessageEdit({
   return claim(
     'messageFieldWasEdited',
     '{message} to {recipient} had its {field} <b>changed from {oldValue} to {value}</b>.',
-    {
-      ...values,
-      field,
-      oldValue: before,
-      value,
-    },
+    { ...values, field, oldValue: before, value },
   )
 }
 
-/** Says why an edit had no effect. */
+/** Says why an edit had no effect. Most reasons have fields named after the placeholders, and serve as the values. */
 export function describeEditWithoutEffect(reason: EditNoEffectReason): Claim {
   switch (reason.kind) {
     case 'SameValue':

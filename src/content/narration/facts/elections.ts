@@ -1,12 +1,19 @@
+// The sentences that captions and the event list show about terms, votes and elections (Raft §5.1, §5.2), including
+// pre-votes, in which a server asks whether it could win before it starts an election (Thesis §9.6).
+//
+// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
+// add a `summary` for beginners and an `explanation`. A `Reason` is one reason in both wordings, the beginner's first.
+// A `claim` is one sentence, with an ID by which tests check it. An `id:` comment lets tests name one wording.
+
 import { unreachable } from '#core/base/assert.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
-import type {
-  ElectionFact,
-  LeaderEligibilityFact,
-  PreVoteFact,
-  VoteTally,
+import {
+  type ElectionFact,
+  type LeaderEligibilityFact,
+  PRE_VOTE_RULE,
+  type PreVoteFact,
+  type VoteTally,
 } from '#core/raft/model/election-facts.ts'
-import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 import {
@@ -20,30 +27,7 @@ import { describeVoteGrant, explainVoteRefusal, passedLogCheck } from './votes.t
 
 /** Formatters for term changes, votes and elections (Raft §5.1, §5.2, §5.4.1). */
 export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'VoteSplit'> = {
-  BecameCandidate: (fact, server) => {
-    const { term, again, heldFor } = fact
-    const [summary, reason] = explainCandidacy(fact)
-    return {
-      summary: [
-        again
-          ? claim('startsAnotherElection', '{server} starts another election.', { server })
-          : claim('startsElection', '{server} starts an election.', { server }),
-        summary,
-      ],
-      statement: again
-        ? claim('becameCandidateAgain', '{server} <b>became a candidate again</b> in term {term}.', {
-            server,
-            term,
-          })
-        : claim('becameCandidate', '{server} <b>became a candidate</b> in term {term}.', { server, term }),
-      explanation: [
-        reason,
-        heldFor === undefined
-          ? null
-          : claim('voteRequestsHeld', 'Its vote requests are waiting for a disk write.'),
-      ],
-    }
-  },
+  BecameCandidate: describeCandidacy,
   LeaderHasNoElectionTimer: ({ term }, server) => ({
     summary: [
       claim('hasNoElectionTimer', '{server} cannot time out.', { server }),
@@ -52,21 +36,7 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'Vo
     statement: claim('hasNoElectionTimer', '{server} <b>has no election timer</b>.', { server }),
     explanation: [claim('leadsTerm', 'It is the leader of term {term}.', { term })],
   }),
-  VoteRetried: ({ to, rule, heldFor }, server) => {
-    const values = { server, voter: to }
-    if (heldFor !== undefined)
-      return {
-        statement: claim('queuedVoteRetry', '{server} queued another vote request for {voter}.', values),
-        explanation: [claim('messageHeld', 'The message is waiting for a disk write.')],
-      }
-    return {
-      statement:
-        rule === PRE_VOTE_RULE
-          ? claim('retriedPreVote', '{server} asked {voter} again for its pre-vote.', values)
-          : claim('retriedVote', '{server} asked {voter} again for its vote.', values),
-      explanation: [claim('noReplyYet', 'No reply has arrived yet.')],
-    }
-  },
+  VoteRetried: describeVoteRetry,
   VoteGranted: describeVoteGrant,
   VoteRefused: (fact, server) => {
     const values = { server, candidate: fact.candidate }
@@ -92,65 +62,122 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'Vo
       term,
     }),
   }),
-  VoteReplyIgnored: ({ voter, granted, why, rule, isSurplus }, server) => {
-    const values = { server, voter }
-    if (isSurplus)
-      return {
-        statement: claim('gotSurplusVote', '{server} got {voter}’s vote after it had already won.', values),
-      }
-    const explanation = [IGNORED_VOTE_REASONS[why]]
-    if (rule === PRE_VOTE_RULE)
-      return {
-        statement: claim('ignoredPreVoteReply', '{server} ignored {voter}’s PreVote reply.', values),
-        explanation,
-      }
-    return {
-      statement: granted
-        ? claim('ignoredVote', '{server} ignored {voter}’s vote.', values)
-        : claim('ignoredVoteRefusal', '{server} ignored {voter}’s refusal.', values),
-      explanation,
-    }
-  },
+  VoteReplyIgnored: describeIgnoredVoteReply,
   VoteSplit: describeSplitVote,
   BecameLeader: describeNewLeader,
   TermAdopted: describeTermChange,
-  YieldedToLeader: ({ rule, leader, term }, server) => {
-    const values = { server, leader, term }
-    // A pre-candidate never started an election, so it has none to give up.
-    if (rule === PRE_VOTE_RULE)
-      return {
-        summary: [
-          claim('abandonsPreVote', '{server} abandons its pre-vote.', values),
-          claim('otherIsLeader', '{leader} is already the leader.', values),
-        ],
-        statement: claim('abandonedPreVote', '{server} <b>abandoned its pre-vote</b>.', values),
-        explanation: [claim('heardFromLeader', '{leader} is the leader of term {term}.', values)],
-      }
-    return {
-      summary: [
-        claim('abandonsElection', '{server} abandons its election.', values),
-        claim('heardFromLeader', '{leader} has won term {term}.', values),
-      ],
-      statement: claim('abandonedElection', '{server} <b>became a follower again</b>.', values),
-      explanation: [
-        claim(
-          'heardFromLeader',
-          /* id: wasElectedSummary */ '{leader} was elected leader of term {term}.',
-          values,
-        ),
-      ],
-    }
-  },
+  YieldedToLeader: describeYieldToLeader,
 }
 
-/** A longer score, such as "1 to 1 to 3 to 2", is easier to take from the picture. */
-const MAX_SPOKEN_TALLIES = 3
+/** Elections and pre-votes share some kinds of fact. The section that a fact cites, its `rule`, tells them apart. */
+const isPreVote = (rule: string): boolean => rule === PRE_VOTE_RULE
+
+function describeCandidacy(fact: FactOfKind<'BecameCandidate'>, server: ServerId): FactDescription {
+  const { term, again: wasCandidateBefore } = fact
+  const isWaitingForDisk = fact.heldFor !== undefined
+  const [summary, reason] = explainCandidacy(fact)
+  return {
+    summary: [
+      wasCandidateBefore
+        ? claim('startsAnotherElection', '{server} starts another election.', { server })
+        : claim('startsElection', '{server} starts an election.', { server }),
+      summary,
+    ],
+    statement: wasCandidateBefore
+      ? claim('becameCandidateAgain', '{server} <b>became a candidate again</b> in term {term}.', {
+          server,
+          term,
+        })
+      : claim('becameCandidate', '{server} <b>became a candidate</b> in term {term}.', { server, term }),
+    explanation: [
+      reason,
+      isWaitingForDisk ? claim('voteRequestsHeld', 'Its vote requests are waiting for a disk write.') : null,
+    ],
+  }
+}
+
+function describeVoteRetry(
+  { to, rule, heldFor }: FactOfKind<'VoteRetried'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, voter: to }
+  const isWaitingForDisk = heldFor !== undefined
+  if (isWaitingForDisk)
+    return {
+      statement: claim('queuedVoteRetry', '{server} queued another vote request for {voter}.', values),
+      explanation: [claim('messageHeld', 'The message is waiting for a disk write.')],
+    }
+  return {
+    statement: isPreVote(rule)
+      ? claim('retriedPreVote', '{server} asked {voter} again for its pre-vote.', values)
+      : claim('retriedVote', '{server} asked {voter} again for its vote.', values),
+    explanation: [claim('noReplyYet', 'No reply has arrived yet.')],
+  }
+}
+
+function describeIgnoredVoteReply(
+  { voter, granted, why, rule, isSurplus }: FactOfKind<'VoteReplyIgnored'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, voter }
+  if (isSurplus)
+    return {
+      statement: claim('gotSurplusVote', '{server} got {voter}’s vote after it had already won.', values),
+    }
+  const explanation = [IGNORED_VOTE_REASONS[why]]
+  if (isPreVote(rule))
+    return {
+      statement: claim('ignoredPreVoteReply', '{server} ignored {voter}’s PreVote reply.', values),
+      explanation,
+    }
+  return {
+    statement: granted
+      ? claim('ignoredVote', '{server} ignored {voter}’s vote.', values)
+      : claim('ignoredVoteRefusal', '{server} ignored {voter}’s refusal.', values),
+    explanation,
+  }
+}
+
+/** Describes a candidate or pre-candidate that hears from its term's leader and becomes a follower. */
+function describeYieldToLeader(
+  { rule, leader, term }: FactOfKind<'YieldedToLeader'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, leader, term }
+  // A pre-candidate never started an election, so it has none to give up.
+  if (isPreVote(rule))
+    return {
+      summary: [
+        claim('abandonsPreVote', '{server} abandons its pre-vote.', values),
+        claim('otherIsLeader', '{leader} is already the leader.', values),
+      ],
+      statement: claim('abandonedPreVote', '{server} <b>abandoned its pre-vote</b>.', values),
+      explanation: [claim('heardFromLeader', '{leader} is the leader of term {term}.', values)],
+    }
+  return {
+    summary: [
+      claim('abandonsElection', '{server} abandons its election.', values),
+      claim('heardFromLeader', '{leader} has won term {term}.', values),
+    ],
+    statement: claim('abandonedElection', '{server} <b>became a follower again</b>.', values),
+    explanation: [
+      claim(
+        'heardFromLeader',
+        /* id: wasElectedSummary */ '{leader} was elected leader of term {term}.',
+        values,
+      ),
+    ],
+  }
+}
+
+/** A headline gives the score for at most this many candidates. "1 to 1 to 3 to 2" is easier to see in the picture. */
+const MAX_TALLIES_IN_HEADLINE = 3
 
 function describeSplitVote({ term, tallies, needed }: FactOfKind<'VoteSplit'>): FactDescription {
   const values = { term, tallies, needed, servers: tallies.map(({ candidate }) => candidate) }
   const reason = claim('voteWasSplit', /* id: votesNeeded */ 'It takes {needed} votes to win.', values)
   const headline =
-    tallies.length > MAX_SPOKEN_TALLIES
+    tallies.length > MAX_TALLIES_IN_HEADLINE
       ? claim('voteIsSplit', /* id: voteIsSplitManyWays */ '{servers} split the vote.', values)
       : claim('voteIsSplit', '{servers} split the vote, {tallies}.', values)
   return {
@@ -178,9 +205,9 @@ function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): 
 }
 
 /** Names the voters. A bug or a change of membership can make a server win without its own vote. */
-function describeWinningVoters({ server, term, voters, servers }: FactOfKind<'BecameLeader'>): Claim {
+function describeWinningVoters({ server, term, voters, servers: total }: FactOfKind<'BecameLeader'>): Claim {
   const others = voters.filter((voter) => voter !== server)
-  const values = { server, term, voters: others, votes: voters.length, total: servers }
+  const values = { server, term, voters: others, votes: voters.length, total }
   if (others.length === 0)
     return claim(
       'wasElectedAlone',
@@ -200,25 +227,30 @@ function describeWinningVoters({ server, term, voters, servers }: FactOfKind<'Be
       )
 }
 
-/** Says how many votes it took to win, which stays true as more of them arrive. */
+/** Says how many votes the server had when it won, in words that stay true as more votes arrive. */
 function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'BecameLeader'>): Claim {
   const votes = voters.length
-  if (!voters.includes(server) || 2 * votes <= total)
+  const isMajority = 2 * votes > total
+  if (!voters.includes(server) || !isMajority)
     return claim('wasElected', 'It won with {votes} of {total} votes.', { votes, total })
   return total === 1
     ? claim('isOnlyMember', 'It is the only voter.')
     : claim('wonCountingOwnVote', 'It took {votes} votes, counting its own.', { votes })
 }
 
+/** Says why a server became a candidate. The reasons `FewPreVotes` and `StaleTransfer` arise only from bugs. */
 function explainCandidacy({ why, term, again, waited, keepsTerm }: FactOfKind<'BecameCandidate'>): Reason {
   switch (why) {
-    case 'TimedOut':
-      return again
-        ? [
-            claim('lostElection', 'It did not win the last one.'),
-            explainLostElection(keepsTerm ? term : term - 1, waited),
-          ]
-        : [claim('electionTimerExpired', 'It heard from no leader in time.'), explainElectionTimeout(waited)]
+    case 'TimedOut': {
+      if (!again)
+        return [
+          claim('electionTimerExpired', 'It heard from no leader in time.'),
+          explainElectionTimeout(waited),
+        ]
+      // A bug can make a candidate try again without starting a new term.
+      const lostTerm = keepsTerm ? term : term - 1
+      return [claim('lostElection', 'It did not win the last one.'), explainLostElection(lostTerm, waited)]
+    }
     case 'Forced':
       return simpleReason(claim('wasForcedToTimeOut', 'It was forced to time out.'))
     case 'PreVotes':
@@ -246,6 +278,7 @@ function explainCandidacy({ why, term, again, waited, keepsTerm }: FactOfKind<'B
   }
 }
 
+/** `waited` is the time since the timer was reset, or `null` in an imported trace, which does not record it. */
 const explainElectionTimeout = (waited: Micros | null): Claim =>
   waited === null
     ? claim('electionTimerExpired', 'Its election timer expired.')
@@ -266,12 +299,7 @@ function describeVoteTally({ votes, needed, joint }: VoteTally): Claim {
   return claim(
     'jointVoteTally',
     'It has {votes} of the {needed} votes it needs from the old members, and {newVotes} of {newNeeded} from the new members.',
-    {
-      votes,
-      needed,
-      newVotes: joint.votes,
-      newNeeded: joint.needed,
-    },
+    { votes, needed, newVotes: joint.votes, newNeeded: joint.needed },
   )
 }
 
@@ -283,19 +311,23 @@ const IGNORED_VOTE_REASONS: Readonly<Record<FactOfKind<'VoteReplyIgnored'>['why'
   CountedBefore: claim('voteIsDuplicate', 'It already has that server’s answer.'),
 }
 
+/**
+ * Describes a server that adopts a higher term from a message (§5.1). `formerRole` is the role that it gave up, or
+ * `null` if a bug let it remain the leader.
+ */
 function describeTermChange(
-  { was, term, role, from, message }: FactOfKind<'TermAdopted'>,
+  { was: oldTerm, term, role: formerRole, from, message }: FactOfKind<'TermAdopted'>,
   server: ServerId,
 ): FactDescription {
   const explanation = [
     claim('sawHigherTerm', '{message} has a higher term ({term} > {oldTerm}).', {
       message: { kind: message, from },
       term,
-      oldTerm: was,
+      oldTerm,
     }),
   ]
   const reason = claim('sawHigherTerm', 'It has seen a higher term, {term}.', { term })
-  switch (role) {
+  switch (formerRole) {
     case 'leader':
       return {
         summary: [
@@ -322,7 +354,7 @@ function describeTermChange(
         explanation,
       }
     default:
-      return unreachable(role)
+      return unreachable(formerRole)
   }
 }
 
@@ -349,7 +381,7 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
         }),
     explanation: [explainPreVote(fact)],
   }),
-  PreVoteGranted: ({ candidate, term, broke }, server) => {
+  PreVoteGranted: ({ candidate, term, broke: bugs }, server) => {
     const values = { server, candidate, term }
     return {
       statement: claim(
@@ -358,7 +390,8 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
         values,
       ),
       explanation: [
-        passedLogCheck(broke)
+        // Call the log up-to-date only if the pre-vote did not depend on a bug in the comparison.
+        passedLogCheck(bugs)
           ? claim(
               'heardNoLeaderAndIsUpToDate',
               'It has not heard from a leader recently, and {candidate}’s log is at least as up-to-date.',
@@ -430,9 +463,7 @@ function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): Reason {
           : claim(
               'heardOnly',
               'Of the other voters, it heard only from {servers} within an election timeout.',
-              {
-                servers: reason.heard,
-              },
+              { servers: reason.heard },
             ),
       ]
     case 'Removed':

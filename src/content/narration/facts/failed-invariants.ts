@@ -1,3 +1,9 @@
+// The sentences for a server that finds itself in a state that correct Raft rules out (Figure 3), such as hearing from
+// a second leader of its own term. The run halts there. It takes a deliberate bug or a broken assumption, such as a
+// disk that loses data, to get this far.
+//
+// A `claim` is a sentence about the run, with an ID by which tests check it. A `remark` is a general truth about Raft.
+
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { BrokenAssumption, FactOfKind } from '#core/simulation/model/facts.ts'
@@ -6,21 +12,22 @@ import type { FactDescription } from './fact-description.ts'
 
 /** Describes the failed invariant that halted a server, and why Raft did not prevent it. */
 export function describeImpossibility(
-  { what, brokenAssumption }: FactOfKind<'Impossible'>,
+  { what: violation, brokenAssumption }: FactOfKind<'Impossible'>,
   server: ServerId,
 ): FactDescription {
-  const explain = (guarantee: Claim) =>
+  // If the run broke one of Raft's assumptions, blame that. Otherwise, cite the guarantee that correct Raft gives.
+  const explainCause = (guarantee: Claim) =>
     brokenAssumption ? BROKEN_ASSUMPTION_CLAIMS[brokenAssumption] : guarantee
-  switch (what.kind) {
+  switch (violation.kind) {
     case 'TwoLeaders':
       return {
         statement: claim('twoLeaders', '{server} <b>heard from {other}, another leader of term {term}</b>.', {
           server,
-          term: what.term,
-          other: what.other,
+          term: violation.term,
+          other: violation.other,
         }),
         explanation: [
-          explain(
+          explainCause(
             remark(
               'Correct Raft rules this out: a server has one vote per term, so a term has at most one leader (Election Safety).',
             ),
@@ -32,10 +39,10 @@ export function describeImpossibility(
         statement: claim('commitMovesBack', '{server} <b>would undo a commit</b>.', { server }),
         explanation: [
           claim('commitMovesBack', 'Its commitIndex would go from {from} to {to}.', {
-            from: what.from,
-            to: what.to,
+            from: violation.from,
+            to: violation.to,
           }),
-          explain(
+          explainCause(
             remark(
               'Correct Raft rules this out: committed entries stay committed, so commitIndex only increases.',
             ),
@@ -47,10 +54,15 @@ export function describeImpossibility(
         statement: claim(
           'acknowledgedPastLog',
           '{server} <b>learned that {follower} has replicated the log up to entry {index}</b>, but {server}’s own log ends at entry {lastIndex}.',
-          { server, follower: what.follower, index: what.acknowledged, lastIndex: what.lastIndex },
+          {
+            server,
+            follower: violation.follower,
+            index: violation.acknowledged,
+            lastIndex: violation.lastIndex,
+          },
         ),
         explanation: [
-          explain(
+          explainCause(
             remark(
               'Correct Raft rules this out: a leader never removes an entry from its log (Leader Append-Only).',
             ),
@@ -62,11 +74,11 @@ export function describeImpossibility(
         statement: claim(
           'erasesCommitted',
           '{server} <b>would delete its committed entry {index}</b>, which conflicts with {leader}’s entry.',
-          { server, index: what.index, leader: what.leader },
+          { server, index: violation.index, leader: violation.leader },
         ),
         explanation: [
-          claim('erasedCommitIndex', 'Its commitIndex is {index}.', { index: what.commitIndex }),
-          explain(
+          claim('erasedCommitIndex', 'Its commitIndex is {index}.', { index: violation.commitIndex }),
+          explainCause(
             remark(
               'Correct Raft rules this out: a committed entry is in the log of every later leader (Leader Completeness).',
             ),
@@ -78,19 +90,23 @@ export function describeImpossibility(
         statement: claim(
           'contradiction',
           '{server} <b>could not continue</b>, because an assertion failed: “{assertion}”.',
-          { server, assertion: what.assumed },
+          { server, assertion: violation.assumed },
         ),
         explanation: [
-          explain(
+          explainCause(
             remark('Correct Raft rules this out: the assertion holds as long as every rule is followed.'),
           ),
         ],
       }
     default:
-      return unreachable(what)
+      return unreachable(violation)
   }
 }
 
+/**
+ * Why Raft's guarantees do not apply to the run: the user changed a server or message by hand in an unsafe way, a disk
+ * lost data, or an operator replaced the configuration without the old quorum's consent.
+ */
 const BROKEN_ASSUMPTION_CLAIMS: Readonly<Record<BrokenAssumption, Claim>> = {
   UnsafeEdit: claim('haltedAfterEdit', 'Raft cannot prevent this after an edit that it does not tolerate.'),
   DataLoss: claim('haltedAfterDataLoss', 'Raft cannot prevent this after a disk has lost data.'),

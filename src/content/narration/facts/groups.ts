@@ -1,38 +1,47 @@
+// The captions that sum up several similar things in one sentence: "S1 and S2 vote for S3." instead of one caption for
+// each vote. The caller groups the *facts*, which are the records of what happened, and this file words each group.
+//
+// A `claim` is one sentence about the run, with an ID by which tests check it. A `remark` is a general truth about
+// Raft.
+
 import type { NodeId, ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 
-/** Like facts that share a sentence: several servers did the same thing, or it happened to several commands. */
+/** Facts of one kind that share a sentence, because they differ only in the server or the command involved. */
 export interface FactGroup {
-  /** One of the facts. */
+  /** The fact that represents the group, and supplies what all members have in common, such as the candidate. */
   readonly fact: Fact
-  /** All of them. */
+  /** Every member of the group, including `fact`. There may be only one. */
   readonly records: readonly { readonly fact: Fact }[]
+  /** The servers that the facts are about, sorted by ID. */
   readonly servers: readonly ServerId[]
-  /** The commands that the facts are about, or none if they are unknown. A trace has only their text. */
+  /** The commands that the facts are about, or none if unknown. An imported trace has only their text. */
   readonly commands: readonly (ClientCommand | string)[]
-  /** Whether every server that erased entries also caught up with the same message. */
+  /** Whether the servers deleted entries, and the same AppendEntries also brought each of them up to date. */
   readonly hasCaughtUp: boolean
 }
 
 /**
- * Returns a headline that names all the servers and commands, and a second sentence unless the fact's own still
- * fits. Returns an empty list if the fact's own summary says as much.
+ * Returns up to two sentences for a group: a headline that names all its servers or commands, and a second sentence.
+ * For any sentence that is left out, the caller falls back on the summary of `group.fact` alone.
  */
 export function summarizeFactGroup(group: FactGroup): readonly Claim[] {
   const { fact, commands } = group
   if (fact.kind === 'EntriesErased') return summarizeErasures(group, fact.leader)
   if (fact.kind === 'MessageLost') return summarizeDrops(group, fact.from)
+  // `afterDrop` marks a message that was sent again because an earlier one was dropped, and lists its recipients.
   if ('afterDrop' in fact) return summarizeRetries(group, fact.server)
-  const [command] = commands
   if (commands.length > 1) return summarizeCommands(fact, commands)
+  const [command] = commands
   if (command !== undefined && fact.kind === 'Committed')
     return [claim('commandIsCommitted', '{command} is committed.', { command })]
   return summarizeServers(group)
 }
 
+/** Sums up followers that deleted conflicting entries, and names the deleted commands if they are known. */
 function summarizeErasures(
   { servers, commands, hasCaughtUp }: FactGroup,
   leader: ServerId,
@@ -67,6 +76,7 @@ function summarizeDrops({ records }: FactGroup, sender: NodeId): readonly Claim[
     : [claim('messagesWereDropped', '{total} messages were dropped.', { total })]
 }
 
+/** Sums up the votes, vote requests or entries that were sent again after a message was dropped. */
 function summarizeRetries({ fact, records, servers }: FactGroup, server: ServerId): readonly Claim[] {
   if (fact.kind === 'VoteGranted')
     return [
@@ -76,7 +86,7 @@ function summarizeRetries({ fact, records, servers }: FactGroup, server: ServerI
         { servers, count: servers.length, candidate: fact.candidate },
       ),
     ]
-  const recipients = records.flatMap((record) => ('afterDrop' in record.fact && record.fact.afterDrop) || [])
+  const recipients = records.flatMap((record) => listRetryRecipients(record.fact))
   const values = { server, peers: [...new Set(recipients)].sort((a, b) => a - b) }
   return [
     fact.kind === 'VoteRetried'
@@ -86,6 +96,10 @@ function summarizeRetries({ fact, records, servers }: FactGroup, server: ServerI
   ]
 }
 
+const listRetryRecipients = (fact: Fact): readonly ServerId[] =>
+  'afterDrop' in fact ? (fact.afterDrop ?? []) : []
+
+/** Sums up several commands that reached the same point, such as being sent, appended or committed. */
 function summarizeCommands(fact: Fact, commands: FactGroup['commands']): readonly Claim[] {
   const values = {
     commands,
@@ -110,10 +124,14 @@ function summarizeCommands(fact: Fact, commands: FactGroup['commands']): readonl
   }
 }
 
-/** Each sentence is the plural of the one that it replaces, so that a reader can read on as servers join. */
+/**
+ * Sums up several servers that did the same thing. The sentences follow the wording for a single server, so that the
+ * caption changes little while the user reads it and more servers join the group.
+ */
 function summarizeServers({ fact, records, servers }: FactGroup): readonly Claim[] {
-  const values = { servers, ...('leader' in fact && fact.leader !== null && { leader: fact.leader }) }
   if (servers.length === 1) return []
+  const leader = 'leader' in fact ? fact.leader : null
+  const values = leader === null ? { servers } : { servers, leader }
   switch (fact.kind) {
     case 'BecameCandidate':
       return [
@@ -150,12 +168,15 @@ function summarizeServers({ fact, records, servers }: FactGroup): readonly Claim
   }
 }
 
+/** Gives a sentence that is true of every candidate. It mentions timeouts only if all of them timed out. */
 function explainCandidacies(records: FactGroup['records'], servers: readonly ServerId[]): Claim {
   const timeouts = records.flatMap(({ fact }) =>
     fact.kind === 'BecameCandidate' && fact.why === 'TimedOut' ? fact : [],
   )
-  if (timeouts.length < records.length) return claim('groupStoodForElection', 'Each has voted for itself.')
-  return timeouts.every(({ again }) => again)
+  const didAllTimeOut = timeouts.length === records.length
+  if (!didAllTimeOut) return claim('groupStoodForElection', 'Each has voted for itself.')
+  const wereAllCandidatesBefore = timeouts.every(({ again }) => again)
+  return wereAllCandidatesBefore
     ? claim('lostElection', 'They did not win the last election.', { servers })
     : claim('electionTimerExpired', 'They heard from no leader in time.', { servers })
 }

@@ -1,3 +1,9 @@
+// The sentences that captions and the event list show for a leadership transfer (Thesis §3.10). The leader stops
+// accepting commands, brings the target's log up to date, and sends it TimeoutNow, which makes it start an election.
+//
+// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
+// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it.
+
 import { unreachable } from '#core/base/assert.ts'
 import type { LeadershipTransferFact } from '#core/raft/model/membership-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
@@ -6,7 +12,7 @@ import type { FactFormatters } from './fact-description.ts'
 
 /** Formatters for leadership transfer (Thesis §3.10). */
 export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFact['kind']> = {
-  TransferStarted: ({ to, behind }, server) => {
+  TransferStarted: ({ to, behind: isTargetBehind }, server) => {
     const values = { server, target: to }
     return {
       summary: [
@@ -18,7 +24,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
         '{server} <b>started transferring leadership to {target}</b> and stopped accepting commands.',
         values,
       ),
-      explanation: behind
+      explanation: isTargetBehind
         ? [claim('targetIsBehind', '{target} must acknowledge the rest of the log first.', values)]
         : [],
     }
@@ -41,6 +47,7 @@ export const LEADERSHIP_TRANSFER_FORMATTERS: FactFormatters<LeadershipTransferFa
   },
   TimeoutNowSent: ({ to, afterEdit }, server) => {
     const values = { server, target: to }
+    // After the user has made an unsafe edit by hand, matchIndex may be wrong, so report it only as the leader's view.
     const reason = afterEdit
       ? claim('targetCountsAsCaughtUp', 'By matchIndex, {target} has the whole log.', values)
       : claim('targetIsCaughtUp', '{target} has acknowledged the whole log.', values)

@@ -1,3 +1,10 @@
+// The sentences that captions and the event list show when servers join or leave the cluster (Raft §6, Thesis ch. 4).
+// A configuration has `voters`, the new voters `next` during joint consensus, and perhaps non-voting `learners`.
+//
+// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
+// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
+// against the run. A `remark` is a general truth about Raft.
+
 import type { ServerId } from '#core/base/ids.ts'
 import { type Configuration, isLearner, listLearners } from '#core/raft/model/configuration.ts'
 import type { MembershipFact } from '#core/raft/model/membership-facts.ts'
@@ -9,9 +16,9 @@ import { type FactDescription, type FactFormatters, type Reason, simpleReason } 
 export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> = {
   ConfigurationAppended: describeNewConfiguration,
   ConfigurationAdopted: describeNewConfiguration,
-  ConfigurationRolledBack: ({ server: id, index, configuration }, server) => ({
+  ConfigurationRolledBack: ({ index, configuration }, server) => ({
     summary: [summarizeMembers(configuration, server), claim('rolledBack', 'The change was rolled back.')],
-    statement: describeMembers(configuration, id),
+    statement: describeMembers(configuration, server),
     explanation: [
       claim('rolledBack', 'It rolled back the change, because entry {index} is no longer in its log.', {
         index,
@@ -38,6 +45,8 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
     statement: claim('changeWasNeedless', '{server} <b>made no change</b>.', { server }),
     explanation: [claim('changeWasNeedless', 'The cluster already has these members.')],
   }),
+  // Before new servers become voters, the leader copies its log to them in rounds. It proceeds with the change once a
+  // round is fast enough (Thesis §4.2.1).
   CatchUpStarted: ({ learners, upTo }, server) => {
     const values = { server, learners, index: upTo }
     return {
@@ -55,7 +64,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
       ],
     }
   },
-  CatchUpRoundDone: ({ learners, round, took, fast }, server) => {
+  CatchUpRoundDone: ({ learners, round, took, fast: wasFastEnough }, server) => {
     const values = { server, learners, round, duration: took }
     return {
       statement: claim(
@@ -64,7 +73,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
         values,
       ),
       explanation: [
-        fast
+        wasFastEnough
           ? claim('roundWasFast', 'Round {round} took {duration}, which is fast enough to proceed.', values)
           : claim('roundWasSlow', 'Round {round} took {duration}, which is too slow to proceed.', values),
       ],
@@ -82,9 +91,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
         claim(
           'gaveUpCatchUp',
           'After {count, plural, one {# round} other {# rounds}}, it still could not confirm that the logs were in sync.',
-          {
-            count: rounds,
-          },
+          { count: rounds },
         ),
       ],
     }
@@ -97,17 +104,18 @@ function describeNewConfiguration(
 ): FactDescription {
   return {
     summary: summarizeNewConfiguration(fact, server),
-    statement: describeMembers(fact.configuration, fact.server),
+    statement: describeMembers(fact.configuration, server),
     explanation: [claim('hasConfigurationEntry', 'Entry {index} is in its log.', { index: fact.index })],
   }
 }
 
+/** Names the learner that the change adds, if there is one. Otherwise, sums up the whole new configuration. */
 function summarizeNewConfiguration(
-  { server: id, was, configuration }: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>,
+  { was: previous, configuration }: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>,
   server: ServerId,
 ): readonly Claim[] {
-  const added = listLearners(configuration).find((learner) => !isLearner(was, learner))
-  if (added === undefined)
+  const newLearner = listLearners(configuration).find((learner) => !isLearner(previous, learner))
+  if (newLearner === undefined)
     return [
       summarizeMembers(configuration, server),
       configuration.next === null
@@ -115,9 +123,9 @@ function summarizeNewConfiguration(
         : claim('needsTwoMajorities', 'Old and new majorities must both agree.'),
     ]
   return [
-    added === id
+    newLearner === server
       ? claim('becameLearner', '{server} now acts as a learner.', { server })
-      : claim('addedLearner', '{server} now counts {learner} as a learner.', { server, learner: added }),
+      : claim('addedLearner', '{server} now counts {learner} as a learner.', { server, learner: newLearner }),
     remark('Learners get the log but do not vote.'),
   ]
 }
@@ -141,8 +149,9 @@ function summarizeMembers({ voters, next, learners }: Configuration, server: Ser
   )
 }
 
-function describeMembers({ voters, next, learners }: Configuration, id: ServerId): Claim {
-  const values = { server: id, voters }
+/** Lists the servers in the configuration that `server` now uses. A server outside any cluster has no voters. */
+function describeMembers({ voters, next, learners }: Configuration, server: ServerId): Claim {
+  const values = { server, voters }
   if (next !== null)
     return claim(
       'jointMembers',
@@ -153,26 +162,23 @@ function describeMembers({ voters, next, learners }: Configuration, id: ServerId
     return claim(
       'votersAndLearners',
       '{server} <b>now counts {voters} as {voterCount, plural, one {the only voter} other {voters}}, and {learners} as {learnerCount, plural, one {a learner} other {learners}}</b>.',
-      {
-        ...values,
-        voterCount: voters.length,
-        learners,
-        learnerCount: learners.length,
-      },
+      { ...values, voterCount: voters.length, learners, learnerCount: learners.length },
     )
   if (voters.length === 0)
     return claim('lostConfiguration', '{server} <b>now has no configuration</b>.', values)
   if (voters.length > 1) return claim('members', '{server} <b>now counts {voters} as members</b>.', values)
-  return voters.includes(id)
+  return voters.includes(server)
     ? claim('onlyMemberIsItself', '{server} <b>now counts itself as the only member</b>.', values)
     : claim('onlyMember', '{server} <b>now counts {voters} as the only member</b>.', values)
 }
 
+/** Why a leader postpones a change if the previous change is committed, which only the simulator knows so far. */
 const UNKNOWN_COMMIT_REASON: Reason = [
   claim('doesNotKnowChangeIsCommitted', 'It cannot tell that the last one is done.'),
   claim('doesNotKnowChangeIsCommitted', 'The previous change is committed, but it does not know that yet.'),
 ]
 
+/** Why a leader postpones a change. Each reason is worded first for beginners, and then technically. */
 const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], Reason>> = {
   CatchingUp: [
     claim('changeAwaitsCatchUp', 'The previous change is still in progress.'),

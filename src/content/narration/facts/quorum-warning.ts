@@ -6,13 +6,13 @@ import {
 import { type Claim, stateClaim } from './claim.ts'
 
 /**
- * Returns a warning that too few members are running, or `null` if there are enough. It says that no leader is
- * possible only if that is certain.
+ * Returns the caption sentence that warns that too few voters are running to form a majority, or `null` if enough are.
+ * The sentence adds that no leader is possible only if no server leads and it is certain that none can be elected.
  */
 export function findNoQuorumWarning(cluster: ClusterSummary): Claim | null {
-  const running = findRunningVoterShortage(cluster)
-  if (running === null) return null
+  const runningVoters = findRunningVoterShortage(cluster)
+  if (runningVoters === null) return null
   if (cluster.servers.every(({ state }) => state === 'down')) return stateClaim('everyServerDown')
-  const shortage = { ...running, serverCount: cluster.servers.length }
+  const shortage = { ...runningVoters, serverCount: cluster.servers.length }
   return stateClaim(isClusterStuckWithoutLeader(cluster) ? 'noLeaderPossible' : 'noMajorityUp', { shortage })
 }

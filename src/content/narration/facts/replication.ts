@@ -1,3 +1,16 @@
+// The sentences that captions and the event list show about log replication (Raft §5.3, Thesis §10.2).
+//
+// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
+// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
+// against the run, and an `id:` comment lets them name one wording. A `remark` is a general truth about Raft.
+//
+// A server's belief can be wrong, and no sentence may present it as the truth. So the simulator, which sees every
+// server, adds these fields to a fact:
+// - `staleMatchIndex`, `lostBy`: the leader's matchIndex counts entries that the follower does not have.
+// - `isMiscounted`: that matchIndex may simply be wrong, so the follower may never have had those entries.
+// - `afterEdit`: the user has changed a server or a message by hand, in a way that voids Raft's guarantees.
+// - `heldFor`: the messages to these servers are not sent yet, because they are waiting for a disk write.
+
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { ReplicationFact, ReplicationOptimizationFact } from '#core/raft/model/replication-facts.ts'
@@ -13,84 +26,31 @@ import {
 
 /** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
-  NoOpAppended: ({ index, alreadyCommitted, afterEdit }, server) => ({
-    summary: [
-      claim('appendedNoOp', '{server} appends a no-op entry.', { server }),
-      afterEdit
-        ? CAPTION_UPDATES.guaranteeExcludesEdits
-        : alreadyCommitted
-          ? claim('noOpRevealsCommits', 'The no-op helps it learn what is committed.')
-          : claim('noOpCommitsOlderEntries', 'The no-op helps commit older entries.'),
-    ],
+  NoOpAppended: (fact, server) => ({
+    summary: [claim('appendedNoOp', '{server} appends a no-op entry.', { server }), explainNoOp(fact)],
     statement: claim(
       'appendedNoOp',
       /* id: appendedNoOpStatement */ '{server} <b>appended a no-op as entry {index}</b>.',
-      { server, index },
+      { server, index: fact.index },
     ),
     explanation: [remark('Once that entry is committed, so is everything before it.')],
   }),
-  EntryAdded: ({ index, term, text }, server) => {
-    const values = { server, command: text, index, term }
-    if (text === '')
-      return {
-        summary: [
-          claim('appendedCommand', '{server} appends an entry to its log.', values),
-          claim('entryIsUncommitted', 'It is not committed yet.'),
-        ],
-        statement: claim(
-          'appendedCommand',
-          /* id: appendedEntry */ '{server} <b>appended entry {index}</b> in term {term}.',
-          values,
-        ),
-      }
-    return {
-      summary: [
-        claim('appendedCommand', '{server} appends {command} to its log.', values),
-        claim('entryIsUncommitted', 'It is not committed yet.'),
-      ],
-      statement: claim(
-        'appendedCommand',
-        /* id: appendedCommandStatement */ '{server} <b>appended {command} as entry {index}</b> in term {term}.',
-        values,
-      ),
-    }
-  },
+  EntryAdded: describeTraceEntry,
   HeartbeatsSent: describeHeartbeats,
   EntriesSent: describeEntriesSent,
   AppendRefused: describeAppendRejection,
-  HeartbeatAccepted: ({ leader, upTo, afterEdit, logsDiffer }, server) => ({
-    statement: claim('gotHeartbeat', '{server} got {leader}’s heartbeat.', { server, leader }),
-    explanation: [
-      upTo === 0 || afterEdit || logsDiffer
-        ? null
-        : claim('heartbeatShowedMatch', 'Their logs match up to entry {index}.', { index: upTo }),
-    ],
-  }),
-  EntriesErased: ({ leader, first, last, mine, theirs }, server) => {
-    const values = {
-      server,
-      leader,
-      entries: { first, last },
-      index: first,
-    }
-    const headline = claim('deletedEntries', '{server} deletes {entries}.', values)
-    const statement = claim('deletedEntries', '{server} <b>deleted {entries}</b>.', values)
-    if (theirs === null) {
-      const reason = claim('requestEndsEarlier', '{leader}’s message ends before entry {index}.', values)
-      return { summary: [headline, reason], statement, explanation: [reason] }
-    }
+  HeartbeatAccepted: ({ leader, upTo, afterEdit, logsDiffer }, server) => {
+    const showsMatchingEntries = upTo > 0 && !afterEdit && !logsDiffer
     return {
-      summary: [headline, claim('entryConflicted', 'The leader’s log differs there.')],
-      statement,
+      statement: claim('gotHeartbeat', '{server} got {leader}’s heartbeat.', { server, leader }),
       explanation: [
-        claim(
-          'entryConflicted',
-          'Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.',
-          { ...values, term: mine, leaderTerm: theirs },
-        ),
+        showsMatchingEntries
+          ? claim('heartbeatShowedMatch', 'Their logs match up to entry {index}.', { index: upTo })
+          : null,
       ],
     }
   },
+  EntriesErased: describeDeletedEntries,
   EntriesAppended: ({ first, last, leader, catchUp }, server) => {
     const values = { server, leader, entries: { first, last } }
     const statement = claim(
@@ -104,86 +64,10 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       statement,
     }
   },
-  EntriesKnown: ({ leader, first, last, erasedRest, appendedAgain, afterEdit }, server) => {
-    const values = { server, leader, entries: { first, last } }
-    if (appendedAgain)
-      return {
-        statement: claim(
-          'appendedEntriesAgain',
-          '{server} <b>added {leader}’s {entries} to the end of its log</b> instead of skipping them.',
-          values,
-        ),
-      }
-    if (afterEdit)
-      return {
-        statement: claim(
-          'skippedEntries',
-          '{server} treated {leader}’s {entries} as already in its log.',
-          values,
-        ),
-        explanation: [remark('A follower compares only indexes and terms, not commands.')],
-      }
-    return {
-      statement: erasedRest
-        ? claim('hadEntries', '{server} already had {leader}’s {entries}.', values)
-        : claim(
-            'hadEntriesAndKeptLog',
-            '{server} already had {leader}’s {entries}, so nothing changed.',
-            values,
-          ),
-    }
-  },
-  MatchAdvanced: ({ follower, from, to, lostBy, isMiscounted, afterEdit }, server) => {
-    const values = { server, follower, from, to }
-    if (isMiscounted)
-      return {
-        statement: claim(
-          'matchAdvancedOverMissingEntry',
-          '{server} wrongly believes that {follower} has its entry {to}: matchIndex <b>{from} → {to}</b>.',
-          values,
-        ),
-      }
-    if (afterEdit)
-      return {
-        statement: claim(
-          'matchAdvancedOnTrust',
-          '{server} believes that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
-          values,
-        ),
-      }
-    return {
-      statement:
-        lostBy === undefined
-          ? claim(
-              'matchAdvanced',
-              '{server} knows that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
-              values,
-            )
-          : claim(
-              'matchAdvancedOverLostEntry',
-              '{server} got {follower}’s acknowledgment of entry {to}, which {follower} has since lost: matchIndex <b>{from} → {to}</b>.',
-              values,
-            ),
-    }
-  },
-  NextBackedUp(fact, server) {
-    const { follower, from, to } = fact
-    if (to >= from)
-      return {
-        statement: claim(
-          'resetNextIndex',
-          '{server} <b>set {follower}’s nextIndex to {to}</b> after a rejection.',
-          { server, follower, to },
-        ),
-      }
-    return {
-      summary: [
-        claim('backtracked', '{server} backtracks.', { server }),
-        claim('backtracked', 'It is looking for the point where the logs match.'),
-      ],
-      statement: describeNextIndexChange(fact, server),
-    }
-  },
+  EntriesKnown: describeKnownEntries,
+  MatchAdvanced: describeMatchIndexAdvance,
+  NextBackedUp: describeBacktracking,
+  // Only an edit can leave nextIndex past the end of the leader's log, or on an entry that is already acknowledged.
   NextCorrected: ({ follower, from, to }, server) => {
     const values = { server, follower, from, to }
     return {
@@ -202,49 +86,58 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       ],
     }
   },
-  AppendReplyIgnored: ({ follower, success, why, staleMatchIndex, isMiscounted }, server) => {
-    const values = { server, follower }
-    if (staleMatchIndex !== undefined && !isMiscounted)
-      return {
-        statement: claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
-        explanation: [
-          claim(
-            'ownMatchCountsLostEntries',
-            'Its matchIndex for {follower} is {index}, which still counts entries that {follower} has lost.',
-            {
-              ...values,
-              index: staleMatchIndex,
-            },
-          ),
-          remark('A new election would reset matchIndex.'),
-        ],
-      }
-    if (why === 'NothingNew')
-      return {
-        statement: claim(
-          'replyHadNothingNew',
-          '{server} got a reply from {follower} with no new information.',
-          values,
-        ),
-      }
+  AppendReplyIgnored: describeIgnoredAppendReply,
+}
+
+/** Says what a new leader's no-op entry is for (§8), which depends on whether its older entries are committed. */
+function explainNoOp({ afterEdit, alreadyCommitted }: FactOfKind<'NoOpAppended'>): Claim {
+  if (afterEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
+  return alreadyCommitted
+    ? claim('noOpRevealsCommits', 'The no-op helps it learn what is committed.')
+    : claim('noOpCommitsOlderEntries', 'The no-op helps commit older entries.')
+}
+
+/** Describes a new entry in an imported trace, which names no client and may omit the command's text. */
+function describeTraceEntry(
+  { index, term, text }: FactOfKind<'EntryAdded'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, command: text, index, term }
+  const isCommandUnknown = text === ''
+  if (isCommandUnknown)
     return {
-      statement: success
-        ? claim('ignoredAcknowledgment', '{server} ignored {follower}’s acknowledgment.', values)
-        : claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
-      explanation: [explainIgnoredReply(why, follower)],
+      summary: [
+        claim('appendedCommand', '{server} appends an entry to its log.', values),
+        claim('entryIsUncommitted', 'It is not committed yet.'),
+      ],
+      statement: claim(
+        'appendedCommand',
+        /* id: appendedEntry */ '{server} <b>appended entry {index}</b> in term {term}.',
+        values,
+      ),
     }
-  },
+  return {
+    summary: [
+      claim('appendedCommand', '{server} appends {command} to its log.', values),
+      claim('entryIsUncommitted', 'It is not committed yet.'),
+    ],
+    statement: claim(
+      'appendedCommand',
+      /* id: appendedCommandStatement */ '{server} <b>appended {command} as entry {index}</b> in term {term}.',
+      values,
+    ),
+  }
 }
 
 function describeHeartbeats(
-  { to, behind, heldFor }: FactOfKind<'HeartbeatsSent'>,
+  { to: followers, behind: laggingFollowers, heldFor }: FactOfKind<'HeartbeatsSent'>,
   server: ServerId,
 ): FactDescription {
   if (heldFor === undefined) {
-    const values = { server, followers: to, laggingFollowers: behind }
+    const values = { server, followers, laggingFollowers }
     return {
       statement:
-        behind.length === 0
+        laggingFollowers.length === 0
           ? claim('sentHeartbeats', '{server} sent heartbeats to {followers}.', values)
           : claim(
               'sentHeartbeatsWithEntries',
@@ -253,7 +146,7 @@ function describeHeartbeats(
             ),
     }
   }
-  const sent = to.filter((id) => !heldFor.includes(id))
+  const sentTo = followers.filter((id) => !heldFor.includes(id))
   return {
     statement: claim('queuedHeartbeats', '{server} queued heartbeats for {followers}.', {
       server,
@@ -261,9 +154,9 @@ function describeHeartbeats(
     }),
     explanation: [
       claim('queuedHeartbeats', 'They carry entries, so they are waiting for a disk write.'),
-      sent.length === 0
+      sentTo.length === 0
         ? null
-        : claim('sentOtherHeartbeats', 'It sent heartbeats to {followers}.', { followers: sent }),
+        : claim('sentOtherHeartbeats', 'It sent heartbeats to {followers}.', { followers: sentTo }),
     ],
   }
 }
@@ -320,49 +213,14 @@ function describeEntriesSent(
 function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: ServerId): FactDescription {
   const { why, staleMatchIndex } = fact
   const names = { server, leader: fact.leader }
-  const waiting = describeReplyWaitingForDisk(fact)
+  const diskWait = describeReplyWaitingForDisk(fact)
   const statement = claim('rejectedAppend', '{server} <b>rejected {leader}’s AppendEntries</b>.', names)
 
-  if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm' && fact.isMiscounted)
-    return {
-      summary: [
-        claim('leaderCountsMissingEntries', '{leader} counts entries that {server} does not have.', names),
-        claim('leaderCountsMissingEntries', 'Its matchIndex is too high.'),
-      ],
-      statement,
-      explanation: [
-        claim(
-          'leaderCountsMissingEntries',
-          '{leader}’s matchIndex for this follower is {index}, so {leader} does not send the missing entries.',
-          { ...names, index: staleMatchIndex },
-        ),
-        waiting,
-      ],
-    }
-  if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm')
-    return {
-      summary: [
-        claim(
-          'leaderCountsLostEntries',
-          /* id: countsLost */ '{leader} still counts entries that {server} lost.',
-          names,
-        ),
-        remark(/* id: electionWouldFix */ 'A new election would fix that.'),
-      ],
-      statement,
-      explanation: [
-        claim(
-          'leaderCountsLostEntries',
-          '{leader}’s matchIndex for this follower is still {index}, so {leader} does not resend the lost entries.',
-          {
-            ...names,
-            index: staleMatchIndex,
-          },
-        ),
-        remark('A new election would reset matchIndex.'),
-        waiting,
-      ],
-    }
+  if (staleMatchIndex !== undefined && why.kind !== 'StaleTerm') {
+    const { summary, explanation } = explainStaleMatchIndex(fact, staleMatchIndex)
+    return { summary, statement, explanation: [...explanation, diskWait] }
+  }
+  // In `why`, `mine` is the follower's term or that of its entry, and `theirs` is the leader's.
   switch (why.kind) {
     case 'StaleTerm':
       return {
@@ -371,7 +229,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
           claim('requestTermIsOver', '{leader}’s term is over.', names),
         ],
         statement,
-        explanation: [explainStaleTerm(why.theirs, why.mine), waiting],
+        explanation: [explainStaleTerm(why.theirs, why.mine), diskWait],
       }
     case 'LogTooShort':
       return {
@@ -385,7 +243,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
         }),
         explanation: [
           claim('isMissingEntries', 'Its log ends at index {index}.', { index: why.lastLogIndex }),
-          waiting,
+          diskWait,
         ],
       }
     case 'TermDiffers':
@@ -404,7 +262,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
             term: why.mine,
             leaderTerm: why.theirs,
           }),
-          waiting,
+          diskWait,
         ],
       }
     default:
@@ -412,10 +270,181 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
   }
 }
 
+/**
+ * Explains a rejection that the leader cannot repair: its `matchIndex` counts entries that the follower lacks, and it
+ * never backtracks below matchIndex.
+ */
+function explainStaleMatchIndex(
+  { server, leader, isMiscounted }: FactOfKind<'AppendRefused'>,
+  matchIndex: number,
+): { summary: Claim[]; explanation: Claim[] } {
+  const names = { server, leader }
+  const values = { ...names, index: matchIndex }
+  if (isMiscounted)
+    return {
+      summary: [
+        claim('leaderCountsMissingEntries', '{leader} counts entries that {server} does not have.', names),
+        claim('leaderCountsMissingEntries', 'Its matchIndex is too high.'),
+      ],
+      explanation: [
+        claim(
+          'leaderCountsMissingEntries',
+          '{leader}’s matchIndex for this follower is {index}, so {leader} does not send the missing entries.',
+          values,
+        ),
+      ],
+    }
+  return {
+    summary: [
+      claim(
+        'leaderCountsLostEntries',
+        /* id: countsLost */ '{leader} still counts entries that {server} lost.',
+        names,
+      ),
+      remark(/* id: electionWouldFix */ 'A new election would fix that.'),
+    ],
+    explanation: [
+      claim(
+        'leaderCountsLostEntries',
+        '{leader}’s matchIndex for this follower is still {index}, so {leader} does not resend the lost entries.',
+        values,
+      ),
+      remark('A new election would reset matchIndex.'),
+    ],
+  }
+}
+
+/**
+ * Describes a follower that deletes the entries `first` through `last`. The two terms are those of the entries at
+ * `first`. The leader's is `null` if its message had no entry there, so that nothing conflicted.
+ */
+function describeDeletedEntries(
+  { leader, first, last, mine: followerTerm, theirs: leaderTerm }: FactOfKind<'EntriesErased'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, leader, entries: { first, last }, index: first }
+  const headline = claim('deletedEntries', '{server} deletes {entries}.', values)
+  const statement = claim('deletedEntries', '{server} <b>deleted {entries}</b>.', values)
+  if (leaderTerm === null) {
+    const reason = claim('requestEndsEarlier', '{leader}’s message ends before entry {index}.', values)
+    return { summary: [headline, reason], statement, explanation: [reason] }
+  }
+  return {
+    summary: [headline, claim('entryConflicted', 'The leader’s log differs there.')],
+    statement,
+    explanation: [
+      claim(
+        'entryConflicted',
+        'Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.',
+        { ...values, term: followerTerm, leaderTerm },
+      ),
+    ],
+  }
+}
+
+/**
+ * Describes a follower that receives entries that it already has. A bug can make it append them a second time
+ * (`appendedAgain`), or delete the entries that follow them (`erasedRest`).
+ */
+function describeKnownEntries(
+  { leader, first, last, erasedRest, appendedAgain, afterEdit }: FactOfKind<'EntriesKnown'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, leader, entries: { first, last } }
+  if (appendedAgain)
+    return {
+      statement: claim(
+        'appendedEntriesAgain',
+        '{server} <b>added {leader}’s {entries} to the end of its log</b> instead of skipping them.',
+        values,
+      ),
+    }
+  if (afterEdit)
+    return {
+      statement: claim(
+        'skippedEntries',
+        '{server} treated {leader}’s {entries} as already in its log.',
+        values,
+      ),
+      explanation: [remark('A follower compares only indexes and terms, not commands.')],
+    }
+  return {
+    statement: erasedRest
+      ? claim('hadEntries', '{server} already had {leader}’s {entries}.', values)
+      : claim(
+          'hadEntriesAndKeptLog',
+          '{server} already had {leader}’s {entries}, so nothing changed.',
+          values,
+        ),
+  }
+}
+
+/** Describes a higher matchIndex. The leader "knows" that the follower has the entries only if that is certain. */
+function describeMatchIndexAdvance(
+  { follower, from, to, lostBy, isMiscounted, afterEdit }: FactOfKind<'MatchAdvanced'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, follower, from, to }
+  if (isMiscounted)
+    return {
+      statement: claim(
+        'matchAdvancedOverMissingEntry',
+        '{server} wrongly believes that {follower} has its entry {to}: matchIndex <b>{from} → {to}</b>.',
+        values,
+      ),
+    }
+  if (afterEdit)
+    return {
+      statement: claim(
+        'matchAdvancedOnTrust',
+        '{server} believes that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
+        values,
+      ),
+    }
+  return {
+    statement:
+      lostBy === undefined
+        ? claim(
+            'matchAdvanced',
+            '{server} knows that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
+            values,
+          )
+        : claim(
+            'matchAdvancedOverLostEntry',
+            '{server} got {follower}’s acknowledgment of entry {to}, which {follower} has since lost: matchIndex <b>{from} → {to}</b>.',
+            values,
+          ),
+  }
+}
+
+/** Describes how a leader changes a follower's nextIndex after a rejection. */
+function describeBacktracking(fact: FactOfKind<'NextBackedUp'>, server: ServerId): FactDescription {
+  const { follower, from, to } = fact
+  // A pipelining leader backtracks from the rejected request rather than from nextIndex, so nextIndex need not fall.
+  if (to >= from)
+    return {
+      statement: claim(
+        'resetNextIndex',
+        '{server} <b>set {follower}’s nextIndex to {to}</b> after a rejection.',
+        { server, follower, to },
+      ),
+    }
+  return {
+    summary: [
+      claim('backtracked', '{server} backtracks.', { server }),
+      claim('backtracked', 'It is looking for the point where the logs match.'),
+    ],
+    statement: describeNextIndexChange(fact, server),
+  }
+}
+
 function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: ServerId): Claim {
   const { from, to, why, conflictTerm } = fact
+  // `conflictTerm` is `null` only for reasons whose sentences do not print the term.
   const values = { server, follower: fact.follower, from, to, term: conflictTerm ?? 0 }
-  if (fact.afterEdit || (why === 'OneByOne' && to !== from - 1))
+  // Give no reason for the new value if an edit may have made it false, or if "by one entry" would not fit the numbers.
+  const isReasonMisleading = fact.afterEdit || (why === 'OneByOne' && to !== from - 1)
+  if (isReasonMisleading)
     return claim(
       'movedNextIndexBack',
       '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>).',
@@ -463,6 +492,39 @@ function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: Serve
   }
 }
 
+function describeIgnoredAppendReply(
+  { follower, success, why, staleMatchIndex, isMiscounted }: FactOfKind<'AppendReplyIgnored'>,
+  server: ServerId,
+): FactDescription {
+  const values = { server, follower }
+  if (staleMatchIndex !== undefined && !isMiscounted)
+    return {
+      statement: claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
+      explanation: [
+        claim(
+          'ownMatchCountsLostEntries',
+          'Its matchIndex for {follower} is {index}, which still counts entries that {follower} has lost.',
+          { ...values, index: staleMatchIndex },
+        ),
+        remark('A new election would reset matchIndex.'),
+      ],
+    }
+  if (why === 'NothingNew')
+    return {
+      statement: claim(
+        'replyHadNothingNew',
+        '{server} got a reply from {follower} with no new information.',
+        values,
+      ),
+    }
+  return {
+    statement: success
+      ? claim('ignoredAcknowledgment', '{server} ignored {follower}’s acknowledgment.', values)
+      : claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
+    explanation: [explainIgnoredReply(why, follower)],
+  }
+}
+
 type IgnoredReplyReason = Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>
 
 function explainIgnoredReply(why: IgnoredReplyReason, follower: ServerId): Claim {
@@ -507,6 +569,7 @@ export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<ReplicationOptimization
       ),
     ],
   }),
+  // In `probe` mode, the leader waits for each reply. In `replicate` mode, it pipelines its requests.
   ModeChanged: ({ follower, mode, why }, server) => {
     const values = { server, follower }
     return {

@@ -1,8 +1,14 @@
+// The sentences that captions and the event list show about *sites*: named groups of servers that are close together
+// and can fail together, such as data centers.
+//
+// Each formatter takes the record of one change. It returns a `summary` for beginners, a technical `statement` and
+// perhaps an `explanation`. `claim(id, message, values)` declares one sentence, with an ID by which tests check it.
+
 import type { SiteFact } from '#core/simulation/model/facts.ts'
 import { claim } from './claim.ts'
 import type { FactFormatters } from './fact-description.ts'
 
-/** Formatters for changes to sites, failures of a whole site, and the places of clients. */
+/** Formatters for changes to sites, failures of a whole site, and where clients are in the network. */
 export const SITE_FACT_FORMATTERS: FactFormatters<SiteFact['kind']> = {
   SitesChanged: ({ sites }) => {
     if (sites.length === 0)
@@ -10,10 +16,7 @@ export const SITE_FACT_FORMATTERS: FactFormatters<SiteFact['kind']> = {
         summary: [claim('hasNoSites', 'The cluster no longer has sites.')],
         statement: claim('hasNoSites', '<b>Sites removed</b>.'),
       }
-    const values = {
-      count: sites.length,
-      sites: sites.map(({ name }) => name),
-    }
+    const values = { count: sites.length, sites: sites.map(({ name }) => name) }
     return {
       summary: [
         claim('hasSites', 'The network has {count, plural, one {# site} other {# sites}}: {sites}.', values),
@@ -30,13 +33,9 @@ export const SITE_FACT_FORMATTERS: FactFormatters<SiteFact['kind']> = {
     summary: [claim('serverIsInSite', '{server} is now in {site}.', { server, site })],
     statement: claim('serverIsInSite', '{server} <b>was placed in {site}</b>.', { server, site }),
   }),
-  SiteLatencyChanged: ({ site, other, latency }) => {
-    const values = {
-      site,
-      otherSite: other,
-      latency,
-    }
-    if (site === other)
+  SiteLatencyChanged: ({ site, other: otherSite, latency }) => {
+    const values = { site, otherSite, latency }
+    if (site === otherSite)
       return {
         summary: [claim('latencyWithinSite', 'The latency within {site} is now {latency}.', values)],
         statement: claim(
@@ -87,6 +86,7 @@ export const SITE_FACT_FORMATTERS: FactFormatters<SiteFact['kind']> = {
     summary: [claim('siteIsReconnected', '{site} is no longer disconnected.', { site })],
     statement: claim('siteIsReconnected', '<b>{site} was reconnected</b>.', { site }),
   }),
+  // A client is outside the cluster's network (`null`), in a site, or next to a server whose links it shares.
   ClientPlaced: ({ place }, client) => {
     if (place === null)
       return {

@@ -1,3 +1,9 @@
+// The sentences that captions and the event list show when a server takes, sends or installs a snapshot (Raft §7).
+//
+// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
+// add a `summary` for beginners and an `explanation`, in which `null` items are skipped. A `claim` is one sentence,
+// with an ID by which tests check it against the run. A `remark` is a general truth about Raft.
+
 import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId } from '#core/base/ids.ts'
 import type { SnapshotFact } from '#core/raft/model/replication-facts.ts'
@@ -12,32 +18,7 @@ import {
 
 /** Formatters for taking, sending and installing snapshots (Raft §7). */
 export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
-  SnapshotTaken: ({ first, last, bytes, retained }, server) => {
-    const headline = claim('tookSnapshot', '{server} saves its state as a snapshot.', { server })
-    const statement = claim('tookSnapshot', '{server} <b>took a snapshot up to entry {index}</b>.', {
-      server,
-      index: last,
-    })
-    if (retained === undefined)
-      return {
-        summary: [headline, claim('compactedLog', 'Its log gets shorter.')],
-        statement,
-        explanation: [
-          claim('compactedLog', 'The {bytes}-byte snapshot replaces {entries}.', {
-            bytes,
-            entries: { first, last },
-          }),
-        ],
-      }
-    const entries = { first: logIndex(last - retained + 1), last }
-    return {
-      summary: [headline, claim('retainedEntries', 'It retains {entries} in its log.', { entries })],
-      statement,
-      explanation: [
-        claim('retainedEntries', 'It retained {entries} for followers that are behind.', { entries }),
-      ],
-    }
-  },
+  SnapshotTaken: describeSnapshotTaken,
   SnapshotSent: describeSnapshotSent,
   ChunkReceived: ({ leader, received, total }, server) => ({
     statement: claim(
@@ -69,29 +50,7 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
       }),
     ],
   }),
-  SnapshotInstalled: ({ leader, lastIncludedIndex, kept, dropped, partial }, server) => {
-    const values = { server, leader, index: lastIncludedIndex }
-    const shortfall = partial ? claim('loadedPartOfSnapshot', 'It did not load the whole state.') : null
-    return {
-      summary: [
-        claim('installedSnapshot', '{server} installs {leader}’s snapshot.', values),
-        shortfall ?? claim('hasSnapshotState', 'It now has the state up to entry {index}.', values),
-      ],
-      statement: claim(
-        'installedSnapshot',
-        '{server} <b>installed {leader}’s snapshot up to entry {index}</b>.',
-        values,
-      ),
-      explanation: [
-        dropped > 0
-          ? claim('discardedLog', 'It discarded its own log.')
-          : kept > 0
-            ? claim('keptLogTail', 'It kept the entries beyond the snapshot’s last index.')
-            : null,
-        shortfall,
-      ],
-    }
-  },
+  SnapshotInstalled: describeSnapshotInstalled,
   SnapshotAcknowledged: ({ follower, lastIncludedIndex }, server) => ({
     statement: claim(
       'snapshotWasAcknowledged',
@@ -112,12 +71,48 @@ export const SNAPSHOT_FACT_FORMATTERS: FactFormatters<SnapshotFact['kind']> = {
   }),
 }
 
+/**
+ * Describes a snapshot of the entries `first` through `last`. If the server keeps the newest of them in its log for
+ * followers that are behind, `retained` says how many.
+ */
+function describeSnapshotTaken(
+  { first, last, bytes, retained }: FactOfKind<'SnapshotTaken'>,
+  server: ServerId,
+): FactDescription {
+  const headline = claim('tookSnapshot', '{server} saves its state as a snapshot.', { server })
+  const statement = claim('tookSnapshot', '{server} <b>took a snapshot up to entry {index}</b>.', {
+    server,
+    index: last,
+  })
+  if (retained === undefined)
+    return {
+      summary: [headline, claim('compactedLog', 'Its log gets shorter.')],
+      statement,
+      explanation: [
+        claim('compactedLog', 'The {bytes}-byte snapshot replaces {entries}.', {
+          bytes,
+          entries: { first, last },
+        }),
+      ],
+    }
+  const entries = { first: logIndex(last - retained + 1), last }
+  return {
+    summary: [headline, claim('retainedEntries', 'It retains {entries} in its log.', { entries })],
+    statement,
+    explanation: [
+      claim('retainedEntries', 'It retained {entries} for followers that are behind.', { entries }),
+    ],
+  }
+}
+
+/** Describes one InstallSnapshot message, which carries `bytes` of the snapshot's `total` bytes from `offset` on. */
 function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: ServerId): FactDescription {
   const { lastIncludedIndex: index, offset, bytes, total, why } = fact
   const values = {
     server,
     follower: fact.to,
     index,
+    // The sentences number the bytes from 1.
     first: offset + 1,
     last: offset + bytes,
     total,
@@ -146,6 +141,7 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: ServerId
           claim('nextEntryIsCompacted', 'It no longer has the entry at {follower}’s nextIndex.', values),
         ],
       }
+    // The follower has installed a snapshot, but meanwhile the leader has compacted the entries that follow it too.
     case 'CompactedAgain':
       return {
         summary: [
@@ -183,9 +179,38 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: ServerId
   }
 }
 
+function describeSnapshotInstalled(fact: FactOfKind<'SnapshotInstalled'>, server: ServerId): FactDescription {
+  const { leader, lastIncludedIndex, partial } = fact
+  const values = { server, leader, index: lastIncludedIndex }
+  // Only a deliberate bug makes a server load less than the whole snapshot.
+  const partialLoadWarning = partial
+    ? claim('loadedPartOfSnapshot', 'It did not load the whole state.')
+    : null
+  return {
+    summary: [
+      claim('installedSnapshot', '{server} installs {leader}’s snapshot.', values),
+      partialLoadWarning ?? claim('hasSnapshotState', 'It now has the state up to entry {index}.', values),
+    ],
+    statement: claim(
+      'installedSnapshot',
+      '{server} <b>installed {leader}’s snapshot up to entry {index}</b>.',
+      values,
+    ),
+    explanation: [describeLogAfterInstall(fact), partialLoadWarning],
+  }
+}
+
+/** Says what became of the follower's own entries (Figure 13), or returns `null` if it neither dropped nor kept any. */
+function describeLogAfterInstall({ dropped, kept }: FactOfKind<'SnapshotInstalled'>): Claim | null {
+  if (dropped > 0) return claim('discardedLog', 'It discarded its own log.')
+  if (kept > 0) return claim('keptLogTail', 'It kept the entries beyond the snapshot’s last index.')
+  return null
+}
+
 function explainSnapshotRejection(reason: FactOfKind<'SnapshotRefused'>['why']): Claim {
   switch (reason.kind) {
     case 'StaleTerm':
+      // `theirs` is the leader's term, and `mine` is the follower's.
       return explainStaleTerm(reason.theirs, reason.mine)
     case 'ChunkMissing':
       return claim(

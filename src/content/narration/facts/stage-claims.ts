@@ -1,13 +1,21 @@
-// The sentences about the stages of a command and of a log repair (§5.3). Each ID has an oracle in
-// `src/ui/cluster/testing/stage-claim-oracles.ts`. `count` is the number of servers, and `length` that of entries.
+// The captions that walk a learner through replicating a command or repairing a follower's log (§5.3), one *stage* at
+// a time. A stage is what one rule of Raft contributes, such as the consistency check or the deletion of entries.
+//
+// The messages are in ICU MessageFormat, and `msg` marks them for translation. Tests check each sentence against the
+// run by its ID, in `src/ui/cluster/testing/stage-claim-oracles.ts`.
 
 import { msg } from '#core/i18n/translate.ts'
 
 export type StageClaimId = keyof typeof STAGE_MESSAGES
 
-/** The messages of `stageClaim`, by claim ID. */
+/**
+ * The sentences that `stageClaim` can return, by ID. The less obvious placeholders are:
+ * - `contents`: some log entries, named by their commands or by their indexes.
+ * - `count` and `length`: the number of servers and the number of entries, which select singular or plural.
+ * - `copyCount`: how many servers the leader knows to have the entry.
+ */
 export const STAGE_MESSAGES = {
-  // A command
+  // A command is replicated, committed and applied.
   asksAllToStore: msg('{leader} asks its followers to store {contents}.'),
   asksSomeToStore: msg('{leader} asks {servers} to store {contents}.'),
   storeAndReply: msg(
@@ -32,7 +40,7 @@ export const STAGE_MESSAGES = {
   writeIsStuck: msg('{leader} cannot commit {contents} without a majority.'),
   tooFewCopies: msg('It has counted {copyCount, plural, one {# copy} other {# copies}} and needs {needed}.'),
 
-  // A repair
+  // A repair begins: the leader finds where the logs agree, and the follower deletes its conflicting entries.
   failsCheck: msg('{server} rejects {leader}’s AppendEntries.'),
   expectsOtherTerm: msg(
     '{leader} expects entry {index} to be from term {leaderTerm}, but {server}’s is from term {term}.',
@@ -49,6 +57,7 @@ export const STAGE_MESSAGES = {
   ),
   neverCommitted: msg('{length, plural, one {It was} other {They were}} never committed.'),
 
+  // A repair ends: the follower receives the entries that it lacks.
   copiesEntries: msg('{server} stores {contents} from {leader}.'),
   copiesAndCatchesUp: msg('{server} stores {contents} from {leader} and catches up.'),
   learnsAndApplies: msg(

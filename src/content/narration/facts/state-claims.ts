@@ -1,5 +1,9 @@
-// The sentences about the state of a cluster, as opposed to one event. Each ID has an oracle in
-// `src/ui/cluster/caption/testing/oracles/state.ts`, which also follows the advice.
+// The caption sentences that describe the state of the cluster, as opposed to one event: who leads, what is wrong, and
+// what the user can do about it. A caption often pairs two of them, so "it" refers to the sentence before.
+//
+// The messages are in ICU MessageFormat, and `msg` marks them for translation. Tests check each sentence against the
+// run by its ID, in `src/ui/cluster/caption/testing/oracles`. They check a piece of advice by following it in a copy
+// of the run. An `id:` comment gives a message a name that other tests can refer to.
 
 import { msg } from '#core/i18n/translate.ts'
 import { ONE_WAY_MESSAGES } from '../one-way-links.ts'
@@ -8,7 +12,10 @@ import { QUORUM_MESSAGES } from '../quorum.ts'
 
 export type StateClaimId = keyof typeof STATE_MESSAGES
 
-/** The messages of `stateClaim`, by claim ID. */
+/**
+ * The sentences that `stateClaim` can return, by ID. `count` usually selects singular or plural for the list in
+ * `servers` or `commands`, and `state` is `down` or `paused`.
+ */
 export const STATE_MESSAGES = {
   // Who leads
   leads: OPENING_MESSAGES.leads,
@@ -108,7 +115,7 @@ export const STATE_MESSAGES = {
   intervalNearTimeout: msg('Heartbeats are {delay} apart, and a timer can run out in {timeout}.'),
   votesKeepSplitting: msg('Servers time out together and split the vote.'),
 
-  // Advice
+  // Advice on how to end a problem described above
   nextCommandReplaces: msg('The next command will replace {count, plural, one {{commands}} other {them}}.'),
   nextCommandCommits: msg('The next command will commit {count, plural, one {{commands}} other {them}} too.'),
   nextCommandRevealsCommit: msg('It will find out with the next command.'),
@@ -127,6 +134,7 @@ export const STATE_MESSAGES = {
   healForMajority: msg('Heal the network so that a majority can communicate.'),
   healToRejoin: msg(/* id: healToRejoin */ 'Heal the network so that {servers} can rejoin.'),
   tieWillBreak: msg('Random timeouts will break the tie.'),
+  // These let the cluster settle on one leader when elections keep repeating.
   healToSettle: msg('Heal the network to end this.'),
   restoreLinkToSettle: msg('Restore the link to end this.'),
   stopLossToSettle: msg('Set the loss to 0% to end this.'),

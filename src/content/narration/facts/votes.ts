@@ -1,4 +1,9 @@
-// Why a server grants or refuses its vote (§5.2, §5.4.1).
+// The sentences that say why a server grants or refuses its vote (§5.2, §5.4.1). A vote has two conditions: the server
+// has not voted for another candidate in this term, and the candidate's log is at least as up-to-date as its own. The
+// user can turn on bugs that skip either condition, and then no sentence may say that the condition was met.
+//
+// A `fact` is the record of the server's decision, and a `claim` is one sentence, with an ID by which tests check it.
+// Where a fact compares terms or last log entries, `mine` is the voter's and `theirs` is the candidate's.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -14,7 +19,7 @@ import {
   simpleReason,
 } from './fact-description.ts'
 
-/** Describes a vote, and the conditions that the candidate met. */
+/** Describes a vote, and the conditions that the candidate met. `fact.broke` lists any bugs that made it possible. */
 export function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: ServerId): FactDescription {
   const values = { server, candidate: fact.candidate, term: fact.term }
   if (fact.again)
@@ -34,20 +39,25 @@ export function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: Serve
   }
 }
 
-/** The comparison of logs is the more telling reason for a vote, unless there is nothing to compare. */
-const summarizeVoteReason = ({ candidate, logs, broke }: FactOfKind<'VoteGranted'>): Claim =>
-  logs !== undefined && logs.theirs.index > 0 && passedLogCheck(broke)
+/** Gives beginners one reason for a vote: the comparison of logs if it shows anything, or else the one-vote rule. */
+function summarizeVoteReason({ candidate, logs, broke: bugs }: FactOfKind<'VoteGranted'>): Claim {
+  const candidateHasEntries = logs !== undefined && logs.theirs.index > 0
+  return candidateHasEntries && passedLogCheck(bugs)
     ? claim('candidateIsUpToDate', '{candidate}’s log is at least as up-to-date.', { candidate })
     : claim('votesOnce', 'Each server has one vote per term.')
+}
 
-/** Names the conditions for a vote (§5.2, §5.4.1), except those that the voter broke. */
-function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGranted'>): Claim | null {
+/**
+ * Names the conditions for a vote that were met, or returns `null` if bugs bypassed both. If the server may have
+ * forgotten an earlier vote (`mayHaveVoted`), the sentence says only that it had no record of one.
+ */
+function explainVoteGrant({ candidate, mayHaveVoted, broke: bugs }: FactOfKind<'VoteGranted'>): Claim | null {
   const values = { candidate }
-  if (ignoredEarlierVote(broke))
-    return passedLogCheck(broke)
+  if (ignoredEarlierVote(bugs))
+    return passedLogCheck(bugs)
       ? claim('candidateIsUpToDate', '{candidate}’s log is at least as up-to-date.', values)
       : null
-  if (!passedLogCheck(broke))
+  if (!passedLogCheck(bugs))
     return mayHaveVoted
       ? claim('hadNoRecordOfVote', 'It had no record of a vote.')
       : claim('hadNotVoted', 'It had not voted yet.')
@@ -64,15 +74,15 @@ function explainVoteGrant({ candidate, mayHaveVoted, broke }: FactOfKind<'VoteGr
       )
 }
 
-/** Whether a voter that broke the given rules still found the candidate's log up-to-date (§5.4.1). */
-export const passedLogCheck = (broke: readonly BugId[] = []): boolean =>
-  !broke.some((bug) => hasBugEffect(bug, 'votesForOutdatedLog'))
+/** Whether the candidate's log really was up-to-date (§5.4.1), given the `bugs` that the vote depended on. */
+export const passedLogCheck = (bugs: readonly BugId[] = []): boolean =>
+  !bugs.some((bug) => hasBugEffect(bug, 'votesForOutdatedLog'))
 
-/** Whether a voter that broke the given rules knew that it had voted for another candidate (§5.2). */
-const ignoredEarlierVote = (broke: readonly BugId[] = []): boolean =>
-  broke.some((bug) => hasBugEffect(bug, 'ignoresVotedFor'))
+/** Whether one of the `bugs` made the server vote although it knew that it had voted for another candidate (§5.2). */
+const ignoredEarlierVote = (bugs: readonly BugId[] = []): boolean =>
+  bugs.some((bug) => hasBugEffect(bug, 'ignoresVotedFor'))
 
-/** Says why a vote or a pre-vote was refused. */
+/** Says why a vote or a pre-vote was refused, in two wordings: one for beginners and one technical. */
 export function explainVoteRefusal({
   why,
   server,
@@ -84,8 +94,8 @@ export function explainVoteRefusal({
       return [claim('requestTermIsOver', 'Term {term} is over.', { term }), explainStaleTerm(term, why.mine)]
     case 'HearsLeader':
       if (why.leader === server) return simpleReason(claim('leadsTerm', 'It is the leader itself.'))
-      // With leases, a server that has just restarted must assume that it heard from a leader (Thesis
-      // §6.4.1).
+      // The leader is unknown (`null`) after a restart. With leases, a server that has just restarted must assume that
+      // it heard from a leader (Thesis §6.4.1).
       return simpleReason(
         why.leader === null
           ? claim('mayHaveHeardLeader', 'It may have just heard from a leader.')
@@ -108,6 +118,7 @@ export function explainVoteRefusal({
         claim('hasEntriesCandidateLacks', 'It has entries that {candidate} lacks.', { candidate }),
         explainLogBehind(why, server, candidate),
       ]
+    // Only the bug that compares logs by length alone refuses a vote for this reason.
     case 'LogShorter':
       return [
         claim('hasLongerLog', 'Its log is longer.'),
@@ -127,25 +138,26 @@ export function explainVoteRefusal({
  * (§5.4.1).
  */
 function explainLogBehind(
-  { mine, theirs }: VoteRefusalReason & { kind: 'LogBehind' },
+  { mine: voterLast, theirs: candidateLast }: VoteRefusalReason & { kind: 'LogBehind' },
   server: ServerId,
   candidate: ServerId,
 ): Claim {
-  if (theirs.index === 0) return claim('candidateLogIsEmpty', '{candidate}’s log is empty.', { candidate })
-  if (mine.term === theirs.term)
+  if (candidateLast.index === 0)
+    return claim('candidateLogIsEmpty', '{candidate}’s log is empty.', { candidate })
+  if (voterLast.term === candidateLast.term)
     return claim(
       'candidateLogIsShorter',
       'Both logs end in term {term}, but {server}’s is longer ({length} entries vs. {candidateLength}).',
       {
         server,
-        term: mine.term,
-        length: mine.index,
-        candidateLength: theirs.index,
+        term: voterLast.term,
+        length: voterLast.index,
+        candidateLength: candidateLast.index,
       },
     )
   return claim(
     'candidateLogEndsEarlier',
     '{server}’s log ends in term {term}, but {candidate}’s ends in term {candidateTerm}.',
-    { server, term: mine.term, candidate, candidateTerm: theirs.term },
+    { server, term: voterLast.term, candidate, candidateTerm: candidateLast.term },
   )
 }

@@ -1,3 +1,11 @@
+// The sentences that captions and the event list show for what happens around the Raft servers: crashes, disk
+// failures, network faults, changes of settings, and actions of the user's that had no effect.
+//
+// Each formatter takes a *fact*, the simulator's record of one such event. It returns a technical `statement`, and may
+// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
+// against the run, and an `id:` comment lets them name one wording. A `remark` is advice or a general truth. The
+// placeholder `{log}` takes a log's length, and prints as "an empty log" or "a log of 3 entries".
+
 import { unreachable } from '#core/base/assert.ts'
 import { isServer, type ServerId } from '#core/base/ids.ts'
 import type { EditFact } from '#core/simulation/model/edit-facts.ts'
@@ -15,8 +23,10 @@ import { type Claim, claim, remark } from './claim.ts'
 import { describeEditWithoutEffect } from './edits.ts'
 import type { FactDescription, FactFormatters } from './fact-description.ts'
 
-type ServersAndLinks = Exclude<
+/** A fault, a recovery or a halted run: every fact of the simulator's that no other table of formatters covers. */
+type FaultFact = Exclude<
   SimulatorFact,
+  | EnvironmentChangeFact
   | MessageFact
   | ClientSideFact
   | SiteFact
@@ -25,14 +35,7 @@ type ServersAndLinks = Exclude<
   | { kind: 'CommandLost' | 'CommandDuplicated' | 'VoteSplit' }
 >
 
-function describeSides(groups: readonly (readonly ServerId[])[]): Claim {
-  const [servers, ...others] = groups.filter((group) => group.length > 0).sort((a, b) => a.length - b.length)
-  return servers !== undefined && others.length === 1
-    ? claim('sideIsCutOff', '{servers} cannot reach the others.', { servers })
-    : claim('isPartitioned', 'Messages cannot cross the partition.')
-}
-
-const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChangeFact>['kind']> = {
+const FAULT_FORMATTERS: FactFormatters<FaultFact['kind']> = {
   ServerCrashed: describeCrash,
   MessagesReleased: ({ count }, server) => ({
     statement: claim(
@@ -59,12 +62,12 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
       explanation: [effect],
     }
   },
-  ServerResumed: ({ waiting }, server) => {
+  ServerResumed: ({ waiting: waitingCount }, server) => {
     const backlog =
-      waiting === 0
+      waitingCount === 0
         ? claim('hadNoBacklog', 'It had no messages waiting.')
         : claim('hadBacklog', 'It had {count, plural, one {# message} other {# messages}} waiting.', {
-            count: waiting,
+            count: waitingCount,
           })
     return {
       summary: [claim('resumed', '{server} is running again.', { server }), backlog],
@@ -73,13 +76,7 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
     }
   },
   Partitioned: ({ groups }) => ({
-    summary:
-      groups.filter((group) => group.length > 0).length > 1
-        ? [
-            claim('isPartitioned', /* id: networkIsPartitioned */ 'The network is partitioned.'),
-            describeSides(groups),
-          ]
-        : [claim('isConnected', 'All servers can reach each other.')],
+    summary: summarizePartition(groups),
     statement: claim('partition', '<b>Partition</b>: {groups}.', { groups }),
   }),
   Isolated: (_, server) => ({
@@ -108,25 +105,40 @@ const FAULT_FORMATTERS: FactFormatters<Exclude<ServersAndLinks, EnvironmentChang
     statement: claim('noLinkIsCut', '<b>The network was healed</b>.'),
   }),
   NothingToDo: ({ why }) => ({ statement: describeNoEffect(why) }),
-  TooManyMessages: ({ most }) => ({
+  TooManyMessages: ({ most: limit }) => ({
     summary: [
       claim('runStopped', 'The run stops here.'),
       claim('tooManyMessages', 'Too many messages are in flight.'),
     ],
     statement: claim('tooManyMessages', '<b>More than {limit, number} messages are in flight</b>.', {
-      limit: most,
+      limit,
     }),
     explanation: [remark('Try longer timers, lower latency or less message duplication.')],
   }),
-  TooLong: ({ what, most }) => ({
+  TooLong: ({ what: quantity, most: limit }) => ({
     summary: [
       claim('runStopped', 'The run stops here.'),
       claim('runIsTooLong', 'The simulator’s size limit has been reached.'),
     ],
-    statement: RUN_LIMIT_CLAIMS[what](most),
+    statement: RUN_LIMIT_CLAIMS[quantity](limit),
   }),
 }
 
+/** Sums up a partition into `groups`, some of which may be empty. If there are two sides, names the smaller one. */
+function summarizePartition(groups: readonly (readonly ServerId[])[]): Claim[] {
+  const sides = groups.filter((group) => group.length > 0).sort((a, b) => a.length - b.length)
+  const [smallestSide] = sides
+  if (smallestSide === undefined || sides.length === 1)
+    return [claim('isConnected', 'All servers can reach each other.')]
+  return [
+    claim('isPartitioned', /* id: networkIsPartitioned */ 'The network is partitioned.'),
+    sides.length === 2
+      ? claim('sideIsCutOff', '{servers} cannot reach the others.', { servers: smallestSide })
+      : claim('isPartitioned', 'Messages cannot cross the partition.'),
+  ]
+}
+
+/** For each quantity that the simulator limits, the sentence that says that a run has reached the limit. */
 const RUN_LIMIT_CLAIMS: Readonly<Record<FactOfKind<'TooLong'>['what'], (limit: number) => Claim>> = {
   events: (limit) =>
     claim('tooManyEvents', 'A run can have at most <b>{limit, number} events</b>.', { limit }),
@@ -137,10 +149,11 @@ const RUN_LIMIT_CLAIMS: Readonly<Record<FactOfKind<'TooLong'>['what'], (limit: n
   terms: (limit) => claim('tooManyTerms', 'A run can have at most <b>{limit, number} terms</b>.', { limit }),
 }
 
-const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
-  StorageLost: ({ what }, server) => {
+/** Formatters for changes to disks, clocks, links, settings and the set of servers. */
+const ENVIRONMENT_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
+  StorageLost: ({ what: lostPart }, server) => {
     const assumption = remark('Raft assumes this never happens.')
-    if (what === 'vote')
+    if (lostPart === 'vote')
       return {
         summary: [claim('lostVote', '{server} restarts without its vote.', { server }), assumption],
         statement: claim('lostVote', '{server} <b>lost its vote</b>.', { server }),
@@ -231,10 +244,16 @@ const SETTINGS_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
 }
 
 /** Formatters for events outside the protocol: crashes, partitions, settings changes and simulator limits. */
-export const FAULT_AND_SETTINGS_FORMATTERS = { ...FAULT_FORMATTERS, ...SETTINGS_FORMATTERS }
+export const FAULT_AND_SETTINGS_FORMATTERS = { ...FAULT_FORMATTERS, ...ENVIRONMENT_FORMATTERS }
 
 const nameLinkEnds = ({ from, to }: Pick<MessageFact, 'from' | 'to'>) => ({ sender: from, recipient: to })
 
+/**
+ * Describes a crash, and what the server lost or kept.
+ * - `unwritten` counts the entries that were only in memory. It is `null` in an imported trace, which does not say.
+ * - `unsynced` means that the server lost changes that it had treated as durable without an fsync.
+ * - `diskIncomplete` means that the disk may lack the latest term, vote or log, so no sentence may say that they stay.
+ */
 function describeCrash(
   { lastIndex, unwritten, diskIncomplete, unsynced }: FactOfKind<'ServerCrashed'>,
   server: ServerId,
@@ -284,6 +303,10 @@ function describeCrash(
   return { summary: [headline, loss], statement, explanation: [loss], rule: 'Thesis §10.2.1' }
 }
 
+/**
+ * Describes an operator's recovery from a lost quorum: `voters` become the whole cluster, and continue from the log of
+ * `server`. `lost` has the committed entries that this log lacks, or is `null` if it lacks none.
+ */
 function describeForcedConfiguration(
   { voters, lost }: FactOfKind<'ConfigurationForced'>,
   server: ServerId,
@@ -306,7 +329,6 @@ function describeForcedConfiguration(
       ],
     }
   const entries = { first: lost.first, last: lost.last }
-  const writes = { writes: lost.writes }
   return {
     summary: [headline, claim('forcingLostEntries', 'Data lost: committed {entries}.', { entries })],
     statement,
@@ -314,12 +336,17 @@ function describeForcedConfiguration(
       claim('forcingLostEntries', 'Its log lacks committed {entries}.', { entries }),
       lost.writes.length === 0
         ? null
-        : claim('forcingLostWrites', 'The cluster had already acknowledged {writes}.', writes),
+        : claim('forcingLostWrites', 'The cluster had already acknowledged {writes}.', {
+            writes: lost.writes,
+          }),
     ],
   }
 }
 
-/** Says why an intervention had no effect. */
+/**
+ * Says why an action on the cluster, such as crashing a server that is already down, had no effect. Most reasons have
+ * fields named after the placeholders, and serve as the values.
+ */
 export function describeNoEffect(reason: InterventionNoEffectReason): Claim {
   switch (reason.kind) {
     case 'ServerDown':
@@ -405,6 +432,7 @@ export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
       identifyMessage(fact),
     ),
   }),
+  // `by` is how much sooner the message arrives. It is absent if the message arrives immediately.
   MessageExpedited: (fact) => ({
     statement:
       fact.by === undefined
@@ -420,6 +448,7 @@ export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
   }),
 }
 
+/** Returns the values for `{message} to {recipient}`. `{message}` prints the message's kind and its sender. */
 const identifyMessage = ({ from, to, message }: MessageFact) => ({
   message: { kind: message, from },
   recipient: to,
@@ -433,6 +462,7 @@ function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
         statement: claim('lostInTransit', '<b>Lost in transit</b>: {message} to {recipient}.', values),
       }
     case 'Cut':
+      // Only servers are joined by links, so a message to or from a client gets a different wording.
       if (isServer(fact.from) && isServer(fact.to))
         return {
           statement: claim(
