@@ -1,3 +1,6 @@
+// The data of the log board, the page where a user enters each server's Raft log by hand to have the logs analyzed
+// and replayed. This file also has the basic queries on such logs, such as which servers could win an election.
+
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 
@@ -10,6 +13,7 @@ export interface LogBoardServer {
   readonly currentTerm: Term | null
   /** The server's vote in `currentTerm`. */
   readonly votedFor: ServerId | 'nobody' | null
+  /** Whether the server is running. */
   readonly up: boolean
   /** The name to show instead of `S1`, `S2` and so on. */
   readonly label?: string
@@ -17,7 +21,7 @@ export interface LogBoardServer {
   readonly isLeader?: true
   /** Says that this log's entries up to this index are committed. At most one server has it. */
   readonly commitIndex?: number
-  /** The user's index of the first entry that is shown, if it is not 1. It is the same for every server. */
+  /** The index that the user gave to the first entry shown, if it is not 1. It is the same for every server. */
   readonly firstIndex?: number
 }
 
@@ -41,10 +45,14 @@ export interface LogBoardCell {
   readonly index: number
 }
 
-/** The most entries that stand in for those before the first index. A replay has to write each of them. */
+/** The limit on `LogBoardNumbering.hidden`. It keeps replays short, since they have to write every hidden entry. */
 const MAX_HIDDEN_ENTRIES = 100
 
-/** How the logs that are analyzed and simulated relate to those that the user sees. */
+/**
+ * How the indexes that the user sees relate to those of the logs that are analyzed, which always start at 1. A user
+ * may start counting elsewhere. For example, a log that starts at index 205 gets 4 hidden placeholder entries in front.
+ * The user's entry 205 is then entry 5, and `shift` is 200.
+ */
 export interface LogBoardNumbering {
   /** The user's index of the first entry that is shown. */
   readonly firstIndex: number
@@ -54,10 +62,12 @@ export interface LogBoardNumbering {
   readonly shift: number
 }
 
-/** Returns the numbering of logs whose first entry that is shown has this index. */
+/** Returns the numbering of logs that the user starts at `firstIndex`. */
 export function numberLogsFrom(firstIndex: number): LogBoardNumbering {
-  const hidden = firstIndex <= 1 ? 0 : ((firstIndex - 2) % MAX_HIDDEN_ENTRIES) + 1
-  return { firstIndex, hidden, shift: firstIndex - 1 - hidden }
+  const omittedCount = firstIndex - 1
+  // Take away whole multiples of the limit, but keep at least one hidden entry if any were omitted.
+  const hidden = omittedCount <= 0 ? 0 : ((omittedCount - 1) % MAX_HIDDEN_ENTRIES) + 1
+  return { firstIndex, hidden, shift: omittedCount - hidden }
 }
 
 /** Returns the numbering of the board's logs. */
@@ -68,7 +78,10 @@ export const getLogBoardNumbering = (board: LogBoardState): LogBoardNumbering =>
 export const toShownIndex = (board: LogBoardState, index: number): number =>
   index + getLogBoardNumbering(board).shift
 
-/** Returns the command that the user gave for an entry. By Log Matching (§5.3), it applies to every log with that entry. */
+/**
+ * Returns the command that the user gave for an entry, if any. It searches all logs, because entries with the same
+ * index and term have the same command (Log Matching, §5.3).
+ */
 export const findEntryCommand = (
   board: LogBoardState,
   index: number,
@@ -90,15 +103,17 @@ export function isSameLabel(a: string, b: string): boolean {
 export function findLogBoardLeader(
   board: LogBoardState,
 ): (LogBoardServer & { readonly server: ServerId; readonly term: Term }) | null {
-  const s = board.findIndex(({ isLeader }) => isLeader)
-  const leader = board[s]
-  return leader?.currentTerm == null ? null : { ...leader, server: serverId(s + 1), term: leader.currentTerm }
+  const serverIndex = board.findIndex(({ isLeader }) => isLeader)
+  const leader = board[serverIndex]
+  if (leader === undefined || leader.currentTerm === null) return null
+  return { ...leader, server: serverId(serverIndex + 1), term: leader.currentTerm }
 }
 
 /** Returns the entry at the board's commit index, or `null` if the user has not given one. */
 export function findLogBoardCommit(board: LogBoardState): LogBoardCell | null {
-  const s = board.findIndex(({ commitIndex }) => commitIndex !== undefined)
-  return s < 0 ? null : { server: serverId(s + 1), index: board[s]?.commitIndex ?? 0 }
+  const serverIndex = board.findIndex(({ commitIndex }) => commitIndex !== undefined)
+  const index = board[serverIndex]?.commitIndex
+  return index === undefined ? null : { server: serverId(serverIndex + 1), index }
 }
 
 /** Whether one log is at least as up-to-date as another, comparing last terms and then lengths (§5.4.1). */
@@ -125,6 +140,7 @@ export interface LogBasedElectionResult {
   readonly wins: boolean
   /** The other running servers that would vote for this candidate. */
   readonly voters: readonly ServerId[]
+  /** The other running servers that would refuse, because their logs are more up-to-date than the candidate's. */
   readonly newer: readonly ServerId[]
 }
 
@@ -133,15 +149,18 @@ export interface LogBasedElectionResult {
  * (§5.2), and a voter rejects a log that is less up-to-date than its own (§5.4.1).
  */
 export function predictElectionsFromLogs(board: LogBoardState): readonly LogBasedElectionResult[] {
-  return board.map(({ log, up }, candidate) => {
-    const others = board.flatMap((other, s) =>
-      other.up && s !== candidate ? [{ id: serverId(s + 1), last: getLogEnd(other.log) }] : [],
+  return board.map(({ log, up }, candidateIndex) => {
+    const runningPeers = board.flatMap((peer, peerIndex) =>
+      peer.up && peerIndex !== candidateIndex
+        ? [{ id: serverId(peerIndex + 1), logEnd: getLogEnd(peer.log) }]
+        : [],
     )
-    const isVoter = ({ last }: (typeof others)[number]) => isLogEndUpToDate(getLogEnd(log), last)
-    const voters = others.filter(isVoter).map(({ id }) => id)
-    const newer = others.filter((other) => !isVoter(other)).map(({ id }) => id)
-    const wins = up && (voters.length + 1) * 2 > board.length
-    return { server: serverId(candidate + 1), up, wins, voters, newer }
+    const grantsVote = ({ logEnd }: (typeof runningPeers)[number]) => isLogEndUpToDate(getLogEnd(log), logEnd)
+    const voters = runningPeers.filter(grantsVote).map(({ id }) => id)
+    const newer = runningPeers.filter((peer) => !grantsVote(peer)).map(({ id }) => id)
+    const votesWithOwn = voters.length + 1
+    const wins = up && votesWithOwn > board.length / 2
+    return { server: serverId(candidateIndex + 1), up, wins, voters, newer }
   })
 }
 

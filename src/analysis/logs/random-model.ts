@@ -1,18 +1,23 @@
+// Generates random sets of logs that Raft can really produce, by running a tiny model of the protocol. They become
+// practice questions, and test cases for the log board, the page that analyzes logs that a user enters by hand.
+
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import type { LogBoardState } from './board.ts'
 
 interface ModelResult {
+  /** Each server's final log, term and vote. */
   readonly board: LogBoardState
-  /** The longest prefix ever committed. */
+  /** The longest prefix ever committed, as the term of each entry. */
   readonly committed: readonly Term[]
-  /** The 0-based index of the server that leads the latest term, or -1. */
+  /** The index into `board` of the server that leads the latest term, or -1 if that term has no leader. */
   readonly leader: number
 }
 
 /**
  * Runs a minimal model of Figure 2 with random delays and losses, and returns its final state. Elections are
- * frequent so that the logs diverge. Shares no code with the history search, which is tested against it.
+ * frequent so that the logs diverge. The model shares no code with the log board's analysis, so it can test that code.
+ *
  * Practice questions are built on the result, so changing it requires a new `PRACTICE_GENERATOR_VERSION`.
  * That includes any change in the order or range of the random draws.
  * @param maxEntries The length at which a leader stops appending to its log.
@@ -26,16 +31,16 @@ export function runRandomRaftModel(
 ): ModelResult {
   const random = new RandomSequence(seed, RandomPurpose.Search, 1)
   const model = new RandomRaftModel(random, serverCount, { maxEntries, lastTerm })
-  const stepCount = random.between(MIN_STEPS, MAX_STEPS)
-  for (let step = 0; step < stepCount; step++) {
+  const roundCount = random.between(MIN_ROUNDS, MAX_ROUNDS)
+  for (let round = 0; round < roundCount; round++) {
     model.takeRandomAction()
     model.deliverRandomRequest()
   }
   return model.toResult()
 }
 
-const MIN_STEPS = 10
-const MAX_STEPS = 70
+const MIN_ROUNDS = 10
+const MAX_ROUNDS = 70
 
 type Action = 'replicate' | 'startElection' | 'wait' | 'restart'
 
@@ -46,11 +51,13 @@ const listByWeight = (...weights: [action: Action, weight: number][]): readonly 
 const LEADER_ACTIONS = listByWeight(['replicate', 5], ['wait', 4], ['restart', 1])
 const FOLLOWER_ACTIONS = listByWeight(['startElection', 2], ['wait', 8])
 
-/** A leader appends an entry before one in this many of its AppendEntries. */
+// Chances, each given as the N of "1 in N".
+
+/** The chance that a leader appends a new entry before it sends an AppendEntries. */
 const NEW_ENTRY_ONE_IN = 2
-/** A sender learns the recipient's term from one in this many deliveries. */
+/** The chance that the sender of a delivered request learns the recipient's term, as it would from a reply. */
 const TERM_REPLY_ONE_IN = 4
-/** One in this many deliveries picks among all requests. The others pick among the most recent. */
+/** The chance that a delivery picks among all requests ever sent, instead of the last `RECENT_REQUEST_COUNT`. */
 const ANY_REQUEST_ONE_IN = 3
 const RECENT_REQUEST_COUNT = 3
 
@@ -80,7 +87,7 @@ interface RequestBase {
 
 interface RequestVote extends RequestBase {
   readonly kind: 'RequestVote'
-  /** The servers that have granted it so far. */
+  /** The servers that have granted their vote so far. */
   readonly voters: Set<ServerId>
 }
 
@@ -88,13 +95,14 @@ interface AppendEntries extends RequestBase {
   readonly kind: 'AppendEntries'
 }
 
+/** A cluster without timers or reply messages. A request's handler updates the sender directly instead of replying. */
 class RandomRaftModel {
   private readonly random: RandomSequence
   private readonly limits: ModelLimits
   private readonly servers: readonly ModelServer[]
   private readonly quorumSize: number
   private readonly requests: Request[] = []
-  /** For each term, the log that each server stored while in that term. */
+  /** For each term, each server's latest log that it stored during that term and that ends in an entry of that term. */
   private readonly logsByTerm = new Map<Term, Map<ServerId, readonly Term[]>>()
   private committed: readonly Term[] = []
 
@@ -178,27 +186,33 @@ class RandomRaftModel {
   /** Copies a random prefix of the leader's log, which stands for any number of rounds of backtracking (§5.3). */
   private onAppendEntries(follower: ModelServer, { log }: AppendEntries): void {
     const prefix = log.slice(0, this.random.between(0, log.length))
-    if (prefix.some((entry, i) => follower.log[i] !== entry)) follower.log = prefix
+    const hasMissingOrConflictingEntry = prefix.some((entryTerm, i) => follower.log[i] !== entryTerm)
+    if (hasMissingOrConflictingEntry) follower.log = prefix
     this.countTowardCommit(follower)
   }
 
-  /** An entry is committed, with all before it, once a majority has stored it during the entry's own term (§5.4.2). */
+  /**
+   * Records what a server stores, and extends `committed` if possible. An entry is committed, with all before it, once
+   * a majority has stored it during the entry's own term (§5.4.2).
+   */
   private countTowardCommit({ id, log, currentTerm }: ModelServer): void {
     if (log.at(-1) !== currentTerm) return
     const logs = this.logsByTerm.get(currentTerm) ?? new Map<ServerId, readonly Term[]>()
     logs.set(id, log)
     this.logsByTerm.set(currentTerm, logs)
+    // All of these logs are prefixes of one leader's log, so the nth longest is stored on n servers.
     const longestFirst = [...logs.values()].sort((a, b) => b.length - a.length)
     const onMajority = longestFirst[this.quorumSize - 1] ?? []
     if (onMajority.length > this.committed.length) this.committed = onMajority
   }
 
-  /** Favors recent requests. While there are only a few, it may pick none. */
+  /** Picks a request to deliver, favoring recent ones. May return `undefined` while only a few have been sent. */
   private pickRequest(): Request | undefined {
     const choiceCount = this.oneIn(ANY_REQUEST_ONE_IN)
       ? Math.max(1, this.requests.length)
       : RECENT_REQUEST_COUNT
-    return this.requests.at(-1 - this.random.below(choiceCount))
+    const distanceFromNewest = this.random.below(choiceCount)
+    return this.requests.at(-1 - distanceFromNewest)
   }
 
   private oneIn(count: number): boolean {

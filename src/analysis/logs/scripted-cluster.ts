@@ -1,3 +1,10 @@
+// Steers a simulated cluster into a chosen state, with commands such as "let S2 win term 3" or "delay this message".
+// The log board and practice questions use it to build a run that ends in a given set of logs.
+//
+// Each command comes down to interventions: outside actions on the cluster, such as a partition or a forced timeout.
+// They are recorded with their times in a script, from which the run can be played again.
+
+import { dequal } from 'dequal'
 import { logIndex, type Micros, millis, type ServerId, type Term } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { lastTerm, termAt } from '#core/raft/model/log.ts'
@@ -34,11 +41,12 @@ export class ScriptDivergedError extends Error {}
  * effect.
  */
 export class ScriptedCluster {
+  /** The configuration that replays the run, including the script so far. */
   readonly setup: SimulationConfig
   readonly ids: readonly ServerId[]
   private readonly script: ScriptItem[] = []
   readonly world: World
-  /** The partition group that contains the current leader or candidate. */
+  /** The servers that the current partition keeps together, usually around a leader or candidate. In ID order. */
   private connected: readonly ServerId[]
   /** Messages that stay in flight until `release` is called. */
   private readonly held: MessageId[] = []
@@ -73,6 +81,10 @@ export class ScriptedCluster {
     this.runUntil(() => this.world.scriptDone === this.script.length)
   }
 
+  /**
+   * Runs the simulation until `isDone` returns true.
+   * @throws ScriptDivergedError if that takes too long, or the simulation ends first.
+   */
   runUntil(isDone: () => boolean): void {
     const deadline = this.now + WAIT_TIMEOUT_MICROS
     while (!isDone())
@@ -97,7 +109,7 @@ export class ScriptedCluster {
   /** Partitions the given servers from the rest at once, without waiting for the messages in flight. */
   connectNow(together: readonly ServerId[]): void {
     const group = this.ids.filter((id) => together.includes(id))
-    if (`${group}` === `${this.connected}`) return
+    if (dequal(group, this.connected)) return
     this.connected = group
     const isWholeCluster = group.length === this.ids.length
     this.intervene(isWholeCluster ? { kind: 'Heal' } : { kind: 'Partition', groups: [group] })
@@ -119,7 +131,7 @@ export class ScriptedCluster {
   }
 
   private timeOut(server: ServerId): void {
-    // In a single-server cluster, every election succeeds.
+    // A leader does not time out, and in a single-server cluster even an isolated server wins every election.
     this.restartIfLeader(server)
     this.intervene({ kind: 'TimeOut', server })
   }
@@ -139,14 +151,18 @@ export class ScriptedCluster {
    */
   hold(from: ServerId, to: ServerId): void {
     this.delay(from, to)
-    // Otherwise, restoring a link would deliver the sender's other messages.
+    // Let the sender's other messages arrive or be lost now, so that restoring a link later cannot deliver them.
     this.drain()
   }
 
+  /**
+   * Delivers the oldest held message between two servers.
+   * @throws ScriptDivergedError if there is none.
+   */
   release(from: ServerId, to: ServerId): void {
-    const i = this.held.findIndex((name) => name.from === from && name.to === to)
-    const [message] = i < 0 ? [] : this.held.splice(i, 1)
+    const message = this.held.find((name) => name.from === from && name.to === to)
     if (message === undefined) throw new ScriptDivergedError()
+    this.held.splice(this.held.indexOf(message), 1)
     this.intervene({ kind: 'Deliver', message })
   }
 
@@ -162,14 +178,16 @@ export class ScriptedCluster {
    */
   write(leader: ServerId, length: number, board: LogBoardState): void {
     const { log, currentTerm } = this.server(leader)
-    const others = [
+    const givenEntries = [
       ...board.flatMap(({ commands = [] }) => commands),
       ...(this.setup.initial ?? []).flatMap((server) => server.log),
     ]
-    const taken = new Set(others.map(({ command }) => 'value' in command && command.value))
+    const usedValues = new Set(
+      givenEntries.flatMap(({ command }) => ('value' in command ? [command.value] : [])),
+    )
     const inventCommand = (): KeyValueCommand => {
       do this.lastValue++
-      while (taken.has(`${this.lastValue}`))
+      while (usedValues.has(`${this.lastValue}`))
       return { kind: 'Put', key: 'x', value: `${this.lastValue}` }
     }
     for (let index = log.length + 1; index <= length; index++) {
@@ -191,15 +209,17 @@ export class ScriptedCluster {
     if (together.length === 1) return
     // Without replies, nextIndex stays put, so one request has to carry all the entries.
     const followers = this.server(leader).peers.filter(({ id }) => together.includes(id))
-    const needed = Math.max(...followers.map(({ nextIndex }) => length + 1 - nextIndex))
+    const neededEntries = Math.max(...followers.map(({ nextIndex }) => length + 1 - nextIndex))
     const { maxEntries } = this.setup.settings
-    if (needed > maxEntries) this.intervene({ kind: 'Change', settings: { maxEntries: needed } })
+    const needsLargerRequests = neededEntries > maxEntries
+    if (needsLargerRequests) this.intervene({ kind: 'Change', settings: { maxEntries: neededEntries } })
     this.connect(together)
     this.intervene({ kind: 'Heartbeat', server: leader })
     this.runUntil(() => together.every((id) => this.isEqualUpTo(length, id, leader)))
+    // Cut the leader off again while the replies are still in flight.
     this.connect([leader])
     this.drain()
-    if (needed > maxEntries) this.intervene({ kind: 'Change', settings: { maxEntries } })
+    if (needsLargerRequests) this.intervene({ kind: 'Change', settings: { maxEntries } })
   }
 
   server(id: ServerId): Server {
@@ -210,9 +230,10 @@ export class ScriptedCluster {
 
   /** Whether two servers' logs share their first `length` entries, assuming Log Matching holds. */
   isEqualUpTo(length: number, server: ServerId, other: ServerId): boolean {
-    const [a, b] = [this.server(server).log, this.server(other).log]
-    if (Math.min(a.length, b.length) < length) return false
-    return termAt(a, logIndex(length)) === termAt(b, logIndex(length))
+    const log = this.server(server).log
+    const otherLog = this.server(other).log
+    if (log.length < length || otherLog.length < length) return false
+    return termAt(log, logIndex(length)) === termAt(otherLog, logIndex(length))
   }
 
   logEnd(id: ServerId): LogEndPosition {
