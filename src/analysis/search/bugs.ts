@@ -1,3 +1,8 @@
+// A user can switch on deliberate bugs in Raft, such as voting twice, and then search random runs for a counterexample:
+// a run in which the bug does harm. This file has hints for each bug that help the search find such a run quickly.
+//
+// In the settings below, probabilities such as `loss` and `reorder` are in parts per million.
+
 import { millis } from '#core/base/ids.ts'
 import type { BugHarm } from '#core/bugs/bugs.ts'
 import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'
@@ -11,6 +16,7 @@ import type { CounterexampleSearchActionKind } from './random-actions.ts'
 
 /** Steers the counterexample search toward the consequences of one bug. */
 interface SearchHints {
+  /** The part of Raft to stress, which decides the basic mix of faults. */
   readonly focus: RaftProtocolArea
   /**
    * The violations that show the harm this bug does, such as a lost entry. `null` if any violation will do.
@@ -26,15 +32,16 @@ interface SearchHints {
   readonly extraActions: readonly CounterexampleSearchActionKind[]
 }
 
-/** What the search needs to know about a bug. It also offers faulty disks, which no setting turns on. */
+/** What the search needs to know about a bug. `faulty-disks` is a fault that the search injects, not a setting. */
 export type SearchableBug = Pick<Bug, 'label' | 'harm' | 'section' | 'unsafeSettings'> & {
   readonly name: BugName | 'faulty-disks'
 }
 
+/** Builds the hints for one bug. By default, any violation counts, and the search needs nothing extra. */
 const hints = (
   focus: RaftProtocolArea,
   symptoms: SearchHints['symptoms'] = null,
-  more: Partial<SearchHints> = {},
+  overrides: Partial<SearchHints> = {},
 ): SearchHints => ({
   focus,
   symptoms,
@@ -42,7 +49,7 @@ const hints = (
   requiredSettings: {},
   extraFaults: [],
   extraActions: [],
-  ...more,
+  ...overrides,
 })
 
 const TWO_LEADERS: readonly SearchableViolationKind[] = ['ElectionSafety']
@@ -50,23 +57,27 @@ const LOST_ENTRY: readonly SearchableViolationKind[] = ['LeaderCompleteness', 'S
 const TWO_LEADERS_OR_LOST_ENTRY: readonly SearchableViolationKind[] = [...TWO_LEADERS, ...LOST_ENTRY]
 const WRONG_RESPONSE: readonly SearchableViolationKind[] = ['Linearizability']
 /** Settings that enable client sessions, so that a duplicated write cannot break linearizability (§8). */
-const SESSIONS: Partial<Settings> = { sessions: true }
+const WITH_SESSIONS: Partial<Settings> = { sessions: true }
 
-/** Hints for a bug that allows a stale read only for a moment. `actions` help to bring that moment about. */
+/**
+ * Builds the hints for a bug that allows a stale read only during a short window, such as the end of a lease.
+ * `actions` help to open that window. An action that is listed several times is that many times as likely.
+ */
 const briefStaleRead = (
   settings: Partial<Settings>,
   ...actions: CounterexampleSearchActionKind[]
 ): SearchHints =>
   hints('reads', WRONG_RESPONSE, {
     preferredSettings: [settings, FAST_NETWORK_SETTINGS],
-    requiredSettings: SESSIONS,
+    requiredSettings: WITH_SESSIONS,
     extraActions: ['ReadAfterWrite', 'ReadAfterWrite', ...actions],
   })
 
-/** How to search for a bug that has no hints of its own, going by the section that it violates. */
+/** How to search for a bug that has no hints of its own, based on the section of the paper that it violates. */
 function defaultHints(section: PaperSection): SearchHints {
   if (section === '§7') return hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] })
-  return hints(section === '§5.1' || section === '§5.2' ? 'votes' : 'replication')
+  const concernsElections = section === '§5.1' || section === '§5.2'
+  return hints(concernsElections ? 'votes' : 'replication')
 }
 
 /** How to search for the bugs for which the default is not good enough. */
@@ -77,9 +88,10 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   'forget-term': hints('votes', TWO_LEADERS_OR_LOST_ENTRY),
   'compare-length-only': hints('commitment', LOST_ENTRY),
   'count-late-votes': hints('votes', TWO_LEADERS_OR_LOST_ENTRY),
-  // Two leaders take PreVote and timing that random runs very rarely produce.
+  // Accept a second vote as the symptom too: two leaders need PreVote and timing that random runs very rarely produce.
   'clear-vote-on-step-down': hints('votes', ['OneVote', ...TWO_LEADERS]),
-  // With the usual spread of timeouts, another server soon times out first, so recovery is only delayed.
+  // Narrow the range of timeouts. With the usual range, another server soon times out first, so the bug only delays
+  // the election.
   'reset-timer-on-refusal': hints('votes', null, {
     preferredSettings: [{ electionTimeoutMin: millis(150), electionTimeoutMax: millis(160) }],
   }),
@@ -96,8 +108,8 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   'accept-stale-leader': hints('commitment', LOST_ENTRY),
   'append-duplicates': hints('replication', ['LogMatching', ...LOST_ENTRY]),
   'match-own-last-index': hints('replication', LOST_ENTRY),
-  'reply-before-commit': hints('reads', WRONG_RESPONSE, { requiredSettings: SESSIONS }),
-  // The next heartbeat carries lost entries again, unless they still occupy the pipeline.
+  'reply-before-commit': hints('reads', WRONG_RESPONSE, { requiredSettings: WITH_SESSIONS }),
+  // Turn on pipelining. Without it, the next heartbeat carries the lost entries again, which hides the bug.
   'never-retry': hints('replication', null, { preferredSettings: [{ pipeline: 4 }, { loss: 150_000 }] }),
   'never-redirect': hints('retries'),
   'lower-commit-index': hints('commitment', ['CommitRises']),
@@ -108,11 +120,11 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   'stop-commit-at-old-term': hints('commitment'),
   'read-before-own-entry': hints('reads', WRONG_RESPONSE, {
     preferredSettings: [{ reads: 'readIndex' }, { noOp: false }],
-    requiredSettings: SESSIONS,
+    requiredSettings: WITH_SESSIONS,
   }),
   'snapshot-without-sessions': hints('snapshots', null, {
     preferredSettings: [{ snapshotAt: 2 }],
-    requiredSettings: SESSIONS,
+    requiredSettings: WITH_SESSIONS,
   }),
   'install-partial-snapshot': hints('snapshots', null, {
     preferredSettings: [{ snapshotAt: 2 }, { snapshotChunk: 20 }],
@@ -134,7 +146,7 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
     'Transfer',
     'Transfer',
   ),
-  // The cluster stays stuck only if TimeoutNow is lost and no election follows.
+  // Make the network lossy, because the cluster stays stuck only if TimeoutNow is lost and no election follows.
   'never-abort-transfer': hints('retries', null, {
     extraActions: ['Transfer'],
     preferredSettings: [{ loss: 150_000 }],
@@ -151,11 +163,11 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   ),
   'jump-between-configurations': hints('members'),
   'change-before-own-entry': hints('members'),
-  'read-locally': hints('reads', WRONG_RESPONSE, { requiredSettings: SESSIONS }),
-  'stale-follower-reads': hints('reads', WRONG_RESPONSE, { requiredSettings: SESSIONS }),
+  'read-locally': hints('reads', WRONG_RESPONSE, { requiredSettings: WITH_SESSIONS }),
+  'stale-follower-reads': hints('reads', WRONG_RESPONSE, { requiredSettings: WITH_SESSIONS }),
   'drifting-clocks': hints('reads', WRONG_RESPONSE, {
     preferredSettings: [FAST_NETWORK_SETTINGS],
-    requiredSettings: SESSIONS,
+    requiredSettings: WITH_SESSIONS,
     extraFaults: ['SetClock'],
   }),
   'reply-before-fsync': hints('commitment', LOST_ENTRY),
@@ -194,8 +206,8 @@ export function listViolationKindsExpectedFromBugs(
   bugs: readonly SearchableBug[],
 ): readonly SearchableViolationKind[] | null {
   const allHints = bugs.map(getSearchHints)
-  const [only, ...others] = allHints
-  if (only === undefined || others.length === 0) return only?.symptoms ?? null
-  // With several bugs, accepting any violation would usually find a bug instead of its consequence.
+  if (allHints.length <= 1) return allHints[0]?.symptoms ?? null
+  // With several bugs, limit those without listed symptoms to the properties of Figure 3. Accepting any violation would
+  // usually find a bug itself, such as a second vote, instead of its consequence.
   return [...new Set(allHints.flatMap(({ symptoms }) => symptoms ?? FIGURE_3_PROPERTIES))]
 }

@@ -1,3 +1,10 @@
+// A safety violation is usually a conflict with something that happened earlier: a second leader conflicts with the
+// first one's election, and a lost entry with its commit. This file finds those earlier events, so that the explanation
+// of a violation can show both sides.
+//
+// It searches the run's facts, which are records of what happened in each event, such as `BecameLeader`. An event is
+// identified by its index in the run, so every `number[]` below is a list of event indexes.
+
 import { unreachable } from '#core/base/assert.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { hasBugEffect } from '#core/bugs/bugs.ts'
@@ -17,62 +24,68 @@ type Records = readonly FactRecord[]
 /**
  * Returns the indexes of the earlier events that help explain a safety violation, even if they did not cause
  * it. For a lost entry, for example, they include its commit.
- * @param all The run's facts, up to and including the violation.
+ * @param allRecords The run's facts, up to and including the violation.
  */
-export function findEventsExplainingViolation(all: Records, finding: FoundViolation): number[] {
-  const records = all.filter(({ event }) => event <= finding.event)
+export function findEventsExplainingViolation(allRecords: Records, finding: FoundViolation): number[] {
+  const records = allRecords.filter(({ event }) => event <= finding.event)
   const events = [...eventsForFinding(records, finding), ...bugEvents(records)]
   return [...new Set(events)].filter((event) => event < finding.event)
 }
 
 function eventsForFinding(records: Records, { servers, violation }: FoundViolation): number[] {
   if (violation !== null) return eventsForViolation(records, violation)
-  const found = records.findLast(({ fact }) => fact.kind === 'Impossible')?.fact
+  // A server's own invariant check halted the run, which is recorded as an `Impossible` fact.
+  const halt = records.findLast(({ fact }) => fact.kind === 'Impossible')?.fact
   const [server] = servers
-  if (found?.kind !== 'Impossible' || server === undefined) return []
-  return eventsForHalt(records, server, found.what)
+  if (halt?.kind !== 'Impossible' || server === undefined) return []
+  return eventsForHalt(records, server, halt.what)
 }
 
+/** Returns the earlier events that conflict with a violation that the safety checker reported. */
 function eventsForViolation(records: Records, violation: SafetyViolation): number[] {
+  // `server` is the offender, and `other` is the server that it conflicts with, or else the offender again.
   const [server, other = server] = violation.servers
   if (server === undefined || other === undefined) return []
   const latest = (...wanted: readonly FactPredicate[]) => findLastEvents(records, ...wanted)
   switch (violation.kind) {
     case 'ElectionSafety':
       return [
-        ...latest(leads(other, violation.term)),
+        ...latest(becomesLeader(other, violation.term)),
         ...membershipEvents(records, server),
         ...membershipEvents(records, other),
         ...bothVotes(records, server, other, violation.term),
       ]
     case 'OneVote':
-      return latest(votes(server, violation.was, violation.term))
+      return latest(castsVote(server, violation.was, violation.term))
     case 'TermsRise':
-      return latest(enters(server, violation.was))
+      return latest(entersTerm(server, violation.was))
     case 'CommitRises':
-      return latest(commits(server, violation.was))
+      return latest(commitsEntry(server, violation.was))
     case 'IndexOrder': {
       const { lastApplied, commitIndex, lastLogIndex } = violation
-      if (commitIndex <= lastLogIndex) return latest(appends(server, lastApplied))
-      return latest(commits(server, commitIndex), shortens(server))
+      // Either the server applied an uncommitted entry, or its log ends before its commitIndex.
+      if (commitIndex <= lastLogIndex) return latest(appendsEntry(server, lastApplied))
+      return latest(commitsEntry(server, commitIndex), shortensLog(server))
     }
     case 'LeaderAppendOnly':
-      return latest(leads(server, violation.term), appends(server, violation.index))
+      return latest(becomesLeader(server, violation.term), appendsEntry(server, violation.index))
     case 'LogMatching': {
       const { index, differs } = violation
-      const before = differs === 'EntryBefore' ? [server, other].map((id) => appends(id, index - 1)) : []
-      return latest(appends(other, index), ...before)
+      const previousEntries =
+        differs === 'EntryBefore' ? [server, other].map((id) => appendsEntry(id, index - 1)) : []
+      return latest(appendsEntry(other, index), ...previousEntries)
     }
     case 'LogTermsRise':
-      return latest(appends(server, violation.index - 1))
+      return latest(appendsEntry(server, violation.index - 1))
     case 'StateMachineSafety': {
-      const settled = latest(commits(other, violation.index))
+      const commit = latest(commitsEntry(other, violation.index))
       // A server that applies uncommitted entries has no commit event, so use its append.
-      return settled.length > 0 ? settled : latest(appends(other, violation.index))
+      return commit.length > 0 ? commit : latest(appendsEntry(other, violation.index))
     }
     case 'LeaderCompleteness': {
-      const { index, entryTerm, found } = violation
-      const replacement = found === null || found === entryTerm ? [] : appendEvents(records, index, found)
+      const { index, entryTerm, found: termInLeaderLog } = violation
+      const hasOtherTerm = termInLeaderLog !== null && termInLeaderLog !== entryTerm
+      const replacement = hasOtherTerm ? appendEvents(records, index, termInLeaderLog) : []
       return [
         ...commitEvents(records, index, entryTerm),
         ...replacement,
@@ -82,33 +95,35 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
     case 'CommittedStays':
       return commitEvents(records, violation.index, violation.term)
     case 'StoreFollowsLog':
-      return latest(commits(server, violation.index))
+      return latest(commitsEntry(server, violation.index))
     case 'ExactlyOnce':
       return latest(appendsCommand(violation.first))
     case 'Linearizability': {
       const { repeated, evidence } = violation
+      // `repeated` is a write that was applied twice, with the log indexes of both copies.
       const copies = repeated === undefined ? [] : [repeated.first, repeated.index].map(appendsCommand)
-      return [...latest(leads(server), ...copies), ...operationEvents(records, evidence)]
+      return [...latest(becomesLeader(server), ...copies), ...operationEvents(records, evidence)]
     }
     default:
       return unreachable(violation)
   }
 }
 
+/** Returns the earlier events that conflict with a failed invariant check inside `server`. */
 function eventsForHalt(records: Records, server: ServerId, violation: InvariantViolation): number[] {
   const latest = (...wanted: readonly FactPredicate[]) => findLastEvents(records, ...wanted)
   switch (violation.kind) {
     case 'TwoLeaders':
       return [
-        ...latest(leads(violation.other, violation.term)),
+        ...latest(becomesLeader(violation.other, violation.term)),
         ...bothVotes(records, server, violation.other, violation.term),
       ]
     case 'CommitMovesBack':
-      return latest(commits(server, violation.from))
+      return latest(commitsEntry(server, violation.from))
     case 'AcknowledgedPastLog':
-      return latest(leads(server), appends(violation.follower, violation.acknowledged))
+      return latest(becomesLeader(server), appendsEntry(violation.follower, violation.acknowledged))
     case 'ErasesCommitted':
-      return latest(commits(server, violation.index), leads(violation.leader))
+      return latest(commitsEntry(server, violation.index), becomesLeader(violation.leader))
     case 'Contradiction':
       return []
     default:
@@ -121,8 +136,9 @@ const findLastEvents = (records: Records, ...wanted: readonly FactPredicate[]): 
   wanted.flatMap((matches) => records.findLast(({ fact }) => matches(fact))?.event ?? [])
 
 /**
- * Returns the last event in which a bug took effect, or else one of Raft's assumptions was broken. If the bug
- * overlooks the server's snapshot, also returns the event that created it.
+ * Returns the last event in which a deliberate bug took effect. If that bug makes a server ignore the entries in its
+ * snapshot, also returns the event that created the snapshot. If no bug took effect, returns the last event that broke
+ * one of Raft's assumptions, such as a disk losing data.
  */
 function bugEvents(records: Records): number[] {
   const record = records.findLast(({ fact }) => fact.kind === 'BugTriggered')
@@ -130,8 +146,8 @@ function bugEvents(records: Records): number[] {
     return findLastEvents(records, (fact) => findBrokenAssumption(fact) !== null)
   const { server, bug } = record.fact
   if (!hasBugEffect(bug, 'overlooksSnapshot')) return [record.event]
-  const before = records.filter(({ event }) => event <= record.event)
-  return [...findLastEvents(before, takesSnapshot(server)), record.event]
+  const earlierRecords = records.filter(({ event }) => event <= record.event)
+  return [...findLastEvents(earlierRecords, takesSnapshot(server)), record.event]
 }
 
 /**
@@ -141,18 +157,20 @@ function bugEvents(records: Records): number[] {
 function membershipEvents(records: Records, server: ServerId): number[] {
   const record = records.findLast(({ fact }) => changesMembers(server)(fact))
   if (record === undefined) return []
-  const own = records.findLast(
+  const append = records.findLast(
     ({ event, fact }) => event <= record.event && fact.kind === 'ConfigurationAppended',
   )
-  if (own?.fact.kind !== 'ConfigurationAppended') return [record.event]
-  return [...electionOf(records, own.fact.server, own.event), own.event, record.event]
+  if (append?.fact.kind !== 'ConfigurationAppended') return [record.event]
+  return [...electionOf(records, append.fact.server, append.event), append.event, record.event]
 }
 
 /** Returns the events that appended and committed an entry, and the elections of the leaders involved. */
 function commitEvents(records: Records, index: LogIndex, term: Term): number[] {
-  // A later leader's commitIndex may pass the entry again, but that does not commit it.
+  // A later leader's commitIndex may pass the entry again. Skip those facts: their `committedBefore` says that the
+  // entry was already committed.
   const record = records.findLast(
-    ({ fact }) => fact.kind === 'Committed' && covers(fact, index) && index > (fact.committedBefore ?? 0),
+    ({ fact }) =>
+      fact.kind === 'Committed' && rangeIncludes(fact, index) && index > (fact.committedBefore ?? 0),
   )
   if (record?.fact.kind !== 'Committed') return appendEvents(records, index, term)
   return [
@@ -167,7 +185,7 @@ function appendEvents(records: Records, index: LogIndex, term: Term): number[] {
   for (const { event, fact } of records) {
     if (!isLeaderAppend(fact) || fact.index !== index) continue
     const election = records.findLast(
-      (record) => record.event <= event && leads(fact.server, term)(record.fact),
+      (record) => record.event <= event && becomesLeader(fact.server, term)(record.fact),
     )
     if (election !== undefined) return [election.event, event]
   }
@@ -179,64 +197,70 @@ const isLeaderAppend = (fact: Fact): fact is Extract<Fact, { kind: (typeof LEADE
   LEADER_APPENDS.some((kind) => kind === fact.kind)
 
 /** Returns the event in which the server last won an election, searching back from the given event. */
-const electionOf = (records: Records, server: ServerId, before: number): number[] =>
+const electionOf = (records: Records, server: ServerId, lastEvent: number): number[] =>
   findLastEvents(
-    records.filter(({ event }) => event <= before),
-    leads(server),
+    records.filter(({ event }) => event <= lastEvent),
+    becomesLeader(server),
   )
 
-const covers = (fact: { readonly first: LogIndex; readonly last: LogIndex }, index: number): boolean =>
+const rangeIncludes = (fact: { readonly first: LogIndex; readonly last: LogIndex }, index: number): boolean =>
   fact.first <= index && index <= fact.last
 
-const leads =
+// Each of the following returns a predicate that recognizes the facts in which a server does what its name says.
+
+const becomesLeader =
   (server: ServerId, term?: Term): FactPredicate =>
   (fact) =>
     fact.kind === 'BecameLeader' && fact.server === server && (term === undefined || fact.term === term)
 
-const enters =
+const entersTerm =
   (server: ServerId, term: Term): FactPredicate =>
   (fact) =>
     (fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate') &&
     fact.server === server &&
     fact.term === term
 
-/**
- * Returns a predicate that recognizes a vote by `voter` for `candidate` in `term`, including a candidate's
- * own vote.
- */
-const votes =
+/** A candidate's vote for itself counts too. */
+const castsVote =
   (voter: ServerId, candidate: ServerId, term: Term): FactPredicate =>
-  (fact) =>
-    voter === candidate
-      ? fact.kind === 'BecameCandidate' && fact.server === voter && fact.term === term
-      : fact.kind === 'VoteGranted' &&
-        fact.server === voter &&
-        fact.candidate === candidate &&
-        fact.term === term
+  (fact) => {
+    if (voter === candidate)
+      return fact.kind === 'BecameCandidate' && fact.server === voter && fact.term === term
+    return (
+      fact.kind === 'VoteGranted' &&
+      fact.server === voter &&
+      fact.candidate === candidate &&
+      fact.term === term
+    )
+  }
 
 const appendsCommand =
   (index: LogIndex): FactPredicate =>
   (fact) =>
     fact.kind === 'CommandAppended' && fact.index === index
 
-const appends =
+/** The server may append the entry as a follower or as the leader, or receive it in a snapshot. */
+const appendsEntry =
   (server: ServerId, index: number): FactPredicate =>
   (fact) => {
-    if (fact.kind === 'EntriesAppended') return fact.server === server && covers(fact, index)
-    return isLeaderAppend(fact)
-      ? fact.server === server && fact.index === index
-      : installs(fact, server, index)
+    if (fact.kind === 'EntriesAppended') return fact.server === server && rangeIncludes(fact, index)
+    if (isLeaderAppend(fact)) return fact.server === server && fact.index === index
+    return installsSnapshotThrough(server, index)(fact)
   }
 
-const commits =
+/** The server may commit the entry as the leader, learn of the commit, or receive the entry in a snapshot. */
+const commitsEntry =
+  (server: ServerId, index: number): FactPredicate =>
+  (fact) => {
+    if (fact.kind === 'Committed' || fact.kind === 'CommitLearned')
+      return fact.server === server && rangeIncludes(fact, index)
+    return installsSnapshotThrough(server, index)(fact)
+  }
+
+const installsSnapshotThrough =
   (server: ServerId, index: number): FactPredicate =>
   (fact) =>
-    fact.kind === 'Committed' || fact.kind === 'CommitLearned'
-      ? fact.server === server && covers(fact, index)
-      : installs(fact, server, index)
-
-const installs = (fact: Fact, server: ServerId, index: number): boolean =>
-  fact.kind === 'SnapshotInstalled' && fact.server === server && fact.lastIncludedIndex >= index
+    fact.kind === 'SnapshotInstalled' && fact.server === server && fact.lastIncludedIndex >= index
 
 const changesMembers =
   (server: ServerId): FactPredicate =>
@@ -248,7 +272,7 @@ const takesSnapshot =
   (fact) =>
     (fact.kind === 'SnapshotTaken' || fact.kind === 'SnapshotInstalled') && fact.server === server
 
-const shortens =
+const shortensLog =
   (server: ServerId): FactPredicate =>
   (fact) =>
     (fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled') && fact.server === server
@@ -256,19 +280,19 @@ const shortens =
 /** Returns the two vote events of every server that voted for both `leader` and `other` in `term`. */
 function bothVotes(records: Records, leader: ServerId, other: ServerId, term: Term): number[] {
   const votesFor = (candidate: ServerId): Map<ServerId, number> => {
-    const found = new Map<ServerId, number>()
+    const eventByVoter = new Map<ServerId, number>()
     for (const { event, fact } of records) {
       if (fact.kind === 'BecameCandidate' && fact.server === candidate && fact.term === term)
-        found.set(candidate, event)
-      // A bug may have counted a vote from an earlier term.
+        eventByVoter.set(candidate, event)
+      // Include votes from earlier terms, because a candidate with a bug may have counted one.
       if (fact.kind === 'VoteGranted' && fact.candidate === candidate && fact.term <= term)
-        found.set(fact.server, event)
+        eventByVoter.set(fact.server, event)
     }
-    return found
+    return eventByVoter
   }
-  const theirs = votesFor(other)
+  const votesForOther = votesFor(other)
   return [...votesFor(leader)].flatMap(([voter, event]) => {
-    const otherVote = theirs.get(voter)
+    const otherVote = votesForOther.get(voter)
     return otherVote === undefined ? [] : [otherVote, event]
   })
 }
@@ -279,7 +303,8 @@ const MAX_OPERATIONS = 4
 /** Returns the events of the client responses and writes that explain a linearizability violation. */
 function operationEvents(records: Records, { operations, source }: LinearizabilityEvidence): number[] {
   const completed = operations.filter(({ answered }) => answered !== null).slice(-MAX_OPERATIONS)
-  const writes = [...operations, ...(source === null ? [] : [source])].filter(isWrite).slice(-MAX_OPERATIONS)
+  const involved = source === null ? operations : [...operations, source]
+  const writes = involved.filter(isWrite).slice(-MAX_OPERATIONS)
   return [
     ...completed.flatMap((operation) => responseEvents(records, operation)),
     ...writes.flatMap((write) => writeEvents(records, write)),

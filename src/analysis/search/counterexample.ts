@@ -1,3 +1,6 @@
+// A counterexample is a simulated run that violates one of Raft's safety properties. This file defines it, and has the
+// checked simulation that both the random search and the shrinking of its results use to detect a violation.
+
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import {
   type NonFatalCheckerFinding,
@@ -49,8 +52,8 @@ export interface ViolationFilter {
    */
   readonly kinds: ReadonlySet<SearchableViolationKind> | null
   /**
-   * Whether the search keeps going after a command is applied twice, as can happen without client sessions
-   * (§8). False if the effects could be mistaken for the bug under test.
+   * Whether a run keeps going after a command is applied twice, as can happen without client sessions (§8).
+   * Set it to false if the effects of the duplicate could be mistaken for those of the bug under test.
    */
   readonly continueAfterDuplicate: boolean
 }
@@ -59,7 +62,9 @@ export interface ViolationFilter {
 export interface FoundViolation {
   readonly kind: SearchableViolationKind
   readonly at: Micros
+  /** The 0-based index of the event that caused the violation, or -1 if the initial state did. */
   readonly event: number
+  /** The servers involved, the offender first. */
   readonly servers: readonly ServerId[]
   /** The checker's report, or `null` if a server's own invariant check halted the run first. */
   readonly violation: SafetyViolation | null
@@ -85,7 +90,9 @@ export type SteppedSimulation = Pick<SafetyCheckedSimulation, 'world' | 'advance
 /** A simulation that is checked after every event and stops at the first violation that matches a filter. */
 export class SafetyCheckedSimulation {
   readonly world: World
+  /** The first violation that matched the filter, or `null` if none has so far. */
   finding: FoundViolation | null = null
+  /** Whether a violation has ended the run, even if the filter did not accept it. */
   private isOver = false
   private readonly checker: RunChecker
   private readonly filter: ViolationFilter
@@ -108,7 +115,7 @@ export class SafetyCheckedSimulation {
     return this.finding === null && !this.isOver
   }
 
-  /** Like `advance`, but also stops at the given time (µs). */
+  /** Like `advance`, but executes no event that is later than `at`, in µs of simulated time. */
   advanceTo(at: number, eventCount: number): boolean {
     const end = this.world.eventCount + eventCount
     while (this.world.eventCount < end && this.world.nextAt() <= at) if (!this.advance(1)) return false
@@ -117,25 +124,33 @@ export class SafetyCheckedSimulation {
 
   private check(): void {
     const { world, checker } = this
-    const violation = checker.afterEvent(world)
-    if (violation !== null) this.record({ ...violation, violation })
-    // The app stops a run at a fatal violation, so it could not show anything found later.
-    this.isOver ||= violation !== null
+    const fatalViolation = checker.afterEvent(world)
+    if (fatalViolation !== null) {
+      this.record({ ...fatalViolation, violation: fatalViolation })
+      // End the run even if the filter wants another kind: the app stops here, so it could not show anything later.
+      this.isOver = true
+    }
     if (world.halted !== null) this.recordHalt(world.halted)
     if (checker.notes.length > 0) this.recordNotes(checker.notes)
   }
 
+  /** Keeps a violation as the run's finding if the filter accepts it and it is the first to be accepted. */
   private record({ kind, at, event, servers, violation }: FoundViolation): void {
-    if (this.finding !== null || this.filter.kinds?.has(kind) === false) return
-    this.finding = { kind, at, event, servers, violation }
+    const { kinds } = this.filter
+    const isWanted = kinds === null || kinds.has(kind)
+    if (isWanted) this.finding ??= { kind, at, event, servers, violation }
   }
 
+  /** Handles the checker's notes: findings that do not stop a run by themselves, such as a second vote. */
   private recordNotes(notes: readonly NonFatalCheckerFinding[]): void {
     const { kinds, continueAfterDuplicate } = this.filter
     for (const note of notes) {
+      // The checker gave up on a key's linearizability, which is not a violation.
       if (note.kind === 'UndecidedKey') continue
-      if (kinds !== null || violatesRaftGuarantee(note)) this.record({ ...note, violation: note })
-      if (!violatesRaftGuarantee(note)) this.isOver ||= !continueAfterDuplicate
+      // Without sessions, Raft may apply a command twice (§8). That counts only if the filter asks for it by kind.
+      const isAllowedDuplicate = !violatesRaftGuarantee(note)
+      if (kinds !== null || !isAllowedDuplicate) this.record({ ...note, violation: note })
+      if (isAllowedDuplicate && !continueAfterDuplicate) this.isOver = true
     }
   }
 
@@ -144,8 +159,8 @@ export class SafetyCheckedSimulation {
    */
   private recordHalt({ at, event, fact }: RunHalt): void {
     if (fact.kind !== 'Impossible') return
-    const { server, what } = fact
-    this.record({ kind: what.kind, at, event, servers: [server], violation: null })
+    const { server, what: failedInvariant } = fact
+    this.record({ kind: failedInvariant.kind, at, event, servers: [server], violation: null })
   }
 }
 

@@ -1,15 +1,23 @@
+// One action of the random search for runs that violate safety. It targets bugs in which a leader serves reads under
+// its lease while a late TimeoutNow message gets another server elected.
+
 import { micros } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 import { createRandomInterventions } from './random-actions.ts'
 
+/** The chance that the target receives only the late TimeoutNow, and no copy on time. */
+const ONLY_LATE_PERCENT = 50
+/** How late the TimeoutNow may be, in maximum election timeouts. */
+const DELAYS_IN_TIMEOUTS = [1, 2]
+
 /**
  * Starts a leadership transfer whose TimeoutNow arrives only after the leader has given up on it (Thesis §3.10).
  * Also cuts a link from the target, so that one server will not hear of the late election. Sometimes a copy of the
- * TimeoutNow arrives on time.
- * @param intervene Adds an intervention to the run and applies it. Returns whether the run goes on.
- * @returns Whether the run goes on.
+ * TimeoutNow arrives on time. Stops early if there is no leader, or if it does not send TimeoutNow at once.
+ * @param intervene Applies an outside action to the cluster. Returns false if the run has ended.
+ * @returns False if the run has ended, for example at a violation.
  */
 export function transferLate(
   world: World,
@@ -19,17 +27,18 @@ export function transferLate(
   const [transfer] = createRandomInterventions('Transfer', world, random)
   if (transfer?.kind !== 'Transfer') return true
   if (!intervene(transfer)) return false
-  const flight = world.network.inFlight
+
+  const timeoutNow = world.network.inFlight
     .all()
     .find(({ message, sentAt }) => message.kind === 'TimeoutNow' && sentAt === world.now)
-  if (flight === undefined) return true
-  const { name: message } = flight
+  if (timeoutNow === undefined) return true
+
+  const { name: message } = timeoutNow
   const { to: target } = transfer
-  const by = micros(world.settings.electionTimeoutMax * random.pick([1, 2]))
-  const others = world.hosts.filter(({ id }) => id !== target)
-  return (
-    (random.chance(50) || intervene({ kind: 'Duplicate', message })) &&
-    intervene({ kind: 'Delay', message, by }) &&
-    intervene({ kind: 'Cut', from: target, to: random.pick(others).id })
-  )
+  const delay = micros(world.settings.electionTimeoutMax * random.pick(DELAYS_IN_TIMEOUTS))
+  const otherHosts = world.hosts.filter(({ id }) => id !== target)
+  const sendsCopyOnTime = !random.chance(ONLY_LATE_PERCENT)
+  if (sendsCopyOnTime && !intervene({ kind: 'Duplicate', message })) return false
+  if (!intervene({ kind: 'Delay', message, by: delay })) return false
+  return intervene({ kind: 'Cut', from: target, to: random.pick(otherHosts).id })
 }

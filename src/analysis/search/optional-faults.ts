@@ -1,4 +1,6 @@
-// The faults that a search injects only when it is asked to.
+// The counterexample search injects random faults into a simulated cluster to make Raft fail. This file has the faults
+// that it tries only if the user opts in: failures of a whole site (such as a data center), changes to learners
+// (members without a vote), slow disks and data loss.
 
 import { unreachable } from '#core/base/assert.ts'
 import { MAX_SERVERS, micros, millis, serverId } from '#core/base/ids.ts'
@@ -26,17 +28,22 @@ export type OptionalFaultGroup = keyof typeof OPTIONAL_FAULT_WEIGHTS
 /** All groups of optional faults, in display order. */
 export const OPTIONAL_FAULT_GROUPS = Object.keys(OPTIONAL_FAULT_WEIGHTS) as readonly OptionalFaultGroup[]
 
-/** The actions that only the optional groups use. */
+/** Every action named in `OPTIONAL_FAULT_WEIGHTS`, except `RestartWithout`, which the ordinary search has too. */
 export type OptionalFaultKind = Exclude<
   { [Group in OptionalFaultGroup]: keyof (typeof OPTIONAL_FAULT_WEIGHTS)[Group] }[OptionalFaultGroup],
   'RestartWithout'
 >
 
 const STALL_DURATIONS = [20, 100, 400].map(millis)
+/** `null` restores the cluster's normal disk latency. */
 const DISK_LATENCIES = [null, ...[5, 30, 100].map(millis)]
+/** How many entries a server loses from the end of its log. One listed twice is twice as likely. */
 const LOST_ENTRY_COUNTS = [1, 1, 2, 5]
 
-/** Turns an optional action into an intervention on a random target. The list is empty if there is no target. */
+/**
+ * Turns a kind of action into a concrete intervention on a random site or server, such as "stall S2's disk for 20 ms".
+ * Returns a list of that one intervention, or an empty list if there is no suitable target.
+ */
 export function createOptionalFault(
   kind: OptionalFaultKind,
   { hosts, network }: World,
@@ -46,14 +53,16 @@ export function createOptionalFault(
   const leader = findLeaderHost(hosts)
   switch (kind) {
     case 'CrashSite':
-    case 'RestartSite':
+    case 'RestartSite': {
+      // Crashing a site takes a server that is up, and restarting one takes a server that is down.
+      const mustBeUp = kind === 'CrashSite'
+      const targets = sites.filter(({ servers }) => servers.some((id) => hosts[id - 1]?.up === mustBeUp))
+      return targets.length === 0 ? [] : [{ kind, site: random.pick(targets).name }]
+    }
     case 'DisconnectSite':
     case 'ReconnectSite': {
-      const targets = sites.filter(({ name, servers }) =>
-        kind === 'CrashSite' || kind === 'RestartSite'
-          ? servers.some((id) => hosts[id - 1]?.up === (kind === 'CrashSite'))
-          : disconnected.includes(name) === (kind === 'ReconnectSite'),
-      )
+      const mustBeDisconnected = kind === 'ReconnectSite'
+      const targets = sites.filter(({ name }) => disconnected.includes(name) === mustBeDisconnected)
       return targets.length === 0 ? [] : [{ kind, site: random.pick(targets).name }]
     }
     case 'AddLearner':
@@ -76,8 +85,8 @@ export function createOptionalFault(
 }
 
 /**
- * Spreads the servers over two or three sites. The latencies come from the cluster's own range, so that its timeouts
- * still suit them: the shortest within a site, and the mean between sites.
+ * Returns an intervention that spreads the servers over two or three sites. Messages take the cluster's minimum latency
+ * within a site, and its mean latency between sites. Staying within that range keeps the cluster's timeouts suitable.
  */
 export function createRandomSites(
   { latencyMin, latencyMax }: Settings,

@@ -1,3 +1,9 @@
+// The counterexample search simulates many short random runs, looking for one in which Raft fails. This file plans
+// each run: its cluster size, settings and length, and the actions, such as crashes, that it may inject. The choices
+// come from `SEARCH_STRATEGIES`, which has a strategy for each part of the protocol.
+//
+// A seed determines a search's result, so any change in the order of the random draws changes what it finds.
+
 import { millis } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
@@ -28,15 +34,18 @@ export interface CounterexampleSearchRunPlan {
   readonly actions: readonly CounterexampleSearchActionKind[]
   /** The maximum number of simulation events between two injected actions. */
   readonly maxEventsBetweenActions: number
+  /** The number of simulation events after which the run injects no more actions and ends. */
   readonly eventCount: number
 }
 
-/** How many times longer a run with optional faults is. A learner, for one, takes a while to join and catch up. */
+/** How many times longer a run with optional faults is. They take time: a new learner, for example, has to catch up. */
 const OPTIONAL_FAULTS_LENGTH_FACTOR = 2
+/** The chance that a run uses a group of optional faults besides the one that it is certain to use. */
+const FURTHER_GROUP_PERCENT = 50
 
 /**
- * Adds optional faults to a plan. With several groups, each run uses a random subset that is not empty. Without any,
- * the plan is unchanged and no random number is drawn.
+ * Adds the groups of faults that the user opted into, such as slow disks, to a plan. Each run uses a random subset of
+ * `groups` that is not empty. If there are no groups, the plan is unchanged and no random number is drawn.
  */
 export function addOptionalFaults(
   plan: CounterexampleSearchRunPlan,
@@ -46,7 +55,7 @@ export function addOptionalFaults(
   if (groups.length === 0) return plan
   const required = random.pick(groups)
   const added = groups
-    .filter((group) => group === required || random.chance(50))
+    .filter((group) => group === required || random.chance(FURTHER_GROUP_PERCENT))
     .flatMap((group) => Object.entries(OPTIONAL_FAULT_WEIGHTS[group]))
     .flatMap(([kind, weight]) => Array.from({ length: weight }, () => kind as CounterexampleSearchActionKind))
   return {
@@ -66,10 +75,18 @@ const RECOVERY_BY_FAULT: Readonly<
   Partition: 'Heal',
   Cut: 'Mend',
 }
-const RECOVERY_MOVES = new Set(Object.values(RECOVERY_BY_FAULT))
+const RECOVERY_ACTIONS = new Set(Object.values(RECOVERY_BY_FAULT))
+/** How many times each of a target's `extraFaults` is listed among a run's actions. */
 const EXTRA_FAULT_WEIGHT = 7
 const NO_SETTINGS: readonly Partial<Settings>[] = []
-const MAX_GAPS = [3, 6, 10, 10, 16]
+/** The values that a plan's `maxEventsBetweenActions` is picked from. */
+const MAX_EVENTS_BETWEEN_ACTIONS = [3, 6, 10, 10, 16]
+/** The chance that a run uses its target's preferred settings. */
+const PREFERRED_SETTINGS_PERCENT = 75
+/** The chance that a run uses any one of its strategy's optional settings. */
+const OPTIONAL_SETTING_PERCENT = 25
+/** The chance that a run leaves out an action that its strategy does not require. */
+const OMIT_ACTION_PERCENT = 45
 
 /**
  * Chooses random parameters for one search run. Each run enables a different subset of faults, so that no
@@ -83,19 +100,16 @@ export function planCounterexampleSearchRun(
   const seed = random.uint32()
   const { focus, preferredSettings, extraFaults } = random.pick(targets)
   const strategy = SEARCH_STRATEGIES[focus]
-  const { servers, eventCount } = strategy
+  const servers = random.pick(strategy.clusterSizes)
+  const preferred = random.chance(PREFERRED_SETTINGS_PERCENT) ? preferredSettings : NO_SETTINGS
+  const halfMaxEventCount = Math.floor(strategy.maxEventCount / 2)
   return {
     seed,
-    servers: random.pick(servers),
-    settings: randomizeSettings(
-      random,
-      settings,
-      random.chance(75) ? preferredSettings : NO_SETTINGS,
-      strategy,
-    ),
+    servers,
+    settings: randomizeSettings(random, settings, preferred, strategy),
     actions: chooseActions(random, strategy, extraFaults),
-    maxEventsBetweenActions: random.pick(MAX_GAPS),
-    eventCount: (eventCount >> 1) + random.below(eventCount >> 1),
+    maxEventsBetweenActions: random.pick(MAX_EVENTS_BETWEEN_ACTIONS),
+    eventCount: halfMaxEventCount + random.below(halfMaxEventCount),
   }
 }
 
@@ -108,7 +122,8 @@ function randomizeSettings(
   const result = { ...settings }
   for (const preferred of preferredSettings)
     if (!isSetByUser(preferred, settings)) Object.assign(result, preferred)
-  for (const optional of optionalSettings) if (random.chance(25)) Object.assign(result, optional)
+  for (const optional of optionalSettings)
+    if (random.chance(OPTIONAL_SETTING_PERCENT)) Object.assign(result, optional)
   return result
 }
 
@@ -116,23 +131,24 @@ function randomizeSettings(
 const isSetByUser = (preferred: Partial<Settings>, settings: Settings): boolean =>
   (Object.keys(preferred) as (keyof Settings)[]).some((key) => settings[key] !== DEFAULT_SETTINGS[key])
 
+/** Chooses the actions that one run may inject. Each is repeated in the result as often as its weight says. */
 function chooseActions(
   random: RandomSequence,
-  { actions, requiredActions }: SearchStrategy,
+  { actionWeights, requiredActions }: SearchStrategy,
   extraFaults: readonly CounterexampleSearchActionKind[],
 ): CounterexampleSearchActionKind[] {
   const pool: CounterexampleSearchActionKind[] = []
   const add = (kind: CounterexampleSearchActionKind, times: number) => {
     for (let i = 0; i < times; i++) pool.push(kind)
   }
-  for (const kind in actions) {
-    const move = kind as CounterexampleSearchActionKind
-    const times = actions[move] ?? 0
-    if (RECOVERY_MOVES.has(move)) continue
-    if (!requiredActions.includes(move) && random.chance(45)) continue
-    add(move, times)
-    const undo = RECOVERY_BY_FAULT[move]
-    if (undo !== undefined) add(undo, actions[undo] ?? times)
+  for (const kind of Object.keys(actionWeights) as CounterexampleSearchActionKind[]) {
+    // An action that undoes a fault is added only together with that fault, below.
+    if (RECOVERY_ACTIONS.has(kind)) continue
+    if (!requiredActions.includes(kind) && random.chance(OMIT_ACTION_PERCENT)) continue
+    const weight = actionWeights[kind] ?? 0
+    add(kind, weight)
+    const undo = RECOVERY_BY_FAULT[kind]
+    if (undo !== undefined) add(undo, actionWeights[undo] ?? weight)
   }
   for (const kind of extraFaults) add(kind, EXTRA_FAULT_WEIGHT)
   return pool
@@ -141,21 +157,23 @@ function chooseActions(
 /** The mix of faults, cluster sizes and settings that the search uses to stress one part of the protocol. */
 interface SearchStrategy {
   /** The relative weight of each kind of injected action. Each search run enables a random subset. */
-  readonly actions: Readonly<Partial<Record<CounterexampleSearchActionKind, number>>>
+  readonly actionWeights: Readonly<Partial<Record<CounterexampleSearchActionKind, number>>>
   /** The kinds of injected action that are enabled in every search run. */
   readonly requiredActions: readonly CounterexampleSearchActionKind[]
-  readonly servers: readonly number[]
+  /** The cluster sizes to pick from. One listed twice is twice as likely. */
+  readonly clusterSizes: readonly number[]
   /** Safe settings that may help expose a bug. Each run uses a random subset. */
   readonly optionalSettings: readonly Partial<Settings>[]
-  /** The maximum number of events per run. */
-  readonly eventCount: number
+  /** Each run lasts between half of this number of events and all of it. */
+  readonly maxEventCount: number
 }
 
 /** The part of the protocol that a search run concentrates on. */
 export type RaftProtocolArea =
   'votes' | 'commitment' | 'replication' | 'members' | 'reads' | 'retries' | 'snapshots' | 'reelection'
 
-const NOISE: readonly Partial<Settings>[] = [
+/** Ways to make the network unreliable. Here and below, probabilities are in parts per million. */
+const UNRELIABLE_NETWORK_SETTINGS: readonly Partial<Settings>[] = [
   { duplicate: 300_000 },
   { reorder: 300_000 },
   { loss: 150_000 },
@@ -170,7 +188,7 @@ export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1),
 
 const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
   votes: {
-    actions: {
+    actionWeights: {
       TimeOut: 10,
       Bounce: 5,
       Crash: 2,
@@ -185,12 +203,12 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Duplicate: 2,
     },
     requiredActions: ['TimeOut'],
-    servers: [3, 3, 3, 5],
-    optionalSettings: [...NOISE, { noOp: false }],
-    eventCount: 110,
+    clusterSizes: [3, 3, 3, 5],
+    optionalSettings: [...UNRELIABLE_NETWORK_SETTINGS, { noOp: false }],
+    maxEventCount: 110,
   },
   commitment: {
-    actions: {
+    actionWeights: {
       TimeOut: 10,
       Command: 9,
       Crash: 4,
@@ -203,13 +221,13 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Cut: 1,
     },
     requiredActions: ['TimeOut', 'Command'],
-    servers: [3, 3, 3, 5],
+    clusterSizes: [3, 3, 3, 5],
     optionalSettings: [{ noOp: false }, { maxEntries: 1 }, { latencyMin: millis(1), latencyMax: millis(60) }],
     // Figure 8 needs three successive leaders, so one long run finds it much sooner than many short ones.
-    eventCount: 220,
+    maxEventCount: 220,
   },
   replication: {
-    actions: {
+    actionWeights: {
       Command: 10,
       TimeOut: 4,
       Duplicate: 6,
@@ -222,12 +240,18 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Cut: 1,
     },
     requiredActions: ['TimeOut', 'Command'],
-    servers: [3, 3, 3, 5],
-    optionalSettings: [...NOISE, { noOp: false }, { maxEntries: 1 }, { pipeline: 4 }, { backUp: 'one' }],
-    eventCount: 100,
+    clusterSizes: [3, 3, 3, 5],
+    optionalSettings: [
+      ...UNRELIABLE_NETWORK_SETTINGS,
+      { noOp: false },
+      { maxEntries: 1 },
+      { pipeline: 4 },
+      { backUp: 'one' },
+    ],
+    maxEventCount: 100,
   },
   members: {
-    actions: {
+    actionWeights: {
       ChangeMembers: 9,
       TimeOut: 10,
       Command: 2,
@@ -240,12 +264,12 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Transfer: 1,
     },
     requiredActions: ['TimeOut', 'ChangeMembers'],
-    servers: [3, 4, 4, 4, 4, 4],
+    clusterSizes: [3, 4, 4, 4, 4, 4],
     optionalSettings: [{ noOp: false }, { catchUp: false }],
-    eventCount: 200,
+    maxEventCount: 200,
   },
   reads: {
-    actions: {
+    actionWeights: {
       Command: 7,
       Get: 7,
       TimeOut: 5,
@@ -261,12 +285,12 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Delay: 2,
     },
     requiredActions: ['TimeOut', 'Command', 'Get'],
-    servers: [3, 3, 3, 5],
+    clusterSizes: [3, 3, 3, 5],
     optionalSettings: [{ reorder: 200_000 }, SHORT_CLIENT_TIMEOUTS, FAST_NETWORK_SETTINGS],
-    eventCount: 150,
+    maxEventCount: 150,
   },
   retries: {
-    actions: {
+    actionWeights: {
       Command: 10,
       Get: 6,
       ClientTimeOut: 6,
@@ -278,12 +302,12 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Drop: 1,
     },
     requiredActions: ['TimeOut', 'Command', 'Get', 'Duplicate'],
-    servers: [3],
+    clusterSizes: [3],
     optionalSettings: [{ duplicate: 300_000 }, { reorder: 500_000 }, SHORT_CLIENT_TIMEOUTS],
-    eventCount: 100,
+    maxEventCount: 100,
   },
   snapshots: {
-    actions: {
+    actionWeights: {
       Command: 10,
       TimeOut: 5,
       Isolate: 5,
@@ -297,7 +321,7 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       Drop: 2,
     },
     requiredActions: ['TimeOut', 'Command'],
-    servers: [3, 3, 3, 5],
+    clusterSizes: [3, 3, 3, 5],
     optionalSettings: [
       { snapshotAt: 1 },
       { snapshotAt: 2 },
@@ -305,15 +329,16 @@ const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
       { duplicate: 300_000 },
       { reorder: 300_000 },
     ],
-    eventCount: 140,
+    maxEventCount: 140,
   },
-  // With three servers, an entry that a follower acknowledges is already on a majority.
+  // Aims at a reelected leader that counts an acknowledgment from its earlier term. This takes five servers: with
+  // three, an entry that one follower acknowledges is already on a majority.
   reelection: {
-    actions: { StaleReply: 20, Command: 6, TimeOut: 2, Partition: 2, Heal: 2 },
+    actionWeights: { StaleReply: 20, Command: 6, TimeOut: 2, Partition: 2, Heal: 2 },
     requiredActions: ['StaleReply', 'Command', 'TimeOut', 'Partition'],
-    servers: [5],
+    clusterSizes: [5],
     optionalSettings: [{ noOp: false }],
-    eventCount: 400,
+    maxEventCount: 400,
   },
 }
 
@@ -336,7 +361,7 @@ export const PROTOCOL_AREAS_BY_VIOLATION: Readonly<
   Linearizability: ['reads', 'retries'],
 }
 
-/** The parts of the protocol that a search without a suspected bug tests. `reelection` suits only one bug. */
+/** The parts of the protocol that a search tests if no bug is suspected. `reelection` is too specialized for that. */
 export const ALL_RAFT_PROTOCOL_AREAS = (Object.keys(SEARCH_STRATEGIES) as RaftProtocolArea[]).filter(
   (area) => area !== 'reelection',
 )

@@ -1,3 +1,9 @@
+// The actions of the counterexample search, which injects random faults into a simulated cluster to make Raft fail.
+// The search picks a kind of action, such as `Crash`. This file picks a target that suits the cluster's current state,
+// and returns interventions: the concrete outside actions that the simulator applies, such as "crash S2".
+//
+// A seed determines a search's result, so any change in the order of the random draws changes what it finds.
+
 import { unreachable } from '#core/base/assert.ts'
 import { MAX_SERVERS, type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
@@ -11,28 +17,32 @@ import { isLeaderHost, listCutLinks } from '../queries/world.ts'
 import { createOptionalFault, type OptionalFaultKind } from './optional-faults.ts'
 import { pursueStaleReply } from './stale-replies.ts'
 
-/**
- * An action that the counterexample search can apply to a cluster, such as `Crash`. `Get` sends a read,
- * `Bounce` crashes and immediately restarts a server, `Wait` lets timers expire, `ReadAfterWrite` looks for a
- * stale read, `LateTransfer` delays a leadership transfer, and `StaleReply` works toward delivering an acknowledgment
- * in a later term.
- */
+/** An action that the search can apply to a cluster. Most are named after the intervention that they produce. */
 export type CounterexampleSearchActionKind =
   | OneServerKind
   | LinksKind
   | ClientsKind
   | MessageKind
   | OptionalFaultKind
+  /** Restarts a server without its vote, or with an empty disk. */
   | 'RestartWithout'
+  /** Makes a server's clock run slow or fast. */
   | 'SetClock'
+  /** Crashes a server and restarts it at once. */
   | 'Bounce'
+  /** Works toward delivering an acknowledgment in a later term. */
   | 'StaleReply'
+  /** Lets time pass, so that timers expire. */
   | 'Wait'
+  /** Completes a write and then reads from another server, looking for a stale read. */
   | 'ReadAfterWrite'
+  /** Starts a leadership transfer and delays its TimeoutNow. */
   | 'LateTransfer'
 
 type OneServerKind = 'TimeOut' | 'Crash' | 'Restart' | 'Pause' | 'Resume' | 'Isolate'
+/** `Cut` and `Mend` break and restore one direction of one link. `Heal` restores all links. */
 type LinksKind = 'Partition' | 'Cut' | 'Mend' | 'Heal'
+/** `Command` sends a write, and `Get` sends a read. */
 type ClientsKind = 'Command' | 'Get' | 'ChangeMembers' | 'ClientTimeOut' | 'Transfer'
 type MessageKind = 'Drop' | 'Delay' | 'Duplicate' | 'Deliver'
 
@@ -47,73 +57,75 @@ export function createRandomInterventions(
 ): readonly Intervention[] {
   switch (kind) {
     case 'TimeOut':
-      return onServer(kind, pick(world, random, canStartElection))
+      return applyToServer(kind, pickServer(world, random, canStartElection))
     case 'Crash':
-      return onServer(kind, leaderOrOther(world, random))
+      return applyToServer(kind, pickPreferablyLeader(world, random))
     case 'Restart':
-      return onServer(kind, pick(world, random, isDown))
+      return applyToServer(kind, pickServer(world, random, isDown))
     case 'Bounce': {
-      const server = leaderOrOther(world, random)
-      if (server === null) return NOTHING
+      const server = pickPreferablyLeader(world, random)
+      if (server === null) return NO_INTERVENTIONS
       return [
         { kind: 'Crash', server },
         { kind: 'Restart', server },
       ]
     }
     case 'RestartWithout': {
-      const server = pick(world, random, anyHost)
-      return server === null ? NOTHING : [{ kind, server, loses: random.chance(50) ? 'vote' : 'disk' }]
+      const server = pickServer(world, random, anyHost)
+      return server === null
+        ? NO_INTERVENTIONS
+        : [{ kind, server, loses: random.chance(50) ? 'vote' : 'disk' }]
     }
     case 'Pause':
-      return onServer(kind, leaderOrOther(world, random))
+      return applyToServer(kind, pickPreferablyLeader(world, random))
     case 'Resume':
-      return onServer(kind, pick(world, random, isPaused))
+      return applyToServer(kind, pickServer(world, random, isPaused))
     case 'Isolate':
-      return onServer(kind, leaderOrOther(world, random))
+      return applyToServer(kind, pickPreferablyLeader(world, random))
     case 'Partition':
     case 'Cut':
     case 'Mend':
     case 'Heal':
-      return onLinks(kind, world, random)
+      return createLinkInterventions(kind, world, random)
     case 'Command':
     case 'Get':
     case 'ChangeMembers':
     case 'ClientTimeOut':
     case 'Transfer':
-      return onClients(kind, world, random)
+      return createClientInterventions(kind, world, random)
     case 'Drop':
     case 'Delay':
     case 'Duplicate':
     case 'Deliver':
-      return onMessage(kind, world, random)
-    case 'SetClock': {
-      // A lease lasts too long if the leader's clock is slow or the followers' clocks are fast.
-      const server = leaderOrOther(world, random)
-      const slow = server !== null && world.hostOf(server)?.server.role === 'leader'
-      return server === null
-        ? NOTHING
-        : [{ kind, server, rate: random.pick(slow ? SLOW_CLOCK_RATES : FAST_CLOCK_RATES) }]
-    }
+      return createMessageInterventions(kind, world, random)
+    case 'SetClock':
+      return randomClockDrift(world, random)
     case 'StaleReply':
       return pursueStaleReply(world)
-    // These take several events, so the search plays them itself.
+    // These actions advance the simulation as they go, so `executeSearchPlan` performs them itself.
     case 'Wait':
     case 'ReadAfterWrite':
     case 'LateTransfer':
-      return NOTHING
+      return NO_INTERVENTIONS
     default:
       return createOptionalFault(kind, world, random)
   }
 }
 
-const NOTHING: readonly Intervention[] = []
+const NO_INTERVENTIONS: readonly Intervention[] = []
+/** Clock rates are in thousandths of normal speed. */
 const SLOW_CLOCK_RATES = [250, 500]
 const FAST_CLOCK_RATES = [2000, 4000]
 const DELAYS: readonly Micros[] = [millis(20), millis(50), millis(100), millis(200)]
+/** The keys that clients read and write. One listed three times is three times as likely. */
 const KEYS = ['x', 'x', 'x', 'y']
+/** The chance that a fault is aimed at a leader, instead of at any running server. */
+const PREFER_LEADER_PERCENT = 60
+/** The chance that a message fault is aimed at a client's request, instead of at any message. */
+const PREFER_CLIENT_REQUEST_PERCENT = 35
 
-const onServer = (kind: OneServerKind, server: ServerId | null): readonly Intervention[] =>
-  server === null ? NOTHING : [{ kind, server }]
+const applyToServer = (kind: OneServerKind, server: ServerId | null): readonly Intervention[] =>
+  server === null ? NO_INTERVENTIONS : [{ kind, server }]
 
 const anyHost = (): boolean => true
 const canStartElection = (host: Host): boolean => isHostRunning(host) && host.server.role !== 'leader'
@@ -122,7 +134,11 @@ const isDown = ({ up }: Host): boolean => !up
 const isPaused = ({ paused }: Host): boolean => paused
 
 /** Returns a random server that satisfies `fits`, or `null` if there is none. */
-function pick({ hosts }: World, random: RandomSequence, fits: (host: Host) => boolean): ServerId | null {
+function pickServer(
+  { hosts }: World,
+  random: RandomSequence,
+  fits: (host: Host) => boolean,
+): ServerId | null {
   const first = random.below(hosts.length)
   for (let i = 0; i < hosts.length; i++) {
     const host = hosts[(first + i) % hosts.length] as Host
@@ -132,27 +148,38 @@ function pick({ hosts }: World, random: RandomSequence, fits: (host: Host) => bo
 }
 
 /** Picks a running server, favoring leaders (including stale ones) because faults there matter most. */
-function leaderOrOther(world: World, random: RandomSequence): ServerId | null {
-  const leader = random.chance(60) ? pick(world, random, isLeaderHost) : null
-  return leader ?? pick(world, random, isHostRunning)
+function pickPreferablyLeader(world: World, random: RandomSequence): ServerId | null {
+  const leader = random.chance(PREFER_LEADER_PERCENT) ? pickServer(world, random, isLeaderHost) : null
+  return leader ?? pickServer(world, random, isHostRunning)
 }
 
-function onLinks(kind: LinksKind, world: World, random: RandomSequence): readonly Intervention[] {
+/** Slows down a leader's clock or speeds up another server's. Either makes the leader's lease last too long. */
+function randomClockDrift(world: World, random: RandomSequence): readonly Intervention[] {
+  const server = pickPreferablyLeader(world, random)
+  if (server === null) return NO_INTERVENTIONS
+  const isLeader = world.hostOf(server)?.server.role === 'leader'
+  return [{ kind: 'SetClock', server, rate: random.pick(isLeader ? SLOW_CLOCK_RATES : FAST_CLOCK_RATES) }]
+}
+
+function createLinkInterventions(
+  kind: LinksKind,
+  world: World,
+  random: RandomSequence,
+): readonly Intervention[] {
   const { hosts, network } = world
   switch (kind) {
     case 'Heal':
-      return listCutLinks(world).length > 0 ? [{ kind }] : NOTHING
-    case 'Partition': {
-      const mask = randomPartitionMask(hosts.length, random)
-      const groups: ServerId[][] = [[], []]
-      for (const { id } of hosts) groups[(mask >> (id - 1)) & 1]?.push(id)
-      return [{ kind, groups }]
-    }
+      return listCutLinks(world).length > 0 ? [{ kind }] : NO_INTERVENTIONS
+    case 'Partition':
+      return [{ kind, groups: splitAtRandom(hosts, random) }]
     case 'Cut':
     case 'Mend': {
-      const to = leaderOrOther(world, random) ?? 1
-      const from = 1 + ((to + random.below(hosts.length - 1)) % hosts.length)
-      if (network.isCut(from, to) === (kind === 'Cut')) return NOTHING
+      const to = pickPreferablyLeader(world, random) ?? 1
+      // Pick any other server, by counting on from `to` and wrapping around. IDs start at 1.
+      const skippedServers = random.below(hosts.length - 1)
+      const from = 1 + ((to + skippedServers) % hosts.length)
+      const shouldBeCut = kind === 'Cut'
+      if (network.isCut(from, to) === shouldBeCut) return NO_INTERVENTIONS
       return [{ kind, from: serverId(from), to: serverId(to) }]
     }
     default:
@@ -161,43 +188,49 @@ function onLinks(kind: LinksKind, world: World, random: RandomSequence): readonl
 }
 
 /**
- * Returns one side of a random partition as a bit mask. With more than three servers, each side has at least
- * two, because `Isolate` already covers single servers.
+ * Splits the servers into two random groups. With more than three servers, each group has at least two, because
+ * `Isolate` already covers single servers.
  */
-function randomPartitionMask(servers: number, random: RandomSequence): number {
-  const minSize = servers > 3 ? 2 : 1
+function splitAtRandom(hosts: readonly Host[], random: RandomSequence): ServerId[][] {
+  const ids = hosts.map(({ id }) => id)
+  const minSize = ids.length > 3 ? 2 : 1
   for (;;) {
-    const mask = random.below(2 ** servers)
-    let size = 0
-    for (let bits = mask; bits > 0; bits &= bits - 1) size++
-    if (size >= minSize && servers - size >= minSize) return mask
+    // One random bit for each server decides its group.
+    const bits = random.below(2 ** ids.length)
+    const isBitSet = (id: ServerId) => (bits & (1 << (id - 1))) !== 0
+    const groups = [ids.filter((id) => !isBitSet(id)), ids.filter(isBitSet)]
+    if (groups.every((group) => group.length >= minSize)) return groups
   }
 }
 
-function onClients(kind: ClientsKind, world: World, random: RandomSequence): readonly Intervention[] {
+function createClientInterventions(
+  kind: ClientsKind,
+  world: World,
+  random: RandomSequence,
+): readonly Intervention[] {
   switch (kind) {
     case 'Command':
     case 'Get': {
-      const isAnywhere = kind === 'Get' && world.settings.followerReads !== 'off'
-      const server = pick(world, random, isAnywhere ? isHostRunning : isLeaderHost)
-      if (server === null) return NOTHING
+      const canFollowerAnswer = kind === 'Get' && world.settings.followerReads !== 'off'
+      const server = pickServer(world, random, canFollowerAnswer ? isHostRunning : isLeaderHost)
+      if (server === null) return NO_INTERVENTIONS
       const key = random.pick(KEYS)
-      // Values are unique, so a read identifies the write that it saw.
+      // Write the request's serial number, which is unique, so that a read identifies the write that it saw.
       const value = `${world.client(MANUAL_CLIENT_ID).lastSerial + 1}`
       const command = kind === 'Get' ? ({ kind, key } as const) : ({ kind: 'Put', key, value } as const)
       return [{ kind: 'Command', server, command }]
     }
     case 'ClientTimeOut': {
-      const { open } = world.client(MANUAL_CLIENT_ID)
-      const operation = open[random.below(Math.max(1, open.length))]
+      const { open: pending } = world.client(MANUAL_CLIENT_ID)
+      const operation = pending[random.below(Math.max(1, pending.length))]
       return operation === undefined
-        ? NOTHING
+        ? NO_INTERVENTIONS
         : [{ kind, client: MANUAL_CLIENT_ID, serial: operation.serial }]
     }
     case 'Transfer': {
-      const server = pick(world, random, isLeaderHost)
-      const to = pick(world, random, ({ id }) => id !== server)
-      return server === null || to === null ? NOTHING : [{ kind, server, to }]
+      const server = pickServer(world, random, isLeaderHost)
+      const to = pickServer(world, random, ({ id }) => id !== server)
+      return server === null || to === null ? NO_INTERVENTIONS : [{ kind, server, to }]
     }
     case 'ChangeMembers':
       return randomMembershipChange(world, random)
@@ -208,39 +241,51 @@ function onClients(kind: ClientsKind, world: World, random: RandomSequence): rea
 
 /** Adds or removes one server, or sometimes several if the membership mode allows it. */
 function randomMembershipChange({ hosts, settings }: World, random: RandomSequence): readonly Intervention[] {
-  const several = settings.membership !== 'single' && random.chance(50) ? 2 : 1
+  const changesSeveral = settings.membership !== 'single' && random.chance(50)
+  const pickCount = changesSeveral ? 2 : 1
   const add: ServerId[] = []
   const remove: ServerId[] = []
-  for (let i = 0; i < several; i++) {
-    const next = hosts.length + 1 + i
-    if (random.chance(50) && next <= MAX_SERVERS) add.push(serverId(next))
-    const removed = serverId(1 + random.below(hosts.length))
-    if ((add.length === 0 || several > 1) && !remove.includes(removed)) remove.push(removed)
+  for (let i = 0; i < pickCount; i++) {
+    const newId = hosts.length + 1 + i
+    if (random.chance(50) && newId <= MAX_SERVERS) add.push(serverId(newId))
+    const existingId = serverId(1 + random.below(hosts.length))
+    // A single-server change removes a server only if it has not added one.
+    const mayRemove = changesSeveral || add.length === 0
+    if (mayRemove && !remove.includes(existingId)) remove.push(existingId)
   }
   return [{ kind: 'ChangeMembers', add, remove }]
 }
 
-function onMessage(kind: MessageKind, { network }: World, random: RandomSequence): readonly Intervention[] {
+function createMessageInterventions(
+  kind: MessageKind,
+  { network }: World,
+  random: RandomSequence,
+): readonly Intervention[] {
   const flights = network.inFlight.all()
-  if (flights.length === 0) return NOTHING
+  if (flights.length === 0) return NO_INTERVENTIONS
   const { name: message, copies } = pickMessage(flights, random)
   if (kind === 'Delay') return [{ kind, message, by: random.pick(DELAYS) }]
-  if (kind === 'Duplicate' && copies > 0) return NOTHING
-  if (kind !== 'Duplicate' || random.chance(50)) return [{ kind, message }]
-  // A delayed duplicate is more likely to expose a bug than an immediate one.
+  if (kind !== 'Duplicate') return [{ kind, message }]
+
+  const isAlreadyDuplicated = copies > 0
+  if (isAlreadyDuplicated) return NO_INTERVENTIONS
+  if (random.chance(50)) return [{ kind, message }]
+  // Delay the other half of the duplicates, because a late copy is more likely to expose a bug than a prompt one.
+  const firstCopy = { ...message, copy: 1 }
   return [
     { kind, message },
-    { kind: 'Delay', message: { ...message, copy: 1 }, by: random.pick(DELAYS) },
+    { kind: 'Delay', message: firstCopy, by: random.pick(DELAYS) },
   ]
 }
 
 /** Picks a random in-flight message, favoring client requests because they are rare. */
 function pickMessage(flights: readonly InFlightMessage[], random: RandomSequence): InFlightMessage {
   const first = random.below(flights.length)
-  const requests = random.chance(35)
-  for (let i = 0; requests && i < flights.length; i++) {
-    const flight = flights[(first + i) % flights.length] as InFlightMessage
-    if (flight.message.kind === 'ClientRequest') return flight
+  if (random.chance(PREFER_CLIENT_REQUEST_PERCENT)) {
+    for (let i = 0; i < flights.length; i++) {
+      const flight = flights[(first + i) % flights.length] as InFlightMessage
+      if (flight.message.kind === 'ClientRequest') return flight
+    }
   }
   return flights[first] as InFlightMessage
 }

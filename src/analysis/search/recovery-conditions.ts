@@ -1,4 +1,6 @@
-// The conditions under which `checkRecovery` tests a cluster: what ends the faults, and how long it then waits.
+// `checkRecovery` tests whether a simulated cluster works again once its faults have ended. This file has the
+// conditions of that test: the interventions (outside actions, such as a restart) that end the faults, and how long
+// the cluster then gets.
 
 import { type Micros, micros, type ServerId } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
@@ -10,6 +12,8 @@ import type { World } from '#core/simulation/world.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '../queries/world.ts'
 
 const NORMAL_CLOCK_RATE = DRIFT_FREE_HOST_CLOCK.rate
+/** The settings that give the probability of a network fault. */
+const NETWORK_FAULT_SETTINGS = ['loss', 'duplicate', 'reorder'] as const
 
 /**
  * Returns the interventions that end every fault in effect: they make the network whole and reliable, and every
@@ -18,9 +22,9 @@ const NORMAL_CLOCK_RATE = DRIFT_FREE_HOST_CLOCK.rate
  */
 export function listFaultRepairs(world: World, leftDown: readonly ServerId[] = []): Intervention[] {
   const repairs: Intervention[] = []
-  const unreliable = (['loss', 'duplicate', 'reorder'] as const).filter((key) => world.settings[key] > 0)
-  if (unreliable.length > 0)
-    repairs.push({ kind: 'Change', settings: Object.fromEntries(unreliable.map((key) => [key, 0])) })
+  const activeFaults = NETWORK_FAULT_SETTINGS.filter((key) => world.settings[key] > 0)
+  if (activeFaults.length > 0)
+    repairs.push({ kind: 'Change', settings: Object.fromEntries(activeFaults.map((key) => [key, 0])) })
   for (const { from, to } of listNetworkLinkOverrides(world))
     repairs.push({ kind: 'SetLink', from, to, settings: null })
   if (listCutLinks(world).length > 0 || world.network.topology.disconnected.length > 0)
@@ -29,13 +33,15 @@ export function listFaultRepairs(world: World, leftDown: readonly ServerId[] = [
 }
 
 /**
- * Returns the crashed servers if the others form a majority, which is all that Raft needs for progress (§2). Otherwise
- * it returns none, as it does if the script changes the voters, since any server may then become necessary.
+ * Returns the crashed servers that can stay down: all of them if the others form a majority, which is all that Raft
+ * needs for progress (§2), and otherwise none. Also returns none if the run's script changes the voters, since any
+ * server may then become necessary.
  */
 export function listCrashedMinority({ hosts, setup }: World): ServerId[] {
   if (setup.script.some(({ act }) => canHaveEffect(act, 'voters'))) return []
   const crashed = hosts.filter(({ up }) => !up).map(({ id }) => id)
   const isRunning = (id: ServerId) => !crashed.includes(id)
+  // Check every configuration that any server knows of. A new server's configuration has no voters yet.
   const hasMajority = hosts.every(({ server }) =>
     server.configurations.every(
       ({ configuration }) => configuration.voters.length === 0 || hasQuorum(configuration, isRunning),
@@ -44,6 +50,7 @@ export function listCrashedMinority({ hosts, setup }: World): ServerId[] {
   return hasMajority ? crashed : []
 }
 
+/** Returns the interventions that make one server run normally. A latency of `null` and a stall of 0 reset its disk. */
 function listHostRepairs({ id: server, up, paused, clock, writing }: Host): Intervention[] {
   const repairs: Intervention[] = []
   if (clock.rate !== NORMAL_CLOCK_RATE) repairs.push({ kind: 'SetClock', server, rate: NORMAL_CLOCK_RATE })
@@ -59,12 +66,12 @@ export const getStableLeadershipTime = ({ electionTimeoutMax }: Settings): Micro
   micros(2 * electionTimeoutMax)
 
 /**
- * Elections are random, so no limit is certain to suffice. But even if every other one fails, this many fail in a
- * row only once in a billion runs.
+ * How many elections the time limit allows for. Elections are random, so no number is certain to suffice. But even if
+ * half of all elections fail, 30 fail in a row only once in a billion runs.
  */
-const ELECTIONS = 30
-const CLIENT_RETRIES = 5
-const SECOND = 1_000_000
+const ALLOWED_ELECTIONS = 30
+const ALLOWED_CLIENT_RETRIES = 5
+const MICROS_PER_SECOND = 1_000_000
 
 /**
  * Returns how long a cluster gets to recover, in µs, rounded up to whole seconds. It allows for many elections, a few
@@ -74,14 +81,20 @@ export function getRecoveryTimeLimit({ settings, hosts, network }: World): Micro
   const latency = Math.max(settings.latencyMax, ...network.topology.latencies.flat())
   const roundTrip = 2 * (latency + settings.diskLatency) + settings.batchDelay
   // With PreVote, an election takes two round trips.
-  const elections = ELECTIONS * (settings.electionTimeoutMax + 2 * roundTrip)
-  const retries = settings.rpcTimeout + CLIENT_RETRIES * (settings.clientTimeout + settings.clientBackoff)
-  const entries = Math.max(...hosts.map(({ server }) => server.log.length))
-  const bytes = Math.max(...hosts.map(({ server }) => server.snapshot?.bytes ?? 0)) + SNAPSHOT_GROWTH_BYTES
-  const chunks = settings.snapshotAt > 0 && settings.snapshotChunk > 0 ? bytes / settings.snapshotChunk : 0
-  // The leader may back up through the whole log before it sends it, and may have to send a second snapshot.
-  const catchUp = 2 * (entries + chunks) * roundTrip
-  return micros(Math.ceil((elections + retries + catchUp) / SECOND) * SECOND)
+  const electionTime = ALLOWED_ELECTIONS * (settings.electionTimeoutMax + 2 * roundTrip)
+  const retryTime =
+    settings.rpcTimeout + ALLOWED_CLIENT_RETRIES * (settings.clientTimeout + settings.clientBackoff)
+
+  const entryCount = Math.max(...hosts.map(({ server }) => server.log.length))
+  const snapshotBytes =
+    Math.max(...hosts.map(({ server }) => server.snapshot?.bytes ?? 0)) + SNAPSHOT_GROWTH_BYTES
+  const sendsSnapshotsInChunks = settings.snapshotAt > 0 && settings.snapshotChunk > 0
+  const chunkCount = sendsSnapshotsInChunks ? snapshotBytes / settings.snapshotChunk : 0
+  // Count both twice: the leader may back up through the whole log before sending it, and may send a second snapshot.
+  const catchUpTime = 2 * (entryCount + chunkCount) * roundTrip
+
+  const seconds = Math.ceil((electionTime + retryTime + catchUpTime) / MICROS_PER_SECOND)
+  return micros(seconds * MICROS_PER_SECOND)
 }
 
 /** How much larger than the existing snapshots one taken during the recovery is assumed to be, at most. */

@@ -1,5 +1,9 @@
-// Raft promises progress only while the network and a majority of the servers behave (§2, §5.6). This check therefore
-// ends the faults first, and then gives the cluster a generous but finite time to work again.
+// Checks that a simulated cluster recovers from a list of faults. It finds bugs that harm progress rather than safety.
+//
+// Raft promises progress only while the network and a majority of the servers behave (§2, §5.6). The check therefore:
+// 1. Runs the script, a timed list of interventions (outside actions, such as crashes and partitions).
+// 2. Repairs every fault that is still in effect, and has a client send a new command.
+// 3. Waits a generous but finite time for a stable leader, and for every running member to apply that command.
 
 import { type LogIndex, type Micros, micros, type ServerId, type Term } from '#core/base/ids.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
@@ -20,7 +24,10 @@ import {
   listFaultRepairs,
 } from './recovery-conditions.ts'
 
-/** What became of a cluster after its faults stopped. `eventCount` counts all events of the run. */
+/**
+ * What became of a cluster after its faults stopped. `eventCount` counts all events of the run, and `took` is the time
+ * from the end of the faults to the recovery.
+ */
 export type RecoveryOutcome = { readonly eventCount: number } & (
   | { readonly kind: 'recovered'; readonly took: Micros; readonly timeLimit: Micros }
   /** A safety violation ended the run, or it had too many events to simulate. */
@@ -33,7 +40,7 @@ export interface RecoveryFailure {
   readonly kind: 'stuck'
   /** The whole run: the faults, followed by the interventions that end them and the new command. */
   readonly run: SimulationConfig
-  /** The time of the last fault, at which they were ended. */
+  /** When the faults were ended, which is the time of the script's last fault. */
   readonly stoppedAt: Micros
   /** The crashed servers that were not restarted. The others form a majority. */
   readonly leftDown: readonly ServerId[]
@@ -44,15 +51,16 @@ export interface RecoveryFailure {
   readonly obstacle: RecoveryObstacle
 }
 
-/** What is missing when the time limit is reached. */
+/** Why the cluster does not count as recovered when the time limit is reached. */
 export type RecoveryObstacle =
-  /** No server has led for `duration`, which is at least half of the time limit. */
+  /** There has been no leader for the last `duration` µs, which is at least half of the time limit. */
   | { readonly kind: 'NoLeader'; readonly duration: Micros; readonly highestTerm: Term }
   /** No server has led for all of the last `needed` µs. `elections` were won after the faults stopped. */
   | {
       readonly kind: 'UnstableLeader'
       readonly needed: Micros
       readonly elections: number
+      /** Whether the new command was committed nonetheless. */
       readonly isCommitted: boolean
     }
   /** A stable leader has not committed the new command, or it has, but some members have not applied it. */
@@ -84,17 +92,18 @@ export interface RecoveryOptions {
 /** The key that the new command writes. */
 export const RECOVERY_COMMAND_KEY = 'ping'
 
-/** Reports no violation. A fatal one still ends the run, as it does on the page. */
+/** A filter that accepts no safety violation. A fatal violation still ends the run, as it does in the app. */
 export const IGNORE_VIOLATIONS: ViolationFilter = { kinds: new Set(), continueAfterDuplicate: true }
 
+/** The number of events after which the check gives up as `undecided`. */
 const MAX_EVENTS = 200_000
-/** How often, at most, the command is issued within the time limit. */
+/** How many times, at most, the new command is sent within the time limit. */
 const MAX_COMMANDS = 5
 
 /**
  * Runs a script, ends all faults at the time of its last item, and has a client send a new command. The cluster has
- * recovered once one server has led for `getStableLeadershipTime` and every running member has applied the command. It has
- * `getRecoveryTimeLimit` to do so. Servers whose removal is committed are shut down, as §6 expects.
+ * recovered once one server has led for `getStableLeadershipTime` and every running member has applied the command.
+ * It has `getRecoveryTimeLimit` to do so. Servers whose removal is committed are shut down, as §6 expects.
  */
 export function checkRecovery(
   faults: SimulationConfig,
@@ -104,17 +113,21 @@ export function checkRecovery(
   const { world } = runner
   if (!runner.finishScript()) return undecided(world)
 
+  // Write the request's serial number, which is unique, so that a server's store shows whether it applied the command.
   const value = `${world.client(MANUAL_CLIENT_ID).lastSerial + 1}`
   const command = { kind: 'Put', key: RECOVERY_COMMAND_KEY, value } as const
   const request: Intervention = { kind: 'Command', server: null, command }
   const leftDown = leavesMinorityDown ? listCrashedMinority(world) : []
-  if (![...listFaultRepairs(world, leftDown), request].every((act) => runner.intervene(act)))
-    return undecided(world)
+  for (const intervention of [...listFaultRepairs(world, leftDown), request])
+    if (!runner.intervene(intervention)) return undecided(world)
 
   return waitForRecovery(runner, new RecoveryProgress(world, value, leftDown), request, leftDown)
 }
 
-/** Runs until the cluster recovers or time is up. Meanwhile, it repeats `request` and acts as the operator. */
+/**
+ * Runs until the cluster recovers or time is up. Meanwhile, it sends `request` again if necessary, and starts and stops
+ * servers as the membership changes.
+ */
 function waitForRecovery(
   runner: RecoveryRunner,
   progress: RecoveryProgress,
@@ -128,25 +141,29 @@ function waitForRecovery(
   let lastRequestAt = stoppedAt
   for (;;) {
     const { eventCount, now } = world
-    // Nothing changes between now and the next event.
-    const until = micros(Math.min(world.nextAt(), deadline))
-    const recoveredAt = progress.update(until)
+    // The cluster's state stays as it is until the next event, so a leader can become stable in between.
+    const unchangedUntil = micros(Math.min(world.nextAt(), deadline))
+    const recoveredAt = progress.update(unchangedUntil)
     if (recoveredAt !== null)
       return { kind: 'recovered', eventCount, took: micros(recoveredAt - stoppedAt), timeLimit }
-    // An idle cluster of one server has no events, so the command cannot wait for the next one.
+
+    // Resend the command at a time of its own, not at the next event: an idle cluster of one server has no events.
     const nextRequestAt = micros(Math.max(now, lastRequestAt + timeLimit / MAX_COMMANDS))
-    if (nextRequestAt < until && progress.needsAnotherCommand()) {
+    if (nextRequestAt < unchangedUntil && progress.needsAnotherCommand()) {
       lastRequestAt = nextRequestAt
       if (!runner.intervene(request, nextRequestAt)) return undecided(world)
       continue
     }
+
     if (world.nextAt() > deadline) {
       const obstacle = progress.findObstacle(deadline, timeLimit)
       const run = world.setup
       return { kind: 'stuck', eventCount, run, stoppedAt, leftDown, stoppedAfterEvents, timeLimit, obstacle }
     }
-    const act = findMembershipUpkeep(world, leftDown)
-    if (!(act === null ? runner.advance() : runner.intervene(act))) return undecided(world)
+
+    const upkeep = findMembershipUpkeep(world, leftDown)
+    const canContinue = upkeep === null ? runner.advance() : runner.intervene(upkeep)
+    if (!canContinue) return undecided(world)
   }
 }
 
@@ -159,8 +176,8 @@ export const reproduceRecoveryFailure = (
 ): RecoveryCounterexample | null => toRecoveryCounterexample(setup, checkRecovery(setup, options))
 
 /**
- * Returns the counterexample that the outcome of `setup` amounts to, or `null`. It leaves servers down only if the
- * failure depends on that.
+ * Turns the outcome of checking `setup` into a counterexample, or returns `null` unless the cluster was stuck. If
+ * servers were left down, it checks again with all of them restarted, and prefers that result if it is stuck too.
  */
 export function toRecoveryCounterexample(
   setup: SimulationConfig,
@@ -176,7 +193,7 @@ export function toRecoveryCounterexample(
  * starting elections would disrupt the cluster (Thesis §4.2.3), so it is shut down until it is added again.
  */
 function findMembershipUpkeep(
-  { hosts, committed }: World,
+  { hosts, committed: highestCommittedIndex }: World,
   leftDown: readonly ServerId[],
 ): Intervention | null {
   const leader = findLeaderHost(hosts)?.server
@@ -185,8 +202,9 @@ function findMembershipUpkeep(
   if (missing !== undefined) return { kind: 'Restart', server: missing.id }
   const removed = findRemovedHost(hosts, leader)
   const { commitIndex, configurations } = leader
+  // Stop a removed server only once the leader knows that every configuration in its log is committed.
   const isSettled =
-    commitIndex === committed &&
+    commitIndex === highestCommittedIndex &&
     hasCommittedInCurrentTerm(leader) &&
     configurations.every(({ index }) => index <= commitIndex)
   return removed !== undefined && isSettled ? { kind: 'Crash', server: removed.id } : null
@@ -199,6 +217,7 @@ const findRemovedHost = (hosts: readonly Host[], leader: Server): Host | undefin
 const isNeededBy = (leader: Server, id: ServerId): boolean =>
   id === leader.id || findPeer(leader, id) !== undefined
 
+/** Whether a server has learned a configuration. A server that is still being added knows of no voters. */
 const hasJoined = (server: Server): boolean => currentConfiguration(server).voters.length > 0
 
 /** A simulation whose script grows as it runs. Each method returns false if the run cannot continue. */
@@ -222,6 +241,7 @@ class RecoveryRunner {
     return true
   }
 
+  /** Adds an intervention to the script and applies it. `at` must not be later than the next event. */
   intervene(act: Intervention, at = this.world.now): boolean {
     this.script.push({ ...getWorldPosition(this.world, at), act })
     return this.advance()
@@ -231,22 +251,26 @@ class RecoveryRunner {
 /** Follows the leadership and the new command from the moment when the faults stop. */
 class RecoveryProgress {
   private readonly world: World
-  private readonly value: string
+  /** The value that the new command writes. */
+  private readonly commandValue: string
   private readonly leftDown: readonly ServerId[]
-  private readonly needed: Micros
+  /** How long a server has to lead to count as stable. */
+  private readonly stableDuration: Micros
+  /** The running leader with the highest term, as of the last update. */
   private leader: { readonly id: ServerId; readonly term: Term } | null
   /** When the current leadership, or the time without a leader, began. No earlier than the end of the faults. */
-  private since: Micros
+  private leaderChangedAt: Micros
+  /** Every server in the leader role as of the last update, including deposed leaders that have not noticed. */
   private leaders: readonly Host[]
-  private elections = 0
+  private electionsWon = 0
 
-  constructor(world: World, value: string, leftDown: readonly ServerId[]) {
+  constructor(world: World, commandValue: string, leftDown: readonly ServerId[]) {
     this.world = world
-    this.value = value
+    this.commandValue = commandValue
     this.leftDown = leftDown
-    this.needed = getStableLeadershipTime(world.settings)
+    this.stableDuration = getStableLeadershipTime(world.settings)
     this.leader = null
-    this.since = world.now
+    this.leaderChangedAt = world.now
     this.leaders = this.listLeaders()
   }
 
@@ -254,36 +278,40 @@ class RecoveryProgress {
   update(until: Micros): Micros | null {
     const { hosts, now } = this.world
     const leaders = this.listLeaders()
-    this.elections += leaders.filter((host) => !this.leaders.includes(host)).length
+    this.electionsWon += leaders.filter((host) => !this.leaders.includes(host)).length
     this.leaders = leaders
     const server = findLeaderHost(hosts)?.server
-    if (server?.id !== this.leader?.id || server?.currentTerm !== this.leader?.term) {
+    const hasLeaderChanged = server?.id !== this.leader?.id || server?.currentTerm !== this.leader?.term
+    if (hasLeaderChanged) {
       this.leader = server === undefined ? null : { id: server.id, term: server.currentTerm }
-      this.since = now
+      this.leaderChangedAt = now
     }
-    const stableAt = micros(Math.max(now, this.since + this.needed))
+    const stableAt = micros(Math.max(now, this.leaderChangedAt + this.stableDuration))
     if (server === undefined || stableAt > until) return null
     return this.hasApplied(server) && this.listLaggingMembers(server).length === 0 ? stableAt : null
   }
 
   /**
-   * Whether the client no longer retries the command, although the leader has not applied it or a removed server is
-   * still running. Without a no-op, a new leader commits neither the command nor the removal until it has an entry of
-   * its own (§5.4.2).
+   * Whether the command has to be sent again: the client no longer retries it, but the leader has not applied it, or a
+   * removed server is still running. Without a no-op, a new leader commits neither the command nor the removal until it
+   * has an entry of its own term (§5.4.2). Sending the command again provides that entry.
    */
   needsAnotherCommand(): boolean {
     const { open } = this.world.client(MANUAL_CLIENT_ID)
-    const isOpen = open.some(({ command }) => command.kind === 'Put' && command.key === RECOVERY_COMMAND_KEY)
+    const isPending = open.some(
+      ({ command }) => command.kind === 'Put' && command.key === RECOVERY_COMMAND_KEY,
+    )
     const { hosts } = this.world
     const leader = findLeaderHost(hosts)?.server
-    if (isOpen || leader === undefined) return false
+    if (isPending || leader === undefined) return false
     return !this.hasApplied(leader) || findRemovedHost(hosts, leader) !== undefined
   }
 
+  /** Says why the cluster has not recovered by `deadline`. */
   findObstacle(deadline: Micros, timeLimit: Micros): RecoveryObstacle {
-    const { world, needed, elections } = this
+    const { world, stableDuration: needed, electionsWon: elections } = this
     const leader = findLeaderHost(world.hosts)?.server
-    const duration = micros(deadline - this.since)
+    const duration = micros(deadline - this.leaderChangedAt)
     if (leader === undefined && duration >= timeLimit / 2) {
       const highestTerm = Math.max(...world.hosts.map(({ server }) => server.currentTerm)) as Term
       return { kind: 'NoLeader', duration, highestTerm }
@@ -302,16 +330,17 @@ class RecoveryProgress {
     return this.world.hosts.some(({ server }) => this.hasApplied(server))
   }
 
-  /** An entry that an injected bug applied before its commit does not count. */
+  /** Whether a server has applied the new command. It does not count if a bug applied entries before their commit. */
   private hasApplied({ store, lastApplied, commitIndex }: Server): boolean {
-    return store.get(RECOVERY_COMMAND_KEY) === this.value && lastApplied <= commitIndex
+    return store.get(RECOVERY_COMMAND_KEY) === this.commandValue && lastApplied <= commitIndex
   }
 
   private listLaggingMembers(leader: Server): LaggingMember[] {
     const members = listMembers(currentConfiguration(leader)).filter((id) => !this.leftDown.includes(id))
     return this.world.hosts
       .filter(
-        ({ id, server }) => members.includes(id) && server.store.get(RECOVERY_COMMAND_KEY) !== this.value,
+        ({ id, server }) =>
+          members.includes(id) && server.store.get(RECOVERY_COMMAND_KEY) !== this.commandValue,
       )
       .map(({ id, server }) => ({
         server: id,

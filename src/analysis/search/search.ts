@@ -1,3 +1,10 @@
+// Searches for a counterexample: a simulated run in which Raft, usually with a deliberate bug switched on, violates
+// safety or fails to recover from faults. It backs the app's search dialog and the command line's search.
+//
+// Each attempt plans a random scenario (cluster size, settings and kinds of fault) and simulates it while injecting
+// random actions. The injected interventions, such as "crash S2", are recorded in a script that replays the run.
+// The seed and the attempt's index determine every random draw, so a search can be repeated or split among workers.
+
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { BUGS, isBugActive } from '#core/scenario/bugs/catalog.ts'
 import { getWorldPosition } from '#core/simulation/history/position.ts'
@@ -46,6 +53,7 @@ interface CounterexampleSearchOptions {
    * by `stride`.
    */
   readonly first?: number
+  /** How far the index advances from one scenario to the next. Defaults to 1. */
   readonly stride?: number
   /** Additional faults to inject that Raft assumes never happen, such as a disk losing data. */
   readonly extraFaults?: readonly CounterexampleSearchActionKind[]
@@ -60,13 +68,13 @@ interface SearchProgress<Found> {
   readonly found: Found | null
 }
 
-/** Simulates one random scenario. */
+/** Simulates one random scenario. Returns how many events that took, and the counterexample if it is one. */
 type ScenarioTrial<Found> = (
   plan: CounterexampleSearchRunPlan,
   random: RandomSequence,
 ) => Omit<SearchProgress<Found>, 'scenarioCount'>
 
-/** Generates and runs random scenarios until one fails. Drive it by calling `step`. */
+/** Generates and runs random scenarios until one fails. Call `step` repeatedly, to try one batch at a time. */
 class RandomScenarioSearch<Found> {
   private readonly options: CounterexampleSearchOptions
   private readonly trial: ScenarioTrial<Found>
@@ -78,7 +86,7 @@ class RandomScenarioSearch<Found> {
   constructor(options: CounterexampleSearchOptions, trial: ScenarioTrial<Found>) {
     this.options = options
     this.trial = trial
-    this.targets = targetsOf(options)
+    this.targets = listTargets(options)
   }
 
   /** Tries up to `maxScenarios` more scenarios, stopping at the first counterexample. */
@@ -131,23 +139,30 @@ export class RecoverySearch extends RandomScenarioSearch<RecoveryCounterexample>
 /** The share of runs in which a crashed minority stays down. Some bugs matter only when every vote is needed. */
 const MINORITY_DOWN_PERCENT = 40
 
-/** Runs a plan and returns its script, which ends with the repair of the faults that remain. */
+/**
+ * Runs a plan to generate the faults for a recovery check. Returns a setup whose script ends by repairing the faults
+ * that remain. If `leavesMinorityDown`, a crashed minority stays down, and one server is crashed if all are up.
+ */
 function planRecoveryFaults(
   plan: CounterexampleSearchRunPlan,
   random: RandomSequence,
   { latencyMin, latencyMax, electionTimeoutMax }: Settings,
 ): { readonly setup: SimulationConfig; readonly eventCount: number; readonly leavesMinorityDown: boolean } {
-  // A latency of the search's own choosing could be too long for the cluster's timeouts.
+  // Keep the user's latencies. A latency that the plan chose could be too long for the cluster's timeouts.
   const settings = { ...plan.settings, latencyMin, latencyMax }
   const { world } = executeSearchPlan({ ...plan, settings }, random, checkedBy(IGNORE_VIOLATIONS))
-  // Likewise, its own range of timeouts could be too narrow for a bare majority to agree on one candidate.
-  const leavesMinorityDown =
-    settings.electionTimeoutMax === electionTimeoutMax && random.chance(MINORITY_DOWN_PERCENT)
+
+  // Leave servers down only with the user's election timeouts. A range that the plan chose could be too narrow for a
+  // bare majority to agree on one candidate.
+  const hasUserTimeouts = settings.electionTimeoutMax === electionTimeoutMax
+  const leavesMinorityDown = hasUserTimeouts && random.chance(MINORITY_DOWN_PERCENT)
   const needsCrash = leavesMinorityDown && world.hosts.every(({ up }) => up)
-  const ending = [
-    ...listFaultRepairs(world, leavesMinorityDown ? listCrashedMinority(world) : []),
-    ...(needsCrash ? createRandomInterventions('Crash', world, random) : []),
-  ].map((act, i) => ({ at: world.now, skip: world.eventCountNow + i, act }))
+  const repairs = listFaultRepairs(world, leavesMinorityDown ? listCrashedMinority(world) : [])
+  const crash = needsCrash ? createRandomInterventions('Crash', world, random) : []
+
+  // These all happen at the time at which the run ended, in order. `skip` counts the earlier events at that time.
+  const { at, skip } = getWorldPosition(world)
+  const ending = [...repairs, ...crash].map((act, i) => ({ at, skip: skip + i, act }))
   const setup = { ...world.setup, script: [...world.setup.script, ...ending] }
   return { setup, eventCount: world.eventCount, leavesMinorityDown }
 }
@@ -157,6 +172,7 @@ function planRecoveryFaults(
  */
 const REQUIRES_SESSIONS: readonly SearchableViolationKind[] = ['ExactlyOnce', 'Linearizability']
 
+/** Returns the filter that decides which violations end the search. */
 function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
   const { wanted, settings } = options
   if (wanted !== null)
@@ -176,7 +192,7 @@ const duplicatesWouldMislead = (
  * Returns the parts of Raft to test: those affected by the enabled bugs or, without any, those related to the
  * requested violations.
  */
-function targetsOf(options: CounterexampleSearchOptions): CounterexampleSearchTarget[] {
+function listTargets(options: CounterexampleSearchOptions): CounterexampleSearchTarget[] {
   const { wanted, extraFaults = [] } = options
   const bugs = suspectedBugs(options)
   if (bugs.length > 0)
@@ -195,21 +211,22 @@ function targetsOf(options: CounterexampleSearchOptions): CounterexampleSearchTa
 /** Returns the enabled bugs that could cause the wanted violations. */
 function suspectedBugs({ settings, wanted, extraFaults = [] }: CounterexampleSearchOptions): SearchableBug[] {
   // Sessions are optional (Thesis §6.3), so their absence counts only in a search for duplicate commands.
-  const counts = ({ name }: SearchableBug) =>
+  const isSuspect = ({ name }: SearchableBug) =>
     name !== 'no-sessions' || wanted?.includes('ExactlyOnce') === true
   return [
-    ...BUGS.filter((bug) => isBugActive(bug, settings, []) && counts(bug)),
+    ...BUGS.filter((bug) => isBugActive(bug, settings, []) && isSuspect(bug)),
     ...SEARCHABLE_BUGS.filter((bug) => isEnabledByFaults(bug, extraFaults)),
   ]
 }
 
+/** Whether a bug needs a fault, such as a drifting clock, that the search is allowed to inject. */
 const isEnabledByFaults = (bug: SearchableBug, allowed: readonly CounterexampleSearchActionKind[]): boolean =>
-  getSearchHints(bug).extraFaults.some((move) => allowed.includes(move))
+  getSearchHints(bug).extraFaults.some((fault) => allowed.includes(fault))
 
 /** The durations that the search's `Wait` action picks from, on the order of an election timeout. */
 const WAIT_MICROS = [50_000, 100_000, 200_000]
 
-/** Starts a run whose script grows while it runs. */
+/** Creates the simulation for a plan. The script starts empty, and the search appends to it during the run. */
 export type StartRun<Run> = (setup: SimulationConfig & { readonly script: ScriptItem[] }) => Run
 
 const checkedBy =
@@ -231,18 +248,22 @@ export function executeSearchPlan<Run extends SteppedSimulation>(
     script.push({ ...getWorldPosition(world), act: intervention })
     return run.advance(1)
   }
-  let isRunning = !actions.includes('CrashSite') || intervene(createRandomSites(settings, random))
+  /** Returns false if the run has ended, as `intervene` does. */
+  const perform = (action: CounterexampleSearchActionKind): boolean => {
+    if (action === 'Wait') return run.advanceTo(world.now + random.pick(WAIT_MICROS), eventCount)
+    if (action === 'ReadAfterWrite') return readAfterWrite(run, random, intervene)
+    if (action === 'LateTransfer') return transferLate(world, random, intervene)
+    return createRandomInterventions(action, world, random).every(intervene)
+  }
+
+  // Before a whole site (such as a data center) can fail, the servers have to be assigned to sites.
+  const needsSites = actions.includes('CrashSite')
+  let isRunning = needsSites ? intervene(createRandomSites(settings, random)) : true
   // Start with an election, since little can happen without a leader.
-  let move: CounterexampleSearchActionKind = 'TimeOut'
+  let action: CounterexampleSearchActionKind = 'TimeOut'
   while (isRunning && world.eventCount < eventCount) {
-    for (const intervention of createRandomInterventions(move, world, random))
-      isRunning &&= intervene(intervention)
-    if (isRunning && move === 'Wait')
-      isRunning = run.advanceTo(world.now + random.pick(WAIT_MICROS), eventCount)
-    if (isRunning && move === 'ReadAfterWrite') isRunning = readAfterWrite(run, random, intervene)
-    if (isRunning && move === 'LateTransfer') isRunning = transferLate(world, random, intervene)
-    isRunning &&= run.advance(random.below(maxEventsBetweenActions + 1))
-    move = random.pick(actions)
+    isRunning = perform(action) && run.advance(random.below(maxEventsBetweenActions + 1))
+    action = random.pick(actions)
   }
   return run
 }

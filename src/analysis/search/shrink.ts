@@ -1,3 +1,9 @@
+// Simplifies a failing run that the random search found, so that a person can follow it. A run is defined by its seed,
+// settings and script, which is a timed list of interventions: outside actions, such as crashes.
+//
+// Each pass proposes simpler candidates, for example with fewer interventions or servers. Every candidate is simulated,
+// and kept if it still fails in the same way. The passes repeat until none makes progress or the budget is used up.
+
 import { isServer, type Micros, type ServerId, serverId } from '#core/base/ids.ts'
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import { renameServers } from '#core/simulation/interventions/intervention-traits.ts'
@@ -7,8 +13,8 @@ import { type Counterexample, reproduceViolation } from './counterexample.ts'
 import { type RecoveryCounterexample, reproduceRecoveryFailure } from './recovery.ts'
 
 /**
- * Simpler configurations to try. The caller sends back each one that still causes the violation, and `null` for
- * the others.
+ * Yields simpler configurations to try. Each `yield` evaluates to the accepted configuration if the candidate still
+ * fails, and to `null` if it does not. So `best = (yield candidate) ?? best` means "keep the candidate if it fails".
  */
 type Candidates = Generator<SimulationConfig, void, SimulationConfig | null>
 
@@ -23,6 +29,7 @@ interface ShrinkOptions {
 }
 
 const MAX_RUNS = 3000
+/** How many times, at most, the whole list of passes is repeated. */
 const MAX_ROUNDS = 5
 /**
  * How many events later than the original a simplified scenario may reach its violation and still be
@@ -39,6 +46,7 @@ export function* shrinkCounterexampleStepwise(
   options: ShrinkOptions,
 ): Generator<Counterexample, Counterexample> {
   const { setup, filter, finding } = counterexample
+  // Begin by replaying to just past the violation, which drops the interventions that come after it.
   const start = reproduceViolation(setup, filter, finding.event + 2) ?? counterexample
   return yield* shrinkStepwise(start, options, (candidate, best) =>
     reproduceViolation(candidate, filter, best.finding.event + EXTRA_EVENTS),
@@ -46,9 +54,9 @@ export function* shrinkCounterexampleStepwise(
 }
 
 /**
- * Like `shrinkCounterexampleStepwise`, but preserves the kind of obstacle to recovery. The faults of each candidate are
- * ended again, so removing a restart or a heal cannot make it fail. Servers stay down only if the failure already
- * depends on that.
+ * Like `shrinkCounterexampleStepwise`, but for a cluster that does not recover from its faults. It preserves the kind
+ * of obstacle, such as having no leader. Each candidate's faults are repaired anew, so merely removing a restart or a
+ * heal cannot make it fail. Crashed servers stay down only if the failure already depends on that.
  */
 export function shrinkRecoveryFailureStepwise(
   counterexample: RecoveryCounterexample,
@@ -85,7 +93,7 @@ export function* shrinkStepwise<Found extends { readonly setup: SimulationConfig
   let best = start
   let runs = 0
   for (let round = 0; round < MAX_ROUNDS && runs < maxRuns; round++) {
-    const before = best
+    const bestBeforeRound = best
     for (const pass of passes) {
       const candidates = pass(best.setup)
       let next = candidates.next()
@@ -97,7 +105,7 @@ export function* shrinkStepwise<Found extends { readonly setup: SimulationConfig
         next = candidates.next(found === null ? null : found.setup)
       }
     }
-    if (best === before) break
+    if (best === bestBeforeRound) break
   }
   return best
 }
@@ -107,40 +115,43 @@ export function shrinkCounterexample(counterexample: Counterexample, options: Sh
   return finishShrinking(shrinkCounterexampleStepwise(counterexample, options))
 }
 
-/** Runs the remaining steps of a stepwise shrink and returns its result. */
-export function finishShrinking<Found>(steps: Generator<Found, Found>): Found {
+/** Runs a stepwise shrink to its end and returns its result. */
+export function finishShrinking<Found>(shrinking: Generator<Found, Found>): Found {
   for (;;) {
-    const step = steps.next()
-    if (step.done === true) return step.value
+    const next = shrinking.next()
+    if (next.done === true) return next.value
   }
 }
 
 /** A shrinking pass that removes ever smaller chunks of the script, as in Zeller's delta debugging. */
 export function* shrinkByRemovingScriptChunks(setup: SimulationConfig): Candidates {
   let best = setup
-  for (let size = best.script.length; size >= 1; size >>= 1) {
-    let from = Math.max(0, best.script.length - size)
-    for (;;) {
-      best = (yield { ...best, script: best.script.toSpliced(from, size) }) ?? best
-      if (from === 0) break
-      from = Math.min(Math.max(0, from - size), Math.max(0, best.script.length - size))
-    }
+  for (let size = best.script.length; size >= 1; size = Math.floor(size / 2)) {
+    // Try each chunk of this size, from the end of the script back to its beginning.
+    let start = best.script.length
+    do {
+      // An accepted candidate's script may also have lost its tail, and so end before the previous chunk.
+      const end = Math.min(start, best.script.length)
+      start = Math.max(0, end - size)
+      best = (yield { ...best, script: best.script.toSpliced(start, size) }) ?? best
+    } while (start > 0)
   }
 }
 
 /** The longest script for which `shrinkByRemovingInterventionPairs` runs, since its cost is quadratic. */
 const MAX_SCRIPT_LENGTH_FOR_PAIRS = 24
 
-/** A shrinking pass that removes two interventions at once, such as a crash and its restart. */
+/** A shrinking pass that removes two nonadjacent interventions at once, such as a crash and its restart. */
 export function* shrinkByRemovingInterventionPairs(setup: SimulationConfig): Candidates {
   let best = setup
   if (best.script.length > MAX_SCRIPT_LENGTH_FOR_PAIRS) return
   for (let i = 0; i < best.script.length; i++) {
     for (let j = i + 2; j < best.script.length; j++) {
-      const script = best.script.filter((_, at) => at !== i && at !== j)
+      const script = best.script.filter((_, index) => index !== i && index !== j)
       const accepted: SimulationConfig | null = yield { ...best, script }
       if (accepted === null) continue
       best = accepted
+      // Another intervention has moved to index `i`, so start the inner loop over.
       j = i + 1
     }
   }
@@ -167,8 +178,8 @@ export function* shrinkByTryingOtherSeeds(setup: SimulationConfig): Candidates {
 
 /** A shrinking pass that resets settings to `baseline`, first all at once and then one at a time. */
 export function* shrinkByResettingSettings(setup: SimulationConfig, baseline: Settings): Candidates {
-  const all: SimulationConfig | null = yield { ...setup, settings: baseline }
-  if (all !== null) return
+  const allReset: SimulationConfig | null = yield { ...setup, settings: baseline }
+  if (allReset !== null) return
   let best = setup
   for (const key of Object.keys(baseline) as (keyof Settings)[]) {
     if (best.settings[key] === baseline[key]) continue
@@ -185,11 +196,13 @@ export function* shrinkClusterSize(setup: SimulationConfig): Candidates {
   }
 }
 
+/** Returns a script item as it reads once a server is removed, or an empty list if the item needs that server. */
 function withoutServer(item: ScriptItem, removed: number): ScriptItem[] {
   const act = renameServers(item.act, (id) => (id === removed ? null : renumber(id, removed)))
   return act === null ? [] : [{ ...item, act }]
 }
 
+/** Closes the gap that a removed server leaves in the IDs. Clients keep their IDs. */
 function renumber<Id extends number>(id: Id, removed: number): Id {
   return (isServer(serverId(id)) && id > removed ? id - 1 : id) as Id
 }
@@ -209,6 +222,10 @@ function* simplifyInterventions(setup: SimulationConfig): Candidates {
   }
 }
 
+/** A delay counts as long, and so is tried as a drop, if it is a multiple of this. */
+const LONG_DELAY_UNIT_MICROS = 50_000
+
+/** Returns simpler interventions that may have the same effect, in the order in which to try them. */
 function simplerThan(intervention: Intervention): Intervention[] {
   switch (intervention.kind) {
     case 'Partition': {
@@ -228,8 +245,11 @@ function simplerThan(intervention: Intervention): Intervention[] {
       return [...fewerAdded, ...fewerRemoved]
     }
     case 'Delay':
-      return intervention.by % 50_000 === 0 ? [{ kind: 'Drop', message: intervention.message }] : []
+      return intervention.by % LONG_DELAY_UNIT_MICROS === 0
+        ? [{ kind: 'Drop', message: intervention.message }]
+        : []
     case 'Command':
+      // A run is easier to follow if all commands use the same key.
       if (intervention.command.key === 'x') return []
       return [{ ...intervention, command: { ...intervention.command, key: 'x' } }]
     default:
@@ -241,16 +261,19 @@ function simplerThan(intervention: Intervention): Intervention[] {
 const ROUNDING_MICROS = [10_000, 5_000, 1_000]
 /** The longest idle time between interventions that `shortenGaps` leaves unchanged. */
 const SHORT_GAP_MICROS = 20_000
+/** The idle time that `shortenGaps` aims for. */
+const TARGET_GAP_MICROS = SHORT_GAP_MICROS / 2
 
 /** A shrinking pass that reduces the idle time between interventions. */
 function* shortenGaps(setup: SimulationConfig): Candidates {
   let best = setup
   for (let i = 0; i < best.script.length; i++) {
-    for (const part of [1, 0.5]) {
+    // Try to remove all of the excess time, and then half of it.
+    for (const fraction of [1, 0.5]) {
       const gap = gapBefore(best.script, i)
       if (gap <= SHORT_GAP_MICROS) break
-      const by = Math.floor((gap - SHORT_GAP_MICROS / 2) * part)
-      best = (yield { ...best, script: shiftedFrom(best.script, i, by) }) ?? best
+      const savedMicros = Math.floor((gap - TARGET_GAP_MICROS) * fraction)
+      best = (yield { ...best, script: moveEarlierFrom(best.script, i, savedMicros) }) ?? best
     }
   }
 }
@@ -281,21 +304,25 @@ export function* shrinkByRoundingScriptTimes(setup: SimulationConfig): Candidate
 function* rounderThan(script: readonly ScriptItem[], i: number): Generator<number> {
   const item = script[i]
   if (item === undefined) return
-  const after = script[i - 1]?.at ?? 0
-  const before = script[i + 1]?.at ?? Infinity
+  const earliest = script[i - 1]?.at ?? 0
+  const latest = script[i + 1]?.at ?? Infinity
   for (const grid of ROUNDING_MICROS) {
+    // The time is already round, and the item comes before all other events at that time.
     if (item.at % grid === 0 && item.skip === 0) return
     const below = Math.floor(item.at / grid) * grid
-    for (const at of [below, below + grid]) if (at >= after && at <= before) yield at
+    for (const at of [below, below + grid]) if (at >= earliest && at <= latest) yield at
   }
 }
 
+/** Moves a script item to a time (µs), before any other event at that time. */
 const withTime = (item: ScriptItem, at: number): ScriptItem => ({ ...item, ...beforeEventsAt(at as Micros) })
 
 const isSameTime = (a: ScriptItem, b: ScriptItem | undefined): boolean => a.at === b?.at && a.skip === b.skip
 
+/** Returns the µs between item `i` and the previous item, or the start of the run. */
 const gapBefore = (script: readonly ScriptItem[], i: number): number =>
   (script[i]?.at ?? 0) - (script[i - 1]?.at ?? 0)
 
-const shiftedFrom = (script: readonly ScriptItem[], from: number, by: number): ScriptItem[] =>
-  script.map((item, i) => (i < from ? item : withTime(item, item.at - by)))
+/** Moves the item at index `first`, and all after it, earlier by `shiftMicros`. */
+const moveEarlierFrom = (script: readonly ScriptItem[], first: number, shiftMicros: number): ScriptItem[] =>
+  script.map((item, i) => (i < first ? item : withTime(item, item.at - shiftMicros)))

@@ -1,5 +1,11 @@
-// An acknowledgment from an earlier term can do harm only if its leader loses the entry, is reelected, and receives it
-// while another entry at that index is uncommitted. Independent random faults almost never line up like that.
+// One action of the random search for runs that violate safety. It targets the bug in which a leader counts an
+// acknowledgment (a successful AppendEntries reply) from an earlier term. That does harm only in this sequence:
+// 1. A follower acknowledges an entry that is on a minority, and the acknowledgment is delayed.
+// 2. The leader is deposed and loses the entry.
+// 3. It is elected again, and has another, uncommitted entry at that index.
+// 4. The acknowledgment arrives, and the leader counts it for the wrong entry.
+//
+// Independent random faults almost never line up like that, so this action brings about 1, 3 and 4 on purpose.
 
 import { millis, type ServerId } from '#core/base/ids.ts'
 import { termAt } from '#core/raft/model/log.ts'
@@ -16,21 +22,23 @@ const HOLD_DURATION = millis(5000)
 type Acknowledgment = InFlightMessage & { readonly message: AppendEntriesReply }
 
 /**
- * Returns the next step toward a reelected leader that receives an acknowledgment of an entry that it no longer has,
- * or an empty list if no step applies. Other actions must first leave a leader with entries on a minority, and then
- * replace those entries.
+ * Returns the interventions (outside actions on the cluster) that take the sequence above one step further, or an empty
+ * list if none applies now. Other random actions must leave a leader with entries on a minority, and then replace them.
  */
 export function pursueStaleReply(world: World): readonly Intervention[] {
   const acknowledgments = world.network.inFlight.all().filter(isAcknowledgment)
-  const outdated = acknowledgments.find(({ message }) => isReplaced(serverIn(world, message.to), message))
+  const outdated = acknowledgments.find(({ message }) =>
+    hasLostAcknowledgedEntry(getServer(world, message.to), message),
+  )
   if (outdated !== undefined) return deliverAfterReelection(world, outdated)
+  // Hold each acknowledgment of an entry that is on a minority, unless it is already held.
   return acknowledgments
     .filter(({ arrivesAt, sentAt }) => arrivesAt - sentAt < HOLD_DURATION)
     .filter(({ message }) => isOnMinority(world, message))
     .map(({ name: message }) => ({ kind: 'Delay', message, by: HOLD_DURATION }))
 }
 
-const serverIn = (world: World, id: ServerId): Server => (world.hostOf(id) as Host).server
+const getServer = (world: World, id: ServerId): Server => (world.hostOf(id) as Host).server
 
 const isAcknowledgment = (flight: InFlightMessage): flight is Acknowledgment =>
   flight.message.kind === 'AppendEntriesReply' && flight.message.success
@@ -40,22 +48,30 @@ const isOnMinority = ({ hosts }: World, { lastNewEntryIndex }: AppendEntriesRepl
   2 * hosts.filter(({ server }) => server.log.length >= lastNewEntryIndex).length <= hosts.length
 
 /** Whether the server's log lacks the acknowledged index, or has a later term's uncommitted entry there. */
-function isReplaced({ log, commitIndex }: Server, reply: AppendEntriesReply): boolean {
+function hasLostAcknowledgedEntry({ log, commitIndex }: Server, reply: AppendEntriesReply): boolean {
   const { lastNewEntryIndex: index, requestTerm } = reply
-  return index > log.length || (index > Math.max(commitIndex, log.base) && termAt(log, index) > requestTerm)
+  if (index > log.length) return true
+  const isCommittedOrCompacted = index <= commitIndex || index <= log.base
+  return !isCommittedOrCompacted && termAt(log, index) > requestTerm
 }
 
+/**
+ * Returns whichever is due next for the recipient of an outdated acknowledgment: starting an election, appending
+ * entries up to the acknowledged index, or receiving the acknowledgment.
+ */
 function deliverAfterReelection(world: World, { name, message }: Acknowledgment): readonly Intervention[] {
-  const { id, role, log } = serverIn(world, message.to)
+  const { id, role, log } = getServer(world, message.to)
   if (role === 'follower') return [{ kind: 'TimeOut', server: id }]
   if (role !== 'leader') return []
   if (message.lastNewEntryIndex > log.length)
     return [{ kind: 'Command', server: id, command: { kind: 'Put', key: 'z', value: `${log.length + 1}` } }]
-  // The leader keeps one server too few for a majority, so that the acknowledgment makes the difference.
+  // Leave the leader in a group that is one server short of a majority, and that excludes the acknowledgment's sender.
+  // Counting the acknowledgment then makes the difference between committing and not committing.
   const others = world.hosts.map((host) => host.id).filter((other) => other !== id && other !== message.from)
-  const side = [id, ...others.slice(0, Math.floor(world.hosts.length / 2) - 1)]
+  const minoritySize = Math.floor(world.hosts.length / 2)
+  const leaderGroup = [id, ...others.slice(0, minoritySize - 1)]
   return [
     { kind: 'Deliver', message: name },
-    { kind: 'Partition', groups: [side] },
+    { kind: 'Partition', groups: [leaderGroup] },
   ]
 }
