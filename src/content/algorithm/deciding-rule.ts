@@ -1,3 +1,7 @@
+// While a server handles an input, such as a message or a timeout, it reports each rule of Raft that it evaluates. An
+// evaluation's outcome is `effect`, `none` (the rule's condition was false) or `broken` (a deliberate bug violated it).
+// This file picks the one evaluation that the Algorithm panel and the diagram emphasize for an event.
+
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
 import type { HandledInput } from '#core/simulation/history/notable-events.ts'
 
@@ -17,45 +21,62 @@ export function findDecidingRule(
   preferred: RuleId | null = null,
 ): DecidingRule | null {
   let best: DecidingRule | null = null
-  let bestRank = -1
+  let bestRank = NO_EFFECT_RANK
   for (const handled of inputs)
     for (const evaluation of handled.evaluations) {
       const rank = rankOf(evaluation, preferred)
-      if (rank <= bestRank && bestRank !== -1) continue
-      best = { handled, evaluation }
-      bestRank = rank
+      // The earlier rule wins a tie, except among rules without effect, where the later one does.
+      if (rank > bestRank || bestRank === NO_EFFECT_RANK) {
+        best = { handled, evaluation }
+        bestRank = rank
+      }
     }
   return best
 }
 
+// How significant an evaluation is. The highest rank wins.
+const NO_EFFECT_RANK = -1
+const BACKGROUND_RANK = 0
+const ROUTINE_RANK = 1
 const DEFAULT_RANK = 2
-/** How significant it is when a rule takes effect. The order follows that of captions, so that the two agree. */
+const PROGRESS_RANK = 3
+const MAJOR_RANK = 4
+const DECISIVE_RANK = 5
+const BROKEN_RANK = 6
+const PREFERRED_RANK = 7
+
+/**
+ * The rank of each rule when it takes effect. Playback's captions rank what happens in the same order, so that an
+ * event's caption and its emphasized rule agree.
+ */
 const RANKS: Partial<Record<RuleId, number>> = {
-  'follower.resetTimer': 0,
-  'leader.send': 0,
-  'pipeline.mode': 0,
-  'leader.heartbeat': 1,
-  'server.apply': 1,
-  'server.persist': 1,
-  'candidate.start': 3,
-  'preVote.start': 3,
-  'leader.commit': 3,
-  'leader.ownTerm': 3,
-  'installSnapshot.load': 3,
-  'membership.adopt': 3,
-  'preVote.majority': 4,
-  'membership.stepDown': 4,
-  'membership.force': 4,
-  'appendEntries.truncate': 5,
-  'candidate.majority': 5,
+  'follower.resetTimer': BACKGROUND_RANK,
+  'leader.send': BACKGROUND_RANK,
+  'pipeline.mode': BACKGROUND_RANK,
+  'leader.heartbeat': ROUTINE_RANK,
+  'server.apply': ROUTINE_RANK,
+  'server.persist': ROUTINE_RANK,
+  'candidate.start': PROGRESS_RANK,
+  'preVote.start': PROGRESS_RANK,
+  'leader.commit': PROGRESS_RANK,
+  'leader.ownTerm': PROGRESS_RANK,
+  'installSnapshot.load': PROGRESS_RANK,
+  'membership.adopt': PROGRESS_RANK,
+  'preVote.majority': MAJOR_RANK,
+  'membership.stepDown': MAJOR_RANK,
+  'membership.force': MAJOR_RANK,
+  'appendEntries.truncate': DECISIVE_RANK,
+  'candidate.majority': DECISIVE_RANK,
 }
 
 function rankOf(evaluation: RuleEvaluation, preferred: RuleId | null): number {
-  if (evaluation.outcome === 'none') return -1
-  if (evaluation.rule === preferred) return 7
-  if (evaluation.outcome === 'broken') return 6
+  if (evaluation.outcome === 'none') return NO_EFFECT_RANK
+  if (evaluation.rule === preferred) return PREFERRED_RANK
+  if (evaluation.outcome === 'broken') return BROKEN_RANK
   // A new term is routine for a follower, but it deposes a leader or candidate.
-  if (evaluation.rule === 'server.higherTerm')
-    return evaluation.values.role === 'leader' || evaluation.values.role === 'candidate' ? 4 : 1
+  if (evaluation.rule === 'server.higherTerm') {
+    const { role } = evaluation.values
+    return role === 'leader' || role === 'candidate' ? MAJOR_RANK : ROUTINE_RANK
+  }
   return RANKS[evaluation.rule] ?? DEFAULT_RANK
 }

@@ -1,3 +1,6 @@
+// A server reports each rule of Raft that it evaluates, with the values that it compared and the outcome. This file
+// turns such an evaluation into the text that the Algorithm panel shows for the rule.
+
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import { BASIC_RULE_DESCRIPTIONS } from './evaluations/basic-rules.ts'
@@ -20,6 +23,7 @@ export function describeEvaluation<Id extends RuleId>({
   brokenBy,
 }: RuleEvaluation<Id>): EvaluationText {
   const [condition, actions] = DESCRIPTIONS[rule](values, brokenBy as SettingKey | undefined)
+  // A description has either one action for all outcomes, or an action for each outcome that is worth describing.
   return { condition, action: typeof actions === 'string' ? actions : (actions[outcome] ?? '') }
 }
 

@@ -1,3 +1,6 @@
+// The heading of the Algorithm panel, which lists the rules of Raft that a server has just evaluated. The heading says
+// which input the server was handling, such as a message or a timer, and lists a message's arguments.
+
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -17,10 +20,15 @@ export function formatInputTitle({ server: id, input, evaluations }: HandledInpu
     case 'Restarted':
       return t('{server} restarts', { server })
     case 'Tick':
-    case 'ElectionTimeout':
-      return evaluations.some(({ rule }) => rule === 'follower.timeout' || rule === 'candidate.timeout')
+    case 'ElectionTimeout': {
+      // A tick can stand for any of the server's timers, so look at the rules that it triggered.
+      const isElectionTimer = evaluations.some(
+        ({ rule }) => rule === 'follower.timeout' || rule === 'candidate.timeout',
+      )
+      return isElectionTimer
         ? t('{server}’s election timer expires', { server })
         : t('{server} handles a timer', { server })
+    }
     case 'Written':
       return t('{server} finishes a disk write', { server })
     case 'Heartbeat':
@@ -56,11 +64,10 @@ function formatMessageInputTitle(server: string, { kind, from }: ServerMessage):
 export function listInputArguments({ input }: HandledInput): readonly string[] {
   if (input.kind !== 'Message') return []
   const { message } = input
-  const fields = <Message>(from: Message, ...keys: (keyof Message & string)[]) =>
-    keys.map((key) => `${key} ${from[key]}`)
   switch (message.kind) {
     case 'AppendEntries': {
-      const [first, last] = [message.entries[0], message.entries.at(-1)]
+      const first = message.entries[0]
+      const last = message.entries.at(-1)
       return [
         ...fields(message, 'term', 'prevLogIndex', 'prevLogTerm'),
         first && last ? formatEntryRange(first.index, last.index) : t('no entries'),
@@ -68,25 +75,29 @@ export function listInputArguments({ input }: HandledInput): readonly string[] {
       ]
     }
     case 'AppendEntriesReply':
-      return fields(message, 'term', 'success')
+      return formatFields(message, 'term', 'success')
     case 'RequestVote':
     case 'PreVote':
-      return fields(message, 'term', 'lastLogIndex', 'lastLogTerm')
+      return formatFields(message, 'term', 'lastLogIndex', 'lastLogTerm')
     case 'RequestVoteReply':
     case 'PreVoteReply':
-      return fields(message, 'term', 'voteGranted')
+      return formatFields(message, 'term', 'voteGranted')
     case 'InstallSnapshot':
-      return fields(message, 'term', 'lastIncludedIndex', 'lastIncludedTerm', 'offset', 'done')
+      return formatFields(message, 'term', 'lastIncludedIndex', 'lastIncludedTerm', 'offset', 'done')
     case 'InstallSnapshotReply':
-      return fields(message, 'term', 'received', 'done')
+      return formatFields(message, 'term', 'received', 'done')
     case 'ReadIndexReply':
-      return fields(message, 'term', 'readIndex')
+      return formatFields(message, 'term', 'readIndex')
     case 'ReadIndex':
     case 'TimeoutNow':
-      return fields(message, 'term')
+      return formatFields(message, 'term')
     case 'ClientRequest':
       return [formatCommandAsInLog(message.command)]
     default:
       return unreachable(message)
   }
 }
+
+/** Formats each of the given fields as its name and value, such as `term 8`. */
+const formatFields = <Message>(message: Message, ...keys: (keyof Message & string)[]): string[] =>
+  keys.map((key) => `${key} ${message[key]}`)

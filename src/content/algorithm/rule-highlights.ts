@@ -1,50 +1,62 @@
+// When the app emphasizes the rule of Raft that decided an event, it also highlights the state that the rule read or
+// wrote. This file lists that state for each rule: log entries, and variables of Figure 2 such as commitIndex.
+//
+// `values` are what the server reported when it evaluated the rule. A variable has its value from before the rule ran,
+// and `to` is the new value. The outcome `none` means that the rule's condition was false.
+
 import { isServer, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
-import type { RuleId } from '#core/raft/model/rules.ts'
+import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { LeaderVariableName, ServerVariableName } from '#core/simulation/history/variables.ts'
 import { listHighlightedIndexes } from '../narration/fact-highlights.ts'
 import type { DecidingRule } from './deciding-rule.ts'
 
-/** Returns the log entries that a rule compared or wrote. Some may be missing, which can be the point. */
+/**
+ * Returns the log entries that a rule compared or wrote. An entry may not exist on its server, as when a consistency
+ * check fails because the follower's log is too short.
+ */
 export function listRuleEntries({ handled: { server, input }, evaluation }: DecidingRule): HighlightTarget[] {
+  // The server that sent the input, as a list that is empty if the input came from a client or is not a message.
   const sender = input.kind === 'Message' && isServer(input.message.from) ? [input.message.from] : []
-  const on = (servers: readonly ServerId[], first: LogIndex, last = first) =>
-    servers.flatMap((id) =>
-      listHighlightedIndexes(first, last).map(
-        (index): HighlightTarget => ({ kind: 'entry', server: id, index }),
-      ),
-    )
   const { rule, values, outcome } = evaluation
   switch (rule) {
     case 'appendEntries.prevLog':
-      return on([server, ...sender], values.prevLogIndex)
+      return highlightEntries([server, ...sender], values.prevLogIndex)
     case 'appendEntries.truncate':
-      return values.erased === null ? [] : on([server, ...sender], values.erased.first)
+      return values.erased === null ? [] : highlightEntries([server, ...sender], values.erased.first)
     case 'appendEntries.append':
-      return values.appended === null ? [] : on([server], values.appended.first, values.appended.last)
+      return values.appended === null
+        ? []
+        : highlightEntries([server], values.appended.first, values.appended.last)
     case 'appendEntries.commit':
-      return on([server], logIndex(values.commitIndex + 1), values.to)
+      return highlightEntries([server], logIndex(values.commitIndex + 1), values.to)
     case 'requestVote.upToDate':
       return [...on([server], values.own.index), ...on(sender, values.candidate.index)]
     case 'server.apply':
-      return on([server], logIndex(values.lastApplied + 1), values.to)
+      return highlightEntries([server], logIndex(values.lastApplied + 1), values.to)
     case 'leader.send':
-      return on([server], values.nextIndex, values.sentThrough)
+      return highlightEntries([server], values.nextIndex, values.sentThrough)
     case 'leader.success':
-      return outcome === 'none' ? [] : on([server, values.peer], values.acknowledged)
+      return outcome === 'none' ? [] : highlightEntries([server, values.peer], values.acknowledged)
     case 'leader.backUp':
-      return on([server, values.peer], values.rejectedIndex)
+      return highlightEntries([server, values.peer], values.rejectedIndex)
     case 'leader.commit':
-      return values.index > values.commitIndex ? on(values.holders, values.index) : []
+      return values.index > values.commitIndex ? highlightEntries(values.holders, values.index) : []
     case 'batch.send':
-      return on([server], values.first, values.last)
+      return highlightEntries([server], values.first, values.last)
     case 'read.ownEntry':
     case 'membership.ownEntry':
-      return on([server], values.commitIndex)
+      return highlightEntries([server], values.commitIndex)
     default:
-      return 'index' in values ? on([server], values.index) : []
+      return 'index' in values ? highlightEntries([server], values.index) : []
   }
 }
+
+/** Highlights the entries from `first` through `last` on each server. A long range is cut down to its end. */
+const highlightEntries = (servers: readonly ServerId[], first: LogIndex, last = first): HighlightTarget[] =>
+  servers.flatMap((server) =>
+    listHighlightedIndexes(first, last).map((index): HighlightTarget => ({ kind: 'entry', server, index })),
+  )
 
 /** A variable of Figure 2 on `server`. For nextIndex and matchIndex, `peer` is the follower that it describes. */
 export interface RuleVariable {
@@ -60,22 +72,24 @@ export function listRuleVariables({
 }: DecidingRule): RuleVariable[] {
   // Every message goes through this check, so it is worth marking only if the term was higher.
   if (rule === 'server.higherTerm' && outcome === 'none') return []
-  const peers =
-    'holders' in values
-      ? values.holders
-      : 'peer' in values
-        ? [values.peer]
-        : 'target' in values
-          ? [values.target]
-          : []
-  return (VARIABLES[rule] ?? []).flatMap((name): RuleVariable[] =>
+  const peers = listPeersInvolved(values)
+  return (VARIABLES_BY_RULE[rule] ?? []).flatMap((name): RuleVariable[] =>
     name === 'nextIndex' || name === 'matchIndex'
       ? peers.filter((peer) => peer !== server).map((peer) => ({ server, name, peer }))
       : [{ server, name, peer: null }],
   )
 }
 
-const VARIABLES: Partial<Record<RuleId, readonly RuleVariable['name'][]>> = {
+/** Returns the servers whose nextIndex or matchIndex a rule used. `holders` are those that store an entry. */
+function listPeersInvolved(values: RuleEvaluation['values']): readonly ServerId[] {
+  if ('holders' in values) return values.holders
+  if ('peer' in values) return [values.peer]
+  if ('target' in values) return [values.target]
+  return []
+}
+
+/** The variables that each rule compares or writes. A rule that is not listed highlights none. */
+const VARIABLES_BY_RULE: Partial<Record<RuleId, readonly RuleVariable['name'][]>> = {
   'appendEntries.term': ['currentTerm'],
   'appendEntries.commit': ['commitIndex'],
   'requestVote.term': ['currentTerm'],

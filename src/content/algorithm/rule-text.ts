@@ -1,3 +1,6 @@
+// The wording of every rule of Raft that the app lists, for example in the Algorithm panel: those of the paper's
+// Figure 2, followed by those of extensions such as snapshots. Each rule cites the paper or Ongaro's thesis.
+
 import { t } from '#core/i18n/translate.ts'
 import { isLeaderStickinessEnabled } from '#core/raft/election/check-quorum.ts'
 import type { PaperSection } from '#core/raft/model/facts.ts'
@@ -15,13 +18,14 @@ export interface RuleText {
 const rule = (
   text: string,
   citation: PaperSection,
-  more?: Omit<RuleText, 'text' | 'citation'>,
+  availability?: Omit<RuleText, 'text' | 'citation'>,
 ): RuleText => ({
   text,
   citation,
-  ...more,
+  ...availability,
 })
 
+// The conditions under which the rules of each extension are in use.
 const SNAPSHOTS = { isEnabled: ({ snapshotAt }: RaftSettings) => snapshotAt > 0 }
 const PRE_VOTE = { isEnabled: ({ preVote }: RaftSettings) => preVote }
 const CHECK_QUORUM = { isEnabled: isLeaderStickinessEnabled }
@@ -34,7 +38,7 @@ const READ_INDEX = {
 const BATCHING = { isEnabled: ({ batchDelay }: RaftSettings) => batchDelay > 0 }
 const PIPELINING = { isEnabled: ({ pipeline }: RaftSettings) => pipeline > 0 }
 
-/** Every rule in display order. The numbers are those of Figures 2 and 13. */
+/** Every rule in display order. The numbers in the texts are those of the RPC steps in Figures 2 and 13. */
 export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   'appendEntries.term': rule(t('1. Reject a request from an older term.'), '§5.1'),
   'appendEntries.prevLog': rule(t('2. Reject if the previous entry does not match.'), '§5.3'),
@@ -180,6 +184,7 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
   ),
   'membership.promoteLearner': rule(t('Promote a learner only if it is keeping up.'), 'Thesis §4.2.1'),
   'membership.force': rule(t('Outside Raft: let an operator replace the configuration.'), '§6', {
+    // No setting enables this rule. The panel lists it only while it runs or has a breakpoint.
     isEnabled: () => false,
   }),
   'membership.adopt': rule(t('Use the latest configuration in the log, committed or not.'), '§6'),
@@ -198,28 +203,30 @@ export const RULE_TEXT: Readonly<Record<RuleId, RuleText>> = {
 /** Every rule's ID, in display order. */
 export const RULE_IDS = Object.keys(RULE_TEXT) as readonly RuleId[]
 
-/** The heading of each group of rules, keyed by the first part of their IDs. */
-const SECTION_TITLES: Readonly<Record<RuleId extends `${infer Prefix}.${string}` ? Prefix : never, string>> =
-  {
-    appendEntries: 'AppendEntries',
-    requestVote: 'RequestVote',
-    server: t('All servers'),
-    follower: t('Followers'),
-    candidate: t('Candidates'),
-    leader: t('Leaders'),
-    snapshot: t('Log compaction'),
-    installSnapshot: 'InstallSnapshot',
-    preVote: 'PreVote',
-    checkQuorum: t('CheckQuorum and leader stickiness'),
-    session: t('Client sessions'),
-    read: t('Reads'),
-    batch: t('Batching'),
-    pipeline: t('Pipelining'),
-    membership: t('Membership changes'),
-    transfer: t('Leadership transfer'),
-  }
+/** The part of a rule's ID before the dot, such as `leader` in `leader.commit`. */
+type SectionKey = RuleId extends `${infer Prefix}.${string}` ? Prefix : never
 
-const getSectionKey = (id: RuleId) => id.split('.')[0] as keyof typeof SECTION_TITLES
+/** The heading of each group of rules. */
+const SECTION_TITLES: Readonly<Record<SectionKey, string>> = {
+  appendEntries: 'AppendEntries',
+  requestVote: 'RequestVote',
+  server: t('All servers'),
+  follower: t('Followers'),
+  candidate: t('Candidates'),
+  leader: t('Leaders'),
+  snapshot: t('Log compaction'),
+  installSnapshot: 'InstallSnapshot',
+  preVote: 'PreVote',
+  checkQuorum: t('CheckQuorum and leader stickiness'),
+  session: t('Client sessions'),
+  read: t('Reads'),
+  batch: t('Batching'),
+  pipeline: t('Pipelining'),
+  membership: t('Membership changes'),
+  transfer: t('Leadership transfer'),
+}
+
+const getSectionKey = (id: RuleId) => id.split('.')[0] as SectionKey
 
 /** Returns the heading of the section that lists a rule, such as `AppendEntries`. */
 export const getRuleSectionTitle = (id: RuleId): string => SECTION_TITLES[getSectionKey(id)]

@@ -1,4 +1,5 @@
-// The runs that show why Raft needs each rule. The page loads this file on demand.
+// Each deliberate bug breaks one rule of Raft, and comes with a demonstration: a short scripted run that shows why the
+// rule is needed. This file turns a demonstration into a playable scenario. The page loads it on demand.
 
 import { millis } from '#core/base/ids.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
@@ -6,15 +7,26 @@ import { buildScenario } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 
-/** Builds the scenario of a bug's demonstration, with the bug. It opens at time 0. */
+/** Every message takes this long, so that a demonstration can time its actions exactly. */
+const LATENCY_MS = 10
+const DEFAULT_SERVER_COUNT = 3
+
+/** Builds the scenario of a bug's demonstration, with the bug switched on. It opens at time 0. */
 export function buildDemonstrationScenario({ label, unsafeSettings, demonstration }: Bug): Scenario {
-  const { initial, servers = initial?.length ?? 3, settings, steps } = demonstration
+  const { initial, servers, settings, steps: timedActions } = demonstration
   return buildScenario({
     name: label,
     seed: 1,
-    servers,
-    settings: { latencyMin: millis(10), latencyMax: millis(10), ...settings, ...unsafeSettings },
+    servers: servers ?? initial?.length ?? DEFAULT_SERVER_COUNT,
+    settings: {
+      latencyMin: millis(LATENCY_MS),
+      latencyMax: millis(LATENCY_MS),
+      ...settings,
+      ...unsafeSettings,
+    },
     ...(initial && { initial }),
-    script: steps.flatMap(([ms, ...acts]) => acts.map((act) => scriptItemAtMs(ms, act))),
+    script: timedActions.flatMap(([atMs, ...actions]) =>
+      actions.map((action) => scriptItemAtMs(atMs, action)),
+    ),
   })
 }

@@ -1,3 +1,6 @@
+// Adds explanatory text to a demonstration, the short scripted run that shows what a deliberate bug does to Raft.
+// The text comes in steps: pages that the user goes through, each tied to a time in the run.
+
 import { unreachable } from '#core/base/assert.ts'
 import { millis } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -10,16 +13,16 @@ import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
 import { buildDemonstrationScenario } from './demonstrations.ts'
 
-/** Builds a bug's demonstration with two steps: the bug, and what has come of it. */
+/** Builds a bug's demonstration with two steps. The first names the bug, and the second says what it has led to. */
 export function explainDemonstration(bug: Bug): Scenario {
   const { outcome } = bug.demonstration
   const { label, requirement, about } = bug
-  const [claim, comparison] = describeOutcome(outcome)
+  const { withBug, withoutBug } = describeOutcome(outcome)
   return {
     ...buildDemonstrationScenario(bug),
     steps: [
       buildStep(0, t('**The bug: {label}.** It breaks the rule “{requirement}”.', { label, requirement })),
-      buildStep(outcome.atMs, joinSentences(about, `**${claim}**`, comparison)),
+      buildStep(outcome.atMs, joinSentences(about, `**${withBug}**`, withoutBug)),
     ],
   }
 }
@@ -34,40 +37,44 @@ const buildStep = (ms: number, text: string): ScenarioStep => ({
 })
 
 /**
- * Says no more than demonstrations.test.ts checks, with and without the bug. A step's text is already shown
- * while playback moves toward it, so it names times instead of saying "now".
+ * Says what happens with the bug, and what happens in the same run without it. `withoutBug` is empty if the bug does no
+ * harm. The sentences must say no more than demonstrations.test.ts checks. They name times instead of saying "now",
+ * because a step's text is already shown while playback moves toward the step.
  */
-function describeOutcome(outcome: DemonstrationOutcome): [claim: string, comparison: string] {
+function describeOutcome(outcome: DemonstrationOutcome): { withBug: string; withoutBug: string } {
   const to = outcome.atMs
   switch (outcome.kind) {
     case 'violation':
-      return [
-        t(/* id: demonstratedViolation */ 'By {to} ms, this run violates {property}.', {
+      return {
+        withBug: t(/* id: demonstratedViolation */ 'By {to} ms, this run violates {property}.', {
           to,
           property: SAFETY_PROPERTY_TEXT[outcome.property].name,
         }),
-        t('With the rule enforced, the same script is safe.'),
-      ]
+        withoutBug: t('With the rule enforced, the same script is safe.'),
+      }
     case 'stall':
-      return [
-        describeStall(outcome.missing, outcome.fromMs, to),
-        t('With the rule enforced, the cluster makes progress in that time.'),
-      ]
+      return {
+        withBug: describeStall(outcome.missing, outcome.fromMs, to),
+        withoutBug: t('With the rule enforced, the cluster makes progress in that time.'),
+      }
     case 'disruption':
-      return [
-        t('Between {from} and {to} ms, a needless election starts.', { from: outcome.fromMs, to }),
-        t('With the rule enforced, there is none in that time.'),
-      ]
+      return {
+        withBug: t('Between {from} and {to} ms, a needless election starts.', { from: outcome.fromMs, to }),
+        withoutBug: t('With the rule enforced, there is none in that time.'),
+      }
     case 'harmless':
-      return [
-        t('By {to} ms, a command is answered all the same, and no safety property is violated.', { to }),
-        '',
-      ]
+      return {
+        withBug: t('By {to} ms, a command is answered all the same, and no safety property is violated.', {
+          to,
+        }),
+        withoutBug: '',
+      }
     default:
       return unreachable(outcome)
   }
 }
 
+/** Says which kind of progress does not happen between two times, in ms. */
 function describeStall(missing: ProgressFactKind, from: number, to: number): string {
   switch (missing) {
     case 'BecameLeader':

@@ -1,52 +1,76 @@
-import { type LogIndex, logIndex, formatNodeName as name, type ServerId } from '#core/base/ids.ts'
+// The text that the Algorithm panel shows when a server evaluates one of the rules in the paper's Figure 2.
+//
+// Each function below takes the values that the server reported for a rule, and returns `[condition, action]`, such as
+// `['term 3 < currentTerm 4', 'reply success = false']`. An empty string shows nothing. The action is either one text,
+// or a text for each outcome: `effect` (the rule applied), `none` (its condition was false) and `broken` (a deliberate
+// bug violated the rule). The second argument, `brokenBy`, names the setting that switched that bug on.
+// Among the values, a variable of Figure 2 usually has its old value, and `to` is the new one.
+
+import { formatNodeName, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { BasicRuleId, ElectionTimeout } from '#core/raft/model/rules.ts'
 import { describeDuration, formatEntryRange, formatNodeList } from '../../narration/sentence.ts'
 import {
-  compare,
-  compareEntryTerm,
-  compareTerms,
   type Description,
+  formatComparison,
+  formatEntryTermCheck,
+  formatEquality,
   formatPeerVariable,
   formatQuorum,
-  GRANT,
+  formatTermComparison,
+  GRANT_VOTE,
   LAST_INDEX,
-  match,
-  REFUSE,
+  REFUSE_VOTE,
   type RuleDescriptions,
-  SKIP,
+  SKIP_CHECK,
 } from './notation.ts'
 
-const REJECT = t('reply success = false')
+const REJECT_REQUEST = t('reply success = false')
 const IGNORE_CLIENT = t('ignore the client')
-const SAME_TERM = t('ask again in the same term')
+const ASK_IN_SAME_TERM = t('ask again in the same term')
 
-const formatVote = (votedFor: ServerId | null) => (votedFor === null ? 'null' : name(votedFor))
+const formatVote = (votedFor: ServerId | null) => (votedFor === null ? 'null' : formatNodeName(votedFor))
 const formatEntriesAfter = (index: LogIndex, last: LogIndex) => formatEntryRange(logIndex(index + 1), last)
 
-const OBSTACLES = {
+const REASONS_FOR_NO_ELECTION = {
   NoConfiguration: t('no election: the members are unknown'),
   NotAMember: t('no election: not a member'),
   Learner: t('no election: this server is a learner'),
   LeaseMayBeValid: t('no election: a lease may still be valid'),
 }
+
+/** Describes an expired election timer. `obstacle` is why the server may not start an election, or `null` if it may. */
 const describeTimeout = ({ waited, isForced, obstacle }: ElectionTimeout): Description => [
   isForced
     ? t('forced after {duration}', { duration: describeDuration(waited) })
     : t('expired after {duration}', { duration: describeDuration(waited) }),
-  obstacle === null ? { broken: t('keep waiting') } : OBSTACLES[obstacle],
+  obstacle === null ? { broken: t('keep waiting') } : REASONS_FOR_NO_ELECTION[obstacle],
 ]
+
+/** Says why a follower reset its election timer. Only a bug resets the timer after refusing a vote. */
+function describeTimerResetCause(
+  cause: 'leader' | 'vote',
+  peer: string,
+  brokenBy: string | undefined,
+): string {
+  if (cause === 'leader') return t('heard from {leader}', { leader: peer })
+  if (brokenBy === undefined) return t('voted for {candidate}', { candidate: peer })
+  return t('refused to vote for {candidate}', { candidate: peer })
+}
 
 /** Describes the evaluations of the rules in Figure 2. */
 export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
-  'appendEntries.term': (terms) => [compareTerms(terms), { effect: REJECT, broken: SKIP }],
+  'appendEntries.term': (terms) => [
+    formatTermComparison(terms),
+    { effect: REJECT_REQUEST, broken: SKIP_CHECK },
+  ],
   'appendEntries.prevLog': ({ prevLogIndex, prevLogTerm, ownTerm, lastIndex }) => {
-    const actions = { effect: REJECT, broken: t('accept the request anyway') }
+    const actions = { effect: REJECT_REQUEST, broken: t('accept the request anyway') }
     if (prevLogIndex === 0) return [t('prevLogIndex = 0, so there is no previous entry'), actions]
     if (ownTerm !== null)
-      return [match(`log[${prevLogIndex}].term`, ownTerm, 'prevLogTerm', prevLogTerm), actions]
+      return [formatEquality(`log[${prevLogIndex}].term`, ownTerm, 'prevLogTerm', prevLogTerm), actions]
     if (prevLogIndex > lastIndex)
-      return [compare('prevLogIndex', prevLogIndex, LAST_INDEX, lastIndex), actions]
+      return [formatComparison('prevLogIndex', prevLogIndex, LAST_INDEX, lastIndex), actions]
     return [t('entry {index} is in the snapshot', { index: prevLogIndex }), actions]
   },
   'appendEntries.truncate': ({ erased }) => {
@@ -60,20 +84,19 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
       { effect: t('delete {entries}', { entries }), broken: t('delete {entries} anyway', { entries }) },
     ]
   },
-  'appendEntries.append': ({ entryCount, appended }) =>
-    appended === null
-      ? [entryCount === 0 ? t('no entries') : t('no new entries'), '']
-      : [
-          '',
-          {
-            effect: t('append {entries}', { entries: formatEntryRange(appended.first, appended.last) }),
-            broken: t('append known entries again, as {entries}', {
-              entries: formatEntryRange(appended.first, appended.last),
-            }),
-          },
-        ],
+  'appendEntries.append': ({ entryCount, appended }) => {
+    if (appended === null) return [entryCount === 0 ? t('no entries') : t('no new entries'), '']
+    const entries = formatEntryRange(appended.first, appended.last)
+    return [
+      '',
+      {
+        effect: t('append {entries}', { entries }),
+        broken: t('append known entries again, as {entries}', { entries }),
+      },
+    ]
+  },
   'appendEntries.commit': ({ leaderCommit, lastNewIndex, commitIndex, to }) => [
-    compare('leaderCommit', leaderCommit, 'commitIndex', commitIndex),
+    formatComparison('leaderCommit', leaderCommit, 'commitIndex', commitIndex),
     {
       effect: `commitIndex ← min(${leaderCommit}, ${lastNewIndex}) = ${to}`,
       broken:
@@ -85,42 +108,43 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     },
   ],
 
-  'requestVote.term': (terms) => [compareTerms(terms), { effect: REFUSE, broken: SKIP }],
+  'requestVote.term': (terms) => [formatTermComparison(terms), { effect: REFUSE_VOTE, broken: SKIP_CHECK }],
   'requestVote.votedFor': ({ term, candidateId, rival }) => [
     rival === null
       ? t('no other vote in term {term}', { term })
-      : `votedFor ${name(rival)} ≠ candidateId ${name(candidateId)}`,
-    { effect: REFUSE, broken: SKIP },
+      : `votedFor ${formatNodeName(rival)} ≠ candidateId ${formatNodeName(candidateId)}`,
+    { effect: REFUSE_VOTE, broken: SKIP_CHECK },
   ],
   'requestVote.upToDate': ({ own, candidate }, brokenBy) => [
     own.term === candidate.term
       ? t('same last term, {comparison}', {
-          comparison: compare('lastLogIndex', candidate.index, t('own last index'), own.index),
+          comparison: formatComparison('lastLogIndex', candidate.index, t('own last index'), own.index),
         })
-      : compare('lastLogTerm', candidate.term, t('own last term'), own.term),
+      : formatComparison('lastLogTerm', candidate.term, t('own last term'), own.term),
     {
-      effect: REFUSE,
+      effect: REFUSE_VOTE,
       broken:
         brokenBy === 'compareLengthOnly'
           ? t('decide by length instead: {comparison}', {
-              comparison: compare('lastLogIndex', candidate.index, t('own last index'), own.index),
+              comparison: formatComparison('lastLogIndex', candidate.index, t('own last index'), own.index),
             })
-          : SKIP,
+          : SKIP_CHECK,
     },
   ],
-  'requestVote.grant': ({ candidateId, isRepeated }) =>
-    isRepeated
-      ? [t('votedFor is already {candidate}', { candidate: name(candidateId) }), GRANT]
-      : [
-          '',
-          {
-            effect: t('votedFor ← {candidate}, reply voteGranted = true', { candidate: name(candidateId) }),
-            broken: t('reply voteGranted = true, but do not set votedFor'),
-          },
-        ],
+  'requestVote.grant': ({ candidateId, isRepeated }) => {
+    const candidate = formatNodeName(candidateId)
+    if (isRepeated) return [t('votedFor is already {candidate}', { candidate }), GRANT_VOTE]
+    return [
+      '',
+      {
+        effect: t('votedFor ← {candidate}, reply voteGranted = true', { candidate }),
+        broken: t('reply voteGranted = true, but do not set votedFor'),
+      },
+    ]
+  },
 
   'server.higherTerm': ({ term, currentTerm, role }, brokenBy) => [
-    compareTerms({ term, currentTerm }),
+    formatTermComparison({ term, currentTerm }),
     {
       effect:
         role === 'follower'
@@ -136,7 +160,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     },
   ],
   'server.apply': ({ commitIndex, lastApplied, to }) => [
-    compare('commitIndex', commitIndex, 'lastApplied', lastApplied),
+    formatComparison('commitIndex', commitIndex, 'lastApplied', lastApplied),
     {
       effect: t('apply {entries}, lastApplied ← {index}', {
         entries: formatEntriesAfter(lastApplied, to),
@@ -156,6 +180,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
       lastIndex,
     }),
     {
+      // If the term and vote were restored correctly, the bug must be the one that forgets a leader's lease.
       broken:
         stored.currentTerm === restored.currentTerm && stored.votedFor === restored.votedFor
           ? t('do not wait for a lease to end')
@@ -168,8 +193,8 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
   'server.retry': ({ peer }) => [
     '',
     {
-      effect: t('retry the request to {peer}', { peer: name(peer) }),
-      broken: t('do not retry the request to {peer}', { peer: name(peer) }),
+      effect: t('retry the request to {peer}', { peer: formatNodeName(peer) }),
+      broken: t('do not retry the request to {peer}', { peer: formatNodeName(peer) }),
     },
   ],
   'server.staleReply': ({ peer, requestTerm, currentTerm, role }) => [
@@ -178,19 +203,15 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
           'as {role, select, leader {leader} candidate {a candidate} follower {a follower} other {a pre-candidate}}, this server is no longer waiting for that reply',
           { role },
         )
-      : compare(t('request’s term'), requestTerm, 'currentTerm', currentTerm),
+      : formatComparison(t('request’s term'), requestTerm, 'currentTerm', currentTerm),
     {
-      effect: t('ignore the reply from {peer}', { peer: name(peer) }),
-      broken: t('use the reply from {peer} anyway', { peer: name(peer) }),
+      effect: t('ignore the reply from {peer}', { peer: formatNodeName(peer) }),
+      broken: t('use the reply from {peer} anyway', { peer: formatNodeName(peer) }),
     },
   ],
 
   'follower.resetTimer': ({ peer, cause, timeout }, brokenBy) => [
-    cause === 'leader'
-      ? t('heard from {leader}', { leader: name(peer) })
-      : brokenBy === undefined
-        ? t('voted for {candidate}', { candidate: name(peer) })
-        : t('refused to vote for {candidate}', { candidate: name(peer) }),
+    describeTimerResetCause(cause, formatNodeName(peer), brokenBy),
     timeout === null
       ? t('no timer: not a voter')
       : t('election timer ← {timeout}', { timeout: describeDuration(timeout) }),
@@ -199,7 +220,10 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
   'follower.redirect': ({ leaderId }) =>
     leaderId === null
       ? [t('no known leader'), { effect: t('tell the client to retry'), broken: IGNORE_CLIENT }]
-      : ['', { effect: t('redirect to {leader}', { leader: name(leaderId) }), broken: IGNORE_CLIENT }],
+      : [
+          '',
+          { effect: t('redirect to {leader}', { leader: formatNodeName(leaderId) }), broken: IGNORE_CLIENT },
+        ],
 
   'candidate.start': (values) => [
     `currentTerm = ${values.currentTerm}`,
@@ -207,7 +231,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
       effect: t('currentTerm ← {term}, votedFor ← self', { term: values.to }),
       broken:
         values.to === values.currentTerm
-          ? SAME_TERM
+          ? ASK_IN_SAME_TERM
           : t('currentTerm ← {term}, votedFor ← null', { term: values.to }),
     },
   ],
@@ -216,10 +240,10 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     { effect: t('become leader'), broken: t('become leader without a majority') },
   ],
   'candidate.yield': ({ leaderId, ...terms }) => [
-    compareTerms(terms),
+    formatTermComparison(terms),
     {
-      effect: t('become a follower of {leader}', { leader: name(leaderId) }),
-      broken: t('become a follower of {leader}, votedFor ← null', { leader: name(leaderId) }),
+      effect: t('become a follower of {leader}', { leader: formatNodeName(leaderId) }),
+      broken: t('become a follower of {leader}, votedFor ← null', { leader: formatNodeName(leaderId) }),
     },
   ],
   'candidate.timeout': describeTimeout,
@@ -247,16 +271,16 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     },
   ],
   'leader.send': ({ peer, nextIndex, lastIndex, sentThrough }) => [
-    compare(LAST_INDEX, lastIndex, formatPeerVariable('nextIndex', peer), nextIndex),
+    formatComparison(LAST_INDEX, lastIndex, formatPeerVariable('nextIndex', peer), nextIndex),
     sentThrough < nextIndex
-      ? t('send nothing to {servers}', { servers: name(peer) })
+      ? t('send nothing to {servers}', { servers: formatNodeName(peer) })
       : t('send {entries} to {peer}', {
           entries: formatEntryRange(nextIndex, sentThrough),
-          peer: name(peer),
+          peer: formatNodeName(peer),
         }),
   ],
   'leader.success': ({ peer, matchIndex, acknowledged, nextIndex }) => [
-    compare(
+    formatComparison(
       tInContext('label of a log index', 'acknowledged'),
       acknowledged,
       formatPeerVariable('matchIndex', peer),
@@ -268,7 +292,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     },
   ],
   'leader.backUp': ({ peer, rejectedIndex, to }) => [
-    t('{peer} rejected prevLogIndex {index}', { peer: name(peer), index: rejectedIndex }),
+    t('{peer} rejected prevLogIndex {index}', { peer: formatNodeName(peer), index: rejectedIndex }),
     {
       effect: `${formatPeerVariable('nextIndex', peer)} ← ${to}`,
       broken: t('leave nextIndex at {index}', { index: to }),
@@ -281,7 +305,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
           commitIndex,
           servers: formatNodeList(holders),
         })
-      : compare(t('index'), index, 'commitIndex', commitIndex),
+      : formatComparison(t('index'), index, 'commitIndex', commitIndex),
     {
       effect: `commitIndex ← ${index}`,
       broken: t('commitIndex ← {index} without a majority', { index }),
@@ -289,7 +313,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     },
   ],
   'leader.ownTerm': ({ index, entryTerm, currentTerm }, brokenBy) => [
-    compareEntryTerm(index, entryTerm, currentTerm),
+    formatEntryTermCheck(index, entryTerm, currentTerm),
     {
       effect: t(/* id: doNotCommitYet */ 'do not advance commitIndex to {index} yet', { index }),
       broken:

@@ -1,30 +1,41 @@
-import { formatNodeName as name, type ServerId } from '#core/base/ids.ts'
+// The text that the Algorithm panel shows when a server evaluates a rule of one of Raft's extensions: snapshots,
+// PreVote, CheckQuorum, sessions, reads, batching, pipelining, membership changes and leadership transfer.
+//
+// Each function below takes the values that the server reported for a rule, and returns `[condition, action]`, such as
+// `['term 3 < currentTerm 4', 'reply success = false']`. An empty string shows nothing. The action is either one text,
+// or a text for each outcome: `effect` (the rule applied), `none` (its condition was false) and `broken` (a deliberate
+// bug violated the rule). The second argument, `brokenBy`, names the setting that switched that bug on.
+
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { CommittedTerm, ExtensionRuleId, LeaderContact } from '#core/raft/model/rules.ts'
 import { describeDuration, formatEntryRange, formatNodeList } from '../../narration/sentence.ts'
 import {
-  compare,
-  compareEntryTerm,
-  compareTerms,
+  formatComparison,
+  formatEntryTermCheck,
+  formatEquality,
   formatPeerVariable,
   formatQuorum,
-  GRANT,
+  formatTermComparison,
+  GRANT_VOTE,
   LAST_INDEX,
-  match,
-  REFUSE,
+  REFUSE_VOTE,
   type RuleDescriptions,
-  SKIP,
+  SKIP_CHECK,
 } from './notation.ts'
 
 const CONFIGURATION_INDEX = t('configuration index')
 
-const compareCommittedTerm = ({ commitIndex, entryTerm, currentTerm }: CommittedTerm) =>
+/** Shows whether the last committed entry is from the leader's own term. */
+const formatCommittedTermCheck = ({ commitIndex, entryTerm, currentTerm }: CommittedTerm) =>
   commitIndex === 0
     ? 'commitIndex = 0'
-    : `commitIndex = ${commitIndex}, ${compareEntryTerm(commitIndex, entryTerm, currentTerm)}`
-const formatSet = (servers: readonly ServerId[]) => `{${servers.map(name).join(', ')}}`
+    : `commitIndex = ${commitIndex}, ${formatEntryTermCheck(commitIndex, entryTerm, currentTerm)}`
 
+const formatServerSet = (servers: readonly ServerId[]) => `{${servers.map(formatNodeName).join(', ')}}`
+
+/** Says how recently a server heard from a leader. Within `limit`, it assumes that the leader is still active. */
 function formatLeaderContact({ isLeader, elapsed, limit }: LeaderContact): string {
   if (isLeader) return t('this server is the leader')
   if (elapsed === null) return t('no contact with a leader')
@@ -34,6 +45,7 @@ function formatLeaderContact({ isLeader, elapsed, limit }: LeaderContact): strin
   })
 }
 
+/** Why a server refuses to start a leadership transfer ("refuse"), or its target ignores a TimeoutNow ("ignore"). */
 const TRANSFER_REFUSALS = {
   NotLeader: t('refuse: not the leader'),
   Itself: t('refuse: the target is already the leader'),
@@ -61,16 +73,24 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
     },
   ],
   'snapshot.send': ({ peer, nextIndex, lastIncludedIndex, offset }) => [
-    compare(formatPeerVariable('nextIndex', peer), nextIndex, 'lastIncludedIndex', lastIncludedIndex),
+    formatComparison(
+      formatPeerVariable('nextIndex', peer),
+      nextIndex,
+      'lastIncludedIndex',
+      lastIncludedIndex,
+    ),
     { effect: t('send the chunk at offset {offset}', { offset }), broken: t('send only a heartbeat') },
   ],
   'snapshot.resume': ({ peer, lastIncludedIndex }) => [
-    t('{peer} has everything through index {index}', { peer: name(peer), index: lastIncludedIndex }),
+    t('{peer} has everything through index {index}', {
+      peer: formatNodeName(peer),
+      index: lastIncludedIndex,
+    }),
     { broken: t('leave nextIndex unchanged') },
   ],
-  'installSnapshot.term': (terms) => [compareTerms(terms), { effect: t('reject the chunk') }],
+  'installSnapshot.term': (terms) => [formatTermComparison(terms), { effect: t('reject the chunk') }],
   'installSnapshot.stale': ({ lastIncludedIndex, commitIndex }) => [
-    compare('lastIncludedIndex', lastIncludedIndex, 'commitIndex', commitIndex),
+    formatComparison('lastIncludedIndex', lastIncludedIndex, 'commitIndex', commitIndex),
     { effect: t('reply without installing the snapshot'), broken: t('accept it anyway') },
   ],
   'installSnapshot.chunk': ({ offset, received, total }) => [
@@ -84,7 +104,7 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
   'installSnapshot.keepLog': ({ lastIncluded: { index, term }, ownTerm }) => [
     ownTerm === null
       ? t('the log has no entry {index}', { index })
-      : match(`log[${index}].term`, ownTerm, 'lastIncludedTerm', term),
+      : formatEquality(`log[${index}].term`, ownTerm, 'lastIncludedTerm', term),
     {
       effect: t('keep any entries after {index}', { index }),
       broken: t('discard the log anyway'),
@@ -111,10 +131,10 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
     `currentTerm = ${currentTerm}`,
     t('propose term {term}', { term: proposedTerm }),
   ],
-  'preVote.leaderContact': (contact) => [formatLeaderContact(contact), { effect: REFUSE }],
+  'preVote.leaderContact': (contact) => [formatLeaderContact(contact), { effect: REFUSE_VOTE }],
   'preVote.grant': ({ candidateId, proposedTerm }) => [
-    t('{candidate} proposes term {term}', { candidate: name(candidateId), term: proposedTerm }),
-    GRANT,
+    t('{candidate} proposes term {term}', { candidate: formatNodeName(candidateId), term: proposedTerm }),
+    GRANT_VOTE,
   ],
   'preVote.majority': (quorum) => [
     t('pre-votes from {servers} ({tally})', formatQuorum(quorum)),
@@ -139,23 +159,26 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
     evictedCount > 0
       ? t('open session {index} for {client}, evict {count, plural, one {# session} other {# sessions}}', {
           index,
-          client: name(client),
+          client: formatNodeName(client),
           count: evictedCount,
         })
-      : t('open session {index} for {client}', { index, client: name(client) }),
+      : t('open session {index} for {client}', { index, client: formatNodeName(client) }),
   ],
   'session.duplicate': ({ client, serial, index, isClosed }) => [
     isClosed
-      ? t('{client} no longer waits for request {serial}', { client: name(client), serial })
-      : t('{client}’s request {serial} is a duplicate', { client: name(client), serial }),
+      ? t('{client} no longer waits for request {serial}', { client: formatNodeName(client), serial })
+      : t('{client}’s request {serial} is a duplicate', { client: formatNodeName(client), serial }),
     t('skip entry {index}', { index }),
   ],
   'session.expired': ({ client, serial, index }) => [
-    t('{client}’s request {serial} has no session', { client: name(client), serial }),
+    t('{client}’s request {serial} has no session', { client: formatNodeName(client), serial }),
     t('skip entry {index}', { index }),
   ],
 
-  'read.ownEntry': (terms) => [compareCommittedTerm(terms), { effect: t('hold the read'), broken: SKIP }],
+  'read.ownEntry': (terms) => [
+    formatCommittedTermCheck(terms),
+    { effect: t('hold the read'), broken: SKIP_CHECK },
+  ],
   'read.lease': ({ remaining }) => [
     remaining > 0 ? t('{duration} left', { duration: describeDuration(remaining) }) : t('no valid lease'),
     { effect: t('answer the read'), broken: t('answer without a lease from a majority') },
@@ -173,9 +196,9 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
   'read.askLeader': ({ leaderId }) =>
     leaderId === null
       ? [t('the leader is not asked'), t('answer the read anyway')]
-      : ['', t('send ReadIndex to {leader}', { leader: name(leaderId) })],
+      : ['', t('send ReadIndex to {leader}', { leader: formatNodeName(leaderId) })],
   'read.followerAnswer': ({ readIndex, lastApplied }) => [
-    compare('lastApplied', lastApplied, 'readIndex', readIndex),
+    formatComparison('lastApplied', lastApplied, 'readIndex', readIndex),
     { effect: t('answer the read'), broken: t('answer the read anyway') },
   ],
 
@@ -187,13 +210,13 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
   'pipeline.mode': ({ peer, mode }) => [
     '',
     mode === 'replicate'
-      ? t('start pipelining to {peer}', { peer: name(peer) })
-      : t('stop pipelining to {peer}', { peer: name(peer) }),
+      ? t('start pipelining to {peer}', { peer: formatNodeName(peer) })
+      : t('stop pipelining to {peer}', { peer: formatNodeName(peer) }),
   ],
   'pipeline.limit': ({ peer, inFlight }) => [
     t('{count, plural, one {# request} other {# requests}} in flight to {peer}', {
       count: inFlight,
-      peer: name(peer),
+      peer: formatNodeName(peer),
     }),
     t('wait for a reply'),
   ],
@@ -201,12 +224,12 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
   'membership.oneChange': ({ configurationIndex, commitIndex, isCatchingUp }) => [
     isCatchingUp
       ? t('new servers are catching up')
-      : compare(CONFIGURATION_INDEX, configurationIndex, 'commitIndex', commitIndex),
+      : formatComparison(CONFIGURATION_INDEX, configurationIndex, 'commitIndex', commitIndex),
     { effect: t('a change is in progress: retry later') },
   ],
   'membership.ownEntry': (terms) => [
-    compareCommittedTerm(terms),
-    { effect: t('tell the client to retry'), broken: SKIP },
+    formatCommittedTermCheck(terms),
+    { effect: t('tell the client to retry'), broken: SKIP_CHECK },
   ],
   'membership.overlap': ({ changedCount, method }) => [
     t('{count, plural, one {# server} other {# servers}} to add or remove', { count: changedCount }),
@@ -233,8 +256,8 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
   'membership.promoteLearner': ({ peer, matchIndex, needed, isResponsive }) => [
     isResponsive
       ? t('matchIndex is {matchIndex} and must be at least {needed}', { matchIndex, needed })
-      : t('no recent reply from {peer}', { peer: name(peer) }),
-    { effect: t('make {peer} a voter', { peer: name(peer) }) },
+      : t('no recent reply from {peer}', { peer: formatNodeName(peer) }),
+    { effect: t('make {peer} a voter', { peer: formatNodeName(peer) }) },
   ],
   'membership.force': ({ voters, currentTerm, to }) => [
     `currentTerm = ${currentTerm}`,
@@ -244,48 +267,53 @@ export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
     }),
   ],
   'membership.adopt': ({ index, configuration: { voters, next, learners } }) => {
-    const sets = formatList((next === null ? [voters] : [voters, next]).map(formatSet))
+    // A joint configuration (§6) has two sets of voters: the old one, and `next`.
+    const voterSets = next === null ? [voters] : [voters, next]
+    const votersText = formatList(voterSets.map(formatServerSet))
     return [
       index === 0 ? t('initial configuration') : t('configuration at index {index}', { index }),
       learners === undefined
-        ? t('voters ← {voters}', { voters: sets })
-        : t('voters ← {voters}, learners ← {learners}', { voters: sets, learners: formatSet(learners) }),
+        ? t('voters ← {voters}', { voters: votersText })
+        : t('voters ← {voters}, learners ← {learners}', {
+            voters: votersText,
+            learners: formatServerSet(learners),
+          }),
     ]
   },
   'membership.leaveJoint': ({ index, commitIndex }) => [
-    compare(CONFIGURATION_INDEX, index, 'commitIndex', commitIndex),
+    formatComparison(CONFIGURATION_INDEX, index, 'commitIndex', commitIndex),
     t('append the new configuration'),
   ],
   'membership.stepDown': ({ index, commitIndex }) => [
-    compare(CONFIGURATION_INDEX, index, 'commitIndex', commitIndex),
+    formatComparison(CONFIGURATION_INDEX, index, 'commitIndex', commitIndex),
     t('step down'),
   ],
 
   'transfer.start': ({ target, refusal }) => [
-    t('target {target}', { target: name(target) }),
+    t('target {target}', { target: formatNodeName(target) }),
     refusal === null
       ? { effect: t('start the transfer'), broken: t('start the transfer, but keep the lease') }
       : TRANSFER_REFUSALS[refusal],
   ],
   'transfer.rejectCommand': ({ target }) => [
-    t('transferring to {target}', { target: name(target) }),
+    t('transferring to {target}', { target: formatNodeName(target) }),
     { effect: t('tell the client to retry') },
   ],
   'transfer.timeoutNow': ({ target, matchIndex, lastIndex }) => [
-    compare(formatPeerVariable('matchIndex', target), matchIndex, LAST_INDEX, lastIndex),
+    formatComparison(formatPeerVariable('matchIndex', target), matchIndex, LAST_INDEX, lastIndex),
     {
-      effect: t('send TimeoutNow to {target}', { target: name(target) }),
+      effect: t('send TimeoutNow to {target}', { target: formatNodeName(target) }),
     },
   ],
   'transfer.elect': (values) => [
-    compareTerms(values),
+    formatTermComparison(values),
     values.refusal === null ? t('become a candidate') : TRANSFER_REFUSALS[values.refusal],
   ],
   'transfer.abort': ({ target }) => [
     '',
     {
-      effect: t('cancel the transfer to {target}', { target: name(target) }),
-      broken: t('keep waiting for {target}', { target: name(target) }),
+      effect: t('cancel the transfer to {target}', { target: formatNodeName(target) }),
+      broken: t('keep waiting for {target}', { target: formatNodeName(target) }),
     },
   ],
 }
