@@ -1,5 +1,9 @@
+// Turns the story of a failure into steps: pages that the user goes through one by one, each with a position in the
+// run, a text, and the servers and entries to highlight. The input is a caption for each event that led to the failure.
+
 import { joinSentences } from '#core/i18n/join.ts'
 import {
+  type HighlightTarget,
   MAX_HIGHLIGHT_TARGETS,
   MAX_SCENARIO_STEPS,
   MAX_STEP_TEXT_LENGTH,
@@ -8,43 +12,58 @@ import {
 import type { EventSentence } from '../narration/sentence.ts'
 import type { CaptionedEvent } from './captions.ts'
 
+/** The most steps to generate for a counterexample. One is left for the introduction that the page adds. */
+export const MAX_COUNTEREXAMPLE_STEPS = MAX_SCENARIO_STEPS - 1
+
 /**
- * Converts the important captions of a counterexample to steps. Simultaneous events share one
- * step.
+ * Returns a step for each caption that is marked as a milestone, given the captions in the order of their events.
+ * Simultaneous events share one step.
  */
 export function captionsToSteps(captions: readonly CaptionedEvent[]): ScenarioStep[] {
   const steps: ScenarioStep[] = []
-  for (const { at, skip, sentences, targets, isMilestone } of captions) {
-    if (!isMilestone) continue
-    const notable = sentences.filter(({ importance }) => importance === 'notable')
-    const before = steps.at(-1)?.at === at ? steps.pop() : undefined
-    const texts = (notable.length > 0 ? notable : sentences).map(formatStepText)
-    const text = joinWithinLimit([...(before === undefined ? [] : [before.text]), ...texts])
-    const all = new Map(
-      [...(before?.targets ?? []), ...targets].map((target) => [JSON.stringify(target), target]),
-    )
-    steps.push({
-      at,
-      skip,
-      text,
-      targets: [...all.values()].slice(0, MAX_HIGHLIGHT_TARGETS),
-      shows: [],
-      question: null,
-      notes: '',
-    })
+  for (const caption of captions) {
+    if (!caption.isMilestone) continue
+    const simultaneousStep = steps.at(-1)?.at === caption.at ? steps.pop() : undefined
+    steps.push(buildStep(caption, simultaneousStep))
   }
   // If there are too many, keep the steps closest to the violation.
-  return steps.slice(-MAX_SCENARIO_STEPS + 1)
+  return steps.slice(-MAX_COUNTEREXAMPLE_STEPS)
+}
+
+/** Builds the step for a caption. It starts with the text and highlights of `mergedStep`, which it replaces. */
+function buildStep(
+  { at, skip, sentences, targets }: CaptionedEvent,
+  mergedStep: ScenarioStep | undefined,
+): ScenarioStep {
+  const notable = sentences.filter(({ importance }) => importance === 'notable')
+  const texts = (notable.length > 0 ? notable : sentences).map(formatStepText)
+  const allTexts = mergedStep === undefined ? texts : [mergedStep.text, ...texts]
+  const allTargets = mergedStep === undefined ? targets : [...mergedStep.targets, ...targets]
+  return {
+    at,
+    skip,
+    text: joinWithinLimit(allTexts),
+    targets: withoutDuplicates(allTargets).slice(0, MAX_HIGHLIGHT_TARGETS),
+    shows: [],
+    question: null,
+    notes: '',
+  }
+}
+
+function withoutDuplicates(targets: readonly HighlightTarget[]): HighlightTarget[] {
+  const targetByJson = new Map(targets.map((target) => [JSON.stringify(target), target]))
+  return [...targetByJson.values()]
 }
 
 /**
- * Returns an event's text for a step: its beginner-friendly summary or, without one, its technical
- * sentence.
+ * Returns an event's text for a step, in Markdown: its beginner-friendly summary or, without one, its technical
+ * sentence. A citation of the paper follows, if there is one.
  */
-function formatStepText({ summary: [headline, reason = ''], parts, rule }: EventSentence): string {
+function formatStepText({ summary: [headline, reason = ''], parts, rule: citation }: EventSentence): string {
   const technical = parts.map(({ text, strong }) => (strong === true ? `**${text}**` : text)).join('')
+  const sentences = headline === undefined ? [technical] : [`**${headline}**`, reason]
   // The citation stays in English, so that it becomes a link in every language.
-  return joinSentences(...(headline === undefined ? [technical] : [`**${headline}**`, reason]), rule ?? '')
+  return joinSentences(...sentences, citation ?? '')
 }
 
 /** Joins `sentences`, dropping them from the end until the text fits in `MAX_STEP_TEXT_LENGTH`. */

@@ -1,3 +1,8 @@
+// Puts into words the chain of events that led to something, such as a safety violation or an election. Each event
+// gets a caption, written mostly from its facts: the records of what happened in it, such as `VoteGranted`.
+//
+// The important events are marked as milestones. Only those become steps, the pages of a guided explanation.
+
 import type { CausalEvent, CausalSubject } from '#analysis/causes/causal-events.ts'
 import { unreachable } from '#core/base/assert.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
@@ -16,20 +21,26 @@ export interface CaptionedEvent extends Omit<CausalEvent, 'subject'> {
   readonly targets: readonly HighlightTarget[]
 }
 
+const MAX_SUMMARY_SENTENCES = 2
+
 /** Puts a chain of causes into words. Leaves out the events about which there is nothing to say. */
 export const captionCausalEvents = (events: readonly CausalEvent[]): CaptionedEvent[] =>
   events.map(captionCausalEvent).filter(({ sentences }) => sentences.length > 0)
 
-function captionCausalEvent({ subject, ...link }: CausalEvent): CaptionedEvent {
+function captionCausalEvent({ subject, ...event }: CausalEvent): CaptionedEvent {
   const facts = 'facts' in subject ? subject.facts : []
   return {
-    ...link,
+    ...event,
     sentences: describeSubject(subject),
     targets: facts.filter((fact) => factImportance(fact) === 'notable').flatMap(findHighlightTargetsForFact),
-    isMilestone: link.isMilestone || facts.some(isTurningPoint),
+    isMilestone: event.isMilestone || facts.some(isTurningPoint),
   }
 }
 
+/**
+ * Returns the sentences for an event's subject, which is what there is to say about it: its facts, a summary of them,
+ * the reason for a server's state or timeout, or the origin of the chain, such as a setting.
+ */
 function describeSubject(subject: CausalSubject): EventSentence[] {
   switch (subject.kind) {
     case 'facts':
@@ -37,9 +48,8 @@ function describeSubject(subject: CausalSubject): EventSentence[] {
     case 'summary': {
       const sentences = describeFacts(subject.facts)
       const notable = sentences.filter(({ importance }) => importance === 'notable')
-      return notable.length > 0
-        ? notable.slice(0, 2)
-        : [sentences[0] ?? describeEventWithoutFacts(subject.what)]
+      if (notable.length > 0) return notable.slice(0, MAX_SUMMARY_SENTENCES)
+      return [sentences[0] ?? describeEventWithoutFacts(subject.what)]
     }
     case 'state':
       return toSentences(describeStateCause(subject.cause))
@@ -61,13 +71,11 @@ function describeFacts(facts: readonly Fact[]): EventSentence[] {
   return nonRoutine.length > 0 ? nonRoutine : sentences.slice(0, 1)
 }
 
+/** Wraps plain text as a list of one notable sentence. Returns an empty list for `null`. */
 const toSentences = (text: string | null): EventSentence[] =>
   text === null ? [] : [{ summary: [], subject: '', parts: [{ text }], rule: null, importance: 'notable' }]
 
-/**
- * Kinds of event that get no step, because a later step implies them, as a won election implies its
- * votes.
- */
+/** Kinds of fact that make no milestone, because a later one implies them, as a won election implies its votes. */
 const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteGranted',
   'VoteRefused',
@@ -79,9 +87,11 @@ const INTERMEDIATE_FACTS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 ])
 
 /**
- * Whether a fact records the answer to a client's read, which is the key step in a stale read (Thesis §6.4).
+ * Whether a fact records the answer to a client's read. It always counts as notable, because it may be the stale
+ * read that is being explained (Thesis §6.4).
  */
 const isReadAnswer = ({ kind }: Fact): boolean => kind === 'ReadAnswered'
 
+/** Whether a fact makes its event a milestone. */
 const isTurningPoint = (fact: Fact): boolean =>
   isReadAnswer(fact) || (factImportance(fact) === 'notable' && !INTERMEDIATE_FACTS.has(fact.kind))

@@ -1,3 +1,6 @@
+// Packages a counterexample, a run in which the random search found a safety violation, so that it can be opened and
+// shared like any other scenario. It gets a name and steps: pages of text that lead through the run to the violation.
+
 import { findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
 import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import type {
@@ -22,24 +25,25 @@ export interface CounterexampleScenario {
 }
 
 /**
- * Turns a counterexample into a scenario that opens at the violation. `title` names the deliberately broken
- * rule, or is empty if there is none. It is left out if the violation does not need that rule.
+ * Turns a counterexample into a scenario that opens at the violation, with the offending server selected.
+ * @param title Names the deliberately broken rules, or is empty if there are none. It is left out of the scenario's
+ * name if the violation also occurs without one of the bugs that are switched on.
  */
 export function buildCounterexampleScenario(
   counterexample: Counterexample,
   title: string,
 ): CounterexampleScenario {
   const { setup, finding } = counterexample
-  const { at, servers } = finding
-  const server = servers[0]
+  const { seed, servers, settings, initial, script } = setup
+  const [offender] = finding.servers
   const view = {
-    at,
+    at: finding.at,
+    // Several events can share a time. `skip` counts those up to and including the violation.
     skip: replayToViolation(counterexample).eventCountNow,
-    selection: server === undefined ? null : ({ kind: 'server', server } as const),
+    selection: offender === undefined ? null : ({ kind: 'server', server: offender } as const),
   }
-  const { seed, servers: size, settings, initial, script } = setup
-  const isNeeded = findHarmlessFaults(setup, finding).settings.length === 0
-  const name = formatCounterexampleName(isNeeded ? title : '', summarizeFoundViolation(finding))
+  const needsEveryBug = findHarmlessFaults(setup, finding).settings.length === 0
+  const name = formatCounterexampleName(needsEveryBug ? title : '', summarizeFoundViolation(finding))
   const captions = captionCausalEvents(
     findEventsBehindViolation(new SimulationHistory(setup, () => NULL_CHECKER), finding),
   )
@@ -48,7 +52,7 @@ export function buildCounterexampleScenario(
     engine: ENGINE_VERSION,
     name,
     seed,
-    servers: size,
+    servers,
     settings,
     initial,
     script,
@@ -58,12 +62,16 @@ export function buildCounterexampleScenario(
   return { scenario, captions }
 }
 
-/** Encodes a counterexample as a URL fragment (`#w…`) that includes the state hash at the violation. */
+/**
+ * Encodes a counterexample as the fragment of a link. It includes a hash of the cluster's state at the violation, with
+ * which the page can check that it replays the same run.
+ */
 export const encodeCounterexampleLink = (
   counterexample: Counterexample,
   { scenario }: CounterexampleScenario,
 ): Promise<string> => encodeScenarioLink(scenario, hashWorldState(replayToViolation(counterexample)))
 
+/** Returns the simulation just after the event that caused the violation. */
 function replayToViolation({ setup, finding }: Counterexample): World {
   const world = new World(setup)
   while (world.eventCount <= finding.event && world.advance());
@@ -107,6 +115,7 @@ const FINDING_SUMMARIES: Readonly<Record<SearchableViolationKind, string>> = {
 
 /** Returns a short title for a violation, such as `Two leaders in one term`. */
 export function summarizeFoundViolation({ kind, violation }: FoundViolation): string {
+  // IndexOrder means lastApplied ≤ commitIndex ≤ lastLogIndex. Its usual title describes only the first half.
   if (violation?.kind === 'IndexOrder' && violation.commitIndex > violation.lastLogIndex)
     return t('A committed entry is lost')
   return FINDING_SUMMARIES[kind]

@@ -1,3 +1,7 @@
+// The recovery search injects faults, repairs them, sends a new command, and gives the cluster a time limit to work
+// again. This file packages a run that missed the limit as a scenario that can be opened and shared. The scenario has
+// steps: pages of text, each tied to a position in the run.
+
 import { replayEvent } from '#analysis/causes/causal-events.ts'
 import type { RecoveryCounterexample, RecoveryFailure, RecoveryObstacle } from '#analysis/search/recovery.ts'
 import { micros } from '#core/base/ids.ts'
@@ -5,12 +9,12 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
-import { highlightServers, MAX_SCENARIO_STEPS, type ScenarioStep } from '#core/scenario/step.ts'
+import { highlightServers, type ScenarioStep } from '#core/scenario/step.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
-import { afterEventsAt } from '#core/simulation/history/position.ts'
+import { afterEventsAt, getWorldPosition, type StoredPosition } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
-import { captionsToSteps } from './caption-steps.ts'
+import { captionsToSteps, MAX_COUNTEREXAMPLE_STEPS } from './caption-steps.ts'
 import { type CaptionedEvent, captionCausalEvents } from './captions.ts'
 import {
   type CounterexampleScenario,
@@ -24,23 +28,44 @@ import {
   describeRecoveryTimeout,
 } from './recovery-text.ts'
 
+const MICROS_PER_SECOND = 1_000_000
+
 /**
  * Turns a run that did not recover into a scenario that opens where the faults have just stopped, so that playing it
- * shows the cluster failing. Its steps cover the faults, that moment and the time limit.
+ * shows the cluster failing. Its steps cover the faults, their end and the time limit.
  * @param title Names the deliberate bug, or is empty if there is none.
  */
 export function buildRecoveryScenario(
   { failure }: RecoveryCounterexample,
   title: string,
 ): CounterexampleScenario {
-  const { run, stoppedAt, timeLimit, obstacle } = failure
+  const { seed, servers, settings, initial, script } = failure.run
   const captions = captionInterventions(failure)
-  const stopped = { at: stoppedAt, skip: replayUntilFaultsStop(failure).eventCountNow }
-  const step = { targets: [], shows: [], question: null, notes: '' }
-  const ending: ScenarioStep[] = [
+  const endOfFaults = getWorldPosition(replayUntilFaultsStop(failure))
+  const steps = [...captionsToSteps(captions), ...buildClosingSteps(failure, endOfFaults)]
+  const summary = t('No recovery in {seconds} s', { seconds: failure.timeLimit / MICROS_PER_SECOND })
+  const scenario = {
+    engine: ENGINE_VERSION,
+    name: formatCounterexampleName(title, summary),
+    seed,
+    servers,
+    settings,
+    initial,
+    script,
+    view: { ...endOfFaults, selection: null },
+    steps: steps.slice(-MAX_COUNTEREXAMPLE_STEPS),
+  }
+  return { scenario, captions }
+}
+
+/** Builds the last two steps: one where the faults end, and one at the time limit that says what is still wrong. */
+function buildClosingSteps(failure: RecoveryFailure, endOfFaults: StoredPosition): ScenarioStep[] {
+  const { stoppedAt, timeLimit, obstacle } = failure
+  const defaults = { targets: [], shows: [], question: null, notes: '' }
+  return [
     {
-      ...step,
-      ...stopped,
+      ...defaults,
+      ...endOfFaults,
       text: joinSentences(
         `**${describeEndOfFaults(failure)}**`,
         describeRecoveryTimeout(failure),
@@ -48,32 +73,18 @@ export function buildRecoveryScenario(
       ),
     },
     {
-      ...step,
+      ...defaults,
       ...afterEventsAt(micros(stoppedAt + timeLimit)),
       text: joinSentences(`**${t('The time is up.')}**`, describeRecoveryObstacle(obstacle)),
       targets: highlightServers(...listStuckServers(obstacle)),
     },
   ]
-  const { seed, servers, settings, initial, script } = run
-  const scenario = {
-    engine: ENGINE_VERSION,
-    name: formatCounterexampleName(
-      title,
-      t('No recovery in {seconds} s', { seconds: timeLimit / 1_000_000 }),
-    ),
-    seed,
-    servers,
-    settings,
-    initial,
-    script,
-    view: { ...stopped, selection: null },
-    // The page adds an introduction.
-    steps: [...captionsToSteps(captions), ...ending].slice(-MAX_SCENARIO_STEPS + 1),
-  }
-  return { scenario, captions }
 }
 
-/** Encodes the result of `buildRecoveryScenario` as a URL fragment (`#w…`) with the state hash where it opens. */
+/**
+ * Encodes the result of `buildRecoveryScenario` as the fragment of a link. It includes a hash of the cluster's state
+ * where the scenario opens, with which the page can check that it replays the same run.
+ */
 export const encodeRecoveryLink = (
   { failure }: RecoveryCounterexample,
   { scenario }: CounterexampleScenario,
@@ -85,7 +96,7 @@ function replayUntilFaultsStop({ run, stoppedAfterEvents }: RecoveryFailure): Wo
   return world
 }
 
-/** Captions the faults, their repairs and the new command. */
+/** Describes each outside action on the cluster: the faults, their repairs and the new command. Each gets a step. */
 function captionInterventions({ run, stoppedAfterEvents }: RecoveryFailure): CaptionedEvent[] {
   const history = new SimulationHistory(run, () => NULL_CHECKER)
   history.seek(stoppedAfterEvents)
@@ -100,5 +111,9 @@ function captionInterventions({ run, stoppedAfterEvents }: RecoveryFailure): Cap
   )
 }
 
-const listStuckServers = (obstacle: RecoveryObstacle): number[] =>
-  'leader' in obstacle ? [...new Set([obstacle.leader, ...obstacle.members.map(({ server }) => server)])] : []
+/** Returns the stable leader and the members that have not applied the new command, or none without such a leader. */
+function listStuckServers(obstacle: RecoveryObstacle): number[] {
+  if (!('leader' in obstacle)) return []
+  const laggingServers = obstacle.members.map(({ server }) => server)
+  return [...new Set([obstacle.leader, ...laggingServers])]
+}

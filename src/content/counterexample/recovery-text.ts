@@ -1,3 +1,6 @@
+// The sentences that explain a failed recovery check. That check ends a run's faults, sends a new command, and gives
+// the cluster a time limit to elect a stable leader and apply the command. The obstacle is what is still missing then.
+
 import type { RecoveryFailure, RecoveryObstacle } from '#analysis/search/recovery.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -5,6 +8,8 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { canHaveEffect, INTERVENTION_TRAITS } from '#core/simulation/interventions/intervention-traits.ts'
 import { describeDuration, formatNodeList } from '../narration/sentence.ts'
+
+const MICROS_PER_SECOND = 1_000_000
 
 /** Says that the faults have stopped, and which servers stay down. */
 export const describeEndOfFaults = ({ leftDown }: RecoveryFailure): string =>
@@ -15,11 +20,11 @@ export const describeEndOfFaults = ({ leftDown }: RecoveryFailure): string =>
         { servers: formatNodeList(leftDown), count: leftDown.length },
       )
 
-/** Says how long the cluster had to recover. It makes no claim about the time after that. */
+/** Says how long the cluster had to recover. The wording leaves open whether it recovers later. */
 export const describeRecoveryTimeout = ({ timeLimit }: RecoveryFailure): string =>
   t(
     /* id: recoveryTimeout */ 'The cluster does not recover within {seconds} s: that takes a stable leader and a new command applied on every running member.',
-    { seconds: timeLimit / 1_000_000 },
+    { seconds: timeLimit / MICROS_PER_SECOND },
   )
 
 /** Says what is missing at the time limit. */
@@ -28,7 +33,7 @@ export function describeRecoveryObstacle(obstacle: RecoveryObstacle): string {
     case 'NoLeader':
       return t(
         /* id: recoveryNoLeader */ 'There has been no leader for at least {seconds} s. The highest term is {term}.',
-        { seconds: Math.floor(obstacle.duration / 1_000_000), term: obstacle.highestTerm },
+        { seconds: Math.floor(obstacle.duration / MICROS_PER_SECOND), term: obstacle.highestTerm },
       )
     case 'UnstableLeader':
       return joinSentences(
@@ -64,7 +69,10 @@ export function describeRecoveryObstacle(obstacle: RecoveryObstacle): string {
   }
 }
 
-/** Points out a follower that has fewer entries than the leader believes, which the leader does not resend. */
+/**
+ * Points out a follower whose log is shorter than the leader's matchIndex for it, because the leader does not resend
+ * the entries in between. Returns an empty string if there is no such follower.
+ */
 function describeOverestimate({ members }: Extract<RecoveryObstacle, { members: unknown }>): string {
   const member = members.find(({ lastIndex, matchIndex }) => matchIndex > lastIndex)
   if (member === undefined) return ''
@@ -86,7 +94,10 @@ export function describeLikelyRecoveryCauses({
   const causes = losesData
     ? [t(/* id: recoveryDataLoss */ 'A disk lost data, which Raft assumes never happens.')]
     : []
-  if ('leader' in obstacle) return causes
+
+  // The remaining causes prevent a stable leader, so they do not apply if there is one.
+  const hasStableLeader = 'leader' in obstacle
+  if (hasStableLeader) return causes
   const { heartbeatInterval, electionTimeoutMin, electionTimeoutMax, latencyMin, latencyMax } = settings
   const timeout = describeDuration(electionTimeoutMin)
   if (heartbeatInterval >= electionTimeoutMin)
