@@ -1,3 +1,7 @@
+// In a decision question, the learner plays a server and decides what to do with a message that is about to arrive.
+// This file has the answers to choose from, and their labels. An answer is a number, whose meaning depends on the kind
+// of decision: for `commit` it is the new commitIndex, and for `append` it can include the first index to erase.
+
 import {
   APPEND_ANSWERS,
   type DecisionAnswer,
@@ -10,7 +14,7 @@ import {
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { DecisionKind } from '#core/scenario/step.ts'
 
-/** The answers that are offered as buttons, in display order. A new commitIndex is chosen in the log instead. */
+/** The answers that are offered as buttons, in display order. For `commit`, the learner picks a log entry instead. */
 export const DECISION_OPTIONS: Readonly<Record<DecisionKind, readonly DecisionAnswer[]>> = {
   vote: [VOTE_ANSWERS.grant, VOTE_ANSWERS.refuse],
   append: [APPEND_ANSWERS.accept, APPEND_ANSWERS.reject],
@@ -25,6 +29,7 @@ export function formatDecisionAnswer(kind: DecisionKind, answer: DecisionAnswer)
     case 'vote':
       return answer === VOTE_ANSWERS.grant ? t('Grant the vote') : t('Refuse the vote')
     case 'append': {
+      // A wrong answer that none of the other labels describes.
       if (answer === OTHER_LOG_ANSWER) return t('A different log')
       const index = getFirstErasedIndex(answer)
       if (index !== null) return t('Accept, and erase from index {index}', { index })

@@ -1,3 +1,7 @@
+// Prepares a decision question for a step (one page) of a lesson. In such a question, the learner plays a server and
+// decides what to do with a message that is about to arrive, such as whether to grant a vote. The lesson's author names
+// only the server and the kind of decision. The message and the right answer come from simulating the scenario.
+
 import { isDecidedByBug } from '#analysis/decisions/decision.ts'
 import {
   DECISION_SEARCH_MS,
@@ -11,8 +15,9 @@ import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 
 /**
- * Builds the question about the first message after `start` that calls for a decision, with the Raft core's answer.
- * Returns a sentence for the author if there is no such message, or if the scenario's server would answer it wrongly.
+ * Builds the question about the first message after `start` that calls for a decision, with correct Raft's answer.
+ * @returns The question, or an error message for the author if there is no such message, or if a bug in the scenario
+ * would make the server decide wrongly.
  */
 export function buildDecisionQuestion(
   setup: SimulationConfig,
@@ -21,40 +26,40 @@ export function buildDecisionQuestion(
 ): DecisionQuestion | string {
   const { server, decision } = query
   const values = { server: formatNodeName(server), decision, limit: DECISION_SEARCH_MS }
-  const found = findNextDecision(setup, start, query)
-  if (found === null)
+  const upcoming = findNextDecision(setup, start, query)
+  if (upcoming === null)
     return t(
       'No message that calls for the decision “{decision}” reaches {server} within {limit} ms of this step.',
       values,
     )
-  if (isDecidedByBug(found))
+  if (isDecidedByBug(upcoming))
     return t(
       'This scenario breaks the rule that {server} needs here, so its decision would not be Raft’s.',
       values,
     )
-  const { until, answer: right, message } = found
+  const { until, answer: right, message } = upcoming
   return { kind: 'decide', text, server, sender: message.from, decision, right, until, reply }
 }
 
 /**
- * Moves a step that asks for a decision to the moment just before the message in question arrives. The step then
+ * Moves a step that asks for a decision to the position just before the message in question arrives. The step then
  * shows the logs, where the user answers. Unless it has highlights of its own, it highlights the message, its
  * sender and its receiver. Any other step is returned unchanged.
  */
 export function moveStepToDecision(setup: SimulationConfig, step: ScenarioStep): ScenarioStep {
   const { question, shows, targets } = step
-  const found = question?.kind === 'decide' ? findNextDecision(setup, step, question) : null
-  if (found === null) return step
-  const { to, from } = found.message
-  const exchange: ScenarioStep['targets'] = [
+  const upcoming = question?.kind === 'decide' ? findNextDecision(setup, step, question) : null
+  if (upcoming === null) return step
+  const { to, from } = upcoming.message
+  const defaultTargets: ScenarioStep['targets'] = [
     { kind: 'server', server: to },
     { kind: 'server', server: from },
-    { kind: 'message', message: found.messageId },
+    { kind: 'message', message: upcoming.messageId },
   ]
   return {
     ...step,
-    ...found.before,
+    ...upcoming.before,
     shows: shows.includes('logs') ? shows : [...shows, 'logs'],
-    targets: targets.length > 0 ? targets : exchange,
+    targets: targets.length > 0 ? targets : defaultTargets,
   }
 }

@@ -1,3 +1,9 @@
+// In a decision question, the learner plays a server and decides what to do with a message, such as whether to grant
+// a vote. This file writes the explanation of the right answer, which addresses that server as "you".
+//
+// A `Decision` records how the real Raft code handled the message. `getRuleValues` returns the values that it compared
+// for one rule of Figure 2, so the explanation uses the same numbers as the algorithm did.
+
 import { type Decision, findEvaluation, getRuleValues } from '#analysis/decisions/decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -5,7 +11,7 @@ import { t } from '#core/i18n/translate.ts'
 import { termAt } from '#core/raft/model/log.ts'
 import { formatNodeList } from '../narration/sentence.ts'
 
-/** Explains why the core's answer is right, from the rules that it reported. The server is addressed as "you". */
+/** Returns a few sentences that explain why Raft's answer to a decision is right. */
 export function explainDecision(decision: Decision): string {
   switch (decision.kind) {
     case 'vote':
@@ -36,39 +42,50 @@ function explainOlderRequest(
   })
 }
 
+/** Explains a vote in a current term: the server has voted for a rival, or else the logs decide (§5.2, §5.4.1). */
 function explainVote(decision: Decision): string {
   const { term, candidateId, rival } = getRuleValues(decision, 'requestVote.votedFor')
-  const candidate = formatNodeName(candidateId)
   if (rival !== null)
     return t('Your one vote in term {term} has already gone to {server}.', {
       term,
       server: formatNodeName(rival),
     })
-  const { own, candidate: other } = getRuleValues(decision, 'requestVote.upToDate')
-  const compared = { candidate, term: other.term, ownTerm: own.term, index: other.index, ownIndex: own.index }
-  const isCandidateLogEmpty = other.index === 0
-  const hasOwnEntries = own.index > 0
+
+  const { own: ownLast, candidate: candidateLast } = getRuleValues(decision, 'requestVote.upToDate')
+  const values = {
+    candidate: formatNodeName(candidateId),
+    term: candidateLast.term,
+    ownTerm: ownLast.term,
+    index: candidateLast.index,
+    ownIndex: ownLast.index,
+  }
+  const isCandidateLogEmpty = candidateLast.index === 0
+  const hasOwnEntries = ownLast.index > 0
+
+  // The vote is refused if the candidate's log is less up-to-date.
   if (isCandidateLogEmpty && hasOwnEntries)
-    return t('{candidate}’s log is empty, so yours is more up-to-date.', compared)
-  if (other.term < own.term)
+    return t('{candidate}’s log is empty, so yours is more up-to-date.', values)
+  if (candidateLast.term < ownLast.term)
     return t(
       '{candidate}’s log ends in term {term}, and yours in term {ownTerm}. The later term is more up-to-date, whatever the lengths.',
-      compared,
+      values,
     )
-  if (other.term === own.term && other.index < own.index)
+  if (candidateLast.term === ownLast.term && candidateLast.index < ownLast.index)
     return t(
       'Both logs end in term {term}, so the longer one is more up-to-date. {candidate}’s ends at index {index}, and yours at {ownIndex}.',
-      compared,
+      values,
     )
+
+  // Otherwise, the vote is granted. Two empty logs need no comparison.
   const voteAvailableText = t('You have voted for no one else in term {term}.', { term })
   if (isCandidateLogEmpty) return voteAvailableText
   const comparison =
-    other.term > own.term && hasOwnEntries
+    candidateLast.term > ownLast.term && hasOwnEntries
       ? t(
           '{candidate}’s log ends in term {term}, and yours in term {ownTerm}. The later term is more up-to-date, whatever the lengths.',
-          compared,
+          values,
         )
-      : t('{candidate}’s log is at least as up-to-date as yours.', compared)
+      : t('{candidate}’s log is at least as up-to-date as yours.', values)
   return joinSentences(voteAvailableText, comparison)
 }
 
@@ -81,6 +98,7 @@ function explainRejection(decision: Decision): string | null {
     return t('The request continues from index {prevLogIndex}, where you have no entry, so you reject it.', {
       prevLogIndex,
     })
+  // `ownTerm` is `null` here only if the entry is in a snapshot, in which case it is committed and so matches.
   if (ownTerm === null || ownTerm === prevLogTerm) return null
   return t(
     'The request expects term {prevLogTerm} at index {prevLogIndex}, but your entry is from term {ownTerm}, so you reject it and change no entry.',
@@ -88,6 +106,7 @@ function explainRejection(decision: Decision): string | null {
   )
 }
 
+/** Explains which entries, if any, an accepted AppendEntries erases (§5.3). */
 function explainAppend(decision: Decision): string {
   const { erased } = getRuleValues(decision, 'appendEntries.truncate')
   const logMatchText = t('The request lines up with your log.')
@@ -101,6 +120,7 @@ function explainAppend(decision: Decision): string {
   return joinSentences(logMatchText, conflict)
 }
 
+/** Explains a follower's commitIndex after it accepts an AppendEntries (Figure 2, step 5). */
 function explainFollowerCommit(decision: Decision): string {
   const { leaderCommit, lastNewIndex, commitIndex } = getRuleValues(decision, 'appendEntries.commit')
   if (leaderCommit < commitIndex)
@@ -130,6 +150,7 @@ function explainOlderReply(decision: Decision): string | null {
   )
 }
 
+/** Explains a leader's commitIndex after a reply (§5.4.2). `index` is the last entry known to be on a majority. */
 function explainLeaderCommit(decision: Decision): string {
   const { index, commitIndex, holders } = getRuleValues(decision, 'leader.commit')
   if (index <= commitIndex)
@@ -150,6 +171,7 @@ function explainLeaderCommit(decision: Decision): string {
       )
 }
 
+/** Explains whether a server steps down because of a reply, ignores it or uses it (§5.1). */
 function explainReply(decision: Decision): string {
   const { term, currentTerm } = getRuleValues(decision, 'server.higherTerm')
   if (term > currentTerm)
@@ -166,6 +188,7 @@ function explainReply(decision: Decision): string {
   )
 }
 
+/** Explains whether a follower that installs a snapshot keeps the entries after it (Figure 13, steps 6 and 7). */
 function explainSnapshot(decision: Decision): string {
   const { lastIncluded, ownTerm } = getRuleValues(decision, 'installSnapshot.keepLog')
   return ownTerm === lastIncluded.term

@@ -1,3 +1,7 @@
+// In one lesson question, the learner picks two majorities: the servers that store an entry, and those that vote in the
+// next election. This file builds a scenario from that choice, which shows why the entry survives: some server, the
+// "shared voter", is in both. The scenario has a script of timed actions, and steps (pages of text) that explain them.
+
 import { formatNodeName, logIndex, millis, serverId, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
@@ -53,7 +57,7 @@ export function buildSharedVoterScenario(majorities: MajorityPair): Scenario {
   return { ...buildScriptedCluster(majorities, roles), steps }
 }
 
-/** The IDs of the servers that the scenario is about. */
+/** The IDs of the servers that play a part in the scenario. */
 interface Roles {
   /** The first leader: a holder, and if possible not a voter. */
   readonly leader: number
@@ -81,10 +85,10 @@ function buildSteps(
     holders: formatNodeList(holders.map(serverId)),
     voters: formatNodeList(voters.map(serverId)),
   }
-  const stepAt = (ms: number, text: string, ...subjects: number[]): ScenarioStep => ({
+  const stepAt = (ms: number, text: string, ...highlightedServers: number[]): ScenarioStep => ({
     ...afterEventsAt(millis(ms)),
     text,
-    targets: [...highlightServers(...subjects), ...highlightEntry(NEW_ENTRY_INDEX, sharedVoter)],
+    targets: [...highlightServers(...highlightedServers), ...highlightEntry(NEW_ENTRY_INDEX, sharedVoter)],
     shows: ['logs'],
     question: null,
     notes: '',
@@ -110,6 +114,7 @@ function buildSteps(
   ]
 }
 
+/** Builds the scenario without its steps. It starts with `leader` elected and one committed entry in every log. */
 function buildScriptedCluster(
   { serverCount, holders, voters }: MajorityPair,
   { leader, sharedVoter, laggingVoter }: Roles,

@@ -1,5 +1,8 @@
-// Shows a learner what a wrong answer leads to, by running the lesson's own cluster with the matching bug.
-// The bug's usual demonstration names RPCs, fields and safety properties that a beginner has not met yet.
+// In a decision question, the learner plays a server and decides what to do with a message. This file shows what a
+// wrong answer leads to, by running the lesson's own scenario with the deliberate bug that makes the same mistake.
+//
+// Every bug also has a demonstration of its own, but that names RPCs, fields and safety properties that a beginner has
+// not met yet.
 
 import type { DecisionInRun } from '#analysis/decisions/next-decision.ts'
 import { WatchedRun } from '#analysis/goals/watched-run.ts'
@@ -10,29 +13,34 @@ import { entryAt } from '#core/raft/model/log.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { highlightEntry, type ScenarioStep } from '#core/scenario/step.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 
 /**
- * Replays a decision in its scene with a bug. Returns `null` unless the harm is plain to see right afterward:
- * the server and the sender have committed different commands at one index.
+ * Returns the lesson's scenario with the bug switched on, and with a step (a page of text) before and after the
+ * decision. Returns `null` unless the harm is visible right afterward, in that the message's receiver and sender have
+ * committed different commands at one index.
  */
 export function buildWrongAnswerScenario(
-  scene: Scenario,
+  lessonScenario: Scenario,
   decision: DecisionInRun,
   { unsafeSettings }: Bug,
 ): Scenario | null {
-  const scenario = { ...scene, settings: { ...scene.settings, ...unsafeSettings } }
+  const scenario = { ...lessonScenario, settings: { ...lessonScenario.settings, ...unsafeSettings } }
   const conflict = findCommittedConflict(scenario, decision)
   if (conflict === null) return null
   const { to, from } = decision.message
   const values = { ...conflict, server: formatNodeName(to) }
-  const step: Omit<ScenarioStep, 'at' | 'skip' | 'text'> = {
+  const sharedFields: Omit<ScenarioStep, keyof StoredPosition | 'text'> = {
     targets: highlightEntry(conflict.index, to, from),
     shows: ['logs'],
     question: null,
     notes: '',
   }
-  const text = t('Suppose that {server} answers as you did. Press Next, and watch its entry {index}.', values)
-  const harm = t(
+  const introductionText = t(
+    'Suppose that {server} answers as you did. Press Next, and watch its entry {index}.',
+    values,
+  )
+  const harmText = t(
     /* id: wrongAnswerConflict */ '{server} now treats its {ownCommand} as committed, but {command} was already committed at that index. **The servers disagree about a committed entry.**',
     values,
   )
@@ -40,8 +48,8 @@ export function buildWrongAnswerScenario(
     ...scenario,
     name: t('Your answer'),
     steps: [
-      { ...step, ...decision.before, text },
-      { ...step, ...decision.until, text: harm },
+      { ...sharedFields, ...decision.before, text: introductionText },
+      { ...sharedFields, ...decision.until, text: harmText },
     ],
   }
 }
@@ -52,12 +60,13 @@ export function buildWrongAnswerScenario(
  */
 function findCommittedConflict(scenario: Scenario, { message, until }: DecisionInRun) {
   const { world } = new WatchedRun(scenario).advanceTo(until)
-  const own = world.hostOf(message.to)?.server
-  const other = world.hostOf(message.from)?.server
-  if (own === undefined || other === undefined) return null
-  const index = logIndex(Math.min(own.commitIndex, other.commitIndex))
-  if (index <= Math.max(own.log.base, other.log.base)) return null
-  const ownCommand = formatEntryPayload(entryAt(own.log, index).command)
-  const command = formatEntryPayload(entryAt(other.log, index).command)
+  const receiver = world.hostOf(message.to)?.server
+  const sender = world.hostOf(message.from)?.server
+  if (receiver === undefined || sender === undefined) return null
+  const index = logIndex(Math.min(receiver.commitIndex, sender.commitIndex))
+  // A log has no entries up to its `base`, which is 0 or the last index that a snapshot has replaced.
+  if (index <= Math.max(receiver.log.base, sender.log.base)) return null
+  const ownCommand = formatEntryPayload(entryAt(receiver.log, index).command)
+  const command = formatEntryPayload(entryAt(sender.log, index).command)
   return ownCommand === command ? null : { index, ownCommand, command }
 }
