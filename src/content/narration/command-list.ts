@@ -1,3 +1,5 @@
+// Lists client commands, such as `x←1`, within a sentence of a caption.
+
 import { groups } from 'd3-array'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -5,9 +7,10 @@ import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { EntryId } from '#core/raft/model/log.ts'
 import { formatCommandInSentence } from './sentence.ts'
 
-/** A command in a log. If another entry holds the same one, as after a retry, it is named with its index and term. */
+/** A command, with the index and term of the log entry that holds it. */
 export interface LoggedCommand extends EntryId {
   readonly command: ClientCommand
+  /** Whether another entry holds the same command, as after a retry. If so, the index and term are shown too. */
   readonly isAmbiguous: boolean
 }
 
@@ -15,8 +18,9 @@ export interface LoggedCommand extends EntryId {
 const MAX_LISTED_COMMANDS = 5
 
 /**
- * Formats commands as `x←1, y←2 and x←3 (twice)`, and many as `x←7, …, y←30 (24 commands)`. A burst of commands can
- * span several captions, so a count says where it starts. A string is printed as it is.
+ * Formats commands as `x←1, y←2 and x←3 (twice)`. A long list is shortened to `x←7, …, y←30 (24 commands)`, which
+ * names its first and last command because a burst of commands can span several captions.
+ * @param commands A string is the text of a command, and is printed as it is.
  */
 export function formatCommandList(commands: readonly (ClientCommand | LoggedCommand | string)[]): string {
   const names = commands.map(formatName)
@@ -26,14 +30,12 @@ export function formatCommandList(commands: readonly (ClientCommand | LoggedComm
       last: names.at(-1) as string,
       count: names.length,
     })
-  return formatList(
-    groups(names, (name) => name).map(([command, { length: count }]) =>
-      count === 1
-        ? command
-        : t('{command} ({count, plural, =2 {twice} other {# times}})', { count, command }),
-    ),
-  )
+  const identicalNames = groups(names, (name) => name)
+  return formatList(identicalNames.map(([name, copies]) => formatRepeatedCommand(name, copies.length)))
 }
+
+const formatRepeatedCommand = (command: string, count: number): string =>
+  count === 1 ? command : t('{command} ({count, plural, =2 {twice} other {# times}})', { count, command })
 
 function formatName(item: ClientCommand | LoggedCommand | string): string {
   if (typeof item === 'string') return item

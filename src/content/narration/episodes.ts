@@ -1,3 +1,6 @@
+// The text of the marks on the seek bar. Each mark is a button that replays an episode: a stretch of a run with one
+// theme, such as an election or a log repair. One mark can stand for several episodes that lie close together.
+
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
@@ -5,7 +8,10 @@ import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { formatNodeList } from './sentence.ts'
 
-/** Returns a word or two for an episode's mark on the seek bar, such as `Election` or `x←3`. */
+/**
+ * Returns a word or two for an episode's mark, such as `Election` or `x←3`.
+ * @param othersInMark How many other episodes share the mark.
+ */
 export function formatEpisodeLabel(episode: Episode, othersInMark: number): string {
   switch (episode.kind) {
     case 'election':
@@ -23,7 +29,10 @@ export function formatEpisodeLabel(episode: Episode, othersInMark: number): stri
   }
 }
 
-/** Returns the name of the button that replays an episode, along with a number of others. */
+/**
+ * Returns the full name of a mark's button, such as `Replay the election of S2 in term 3`.
+ * @param othersInMark How many other episodes share the mark.
+ */
 export function describeEpisode(episode: Episode, othersInMark: number): string {
   const label = formatEpisodeLabel(episode, othersInMark)
   if (othersInMark > 0)
@@ -73,5 +82,6 @@ function describeCommand(episode: CommandEpisode): string {
   }
 }
 
+/** Returns the command's text. In a trace recorded from another implementation, the text may be empty. */
 const formatCommand = ({ command }: CommandEpisode): string =>
   typeof command === 'string' ? command : formatCommandAsInLog(command)

@@ -1,11 +1,14 @@
+// Chooses what to draw attention to after an event. The simulator records each thing that happened during the event as
+// a fact, such as `BecameLeader`. This file picks the fact to narrate, and the servers and log entries to highlight.
+
 import { isServer, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
-import { factImportance } from '#core/simulation/history/notable-events.ts'
+import { type FactImportance, factImportance } from '#core/simulation/history/notable-events.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 
-/** Kinds of event in order of importance, used to choose which one to narrate when several happen at once. */
+/** The kinds of fact that are narrated in preference to all others, most important first. */
 const PRIORITY_ORDER: readonly Fact['kind'][] = [
-  // Explains the election that starts in the same event.
+  // Comes before the election facts, because it explains the election that starts in the same event.
   'ConfigurationForced',
   'Impossible',
   'BugTriggered',
@@ -16,7 +19,7 @@ const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'TermAdopted',
   'CommandDuplicated',
   'Committed',
-  // Explains the crash and restart facts of the same event.
+  // A loss of data outranks the crash and restart facts of the same event, because it explains them.
   'StorageLost',
   'LogTailLost',
   'VariableEdited',
@@ -24,28 +27,34 @@ const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'DiskRecovered',
 ]
 
+/** The ranks of the facts that `PRIORITY_ORDER` does not rank, by importance. They follow all the listed kinds. */
+const DEFAULT_RANKS: Readonly<Record<FactImportance, number>> = {
+  notable: PRIORITY_ORDER.length,
+  minor: PRIORITY_ORDER.length + 1,
+  quiet: PRIORITY_ORDER.length + 2,
+}
+
 /**
- * Returns the most important of several things that happened, for a caption with room for only one. Ties go
- * to the earliest. Returns `undefined` for an empty list.
+ * Returns the most important of several facts, for a caption with space for only one. Ties go to the earliest.
+ * Returns `undefined` for an empty list.
  */
 export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined {
-  let found: Fact | undefined
+  let bestFact: Fact | undefined
   let bestRank = Infinity
   for (const fact of facts) {
     const rank = rankOf(fact)
     if (rank >= bestRank) continue
     bestRank = rank
-    found = fact
+    bestFact = fact
   }
-  return found
+  return bestFact
 }
 
 /** Returns a fact's priority, where 0 is the most important. */
 function rankOf(fact: Fact): number {
   const importance = factImportance(fact)
-  if (importance !== 'notable') return PRIORITY_ORDER.length + (importance === 'minor' ? 1 : 2)
-  const index = PRIORITY_ORDER.indexOf(fact.kind)
-  return index === -1 ? PRIORITY_ORDER.length : index
+  const hasPriority = importance === 'notable' && PRIORITY_ORDER.includes(fact.kind)
+  return hasPriority ? PRIORITY_ORDER.indexOf(fact.kind) : DEFAULT_RANKS[importance]
 }
 
 /** The names of the fields in which a `Fact` can hold a server ID. */
@@ -63,26 +72,35 @@ const MAX_HIGHLIGHTED_ENTRIES = 12
 
 /** Returns the servers and log entries that a fact refers to, so the UI can highlight them. */
 export function findHighlightTargetsForFact(fact: Fact): readonly HighlightTarget[] {
-  const fields: Readonly<Record<string, unknown>> = { ...fact }
-  const idFields = fact.kind in INDEX_CHANGE_KINDS ? SERVER_FIELDS : [...SERVER_FIELDS, 'from', 'to']
-  const servers = new Set(
-    [...idFields.map((field) => fields[field]), ...listServers(fact)].filter(
-      (id): id is ServerId => typeof id === 'number' && isServer(id as ServerId),
-    ),
+  const servers = listMentionedServers(fact)
+  // Entries are highlighted in the logs that the fact says store them, or else in the log of its first server.
+  const entryHolders = 'storedOn' in fact ? fact.storedOn : servers.slice(0, 1)
+  const entryTargets = listMentionedIndexes({ ...fact }).flatMap((index) =>
+    entryHolders.map((server): HighlightTarget => ({ kind: 'entry', server, index })),
   )
-  const holders = 'storedOn' in fact ? fact.storedOn : [...servers].slice(0, 1)
-  const entries = entriesIn(fields).flatMap((index) =>
-    holders.map((server): HighlightTarget => ({ kind: 'entry', server, index })),
-  )
-  return [...[...servers].map((server): HighlightTarget => ({ kind: 'server', server })), ...entries]
+  const serverTargets = servers.map((server): HighlightTarget => ({ kind: 'server', server }))
+  return [...serverTargets, ...entryTargets]
 }
 
-function listServers(fact: Fact): readonly ServerId[] {
+/** A fact of any kind, for reading a field by name. Different kinds use the same names for servers and indexes. */
+type FactFields = Readonly<Record<string, unknown>>
+
+/** Lists the servers that a fact mentions, without repeats. Clients are left out. */
+function listMentionedServers(fact: Fact): ServerId[] {
+  const fields: FactFields = { ...fact }
+  const idFields = fact.kind in INDEX_CHANGE_KINDS ? SERVER_FIELDS : [...SERVER_FIELDS, 'from', 'to']
+  const ids = [...idFields.map((field) => fields[field]), ...getServerList(fact)]
+  return [...new Set(ids.filter((id): id is ServerId => typeof id === 'number' && isServer(id as ServerId)))]
+}
+
+/** Returns the servers of a fact that is about a whole list of them. In some facts, `servers` is only a count. */
+function getServerList(fact: Fact): readonly ServerId[] {
   if (fact.kind === 'VoteSplit') return fact.tallies.map(({ candidate }) => candidate)
   return 'servers' in fact && typeof fact.servers !== 'number' ? fact.servers : []
 }
 
-function entriesIn({ first, last, index }: Readonly<Record<string, unknown>>): readonly LogIndex[] {
+/** Lists the log indexes that a fact mentions, as either one `index` or a range from `first` to `last`. */
+function listMentionedIndexes({ first, last, index }: FactFields): readonly LogIndex[] {
   if (typeof index === 'number' && index > 0) return [logIndex(index)]
   return typeof first === 'number' && typeof last === 'number' ? listHighlightedIndexes(first, last) : []
 }

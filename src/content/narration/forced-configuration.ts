@@ -1,3 +1,7 @@
+// Text about forcing a configuration, the last resort of an operator whose cluster has lost its majority. The operator
+// declares some surviving servers to be the whole cluster, without the consent of the old majority. That can lose
+// acknowledged writes and cause split brain, so the dialog shows these warnings first.
+
 import {
   type ClusterSummary,
   canSendMessage,
@@ -12,7 +16,7 @@ import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { MissingCommittedEntries } from '#core/simulation/model/facts.ts'
 import { formatNodeList } from './sentence.ts'
 
-/** Names an acknowledged write, as in `x←2 (entry 3)`. One that was compacted is named by its key. */
+/** Names a lost write, as in `x←2 (entry 3)`. If the entry has been compacted, only its key can be named. */
 export const describeLostWrite = ({
   index,
   key,
@@ -29,20 +33,25 @@ export function describeForcedConfigurationRisks(
   source: ServerId,
 ): string[] {
   const risks: string[] = []
-  const old = clusterConfiguration(cluster.servers)
-  const removed = listVoters(old).filter((id) => !survivors.includes(id))
-  if (hasQuorum(old, (id) => removed.includes(id)))
+
+  const oldConfiguration = clusterConfiguration(cluster.servers)
+  const removed = listVoters(oldConfiguration).filter((id) => !survivors.includes(id))
+  const canRemovedElectLeader = hasQuorum(oldConfiguration, (id) => removed.includes(id))
+  if (canRemovedElectLeader)
     risks.push(
       t(
         '{servers} will not be notified and still {count, plural, one {forms} other {form}} a majority of the old configuration. Whenever that majority is running, it can have a leader of its own, causing split brain.',
         { servers: formatNodeList(removed), count: removed.length },
       ),
     )
-  if (findRunningVoterShortage(cluster) === null && !isClusterStuckWithoutLeader(cluster))
+
+  const isMajorityRunning = findRunningVoterShortage(cluster) === null
+  if (isMajorityRunning && !isClusterStuckWithoutLeader(cluster))
     risks.push(t('A majority of the voters is still running, so you may not need to force a configuration.'))
-  const isReachable = (id: ServerId) =>
+
+  const isConnectedToSource = (id: ServerId) =>
     canSendMessage(cluster, source, id) && canSendMessage(cluster, id, source)
-  if (!hasQuorum(createConfiguration(survivors), isReachable))
+  if (!hasQuorum(createConfiguration(survivors), isConnectedToSource))
     risks.push(
       t(
         '{server} cannot exchange messages with a majority of the surviving servers, so it cannot be elected until the network is repaired.',

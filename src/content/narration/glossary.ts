@@ -1,3 +1,6 @@
+// The glossary of Raft's vocabulary that learners see, and a function that finds its terms in a text so that the page
+// can link them to their definitions.
+
 import { terms } from '#compiled/glossary'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { createTermPattern, splitTermList } from './terms.ts'
@@ -19,8 +22,10 @@ export interface GlossaryEntry {
 /** Lists the entries of `GLOSSARY` in the language that is active during the call. */
 export const translateGlossary = (): GlossaryEntry[] =>
   terms.map(({ word: englishTerm, forms, definition }) => {
+    // A term's spellings are translated as one message, because languages differ in how many forms a word has.
     const translatedForms = splitTermList(tInContext('glossary', forms.join(', ')))
-    const [term = englishTerm] = translatedForms
+    // The first spelling is the headword.
+    const term = translatedForms[0] ?? englishTerm
     return {
       word: term === englishTerm ? term : t('{term} ({englishTerm})', { term, englishTerm }),
       englishTerm,
@@ -41,5 +46,6 @@ const TERM_PATTERN = createTermPattern([...ENTRY_BY_FORM.keys()])
 export const splitAtGlossaryTerms = (text: string): { text: string; entry: GlossaryEntry | undefined }[] =>
   text.split(TERM_PATTERN).map((part, i) => ({
     text: part,
+    // The pattern has one capture group, so `split` puts the matched terms at the odd indexes.
     entry: i % 2 === 1 ? ENTRY_BY_FORM.get(part.toLowerCase()) : undefined,
   }))

@@ -1,3 +1,7 @@
+// Describes an intervention: an outside action on the cluster, such as a crash, a partition or a client command. Each
+// kind has a short label for the timeline (`S4 crashed`) and a sentence (`S4 crashes`). C1 is the client that the user
+// controls, and a site is a named location of servers, such as a data center.
+
 import { formatNodeName, type NodeId, serverId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -15,31 +19,31 @@ const MAX_LABEL_LENGTH = 20
 
 /** Returns an intervention's timeline label, such as `S4 crashed`, truncated to 20 characters. */
 export function formatInterventionLabel(intervention: Intervention): string {
-  const [text] = textsFor(intervention)
-  return text.length <= MAX_LABEL_LENGTH ? text : `${text.slice(0, MAX_LABEL_LENGTH - 1)}…`
+  const { label } = textsFor(intervention)
+  return label.length <= MAX_LABEL_LENGTH ? label : `${label.slice(0, MAX_LABEL_LENGTH - 1)}…`
 }
 
 /** Describes an intervention in a present-tense sentence without the final period, such as `S4 crashes`. */
-export const describeIntervention = (intervention: Intervention): string => textsFor(intervention)[1]
+export const describeIntervention = (intervention: Intervention): string => textsFor(intervention).sentence
 
 /**
- * Asks about an intervention's effect. The ones that menus offer as a what-if have a question of their own, such as
- * `What if S4 crashes?` Any other is stated first.
+ * Asks about an intervention's effect. The kinds that menus offer for a what-if comparison have their own question,
+ * such as `What if S4 crashes?` Any other kind is described, followed by `What happens next?`
  */
 export function formatInterventionQuestion(intervention: Intervention): string {
   switch (intervention.kind) {
     case 'Crash':
-      return t(/* id: whatIfCrash */ 'What if {server} crashes?', named(intervention.server))
+      return t(/* id: whatIfCrash */ 'What if {server} crashes?', serverValues(intervention.server))
     case 'Restart':
-      return t('What if {server} restarts?', named(intervention.server))
+      return t('What if {server} restarts?', serverValues(intervention.server))
     case 'Pause':
-      return t('What if {server} is paused?', named(intervention.server))
+      return t('What if {server} is paused?', serverValues(intervention.server))
     case 'TimeOut':
-      return t('What if {server} times out?', named(intervention.server))
+      return t('What if {server} times out?', serverValues(intervention.server))
     case 'Isolate':
-      return t('What if {server} is isolated?', named(intervention.server))
+      return t('What if {server} is isolated?', serverValues(intervention.server))
     case 'Drop':
-      return t('What if a message on the link {link} is dropped?', onLink(intervention.message))
+      return t('What if a message on the link {link} is dropped?', linkValues(intervention.message))
     case 'Heal':
       return t('What if the network heals?')
     default:
@@ -47,224 +51,289 @@ export function formatInterventionQuestion(intervention: Intervention): string {
   }
 }
 
+// The cast is needed because TypeScript cannot see that the formatter for a kind accepts this very intervention.
 const textsFor = (intervention: Intervention): InterventionTexts =>
   (FORMATTERS[intervention.kind] as (intervention: Intervention) => InterventionTexts)(intervention)
 
-type InterventionTexts = readonly [label: string, presentTense: string]
+interface InterventionTexts {
+  /** A few words for the timeline. */
+  readonly label: string
+  /** A sentence in the present tense, without the final period. */
+  readonly sentence: string
+}
 
-/** Placeholder values for a message about one server. */
-const named = (server: NodeId) => ({ server: formatNodeName(server) })
+/** Returns the placeholder values for a text about one server. */
+const serverValues = (server: NodeId) => ({ server: formatNodeName(server) })
 
 const FORMATTERS: {
   readonly [Kind in Intervention['kind']]: (
     intervention: Extract<Intervention, { kind: Kind }>,
   ) => InterventionTexts
 } = {
-  Crash: ({ server }) => [
-    t('{server} crashed', named(server)),
-    t(/* id: crashIntervention */ '{server} crashes', named(server)),
-  ],
-  Restart: ({ server }) => [t('{server} restarted', named(server)), t('{server} restarts', named(server))],
+  Crash: ({ server }) => ({
+    label: t('{server} crashed', serverValues(server)),
+    sentence: t(/* id: crashIntervention */ '{server} crashes', serverValues(server)),
+  }),
+  Restart: ({ server }) => ({
+    label: t('{server} restarted', serverValues(server)),
+    sentence: t('{server} restarts', serverValues(server)),
+  }),
   RestartWithout: ({ server, loses }) =>
     loses === 'vote'
-      ? [t('{server} lost its vote', named(server)), t('{server} restarts without its vote', named(server))]
-      : [t('{server} disk wiped', named(server)), t('{server} restarts with an empty disk', named(server))],
-  RestartWithoutTail: ({ server, count }) => [
-    t('{server} lost its log tail', named(server)),
-    t('{server} restarts without its last {count, plural, one {entry} other {# entries}}', {
-      ...named(server),
+      ? {
+          label: t('{server} lost its vote', serverValues(server)),
+          sentence: t('{server} restarts without its vote', serverValues(server)),
+        }
+      : {
+          label: t('{server} disk wiped', serverValues(server)),
+          sentence: t('{server} restarts with an empty disk', serverValues(server)),
+        },
+  RestartWithoutTail: ({ server, count }) => ({
+    label: t('{server} lost its log tail', serverValues(server)),
+    sentence: t('{server} restarts without its last {count, plural, one {entry} other {# entries}}', {
+      ...serverValues(server),
       count,
     }),
-  ],
+  }),
   StallDisk: ({ server, duration }) =>
+    // A stall of no duration ends the current stall.
     duration === 0
-      ? [t('{server} disk recovered', named(server)), t('{server}’s disk recovers', named(server))]
-      : [
-          t('{server} disk stalled', named(server)),
-          t('{server}’s disk stalls for {duration}', {
-            ...named(server),
+      ? {
+          label: t('{server} disk recovered', serverValues(server)),
+          sentence: t('{server}’s disk recovers', serverValues(server)),
+        }
+      : {
+          label: t('{server} disk stalled', serverValues(server)),
+          sentence: t('{server}’s disk stalls for {duration}', {
+            ...serverValues(server),
             duration: describeDuration(duration),
           }),
-        ],
-  Pause: ({ server }) => [t('{server} paused', named(server)), t('{server} is paused', named(server))],
-  Resume: ({ server }) => [t('{server} resumed', named(server)), t('{server} resumes', named(server))],
-  TimeOut: ({ server }) => [t('{server} timed out', named(server)), t('{server} times out', named(server))],
-  Heartbeat: ({ server }) => [
-    t('{server} heartbeats', named(server)),
-    t('{server} sends heartbeats', named(server)),
-  ],
-  Retry: ({ server, peer }) => [
-    t('{link} resent', onLink({ from: server, to: peer })),
-    t('{server} resends its request to {peer}', { ...named(server), peer: formatNodeName(peer) }),
-  ],
-  Transfer: ({ server, to }) => [
-    t('Transfer {link}', onLink({ from: server, to })),
-    t('{server} transfers leadership to {target}', { ...named(server), target: formatNodeName(to) }),
-  ],
+        },
+  Pause: ({ server }) => ({
+    label: t('{server} paused', serverValues(server)),
+    sentence: t('{server} is paused', serverValues(server)),
+  }),
+  Resume: ({ server }) => ({
+    label: t('{server} resumed', serverValues(server)),
+    sentence: t('{server} resumes', serverValues(server)),
+  }),
+  TimeOut: ({ server }) => ({
+    label: t('{server} timed out', serverValues(server)),
+    sentence: t('{server} times out', serverValues(server)),
+  }),
+  Heartbeat: ({ server }) => ({
+    label: t('{server} heartbeats', serverValues(server)),
+    sentence: t('{server} sends heartbeats', serverValues(server)),
+  }),
+  Retry: ({ server, peer }) => ({
+    label: t('{link} resent', linkValues({ from: server, to: peer })),
+    sentence: t('{server} resends its request to {peer}', {
+      ...serverValues(server),
+      peer: formatNodeName(peer),
+    }),
+  }),
+  Transfer: ({ server, to }) => ({
+    label: t('Transfer {link}', linkValues({ from: server, to })),
+    sentence: t('{server} transfers leadership to {target}', {
+      ...serverValues(server),
+      target: formatNodeName(to),
+    }),
+  }),
   SetClock: ({ server, rate }) => {
-    const values = { ...named(server), rate: formatClockRate(rate) }
-    return [t('{server} clock {rate}', values), t('{server}’s clock runs at {rate} speed', values)]
+    const values = { ...serverValues(server), rate: formatClockRate(rate) }
+    return {
+      label: t('{server} clock {rate}', values),
+      sentence: t('{server}’s clock runs at {rate} speed', values),
+    }
   },
   SetDisk: ({ server, latency }) =>
     latency === null
-      ? [
-          t('{server} default disk', named(server)),
-          t('{server}’s disk returns to the default latency', named(server)),
-        ]
-      : [
-          t('{server} disk {milliseconds} ms', { ...named(server), milliseconds: latency / 1000 }),
-          t('{server}’s disk takes {duration} per write', {
-            ...named(server),
+      ? {
+          label: t('{server} default disk', serverValues(server)),
+          sentence: t('{server}’s disk returns to the default latency', serverValues(server)),
+        }
+      : {
+          label: t('{server} disk {milliseconds} ms', {
+            ...serverValues(server),
+            milliseconds: latency / 1000,
+          }),
+          sentence: t('{server}’s disk takes {duration} per write', {
+            ...serverValues(server),
             duration: describeDuration(latency),
           }),
-        ],
-  ChangeMembers: (command) => [
-    [
-      ...command.add.map((id) => `+${formatNodeName(id)}`),
-      ...command.remove.map((id) => `−${formatNodeName(id)}`),
-    ].join(' '),
-    describeMembershipRequest(command),
-  ],
-  AddLearner: (command) => [
-    t('+{server} as learner', named(command.server)),
-    describeMembershipRequest(command),
-  ],
-  PromoteLearner: (command) => [formatCommandAsInLog(command), describeMembershipRequest(command)],
-  ForceConfiguration: ({ survivors }) => [
-    t('Forced: {servers}', { servers: survivors.map(formatNodeName).join(' ') }),
-    t('An operator forces a configuration of only {servers}', { servers: formatNodeList(survivors) }),
-  ],
-  Partition: ({ groups }) => [
-    t('Partition'),
+        },
+  ChangeMembers: (command) => ({
+    label: formatMemberChanges(command),
+    sentence: describeMembershipRequest(command),
+  }),
+  AddLearner: (command) => ({
+    label: t('+{server} as learner', serverValues(command.server)),
+    sentence: describeMembershipRequest(command),
+  }),
+  PromoteLearner: (command) => ({
+    label: formatCommandAsInLog(command),
+    sentence: describeMembershipRequest(command),
+  }),
+  ForceConfiguration: ({ survivors }) => ({
+    label: t('Forced: {servers}', { servers: survivors.map(formatNodeName).join(' ') }),
+    sentence: t('An operator forces a configuration of only {servers}', {
+      servers: formatNodeList(survivors),
+    }),
+  }),
+  Partition: ({ groups }) => ({
+    label: t('Partition'),
     // Unlisted servers form an implicit extra group, whose members are not known until the partition happens.
-    groups.length < 2
-      ? t('The network splits: {groups} | all others', { groups: formatPartitionGroups(groups) })
-      : t('The network splits: {groups}', { groups: formatPartitionGroups(groups) }),
-  ],
-  Isolate: ({ server }) => [
-    t('{server} isolated', named(server)),
-    t(/* id: isolateIntervention */ '{server} is isolated', named(server)),
-  ],
-  Cut: (link) => [t('{link} cut', onLink(link)), t('The link {link} is cut', onLink(link))],
-  Mend: (link) => [t('{link} restored', onLink(link)), t('The link {link} is restored', onLink(link))],
-  Heal: () => [t('Healed'), t('The network heals')],
-  Command: ({ command, once }) => [
-    formatCommandAsInLog(command),
-    once
+    sentence:
+      groups.length < 2
+        ? t('The network splits: {groups} | all others', { groups: formatPartitionGroups(groups) })
+        : t('The network splits: {groups}', { groups: formatPartitionGroups(groups) }),
+  }),
+  Isolate: ({ server }) => ({
+    label: t('{server} isolated', serverValues(server)),
+    sentence: t(/* id: isolateIntervention */ '{server} is isolated', serverValues(server)),
+  }),
+  Cut: (link) => ({
+    label: t('{link} cut', linkValues(link)),
+    sentence: t('The link {link} is cut', linkValues(link)),
+  }),
+  Mend: (link) => ({
+    label: t('{link} restored', linkValues(link)),
+    sentence: t('The link {link} is restored', linkValues(link)),
+  }),
+  Heal: () => ({
+    label: t('Healed'),
+    sentence: t('The network heals'),
+  }),
+  Command: ({ command, once }) => ({
+    label: formatCommandAsInLog(command),
+    sentence: once
       ? t('C1 sends {command} without retrying', { command: formatCommandAsInLog(command) })
       : t('C1 sends {command}', { command: formatCommandAsInLog(command) }),
-  ],
-  ClientTimeOut: ({ client }) => [
-    t('{client} timed out', { client: formatNodeName(client) }),
-    t('{client} stops waiting', { client: formatNodeName(client) }),
-  ],
-  Drop: ({ message }) => [
-    t('{link} dropped', onLink(message)),
-    t(/* id: dropIntervention */ 'A message on the link {link} is dropped', onLink(message)),
-  ],
-  Delay: ({ message }) => [
-    t('{link} delayed', onLink(message)),
-    t('A message on the link {link} is delayed', onLink(message)),
-  ],
-  Expedite: ({ message }) => [
-    t('{link} sped up', onLink(message)),
-    t('A message on the link {link} is sped up', onLink(message)),
-  ],
-  Duplicate: ({ message }) => [
-    t('{link} duplicated', onLink(message)),
-    t('A message on the link {link} is duplicated', onLink(message)),
-  ],
-  Deliver: ({ message }) => [
-    t('{link} delivered', onLink(message)),
-    t('A message on the link {link} is delivered', onLink(message)),
-  ],
-  Change: ({ settings }) => [
-    settingsLabel(settings),
-    t('The settings change: {settings}', { settings: describeSettingsChange(settings) }),
-  ],
-  SetLink: (change) => [
-    t('{link} settings', onLink(change)),
-    change.settings === null
-      ? t('The link {link} reverts to the cluster’s settings', onLink(change))
-      : t('The link {link} gets its own settings', onLink(change)),
-  ],
+  }),
+  ClientTimeOut: ({ client }) => ({
+    label: t('{client} timed out', { client: formatNodeName(client) }),
+    sentence: t('{client} stops waiting', { client: formatNodeName(client) }),
+  }),
+  Drop: ({ message }) => ({
+    label: t('{link} dropped', linkValues(message)),
+    sentence: t(/* id: dropIntervention */ 'A message on the link {link} is dropped', linkValues(message)),
+  }),
+  Delay: ({ message }) => ({
+    label: t('{link} delayed', linkValues(message)),
+    sentence: t('A message on the link {link} is delayed', linkValues(message)),
+  }),
+  Expedite: ({ message }) => ({
+    label: t('{link} sped up', linkValues(message)),
+    sentence: t('A message on the link {link} is sped up', linkValues(message)),
+  }),
+  Duplicate: ({ message }) => ({
+    label: t('{link} duplicated', linkValues(message)),
+    sentence: t('A message on the link {link} is duplicated', linkValues(message)),
+  }),
+  Deliver: ({ message }) => ({
+    label: t('{link} delivered', linkValues(message)),
+    sentence: t('A message on the link {link} is delivered', linkValues(message)),
+  }),
+  Change: ({ settings }) => ({
+    label: settingsLabel(settings),
+    sentence: t('The settings change: {settings}', { settings: describeSettingsChange(settings) }),
+  }),
+  SetLink: (change) => ({
+    label: t('{link} settings', linkValues(change)),
+    sentence:
+      change.settings === null
+        ? t('The link {link} reverts to the cluster’s settings', linkValues(change))
+        : t('The link {link} gets its own settings', linkValues(change)),
+  }),
   SetSites: ({ sites }) =>
     sites.length === 0
-      ? [t('Sites removed'), t('The sites are removed')]
-      : [
-          t('Sites set up'),
-          t('The servers are placed in {sites}', {
+      ? {
+          label: t('Sites removed'),
+          sentence: t('The sites are removed'),
+        }
+      : {
+          label: t('Sites set up'),
+          sentence: t('The servers are placed in {sites}', {
             sites: formatList(sites.map(({ name }) => translateStoredName(name))),
           }),
-        ],
-  MoveServer: ({ server, site }) => [
-    t('{server} to {site}', { ...named(server), site: translateStoredName(site) }),
-    t('{server} moves to {site}', { ...named(server), site: translateStoredName(site) }),
-  ],
+        },
+  MoveServer: ({ server, site }) => ({
+    label: t('{server} to {site}', { ...serverValues(server), site: translateStoredName(site) }),
+    sentence: t('{server} moves to {site}', { ...serverValues(server), site: translateStoredName(site) }),
+  }),
   SetSiteLatency: ({ site, other, latency: micros }) => {
     const latency = formatSiteLatency(micros)
-    return [
-      t('Latency {latency}', { latency }),
-      site === other
-        ? t('The latency within {site} changes to {latency}', { site: translateStoredName(site), latency })
-        : t('The latency between {site} and {other} changes to {latency}', {
-            site: translateStoredName(site),
-            other: translateStoredName(other),
-            latency,
-          }),
-    ]
+    return {
+      label: t('Latency {latency}', { latency }),
+      sentence:
+        site === other
+          ? t('The latency within {site} changes to {latency}', { site: translateStoredName(site), latency })
+          : t('The latency between {site} and {other} changes to {latency}', {
+              site: translateStoredName(site),
+              other: translateStoredName(other),
+              latency,
+            }),
+    }
   },
-  CrashSite: ({ site }) => [
-    t('{site} crashed', { site: translateStoredName(site) }),
-    t('Every server in {site} crashes', { site: translateStoredName(site) }),
-  ],
-  RestartSite: ({ site }) => [
-    t('{site} restarted', { site: translateStoredName(site) }),
-    t('The crashed servers in {site} restart', { site: translateStoredName(site) }),
-  ],
-  DisconnectSite: ({ site }) => [
-    t('{site} disconnected', { site: translateStoredName(site) }),
-    t('{site} is disconnected', { site: translateStoredName(site) }),
-  ],
-  ReconnectSite: ({ site }) => [
-    t('{site} reconnected', { site: translateStoredName(site) }),
-    t('{site} is reconnected', { site: translateStoredName(site) }),
-  ],
+  CrashSite: ({ site }) => ({
+    label: t('{site} crashed', { site: translateStoredName(site) }),
+    sentence: t('Every server in {site} crashes', { site: translateStoredName(site) }),
+  }),
+  RestartSite: ({ site }) => ({
+    label: t('{site} restarted', { site: translateStoredName(site) }),
+    sentence: t('The crashed servers in {site} restart', { site: translateStoredName(site) }),
+  }),
+  DisconnectSite: ({ site }) => ({
+    label: t('{site} disconnected', { site: translateStoredName(site) }),
+    sentence: t('{site} is disconnected', { site: translateStoredName(site) }),
+  }),
+  ReconnectSite: ({ site }) => ({
+    label: t('{site} reconnected', { site: translateStoredName(site) }),
+    sentence: t('{site} is reconnected', { site: translateStoredName(site) }),
+  }),
   PlaceClient: ({ client, place }) => placementTexts(formatNodeName(client), place),
   SetVariable: variableTexts,
-  SetLog: ({ server, from }) => [
-    t('{server} log edited', named(server)),
-    t('{server}’s log is replaced from index {index} on', { ...named(server), index: from }),
-  ],
-  SetTimer: ({ server, remaining }) => [
-    t('{server} timer edited', named(server)),
-    t('{server}’s election timer is set to expire in {duration}', {
-      ...named(server),
+  SetLog: ({ server, from }) => ({
+    label: t('{server} log edited', serverValues(server)),
+    sentence: t('{server}’s log is replaced from index {index} on', { ...serverValues(server), index: from }),
+  }),
+  SetTimer: ({ server, remaining }) => ({
+    label: t('{server} timer edited', serverValues(server)),
+    sentence: t('{server}’s election timer is set to expire in {duration}', {
+      ...serverValues(server),
       duration: describeDuration(remaining),
     }),
-  ],
-  SetMessageField: ({ message, field, value }) => [
-    t('{link} edited', onLink(message)),
-    t('{field} is set to {value} in a message on the link {link}', {
-      ...onLink(message),
+  }),
+  SetMessageField: ({ message, field, value }) => ({
+    label: t('{link} edited', linkValues(message)),
+    sentence: t('{field} is set to {value} in a message on the link {link}', {
+      ...linkValues(message),
       field: getMessageProperty(field),
       value: String(value),
     }),
-  ],
-  SetMessageEntries: ({ message }) => [
-    t('{link} edited', onLink(message)),
-    t('The entries of a message on the link {link} are replaced', onLink(message)),
-  ],
+  }),
+  SetMessageEntries: ({ message }) => ({
+    label: t('{link} edited', linkValues(message)),
+    sentence: t('The entries of a message on the link {link} are replaced', linkValues(message)),
+  }),
 }
 
-/** Placeholder values for a message about a directed link, such as `S1→S2`. */
-const onLink = ({ from, to }: { readonly from: number; readonly to: number }) => ({
+/** Returns the placeholder values for a text about a directed link, such as `S1→S2`. */
+const linkValues = ({ from, to }: { readonly from: number; readonly to: number }) => ({
   link: `${formatNodeName(from as NodeId)}→${formatNodeName(to as NodeId)}`,
 })
+
+/** Lists the added and removed servers, as in `+S4 −S1`. */
+function formatMemberChanges({ add, remove }: Extract<Intervention, { kind: 'ChangeMembers' }>): string {
+  const additions = add.map((id) => `+${formatNodeName(id)}`)
+  const removals = remove.map((id) => `−${formatNodeName(id)}`)
+  return [...additions, ...removals].join(' ')
+}
 
 const describeMembershipRequest = (command: Parameters<typeof formatCommandAsInLog>[0]): string =>
   t('C1 requests a membership change: {command}', { command: formatCommandAsInLog(command) })
 
+/** Describes an edit of a server's Raft variable. `peer` is set for a variable that a leader keeps per follower. */
 function variableTexts({
   server,
   name,
@@ -272,25 +341,33 @@ function variableTexts({
   value,
 }: Extract<Intervention, { kind: 'SetVariable' }>): InterventionTexts {
   const text = name === 'votedFor' && value !== null ? formatNodeName(serverId(value)) : String(value)
-  const values = { ...named(server), variable: name, value: text }
-  return [
-    `${values.server} ${name}=${text}`,
-    peer === undefined
-      ? t('{server}’s {variable} is set to {value}', values)
-      : t('{server}’s {variable} for {peer} is set to {value}', { ...values, peer: formatNodeName(peer) }),
-  ]
+  const values = { ...serverValues(server), variable: name, value: text }
+  return {
+    label: `${values.server} ${name}=${text}`,
+    sentence:
+      peer === undefined
+        ? t('{server}’s {variable} is set to {value}', values)
+        : t('{server}’s {variable} for {peer} is set to {value}', { ...values, peer: formatNodeName(peer) }),
+  }
 }
 
+/** Describes a client's move to a site, next to a server or, for `null`, out of the cluster's network. */
 function placementTexts(client: string, place: ClientPlace | null): InterventionTexts {
   if (place === null)
-    return [t('{client} outside', { client }), t('{client} moves outside the cluster’s network', { client })]
+    return {
+      label: t('{client} outside', { client }),
+      sentence: t('{client} moves outside the cluster’s network', { client }),
+    }
   if (place.kind === 'site')
-    return [
-      t('{client} in {site}', { client, site: translateStoredName(place.site) }),
-      t('{client} is placed in {site}', { client, site: translateStoredName(place.site) }),
-    ]
-  const values = { client, ...named(place.server) }
-  return [t('{client} next to {server}', values), t('{client} is placed next to {server}', values)]
+    return {
+      label: t('{client} in {site}', { client, site: translateStoredName(place.site) }),
+      sentence: t('{client} is placed in {site}', { client, site: translateStoredName(place.site) }),
+    }
+  const values = { client, ...serverValues(place.server) }
+  return {
+    label: t('{client} next to {server}', values),
+    sentence: t('{client} is placed next to {server}', values),
+  }
 }
 
 /**

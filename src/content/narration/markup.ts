@@ -1,40 +1,73 @@
+// Parses the inline markup in a lesson's text: a small subset of Markdown, plus citations of the Raft paper and
+// dissertation. One regular expression, with an alternative for each kind of markup, finds all of it in a single pass.
+
 import { formatCitation } from './paper-sections.ts'
 import { ATTACHED_SUFFIX, escapePattern } from './terms.ts'
 
-/** A run of a step's text, without its markup. The text of a citation is in English, as in `Thesis §9.6`. */
+/** A piece of text in one style, without its markup. The text of a citation is in English, as in `Thesis §9.6`. */
 export type MarkupSpan =
   | { readonly kind: 'plain' | 'bold' | 'italic' | 'code' | 'citation'; readonly text: string }
   | { readonly kind: 'link'; readonly text: string; readonly url: string }
 
-/** Returns the source of a pattern for a citation in English or the active language, with `number` for its 0. */
-const citationPattern = (example: string, number: string): string =>
+/**
+ * Returns a regular expression's source that matches a kind of citation, in English or the active language, with or
+ * without its spaces.
+ * @param example A citation of that kind whose number is 0, such as `Figure 0`.
+ * @param numberPattern The pattern that takes the place of the 0.
+ */
+const citationPattern = (example: string, numberPattern: string): string =>
   [example, formatCitation(example)]
-    .map((text) => escapePattern(text).replaceAll(' ', ' ?').replace('0', number))
+    .map((text) => escapePattern(text).replaceAll(' ', ' ?').replace('0', numberPattern))
     .join('|')
 
+/** Matches `5` or `5.4.2`. */
 const SECTION_NUMBER = '\\d+(?:\\.\\d+)*'
 
-/** The source of a pattern for a figure of the paper, such as `Figure 2` or `图 2`. It has no groups. */
+/** Matches a figure of the paper, such as `Figure 2` or `图 2`, but not `Figure 3.1`. It has no capture groups. */
 export const FIGURE_CITATION = citationPattern('Figure 0', '\\d+(?!\\.?\\d)')
 
 const THESIS_CITATION = [
   citationPattern('Thesis §0', SECTION_NUMBER),
-  // A shared lesson keeps its author's language. Without its prefix, the section would be taken for the paper's.
+  // The Chinese form is matched on any page, because a shared lesson stays in its author's language. Otherwise, only
+  // the `§9.6` would match, and be taken for a section of the paper.
   `博士论文 ?§${SECTION_NUMBER}`,
-  // The notation of older scenarios.
+  // Older scenarios write `D 9.6`.
   '\\bD \\d+(?:\\.\\d+)+',
 ].join('|')
 
+/** `\*` or `\_`. */
+const ESCAPED_CHARACTER = '\\\\(?<escaped>[*_])'
+
+const CODE = '`(?<code>[^`]+)`'
+
+/** A route within the app, such as `#/learn`. */
+const APP_URL = '#/[\\w/-]*'
+/** An HTTPS address, which may contain pairs of parentheses. */
+const HTTPS_URL = 'https://(?:[^\\s()]|\\([^\\s()]*\\))+'
+/** `[label](url)`. A URL with any other scheme stays plain text, so that a link cannot run a script. */
+const LINK = `\\[(?<label>[^\\[\\]]+)\\]\\((?<url>${APP_URL}|${HTTPS_URL})\\)`
+
+/** Asserts that the bold text just matched does not end in Chinese punctuation. */
+const NOT_AFTER_FULL_WIDTH_PUNCTUATION = '(?<![，。；：！？]\\*\\*)'
+/**
+ * `**bold**`, with any attached suffix, such as the `’s` of `**leader**’s`. Chinese punctuation is not followed by a
+ * space, so what comes after it is the next word rather than a suffix.
+ */
+const BOLD = `(?<bold>\\*\\*[^*]+\\*\\*(?:${NOT_AFTER_FULL_WIDTH_PUNCTUATION}${ATTACHED_SUFFIX})?)`
+
+/** `_italics_`, but not inside a word such as `C_old_new`. */
+const UNDERSCORED_ITALICS = '(?<!\\w)_(?<underscored>[^_]+)_(?!\\w)'
+/** `*italics*`, but not inside a word, and not with a space just inside a star, as in `2 * 3 * 4`. */
+const STARRED_ITALICS = '(?<![\\w*])\\*(?<starred>[^\\s*](?:[^*]*[^\\s*])?)\\*(?![\\w*])'
+
 const MARKUP_PATTERN = new RegExp(
   [
-    '\\\\(?<escaped>[*_])',
-    '`(?<code>[^`]+)`',
-    // Other schemes stay text, so that a link cannot run a script.
-    '\\[(?<label>[^\\[\\]]+)\\]\\((?<url>#/[\\w/-]*|https://(?:[^\\s()]|\\([^\\s()]*\\))+)\\)',
-    // No space follows full-width punctuation, so the next word would look like a suffix.
-    `(?<bold>\\*\\*[^*]+\\*\\*(?:(?<![，。；：！？]\\*\\*)${ATTACHED_SUFFIX})?)`,
-    '(?<!\\w)_(?<italic>[^_]+)_(?!\\w)',
-    '(?<![\\w*])\\*(?<starred>[^\\s*](?:[^*]*[^\\s*])?)\\*(?![\\w*])',
+    ESCAPED_CHARACTER,
+    CODE,
+    LINK,
+    BOLD,
+    UNDERSCORED_ITALICS,
+    STARRED_ITALICS,
     `(?<thesis>${THESIS_CITATION})`,
     `(?<figure>${FIGURE_CITATION})`,
     `§${SECTION_NUMBER}`,
@@ -43,7 +76,7 @@ const MARKUP_PATTERN = new RegExp(
 )
 
 /**
- * Splits a step's text at its markup: `**bold**` with any attached suffix, `_italics_` or `*italics*` outside
+ * Splits a text at its markup: `**bold**` with any attached suffix, `_italics_` or `*italics*` outside
  * words, code in backticks, `[links](https://…)` or `[links](#/learn)`, and citations such as `§5.4.2`, `Thesis §9.6`
  * and `Figure 2`. These do not nest. A backslash makes `*` and `_` literal. Anything else, including HTML, is plain
  * text.
@@ -59,13 +92,18 @@ export function parseMarkup(text: string): MarkupSpan[] {
   return spans.filter((span) => span.text !== '')
 }
 
-function toSpan({ 0: markup, groups = {} }: RegExpExecArray): MarkupSpan {
-  const { escaped, code, label = '', url, bold, starred, italic = starred, thesis, figure } = groups
+/** Converts a match of `MARKUP_PATTERN`, whose named groups show which alternative matched. */
+function toSpan(match: RegExpExecArray): MarkupSpan {
+  const { escaped, code, label = '', url, bold, underscored, starred, thesis, figure } = match.groups ?? {}
+  const italic = underscored ?? starred
   if (escaped !== undefined) return { kind: 'plain', text: escaped }
   if (code !== undefined) return { kind: 'code', text: code }
   if (url !== undefined) return { kind: 'link', text: label, url }
   if (bold !== undefined) return { kind: 'bold', text: bold.replaceAll('**', '') }
   if (italic !== undefined) return { kind: 'italic', text: italic }
-  const prefix = thesis !== undefined ? 'Thesis §' : figure !== undefined ? 'Figure ' : '§'
-  return { kind: 'citation', text: prefix + markup.match(SECTION_NUMBER)?.[0] }
+
+  const number = match[0].match(SECTION_NUMBER)?.[0]
+  if (thesis !== undefined) return { kind: 'citation', text: `Thesis §${number}` }
+  if (figure !== undefined) return { kind: 'citation', text: `Figure ${number}` }
+  return { kind: 'citation', text: `§${number}` }
 }

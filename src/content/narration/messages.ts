@@ -1,3 +1,5 @@
+// Describes the messages that servers and clients exchange, with a name for use in a sentence, a title and a summary.
+
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type NodeId } from '#core/base/ids.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
@@ -26,6 +28,7 @@ const NOUN_PHRASES: Readonly<Record<MessageKind, string>> = {
 export const describeMessageKind = (kind: MessageKind, sender: NodeId): string =>
   t(NOUN_PHRASES[kind], { sender: formatNodeName(sender) })
 
+/** A bare RPC name is the same in every language, so it is not passed to `t`. */
 const TITLES: Readonly<Record<MessageKind, string>> = {
   RequestVote: 'RequestVote',
   RequestVoteReply: t('RequestVote reply'),
@@ -88,6 +91,7 @@ export function describeMessageContents(message: Message): string {
 
 function describeClientReply({ from, result, leader }: ClientReply): string {
   if (result !== null) return t('Result')
+  // The server refused the command, although it names itself as the leader, so there is nowhere to redirect to.
   if (leader === from) return t('Try again later')
   if (leader !== null) return t('Redirect to {leader}', { leader: formatNodeName(leader) })
   return t('No known leader')

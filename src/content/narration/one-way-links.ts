@@ -1,3 +1,5 @@
+// Describes a server whose links to some peers are cut in only one direction, so that requests or replies are lost.
+
 import type { OneWayLinks } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -17,7 +19,7 @@ export function describeOneWayLinks({ server, onlyReaches, onlyHears }: OneWayLi
   )
 }
 
-/** The sentence for each direction. Captions state them as claims. */
+/** The sentence for each direction, not yet translated. Exported because the captions use the same sentences. */
 export const ONE_WAY_MESSAGES = {
   onlyReaches: msg(
     /* id: onlyReaches */ '{server} can reach {peers} but cannot hear from {count, plural, one {it} other {them}}.',

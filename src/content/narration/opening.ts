@@ -1,6 +1,11 @@
 import { msg } from '#core/i18n/translate.ts'
 
-/** The captions before the first event, by claim ID. Unlike all others, they are in the main script. */
+/**
+ * The captions that can introduce a run before its first event, not yet translated. Which one is shown depends on the
+ * number of servers and on whether the run starts with a leader.
+ *
+ * These captions are part of the page's startup bundle, while the text of all other captions is downloaded later.
+ */
 export const OPENING_MESSAGES = {
   fiveSurviveCrashes: msg('Five servers keep one log, even if some crash.'),
   serversSurviveCrashes: msg('The servers keep one log, even if some crash.'),
@@ -10,4 +15,5 @@ export const OPENING_MESSAGES = {
   leads: msg(/* id: statusLeads */ '{server} leads the cluster.'),
 }
 
+/** The ID of an opening caption. A caption's sentence, held as an ID and its values, is called a claim. */
 export type OpeningClaimId = keyof typeof OPENING_MESSAGES

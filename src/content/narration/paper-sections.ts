@@ -1,3 +1,6 @@
+// Turns a citation, such as `§5.3`, `Fig. 2` or `Thesis §9.6`, into display text and a link. A bare section or figure
+// is in the Raft paper, and "Thesis" means Diego Ongaro's dissertation.
+
 import { t } from '#core/i18n/translate.ts'
 import type { PaperSection } from '#core/raft/model/facts.ts'
 
@@ -26,6 +29,7 @@ const PAGES: Readonly<Record<Exclude<PaperSection, DissertationSection | typeof 
   'Fig. 3': 5,
 }
 
+/** The topic of each section or figure, as a phrase to follow its citation. */
 const TITLES: Readonly<Record<PaperSection, string>> = {
   '§5.1': t('terms, roles and RPCs'),
   '§5.2': t('leader election'),
@@ -68,23 +72,24 @@ export const formatCitation = (citation: string): string =>
  * Expands a citation such as `§5.3` to `Raft paper, §5.3: log replication`. A citation such as `Thesis §9.6`
  * refers to the dissertation. The title is omitted for an unknown section.
  */
-export function formatPaperSectionTitle(rule: string): string {
-  const title = Object.hasOwn(TITLES, rule) ? TITLES[rule as PaperSection] : undefined
-  const citation =
-    rule === ERRATUM || isInDissertation(rule)
-      ? t('Raft dissertation, {section}', { section: formatCitation(rule.replace('Thesis ', '')) })
-      : t('Raft paper, {section}', { section: formatCitation(rule) })
-  return title === undefined ? citation : t('{citation}: {title}', { citation, title })
+export function formatPaperSectionTitle(citation: string): string {
+  const title = Object.hasOwn(TITLES, citation) ? TITLES[citation as PaperSection] : undefined
+  const fullCitation =
+    citation === ERRATUM || isInDissertation(citation)
+      ? t('Raft dissertation, {section}', { section: formatCitation(citation.replace('Thesis ', '')) })
+      : t('Raft paper, {section}', { section: formatCitation(citation) })
+  return title === undefined ? fullCitation : t('{citation}: {title}', { citation: fullCitation, title })
 }
 
 /** Returns the URL of the paper or dissertation for a citation such as `§5.3`, with the page if it is known. */
-export function paperSectionUrl(rule: string): string {
-  if (rule === ERRATUM) return ERRATUM_URL
-  if (isInDissertation(rule)) return DISSERTATION_URL
-  const key = rule.replace('Figure', 'Fig.')
+export function paperSectionUrl(citation: string): string {
+  if (citation === ERRATUM) return ERRATUM_URL
+  if (isInDissertation(citation)) return DISSERTATION_URL
+  const key = citation.replace('Figure', 'Fig.')
   return Object.hasOwn(PAGES, key)
     ? `${RAFT_PAPER_URL}#page=${PAGES[key as keyof typeof PAGES]}`
     : RAFT_PAPER_URL
 }
 
-const isInDissertation = (rule: string): rule is DissertationSection => rule.startsWith('Thesis §')
+const isInDissertation = (citation: string): citation is DissertationSection =>
+  citation.startsWith('Thesis §')

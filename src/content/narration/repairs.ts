@@ -1,22 +1,28 @@
+// Describes the fixes that a caption suggests when the cluster is stuck, such as restarting a crashed server.
+
 import type { ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatNodeList } from './sentence.ts'
 
-/** Something that the user can do to remove one lasting fault. Timeouts are in µs. */
+const MICROS_PER_MS = 1000
+
+/** Something that the user can do to remove one lasting fault. */
 export type Repair =
   | { readonly kind: 'restart' | 'resume' | 'resetClocks'; readonly servers: readonly ServerId[] }
   | { readonly kind: 'heal' | 'stopLoss' | 'usePreVote' }
+  /** Election timeouts should range from `timeout` to `longestTimeout`, in µs. */
   | { readonly kind: 'raiseTimeouts'; readonly timeout: number; readonly longestTimeout: number }
 
 /** Returns a noun phrase such as `restarting S3 and turning on PreVote`. */
 export function formatRepairs(repairs: readonly Repair[]): string {
-  // `formatList` is for nouns. Chinese joins actions with other words, which also keeps them apart from a list of servers.
-  const others = repairs.map(formatRepair)
-  const lastAction = others.pop() ?? ''
-  return others.length === 0
+  // This avoids the usual list formatter, which is for nouns. Chinese joins actions with different words than nouns,
+  // and those words also keep the actions apart from a list of servers inside one of them.
+  const actions = repairs.map(formatRepair)
+  const lastAction = actions.pop() ?? ''
+  return actions.length === 0
     ? lastAction
-    : t('{actions} and {lastAction}', { actions: joinPhrases(...others), lastAction })
+    : t('{actions} and {lastAction}', { actions: joinPhrases(...actions), lastAction })
 }
 
 function formatRepair(repair: Repair): string {
@@ -35,8 +41,8 @@ function formatRepair(repair: Repair): string {
       return t('turning on PreVote')
     case 'raiseTimeouts':
       return t('using election timeouts of {min} to {max} ms', {
-        min: String(repair.timeout / 1000),
-        max: String(repair.longestTimeout / 1000),
+        min: String(repair.timeout / MICROS_PER_MS),
+        max: String(repair.longestTimeout / MICROS_PER_MS),
       })
   }
 }

@@ -1,3 +1,6 @@
+// The building blocks of narration: the type for a sentence about an event, with its bold parts and citation, and
+// formatters for what such sentences mention, such as servers, log entries and durations.
+
 import { formatNodeName, type LogIndex, type NodeId } from '#core/base/ids.ts'
 import { displayIndex } from '#core/base/numbering.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
@@ -56,12 +59,12 @@ export function splitLeadingName({ subject, parts }: Pick<EventSentence, 'subjec
   readonly name: string
   readonly rest: readonly SentencePart[]
 } {
-  const [first, ...others] = parts
+  const [first, ...laterParts] = parts
   if (subject === '' || !first?.text.startsWith(`${subject} `)) return { name: '', rest: parts }
-  return { name: subject, rest: [{ ...first, text: first.text.slice(subject.length + 1) }, ...others] }
+  return { name: subject, rest: [{ ...first, text: first.text.slice(subject.length + 1) }, ...laterParts] }
 }
 
-/** Returns a description in which the name that it begins with is also bold. */
+/** Returns a description's parts with its leading name, such as `S3`, in bold as well. */
 export function emphasizeLeadingName(sentence: EventSentence): readonly SentencePart[] {
   const { name, rest } = splitLeadingName(sentence)
   return name === '' ? rest : [{ text: `${name} `, strong: true }, ...rest]
@@ -84,9 +87,12 @@ export const formatEntryRange = (first: LogIndex, last: LogIndex): string =>
     : t('entries {first}–{last}', { first: displayIndex(first), last: displayIndex(last) })
 
 /** Formats microseconds as milliseconds rounded to one decimal, such as `212.4 ms`. */
-export const describeDuration = (time: number): string => `${(Math.round(time / 100) / 10).toFixed(1)} ms`
+export const describeDuration = (micros: number): string => `${(Math.round(micros / 100) / 10).toFixed(1)} ms`
 
-/** Quotes a command that is a phrase, such as “add S4”, which would otherwise run into the sentence around it. */
+/**
+ * Formats a command for use in a sentence. A command on a key, such as `x←3`, is left bare. Any other is a phrase, such
+ * as “add S4”, and is quoted so that it does not run into the words around it.
+ */
 export function formatCommandInSentence(command: ClientCommand): string {
   const text = formatCommandAsInLog(command)
   return 'key' in command ? text : t('“{command}”', { command: text })

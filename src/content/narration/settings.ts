@@ -1,3 +1,5 @@
+// Describes a change of the simulation's settings, such as `loss 5%, PreVote on`, for captions and timeline labels.
+
 import type { Micros } from '#core/base/ids.ts'
 import type { BugId } from '#core/bugs/bugs.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -7,10 +9,13 @@ import { SETTING_TABLE } from '#core/scenario/settings/table.ts'
 import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
 import { describeDuration } from './sentence.ts'
 
-type Name = keyof Settings
+type SettingKey = keyof Settings
 
-/** The display name of each setting, except the switches that break a Raft rule. */
-const SETTING_NAMES: Readonly<Record<Exclude<Name, BugId>, string>> = {
+/** Probabilities are stored in parts per million. */
+const PPM_PER_PERCENT = 10_000
+
+/** The display name of each setting, except the bug switches, each of which deliberately breaks a Raft rule. */
+const SETTING_NAMES: Readonly<Record<Exclude<SettingKey, BugId>, string>> = {
   electionTimeoutMin: t('shortest election timeout'),
   electionTimeoutMax: t('longest election timeout'),
   heartbeatInterval: t('heartbeat interval'),
@@ -48,21 +53,23 @@ const SETTING_NAMES: Readonly<Record<Exclude<Name, BugId>, string>> = {
   retainedEntries: t('retained entries'),
 }
 
-const isNamed = (name: Name): name is keyof typeof SETTING_NAMES => Object.hasOwn(SETTING_NAMES, name)
+const hasDisplayName = (name: SettingKey): name is keyof typeof SETTING_NAMES =>
+  Object.hasOwn(SETTING_NAMES, name)
 
 /**
  * Lists settings with their values, as in `loss 5%, heartbeat interval 50.0 ms`. An empty object gives
  * "nothing".
  */
 export function describeSettingsChange(settings: Partial<Settings>): string {
-  const names = (Object.keys(settings) as Name[]).filter((name) => settings[name] !== undefined)
+  const names = (Object.keys(settings) as SettingKey[]).filter((name) => settings[name] !== undefined)
   if (names.length === 0) return t('nothing')
   return joinPhrases(...names.map((name) => describeSetting(name, settings)))
 }
 
-function describeSetting(name: Name, settings: Partial<Settings>): string {
-  if (isNamed(name))
+function describeSetting(name: SettingKey, settings: Partial<Settings>): string {
+  if (hasDisplayName(name))
     return t('{setting} {value}', { setting: SETTING_NAMES[name], value: formatValue(name, settings) })
+  // Any other setting is a bug switch, which is described by the rule that it breaks.
   const rule = BUG_TEXT[name].requirement
   return settings[name]
     ? t(/* id: bugTurnedOn */ 'the rule “{rule}” is broken', { rule })
@@ -74,12 +81,13 @@ export function describeLinkSettings(settings: NetworkLinkSettings | null): stri
   return settings === null ? t('back to the cluster’s settings') : describeSettingsChange(settings)
 }
 
-function formatValue(name: Name, settings: Partial<Settings>): string {
+/** Formats a setting's value with its unit. For a few counts, 0 turns the feature or limit off. */
+function formatValue(name: SettingKey, settings: Partial<Settings>): string {
   const value = settings[name]
   if (typeof value === 'boolean') return value ? t('on') : t('off')
   const kind = SETTING_TABLE.find(({ key }) => key === name)?.kind
   if (kind === 'time') return describeDuration(value as Micros)
-  if (kind === 'chance') return `${(value as number) / 10_000}%`
+  if (kind === 'chance') return `${(value as number) / PPM_PER_PERCENT}%`
   switch (name) {
     case 'snapshotAt':
       return settings.snapshotAt === 0
@@ -87,7 +95,6 @@ function formatValue(name: Name, settings: Partial<Settings>): string {
         : t('after {count, plural, one {# entry} other {# entries}}', { count: value as number })
     case 'snapshotChunk':
       return settings.snapshotChunk === 0 ? t('unlimited') : `${settings.snapshotChunk}`
-
     case 'pipeline':
       return settings.pipeline === 0 ? t('off') : t('{count} in flight', { count: value as number })
     case 'membership':

@@ -1,30 +1,53 @@
+// Makes a title for a slide that has none, from the first sentence of its text. For example, "S1 wins the election. It
+// sends heartbeats." gets the title "S1 wins the election". The text may be in English or Chinese, and contain markup.
+
 import { parseMarkup } from './markup.ts'
 import { formatTextBlock, parseTextBlocks } from './text-blocks.ts'
 
-/** The end of a sentence, with any closing quotation marks and markup. */
-const SENTENCE_END = /(?<!\b(?:e\.g|i\.e|vs))[.?!][”’)*_]*(?=\s)|[。？！][”’）]*|(?<=[。？！][”’）]*)\*\*/gu
+/** English punctuation that ends a sentence rather than an abbreviation, with any closing quotes and markup. */
+const ENGLISH_SENTENCE_END = /(?<!\b(?:e\.g|i\.e|vs))[.?!][”’)*_]*(?=\s)/u
+/** Chinese punctuation that ends a sentence, with any closing quotes. No space follows it. */
+const CHINESE_SENTENCE_END = /[。？！][”’）]*/u
+/** A `**` right after a Chinese sentence. It may close that sentence's bold or open the next's, so both are tried. */
+const BOLD_AFTER_CHINESE_SENTENCE = /(?<=[。？！][”’）]*)\*\*/u
+const SENTENCE_END = new RegExp(
+  [ENGLISH_SENTENCE_END, CHINESE_SENTENCE_END, BOLD_AFTER_CHINESE_SENTENCE]
+    .map(({ source }) => source)
+    .join('|'),
+  'gu',
+)
+/** A period at the end of a text or before its closing `**`, unless it is part of an ellipsis. */
 const FINAL_PERIOD = /(?<!\.)[.。](?=(?:\*\*)?$)/
 /** A sentence with fewer characters, such as "No." or "Exactly.", says nothing without the next one. */
 const MIN_SENTENCE_LENGTH = { latin: 13, chinese: 6 } as const
 
 /**
- * Splits a step's text into a title and the rest, never inside markup. The title is the first sentence without its
- * period, and a very short one keeps the next. It is empty unless the text starts with a paragraph.
+ * Splits a text into a title and the rest. The title is the first sentence without its period. If that sentence is very
+ * short or ends inside markup, the title extends to a later sentence's end. The title is empty unless the text starts
+ * with a paragraph.
  */
 export function splitOffTitle(text: string): [title: string, rest: string] {
-  const [block, ...others] = parseTextBlocks(text)
-  if (block?.kind !== 'paragraph') return ['', text]
-  const paragraph = block.text
-  const minLength = MIN_SENTENCE_LENGTH[/\p{Script=Han}/u.test(paragraph) ? 'chinese' : 'latin']
-  const keepsMarkup = (end: number) =>
-    stripMarkup(paragraph.slice(0, end)) + stripMarkup(paragraph.slice(end)) === stripMarkup(paragraph)
-  const end =
-    [...paragraph.matchAll(SENTENCE_END)]
-      .map((match) => match.index + match[0].length)
-      .find((end) => stripMarkup(paragraph.slice(0, end)).length >= minLength && keepsMarkup(end)) ??
-    paragraph.length
-  const rest = [paragraph.slice(end), ...others.map((other) => formatTextBlock(other))]
-  return [toTitle(paragraph.slice(0, end)), rest.join('\n\n').trim()]
+  const [firstBlock, ...laterBlocks] = parseTextBlocks(text)
+  if (firstBlock?.kind !== 'paragraph') return ['', text]
+  const paragraph = firstBlock.text
+  const titleEnd = findTitleEnd(paragraph)
+  const rest = [paragraph.slice(titleEnd), ...laterBlocks.map((block) => formatTextBlock(block))]
+  return [toTitle(paragraph.slice(0, titleEnd)), rest.join('\n\n').trim()]
+}
+
+/** Returns the offset of the first sentence end that makes a good title, or else the paragraph's length. */
+function findTitleEnd(paragraph: string): number {
+  const isChinese = /\p{Script=Han}/u.test(paragraph)
+  const minLength = isChinese ? MIN_SENTENCE_LENGTH.chinese : MIN_SENTENCE_LENGTH.latin
+  for (const match of paragraph.matchAll(SENTENCE_END)) {
+    const end = match.index + match[0].length
+    const plainTitle = stripMarkup(paragraph.slice(0, end))
+    if (plainTitle.length < minLength) continue
+    // A split inside markup leaves unpaired markers, such as `**`, which would show up in the plain text.
+    const isMarkupIntact = plainTitle + stripMarkup(paragraph.slice(end)) === stripMarkup(paragraph)
+    if (isMarkupIntact) return end
+  }
+  return paragraph.length
 }
 
 /** Returns a sentence without its final period. */

@@ -1,3 +1,6 @@
+// Splits the text of a lesson's step into Markdown blocks (paragraphs, lists, tables and fenced code), and writes
+// blocks back as text. Inline markup, such as bold and links, is left for `parseMarkup`.
+
 /** A block of a step's text. Except in code, its text still has the markup that `parseMarkup` reads. */
 export type TextBlock =
   | { readonly kind: 'paragraph'; readonly text: string }
@@ -14,7 +17,7 @@ export interface ListItem {
 
 /** Matches the start of a list item. */
 const LIST_MARKER = /^(?:[-*]|\d{1,9}\.) +(?=\S)/
-/** Matches the line below a table's header. */
+/** Matches the line below a table's header, such as `| --- | --- |`. It needs at least one `|` and one `-`. */
 export const TABLE_DELIMITER_ROW = /^(?=.*\|)(?=.*-)[ |:-]+$/
 
 const FENCE = '```'
@@ -22,41 +25,67 @@ const FENCE = '```'
 /** Splits a step's text into paragraphs, lists, tables and fenced code, as Markdown would. Any text is valid. */
 export function parseTextBlocks(text: string): TextBlock[] {
   const lines = text.split('\n')
-  const kindAt = (i: number): TextBlock['kind'] | 'blank' => {
-    const line = lines[i]?.trim() ?? ''
-    if (line === '') return 'blank'
-    if (line.startsWith(FENCE)) return 'code'
-    if (LIST_MARKER.test(line)) return 'list'
-    return line.includes('|') && TABLE_DELIMITER_ROW.test(lines[i + 1] ?? '') ? 'table' : 'paragraph'
-  }
   const blocks: TextBlock[] = []
-  let next = 0
-  /** Takes the next line, and those after it for as long as they belong to the block. */
-  const take = (belongs: (i: number) => boolean): string[] => {
-    const start = next++
-    while (next < lines.length && belongs(next)) next++
-    return lines.slice(start, next)
+  let position = 0
+
+  /** Consumes the current line, and then each following line for which `continuesBlock` is true. */
+  const takeLines = (continuesBlock: (lineIndex: number) => boolean): string[] => {
+    const start = position++
+    while (position < lines.length && continuesBlock(position)) position++
+    return lines.slice(start, position)
   }
-  while (next < lines.length) {
-    const kind = kindAt(next)
-    if (kind === 'blank') next++
-    else if (kind === 'list') blocks.push(toList(take((i) => kindAt(i) === kind)))
-    else if (kind === 'paragraph') blocks.push({ kind, text: trimLines(take((i) => kindAt(i) === kind)) })
-    else if (kind === 'table') {
-      const rows = take((i) => lines[i]?.includes('|') === true).toSpliced(1, 1)
-      blocks.push({ kind, rows: rows.map(splitCells) })
-    } else {
-      const ticks = /`+/.exec(lines[next] ?? '')?.[0] ?? FENCE
-      const [fence = '', ...code] = take((i) => !lines[i]?.trim().startsWith(ticks))
-      blocks.push({ kind, language: /\w+/.exec(fence)?.[0] ?? '', text: code.join('\n').trimEnd() })
-      next++
+
+  while (position < lines.length) {
+    switch (classifyLine(lines, position)) {
+      case 'blank':
+        position++
+        break
+      case 'paragraph':
+        blocks.push(toParagraph(takeLines((i) => classifyLine(lines, i) === 'paragraph')))
+        break
+      case 'list':
+        blocks.push(toList(takeLines((i) => classifyLine(lines, i) === 'list')))
+        break
+      case 'table':
+        blocks.push(toTable(takeLines((i) => lines[i]?.includes('|') === true)))
+        break
+      case 'code': {
+        // The closing fence must have at least as many backticks as the opening one.
+        const fence = /`+/.exec(lines[position] ?? '')?.[0] ?? FENCE
+        blocks.push(toCode(takeLines((i) => !lines[i]?.trim().startsWith(fence))))
+        position++ // Skip the closing fence.
+        break
+      }
     }
   }
   return blocks
 }
 
-const trimLines = (lines: readonly string[]): string => lines.map((line) => line.trim()).join('\n')
+/** Returns the kind of block that would start at a line. A table is recognized by the line below its header. */
+function classifyLine(lines: readonly string[], index: number): TextBlock['kind'] | 'blank' {
+  const line = lines[index]?.trim() ?? ''
+  if (line === '') return 'blank'
+  if (line.startsWith(FENCE)) return 'code'
+  if (LIST_MARKER.test(line)) return 'list'
+  const isTableHeader = line.includes('|') && TABLE_DELIMITER_ROW.test(lines[index + 1] ?? '')
+  return isTableHeader ? 'table' : 'paragraph'
+}
 
+function toParagraph(lines: readonly string[]): TextBlock {
+  return { kind: 'paragraph', text: lines.map((line) => line.trim()).join('\n') }
+}
+
+function toCode([openingFence = '', ...codeLines]: readonly string[]): TextBlock {
+  const language = /\w+/.exec(openingFence)?.[0] ?? ''
+  return { kind: 'code', language, text: codeLines.join('\n').trimEnd() }
+}
+
+function toTable(lines: readonly string[]): TextBlock {
+  const withoutDelimiterRow = lines.toSpliced(1, 1)
+  return { kind: 'table', rows: withoutDelimiterRow.map(splitCells) }
+}
+
+/** Splits a table's row at its `|` characters. The outer two are optional. */
 const splitCells = (row: string): string[] =>
   row
     .trim()
@@ -72,12 +101,13 @@ function toList(lines: readonly string[]): TextBlock {
     if (parent === undefined) items.push({ text, children: [] })
     else parent.children.push(text)
   }
-  return { kind: 'list', isOrdered: /^\s*\d/.test(lines[0] ?? ''), items }
+  const startsWithNumber = /^\s*\d/.test(lines[0] ?? '')
+  return { kind: 'list', isOrdered: startsWithNumber, items }
 }
 
 /**
  * Reverses `parseTextBlocks` for one block.
- * @param mapText Is applied to each piece of text outside code, to escape it.
+ * @param mapText Transforms each piece of text outside code, for example to escape it.
  */
 export function formatTextBlock(block: TextBlock, mapText = (text: string) => text): string {
   switch (block.kind) {
@@ -96,9 +126,15 @@ export function formatTextBlock(block: TextBlock, mapText = (text: string) => te
       return [header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n')
     }
     case 'code': {
-      const longest = (block.text.match(/`{3,}/g) ?? []).reduce((a, b) => (b.length > a.length ? b : a), '``')
-      const fence = `${longest}\``
+      const fence = chooseFence(block.text)
       return [fence + block.language, block.text, fence].join('\n')
     }
   }
+}
+
+/** Returns a fence that is longer than any run of backticks in `code`, so that the code cannot close its own block. */
+function chooseFence(code: string): string {
+  const innerFences: readonly string[] = code.match(/`{3,}/g) ?? []
+  const length = innerFences.reduce((needed, inner) => Math.max(needed, inner.length + 1), FENCE.length)
+  return '`'.repeat(length)
 }

@@ -1,4 +1,5 @@
-// Sentences about why a timer ran out.
+// Sentences for the *Why?* view about why a server's timer ran out. A cause is the direct reason, such as a lost
+// heartbeat. Its origin is what lies behind the cause, such as the network's loss rate.
 
 import type { TimeoutCause, TimeoutCauseOrigin } from '#analysis/causes/timeout-causes.ts'
 import { unreachable } from '#core/base/assert.ts'
@@ -7,9 +8,13 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { msg, t } from '#core/i18n/translate.ts'
 import { describeDuration, formatNodeList } from './sentence.ts'
 
+/** Probabilities are stored in parts per million. */
+const PPM_PER_PERCENT = 10_000
+
 /** Describes one reason why `server` did not get a heartbeat, or enough votes or replies, in time. */
 export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerId): string {
-  if ('message' in timeoutCause) return describeMessageFate(timeoutCause)
+  if ('message' in timeoutCause) return describeMissedMessages(timeoutCause)
+  // `waiting` names the server whose timer ran out. In the sentences, `{server}` is the server named by the cause.
   const waiting = formatNodeName(server)
   switch (timeoutCause.kind) {
     case 'Crashed': {
@@ -79,17 +84,19 @@ export function describeTimeoutCause(timeoutCause: TimeoutCause, server: ServerI
   }
 }
 
-type MessageFate = Extract<TimeoutCause, { message: string }>
+/** A cause in which messages were lost or late. Its `kind` says what happened to them. */
+type MissedMessages = Extract<TimeoutCause, { message: string }>
 
 /** A noun phrase for the messages that did not arrive in time, to start a sentence with. */
-const MESSAGE_SUBJECTS: Readonly<Record<MessageFate['message'], string>> = {
+const MESSAGE_PHRASES: Readonly<Record<MissedMessages['message'], string>> = {
   heartbeat: msg('{count, plural, one {A heartbeat} other {Heartbeats}} from {from} to {to}'),
   'vote request': msg('A vote request from {from} to {to}'),
   request: msg('A request from {from} to {to}'),
   reply: msg('A reply from {from} to {to}'),
 }
 
-const MESSAGE_FATES: Readonly<Record<MessageFate['kind'], string>> = {
+/** What happened to the messages. `{messages}` stands for one of `MESSAGE_PHRASES`. */
+const MESSAGE_OUTCOMES: Readonly<Record<MissedMessages['kind'], string>> = {
   Cut: msg('{messages} {count, plural, one {was} other {were}} lost because the link was cut.'),
   Loss: msg('{messages} {count, plural, one {was} other {were}} lost in the network.'),
   Dropped: msg('{messages} {count, plural, one {was} other {were}} dropped.'),
@@ -104,11 +111,12 @@ const MESSAGE_FATES: Readonly<Record<MessageFate['kind'], string>> = {
   ),
 }
 
-function describeMessageFate({ kind, message, count, from, to }: MessageFate): string {
-  // Heartbeats are counted by message, and requests and replies by the server that they concern.
+function describeMissedMessages({ kind, message, count, from, to }: MissedMessages): string {
+  // For heartbeats, `count` is the number of messages on one link. For requests and replies, it is the number of
+  // servers affected, so the sentence describes one message as an example, and a second sentence counts the rest.
   const isHeartbeat = message === 'heartbeat'
   const values = { from: formatNodeName(from), to: formatNodeName(to), count: isHeartbeat ? count : 1 }
-  const sentence = t(MESSAGE_FATES[kind], { ...values, messages: t(MESSAGE_SUBJECTS[message], values) })
+  const sentence = t(MESSAGE_OUTCOMES[kind], { ...values, messages: t(MESSAGE_PHRASES[message], values) })
   if (isHeartbeat || count === 1) return sentence
   return joinSentences(
     sentence,
@@ -126,7 +134,7 @@ export function describeOrigin(origin: Exclude<TimeoutCauseOrigin, { kind: 'even
     case 'diskLatency':
       return t('A disk write takes {duration}.', { duration: describeDuration(origin.latency) })
     case 'loss':
-      return t('The network loses {percent}% of messages.', { percent: origin.link.loss / 10_000 })
+      return t('The network loses {percent}% of messages.', { percent: origin.link.loss / PPM_PER_PERCENT })
     case 'latency': {
       const { latencyMin, latencyMax, reorder } = origin.link
       const range = {

@@ -1,6 +1,10 @@
+// The text of a what-if comparison, in which the original run plays beside a copy with some change, such as a crash.
+// This file builds the question that the comparison asks, the list of changes, and a summary of each run's outcome.
+// An intervention is an outside action on the cluster, such as that crash.
+
 import type { ClusterStateDiff, ServerDiffField } from '#analysis/compare/state-diff.ts'
 import type { LeadershipSummary } from '#analysis/compare/status-diff.ts'
-import { formatNodeName, type Micros, type ServerId } from '#core/base/ids.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
@@ -10,7 +14,10 @@ import { describeIntervention, formatInterventionQuestion } from './intervention
 import { describeDuration } from './sentence.ts'
 import { describeSettingsChange } from './settings.ts'
 
-/** What has happened in one run of a what-if comparison since it diverged from the other run. */
+/**
+ * What has happened in one run of a what-if comparison since it diverged from the other run. The inherited `first` and
+ * `last` are its leaders at the start and at the end of that time, or `null` if it had no leader then.
+ */
 export interface ComparedRunOutcome extends LeadershipSummary {
   readonly hasDiverged: boolean
   /**
@@ -20,7 +27,7 @@ export interface ComparedRunOutcome extends LeadershipSummary {
   /** Whether the original leader still believes that it is the leader. */
   readonly isOldLeaderUnaware: boolean
   /** The number of committed entries in this run and in the other run. */
-  readonly committed: readonly [here: number, there: number]
+  readonly committed: readonly [inThisRun: number, inOtherRun: number]
   /**
    * An old leader that has stepped down in only one of two compared runs. `knows` is true if this is the run
    * in which it has.
@@ -52,55 +59,63 @@ export interface ServerValueInComparedRuns {
   readonly inOtherRun: number
 }
 
+type OutcomeSummary = readonly [headline: string, detail: string]
+
+const MICROS_PER_MS = 1000
+
+/** A shorter time without a leader is not mentioned. */
+const MIN_LEADERLESS_MICROS = 1000
+
 /** Summarizes one run of a what-if comparison as a headline and a second sentence, which may be empty. */
-export function describeComparedRunOutcome(outcome: ComparedRunOutcome): readonly [string, string] {
-  const { hasDiverged, violations, first, last, leaderlessMicros, lag } = outcome
+export function describeComparedRunOutcome(outcome: ComparedRunOutcome): OutcomeSummary {
+  const { hasDiverged, violations, first: firstLeader, last: lastLeader, leaderlessMicros, lag } = outcome
   if (!hasDiverged) return [t('No difference yet.'), '']
   const leadership = describeLeadership(outcome)
   const [violated] = violations
   if (violated !== undefined) return [t('{property} is violated.', { property: violated }), leadership]
-  const other = describeMainDifference(outcome)
-  if (other === '' && lag !== null) {
+
+  const difference = describeMainDifference(outcome)
+  if (difference === '' && lag !== null) {
     if (lag.delay === null) return [leadership, t('So far, only the timing differs.')]
-    const gap = describeDuration(Math.abs(lag.delay) as Micros)
-    const same =
-      lag.delay > 0
-        ? t('The outcome so far is the same, but it comes {gap} later.', { gap })
-        : t('The outcome so far is the same, but it comes {gap} earlier.', { gap })
-    return lag.affectsLeader || last === null ? [same, leadership] : [leadership, same]
+    const timing = describeDelay(lag.delay)
+    const isTimingHeadline = lag.affectsLeader || lastLeader === null
+    return isTimingHeadline ? [timing, leadership] : [leadership, timing]
   }
   // If there was no leader before or after, any other difference makes a better headline.
-  if (first === null && last === null) return other === '' ? [leadership, ''] : [other, leadership]
-  // Ignore leaderless periods under 1 ms.
-  if (leaderlessMicros < 1000) return [leadership, other]
-  const duration = `${Math.round(leaderlessMicros / 1000)} ms`
+  if (firstLeader === null && lastLeader === null)
+    return difference === '' ? [leadership, ''] : [difference, leadership]
+  if (leaderlessMicros < MIN_LEADERLESS_MICROS) return [leadership, difference]
+  const duration = `${Math.round(leaderlessMicros / MICROS_PER_MS)} ms`
   return [
     leadership,
-    last === null
+    lastLeader === null
       ? t('The cluster has had no leader for {duration}.', { duration })
       : t(/* id: hadNoLeader */ 'The cluster had no leader for {duration}.', { duration }),
   ]
+}
+
+/** Says that this run does the same as the other run, but later (if `delayMicros` is positive) or earlier. */
+function describeDelay(delayMicros: number): string {
+  const gap = describeDuration(Math.abs(delayMicros))
+  return delayMicros > 0
+    ? t('The outcome so far is the same, but it comes {gap} later.', { gap })
+    : t('The outcome so far is the same, but it comes {gap} earlier.', { gap })
 }
 
 /**
  * Returns a sentence on the main difference between two compared runs, apart from who leads. Empty if there
  * is none.
  */
-function describeMainDifference({
-  committed: [here, there],
-  deposed,
-  term,
-  state,
-  log,
-}: ComparedRunOutcome): string {
-  if (here !== there)
-    return isClearlyFewer(here, there)
-      ? t('Only {count, plural, one {# entry is} other {# entries are}} committed.', { count: here })
+function describeMainDifference({ committed, deposed, term, state, log }: ComparedRunOutcome): string {
+  const [committedCount, committedInOtherRun] = committed
+  if (committedCount !== committedInOtherRun)
+    return isClearlyFewer(committedCount, committedInOtherRun)
+      ? t('Only {count, plural, one {# entry is} other {# entries are}} committed.', {
+          count: committedCount,
+        })
       : t(
           /* id: committedCount */ '{count, plural, =0 {No entries are} one {# entry is} other {# entries are}} committed.',
-          {
-            count: here,
-          },
+          { count: committedCount },
         )
   if (deposed !== null) {
     const server = formatNodeName(deposed.server)
@@ -128,7 +143,8 @@ function describeMainDifference({
 }
 
 /** Whether a count deserves an "only": it is above zero, and at least 10% below the count in the compared run. */
-const isClearlyFewer = (here: number, there: number): boolean => here > 0 && here <= 0.9 * there
+const isClearlyFewer = (count: number, countInOtherRun: number): boolean =>
+  count > 0 && count <= 0.9 * countInOtherRun
 
 /**
  * Returns a sentence on a small difference between two compared runs, for use when their summaries are
@@ -146,14 +162,17 @@ export function describeMinorRunDifference({
   if (links.length > 0) aspects.add('links')
   if (network) aspects.add('network')
   if (messages.flat().length > 0) aspects.add('messages')
-  const [, detail] = DETAILS.find(([aspect]) => aspects.has(aspect)) ?? []
+  const [, detail] = MINOR_DIFFERENCES.find(([aspect]) => aspects.has(aspect)) ?? []
   return detail === undefined
     ? t('Both runs are now the same.')
     : t(/* id: onlyDetailsDiffer */ 'Only details differ, such as {detail}.', { detail })
 }
 
 /** A display phrase for each minor way in which two compared runs can differ, most significant first. */
-const DETAILS: readonly (readonly [ServerDiffField | 'links' | 'network' | 'messages', string])[] = [
+const MINOR_DIFFERENCES: readonly (readonly [
+  aspect: ServerDiffField | 'links' | 'network' | 'messages',
+  phrase: string,
+])[] = [
   ['links', t('cut links')],
   ['stall', t('a stalled disk')],
   ['site', t('the servers’ sites')],
@@ -171,6 +190,7 @@ const DETAILS: readonly (readonly [ServerDiffField | 'links' | 'network' | 'mess
   ['messages', t('messages in flight')],
 ]
 
+/** Says how the leadership changed between the `first` leader and the `last` one. */
 function describeLeadership({
   first,
   last,
@@ -192,11 +212,11 @@ function describeLeadership({
       ...values,
       oldLeader,
     })
-  if (
+  const wasDeposedByNewLeader =
     leaderLossCause?.kind === 'TermAdopted' &&
     leaderLossCause.from === last.server &&
     leaderLossCause.term === last.term
-  )
+  if (wasDeposedByNewLeader)
     return t('{leader} wins the election in term {term}, so {oldLeader} steps down.', {
       ...values,
       oldLeader,
@@ -225,6 +245,7 @@ function describeLeaderLoss(id: ServerId, cause: Fact | null): string {
   }
 }
 
+/** The display name of each aspect in which a server can differ between two runs. */
 const ASPECT_LABELS: Readonly<Record<ServerDiffField, string>> = {
   presence: t('presence in the cluster'),
   state: t('status'),
@@ -251,6 +272,7 @@ export const describeServerDifferences = (aspects: readonly ServerDiffField[]): 
 /** How a what-if scenario differs from the original: interventions added or left out, and initial settings. */
 export interface WhatIfChangeSet {
   readonly added: readonly ScriptItem[]
+  /** The original's interventions that the what-if scenario leaves out. */
   readonly left: readonly ScriptItem[]
   readonly settings: Partial<Settings>
 }
@@ -268,6 +290,7 @@ export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): stri
     : formatInterventionQuestion(intervention)
 }
 
+/** A change of only PreVote or only CheckQuorum gets a short question. Any other change lists its settings. */
 function formatSettingsQuestion(settings: Partial<Settings>): string {
   const { preVote, checkQuorum } = settings
   const isOn = preVote ?? checkQuorum
@@ -290,24 +313,24 @@ export const describeSettingsBeforeWhatIf = (original: Partial<Settings>): strin
  * Lists how a what-if scenario differs from the original: `At 300.0 ms: S1 crashes`, or `3 changes` if more
  * than two.
  */
-export function describeWhatIfChanges({ added, left, settings }: WhatIfChangeSet): string {
-  const describeItem = ({ at, act }: ScriptItem) => ({
-    time: describeDuration(at),
-    event: describeIntervention(act),
-  })
-  const all = [
-    ...(Object.keys(settings).length === 0
-      ? []
-      : [t('From the start: {settings}', { settings: describeSettingsChange(settings) })]),
-    ...added.map((item) =>
-      item.act.kind === 'Change'
-        ? t('From {time}: {settings}', {
-            time: describeDuration(item.at),
-            settings: describeSettingsChange(item.act.settings),
-          })
-        : t(/* id: whatIfChange */ 'At {time}: {event}', describeItem(item)),
-    ),
-    ...left.map((item) => t('Removed (was at {time}): {event}', describeItem(item))),
-  ]
-  return all.length > 2 ? t('{count} changes', { count: all.length }) : all.join(' · ')
+export function describeWhatIfChanges({ added, left: removed, settings }: WhatIfChangeSet): string {
+  const changes: string[] = []
+  if (Object.keys(settings).length > 0)
+    changes.push(t('From the start: {settings}', { settings: describeSettingsChange(settings) }))
+  changes.push(...added.map(describeAddedIntervention), ...removed.map(describeRemovedIntervention))
+  return changes.length > MAX_LISTED_CHANGES
+    ? t('{count} changes', { count: changes.length })
+    : changes.join(' · ')
 }
+
+const MAX_LISTED_CHANGES = 2
+
+function describeAddedIntervention({ at, act }: ScriptItem): string {
+  const time = describeDuration(at)
+  return act.kind === 'Change'
+    ? t('From {time}: {settings}', { time, settings: describeSettingsChange(act.settings) })
+    : t(/* id: whatIfChange */ 'At {time}: {event}', { time, event: describeIntervention(act) })
+}
+
+const describeRemovedIntervention = ({ at, act }: ScriptItem): string =>
+  t('Removed (was at {time}): {event}', { time: describeDuration(at), event: describeIntervention(act) })

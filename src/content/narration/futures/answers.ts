@@ -1,3 +1,10 @@
+// The text of the answers to three questions that the user can ask about the cluster: can this entry still be lost,
+// what must happen before it is committed, and can the cluster make progress?
+//
+// The analysis has already been done, by simulating futures: possible continuations of the run from its current state.
+// If `rulesIntact` is false, a deliberate bug or a fault such as disk loss has broken Raft's assumptions. The answers
+// then cannot rely on Raft's guarantees.
+
 import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '#analysis/ask/ask.ts'
 import type { CommitRecoveryPlan, CommitRecoveryStep } from '#analysis/ask/commit-recovery.ts'
 import type { EntryLossAnalysis } from '#analysis/ask/loss.ts'
@@ -22,10 +29,13 @@ export interface ClusterQuestionAnswerText {
 
 /** Returns the text that answers "Can this entry still be lost?" */
 export const explainWhetherEntryCanBeLost = (loss: EntryLossAnalysis): ClusterQuestionAnswerText =>
-  addConflicts(answerLoss(loss), loss.conflicts)
+  prependConflicts(answerLoss(loss), loss.conflicts)
 
-/** Begins the reasons with the servers that seem to have the entry, but have another command in it. */
-function addConflicts(
+/**
+ * Puts a sentence before the other reasons for each command that servers hold in place of the entry's, with the same
+ * index and term. Such a conflict violates Log Matching, and those servers would otherwise seem to have the entry.
+ */
+function prependConflicts(
   text: ClusterQuestionAnswerText,
   conflicts: readonly CommandConflict[],
 ): ClusterQuestionAnswerText {
@@ -50,12 +60,12 @@ const BUT_RULE_WAS_BROKEN = t(
 const REPLACED = t(/* id: replaced */ 'Another entry has been committed in its place.')
 
 function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
-  const { outcome, rulesIntact, holders, servers, lossExample } = loss
+  const { outcome, rulesIntact, holders, servers: serverCount, lossExample } = loss
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BUG
   if (outcome === 'replaced')
-    return explained(t(/* id: alreadyLost */ 'It has already been lost.'), [REPLACED], '§5.3')
+    return createAnswer(t(/* id: alreadyLost */ 'It has already been lost.'), [REPLACED], '§5.3')
   if (outcome === 'committed' && rulesIntact)
-    return explained(
+    return createAnswer(
       t(/* id: safeBecauseCommitted */ 'No, it is committed.'),
       [
         t(/* id: majoritiesIntersect */ 'Every majority includes a server that stores the entry.'),
@@ -63,50 +73,54 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
       ],
       '§5.4.1',
     )
-  if (lossExample !== null) {
-    const reason = explainLoss(lossExample, loss.conflicts)
-    return outcome === 'committed' && !loss.mayBeOtherCommand
-      ? explained(
-          t(/* id: committedButCanBeLost */ 'Yes, even though it is committed.'),
-          [t(/* id: ruleWasBroken */ 'A Raft rule or assumption was broken in this run.'), reason],
-          null,
-        )
-      : explained(t(/* id: canBeLost */ 'Yes.'), [reason], holders.length * 2 > servers ? '§5.4.2' : '§5.3')
-  }
-  return answerWithoutLossExample(loss)
+  if (lossExample === null) return answerWithoutLossExample(loss)
+
+  const reason = explainLoss(lossExample, loss.conflicts)
+  if (outcome === 'committed' && !loss.mayBeOtherCommand)
+    return createAnswer(
+      t(/* id: committedButCanBeLost */ 'Yes, even though it is committed.'),
+      [t(/* id: ruleWasBroken */ 'A Raft rule or assumption was broken in this run.'), reason],
+      null,
+    )
+  // Losing an entry that a majority stores is the case of Figure 8 (§5.4.2).
+  const isOnMajority = holders.length * 2 > serverCount
+  return createAnswer(t(/* id: canBeLost */ 'Yes.'), [reason], isOnMajority ? '§5.4.2' : '§5.3')
 }
 
-/** A failed search proves nothing, so the answer is "No" only if every server stores the entry under intact rules. */
+/**
+ * Answers when no simulated future lost the entry. That alone proves nothing, so the answer is "No" only if every
+ * server stores the entry and Raft's rules are intact.
+ */
 function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
-  const { outcome, rulesIntact, servers, isStoredOnAllServers } = loss
-  if (loss.isCompacted && !rulesIntact) return explained(NO_LOSING_FUTURE, [BUT_RULE_WAS_BROKEN], null)
+  const { outcome, rulesIntact, servers, isStoredOnAllServers, tried: simulatedFutureCount } = loss
+  if (loss.isCompacted && !rulesIntact) return createAnswer(NO_LOSING_FUTURE, [BUT_RULE_WAS_BROKEN], null)
+  if (isStoredOnAllServers && rulesIntact)
+    return createAnswer(
+      t(/* id: cannotBeLost */ 'No.'),
+      [
+        t(
+          /* id: storedEverywhere */ '{servers, plural, one {The only server stores} other {All # servers store}} it, so every new leader has it.',
+          { servers },
+        ),
+      ],
+      '§5.4.1',
+    )
   if (isStoredOnAllServers)
-    return rulesIntact
-      ? explained(
-          t(/* id: cannotBeLost */ 'No.'),
-          [
-            t(
-              /* id: storedEverywhere */ '{servers, plural, one {The only server stores} other {All # servers store}} it, so every new leader has it.',
-              { servers },
-            ),
-          ],
-          '§5.4.1',
-        )
-      : explained(
-          NO_LOSING_FUTURE,
-          [
-            t(
-              /* id: storedEverywhereWithBug */ '{servers, plural, one {The only server stores} other {All # servers store}} it.',
-              { servers },
-            ),
-            BUT_RULE_WAS_BROKEN,
-          ],
-          null,
-        )
-  return explained(
+    return createAnswer(
+      NO_LOSING_FUTURE,
+      [
+        t(
+          /* id: storedEverywhereWithBug */ '{servers, plural, one {The only server stores} other {All # servers store}} it.',
+          { servers },
+        ),
+        BUT_RULE_WAS_BROKEN,
+      ],
+      null,
+    )
+  return createAnswer(
     NO_LOSING_FUTURE,
     [
-      loss.tried === 0
+      simulatedFutureCount === 0
         ? t(/* id: inEveryLog */ 'Every server has the entry in its log.')
         : t(
             /* id: attemptsFailed */ 'In every attempt, the servers that lack the entry failed to overwrite it.',
@@ -117,12 +131,14 @@ function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswe
   )
 }
 
+/** Says how the entry is lost in the simulated future in which `leader` leads without it. */
 function explainLoss(
   { leader, isCurrentLeader, needsPowerCut }: NonNullable<EntryLossAnalysis['lossExample']>,
   conflicts: readonly CommandConflict[],
 ): string {
   const server = formatNodeName(leader)
-  // The consistency check compares only terms, so such a leader overwrites nothing.
+  // If the leader has another command with the same index and term, avoid saying that the entry is overwritten. The
+  // consistency check compares only terms, so the followers keep their copies.
   if (conflicts.some((conflict) => conflict.server === leader))
     return t(
       /* id: couldCommitOtherCommand */ 'As leader, {server} could commit its own command at that index.',
@@ -136,9 +152,7 @@ function explainLoss(
   return isCurrentLeader
     ? t(
         /* id: leaderCouldOverwrite */ 'The leader, {server}, does not store the entry and could overwrite it on the other servers.',
-        {
-          server,
-        },
+        { server },
       )
     : t(
         /* id: couldLeadWithoutEntry */ '{server} does not store the entry and could become leader if conditions change. The entry would then be overwritten on the other servers.',
@@ -148,17 +162,17 @@ function explainLoss(
 
 /** Returns the text that answers "What must happen before this entry is committed?" */
 export const explainHowEntryCanCommit = (commit: EntryCommitAnalysis): ClusterQuestionAnswerText =>
-  addConflicts(answerCommit(commit), commit.conflicts)
+  prependConflicts(answerCommit(commit), commit.conflicts)
 
 function answerCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
   return commit.outcome === 'open' ? answerOpenCommit(commit) : answerDecidedCommit(commit)
 }
 
-/** Answers for an entry at whose index something has been committed. */
+/** Answers when the entry's outcome is decided: either it or another entry has been committed at its index. */
 function answerDecidedCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
   const { outcome, rulesIntact, knownBy } = commit
   if (outcome === 'committed' && commit.mayBeOtherCommand)
-    return explained(
+    return createAnswer(
       t(/* id: indexAndTermCommitted */ 'An entry with this index and term has been committed.'),
       [
         t(
@@ -167,38 +181,43 @@ function answerDecidedCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswer
       ],
       null,
     )
+  if (outcome === 'committed' && knownBy.length > 0)
+    return createAnswer(t(/* id: knownCommitted */ 'Nothing: it is committed.'), [], null)
   if (outcome === 'committed')
-    return knownBy.length > 0
-      ? explained(t(/* id: knownCommitted */ 'Nothing: it is committed.'), [], null)
-      : explained(
-          t(/* id: unknownCommitted */ 'It is committed, but no running server knows that.'),
-          commit.commitsOldTerms
-            ? []
-            : [
-                t(
-                  /* id: howLeaderFindsOut */ 'A leader that stores the entry finds out by committing an entry from its own term.',
-                ),
-              ],
-          '§5.4.2',
-        )
+    return createAnswer(
+      t(/* id: unknownCommitted */ 'It is committed, but no running server knows that.'),
+      // `commitsOldTerms` is a deliberate bug, with which a leader needs no entry from its own term.
+      commit.commitsOldTerms
+        ? []
+        : [
+            t(
+              /* id: howLeaderFindsOut */ 'A leader that stores the entry finds out by committing an entry from its own term.',
+            ),
+          ],
+      '§5.4.2',
+    )
   return rulesIntact
-    ? explained(t(/* id: neverCommitted */ 'It can never be committed.'), [REPLACED], '§5.3')
+    ? createAnswer(t(/* id: neverCommitted */ 'It can never be committed.'), [REPLACED], '§5.3')
     : REPLACED_UNDER_BUG
 }
 
+/**
+ * Answers when nothing has been committed at the entry's index yet. `recoveryPlan` holds the fewest actions found, such
+ * as restarts, that get the entry committed. It has no actions if waiting is enough.
+ */
 function answerOpenCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
   const { recoveryPlan } = commit
   const reasons = listReasonsNotCommitted(commit)
   const rule = needsLaterEntry(commit) ? '§5.4.2' : '§5.3'
   if (recoveryPlan === null)
-    return explained(
+    return createAnswer(
       t(/* id: noCommittingFuture */ 'No future was found in which it is committed.'),
       reasons,
       rule,
     )
   const duration = describeDuration(recoveryPlan.timeToCommit)
   if (recoveryPlan.steps.length === 0)
-    return explained(
+    return createAnswer(
       describeCommitWait(commit),
       [
         ...reasons,
@@ -209,7 +228,7 @@ function answerOpenCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerTex
       ],
       rule,
     )
-  return explained(
+  return createAnswer(
     t(/* id: oneWayToCommit */ 'One way: {steps}.', { steps: describeRemedy(recoveryPlan.steps) }),
     [
       t(/* id: commitsAfterRemedy */ 'It is then committed after {duration}.', { duration }),
@@ -228,8 +247,9 @@ function listReasonsNotCommitted(commit: EntryCommitAnalysis): string[] {
     total: stored.size,
     needed: stored.needed,
   }
-  return [
-    stored.count * 2 > stored.size
+  const isOnMajority = stored.count * 2 > stored.size
+  const reasons = [
+    isOnMajority
       ? t(
           /* id: majorityOnDisk */ '{members} {count, plural, one {has} other {have}} it on disk, which is a majority.',
           copies,
@@ -238,29 +258,28 @@ function listReasonsNotCommitted(commit: EntryCommitAnalysis): string[] {
           /* id: shortOfQuorumOnDisk */ '{members} {total, plural, one {has} other {{count, plural, one {has} other {have}}}} it on disk; a quorum requires {needed}.',
           copies,
         ),
-    ...(needsLaterEntry(commit)
-      ? [
-          t(
-            /* id: onlyOwnTermCounts */ 'A leader counts replicas only for entries from its own term. Earlier entries are committed indirectly.',
-          ),
-        ]
-      : []),
-    ...(leader !== null && !leader.hasEntry
-      ? [
-          t(/* id: leaderLacksEntry */ '{leader}, the leader of term {term}, does not have the entry.', {
-            leader: formatNodeName(leader.id),
-            term: leader.term,
-          }),
-        ]
-      : []),
-    ...obstacles.map(describeObstacle),
   ]
+  if (needsLaterEntry(commit))
+    reasons.push(
+      t(
+        /* id: onlyOwnTermCounts */ 'A leader counts replicas only for entries from its own term. Earlier entries are committed indirectly.',
+      ),
+    )
+  if (leader !== null && !leader.hasEntry)
+    reasons.push(
+      t(/* id: leaderLacksEntry */ '{leader}, the leader of term {term}, does not have the entry.', {
+        leader: formatNodeName(leader.id),
+        term: leader.term,
+      }),
+    )
+  return [...reasons, ...obstacles.map(describeObstacle)]
 }
 
 /** Whether the entry waits to be committed indirectly, by an entry from a later term (§5.4.2). */
 function needsLaterEntry({ commitsOldTerms, entry, leader, recoveryPlan }: EntryCommitAnalysis): boolean {
   if (commitsOldTerms) return false
   if (leader?.hasEntry) return entry.term < leader.term
+  // No current leader has the entry, so judge by whether the plan for committing it needs a new command.
   return recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
 }
 
@@ -278,12 +297,11 @@ function describeCommitWait({ entry, stored, leader, commitsOldTerms }: EntryCom
     return t(
       /* id: awaitsAcknowledgments */ 'The entry is waiting for a leader to learn that a quorum stores it.',
     )
+  // Outside joint consensus, there is only one set of voters to count.
   return stored.set === 'only'
     ? t(
         /* id: awaitsReplicas */ 'It is waiting for {missing, plural, one {# more server} other {# more servers}} to store it.',
-        {
-          missing,
-        },
+        { missing },
       )
     : t(
         /* id: awaitsBothMajorities */ 'It is waiting for majorities of both the old and the new members to store it.',
@@ -299,6 +317,7 @@ export function explainWhetherClusterCanProgress({
   recoveryPlan,
 }: ClusterProgressAnalysis): ClusterQuestionAnswerText {
   const causes = obstacles.map(describeObstacle)
+  // A plan without actions means that a new command commits with no help from the user.
   if (recoveryPlan?.steps.length === 0) {
     const duration = describeDuration(recoveryPlan.timeToCommit)
     const outcome =
@@ -308,7 +327,7 @@ export function explainWhetherClusterCanProgress({
             { duration },
           )
         : t(/* id: progressUnaided */ 'A new command is committed after {duration}.', { duration })
-    return explained(
+    return createAnswer(
       t(/* id: canProgress */ 'Yes.'),
       [outcome, ...describeClientMove(recoveryPlan), ...causes],
       null,
@@ -327,19 +346,18 @@ export function explainWhetherClusterCanProgress({
           ...describeClientMove(recoveryPlan),
           ...describeAlternatives(recoveryPlan),
         ]
-  return isRuledOut
-    ? explained(t(/* id: cannotProgress */ 'Not now.'), [...causes, ...remedies], '§5.2')
-    : explained(
-        haltsUnaided
-          ? t(
-              /* id: haltedInFuture */ 'In a simulated future with no intervention, the cluster reached a state that correct Raft rules out.',
-            )
-          : t(/* id: stalledInFuture */ 'In a simulated future with no intervention, the cluster stalled.'),
-        [...causes, ...remedies],
-        null,
+  const reasons = [...causes, ...remedies]
+  if (isRuledOut) return createAnswer(t(/* id: cannotProgress */ 'Not now.'), reasons, '§5.2')
+  // Nothing is proven, so report only what happened in the simulation.
+  const answer = haltsUnaided
+    ? t(
+        /* id: haltedInFuture */ 'In a simulated future with no intervention, the cluster reached a state that correct Raft rules out.',
       )
+    : t(/* id: stalledInFuture */ 'In a simulated future with no intervention, the cluster stalled.')
+  return createAnswer(answer, reasons, null)
 }
 
+/** Describes one thing that keeps the cluster from committing. */
 function describeObstacle(obstacle: CommitObstacle): string {
   switch (obstacle.kind) {
     case 'TooFewRunning':
@@ -351,9 +369,7 @@ function describeObstacle(obstacle: CommitObstacle): string {
       const leader = formatNodeName(obstacle.leader)
       const cutOff = t(
         /* id: leaderCutOff */ 'Right now the leader, {leader}, cannot exchange messages with a majority.',
-        {
-          leader,
-        },
+        { leader },
       )
       if (followers.length === 0) return cutOff
       return joinSentences(
@@ -387,6 +403,7 @@ function describeObstacle(obstacle: CommitObstacle): string {
   }
 }
 
+/** Returns one sentence that lists the other sets of actions that would also work, or no sentence if there are none. */
 function describeAlternatives({ alternatives }: CommitRecoveryPlan): readonly string[] {
   if (alternatives.length === 0) return []
   const steps = alternatives
@@ -407,28 +424,28 @@ function describeRemedy(remedy: readonly CommitRecoveryStep[]): string {
   const commands = remedy.filter(({ kind }) => kind === 'Command')
   return [repairs, elections, commands]
     .filter((phase) => phase.length > 0)
-    .map((phase) => formatList(phase.map(describeStep)))
+    .map((phase) => formatList(phase.map(describeAction)))
     .reduce((steps, nextSteps) => t(/* id: remedyPhases */ '{steps}, then {nextSteps}', { steps, nextSteps }))
 }
 
-function describeStep(step: CommitRecoveryStep): string {
-  switch (step.kind) {
+function describeAction(action: CommitRecoveryStep): string {
+  switch (action.kind) {
     case 'Heal':
       return t(/* id: healNetwork */ 'heal the network')
     case 'Restart':
-      return t(/* id: restartStep */ 'restart {server}', { server: formatNodeName(step.server) })
+      return t(/* id: restartStep */ 'restart {server}', { server: formatNodeName(action.server) })
     case 'Resume':
-      return t(/* id: resumeStep */ 'resume {server}', { server: formatNodeName(step.server) })
+      return t(/* id: resumeStep */ 'resume {server}', { server: formatNodeName(action.server) })
     case 'Crash':
-      return t(/* id: crashStep */ 'crash {server}', { server: formatNodeName(step.server) })
+      return t(/* id: crashStep */ 'crash {server}', { server: formatNodeName(action.server) })
     case 'Reboot':
-      return t(/* id: rebootStep */ 'crash and restart {server}', { server: formatNodeName(step.server) })
+      return t(/* id: rebootStep */ 'crash and restart {server}', { server: formatNodeName(action.server) })
     case 'Elect':
-      return t(/* id: electStep */ 'have {server} win an election', { server: formatNodeName(step.server) })
+      return t(/* id: electStep */ 'have {server} win an election', { server: formatNodeName(action.server) })
     case 'Command':
       return t(/* id: sendNewCommand */ 'send a new command')
     default:
-      return unreachable(step)
+      return unreachable(action)
   }
 }
 
@@ -446,15 +463,11 @@ const REPLACED_UNDER_BUG: ClusterQuestionAnswerText = {
   rule: null,
 }
 
-const explained = (
+const createAnswer = (
   answer: string,
   reasons: readonly string[],
   rule: string | null,
-): ClusterQuestionAnswerText => ({
-  answer,
-  reasons,
-  rule,
-})
+): ClusterQuestionAnswerText => ({ answer, reasons, rule })
 
 /** Formats how many alternative runs were simulated to answer a question, as in `4 futures simulated`. */
 export const formatSimulatedRunCount = (tried: number): string =>
@@ -482,7 +495,10 @@ export function formatExampleRunTitle(
   }
 }
 
-/** Says so if the test command could only be sent by moving the client to a server, which may not lead yet. */
+/**
+ * The analysis tests for progress by having the client, C1, send a command. If it had to move C1 next to a server to do
+ * so, this returns one sentence that says so. Otherwise, it returns no sentence.
+ */
 function describeClientMove({ future }: CommitRecoveryPlan): string[] {
   const [server] = future.script.flatMap(({ act }) =>
     act.kind === 'PlaceClient' && act.place?.kind === 'server' ? [formatNodeName(act.place.server)] : [],
@@ -492,9 +508,7 @@ function describeClientMove({ future }: CommitRecoveryPlan): string[] {
     : [
         t(
           /* id: clientWasMoved */ 'C1 cannot reach {server} over the network, so this result assumes that C1 is next to it.',
-          {
-            server,
-          },
+          { server },
         ),
       ]
 }

@@ -1,3 +1,7 @@
+// The text of the answer to "Who can win an election now?" The analysis makes one forecast per server, by simulating a
+// future in which only that server times out. A server that loses there might still win in another future, so the text
+// says that no server can win only if that is proven (`isRuledOut`).
+
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
@@ -19,9 +23,9 @@ export function describeElectionWinners(electionForecasts: readonly ElectionFore
  * Describes the result of one server's simulated election, for a list row that is labeled with its name:
  * `loses: S2 and S3 have more up-to-date logs`.
  */
-export function describeElectionForecast(candidacy: ElectionForecast): string {
-  const { wins, oneWayLinks } = candidacy
-  const result = describeResult(candidacy)
+export function describeElectionForecast(forecast: ElectionForecast): string {
+  const { wins, oneWayLinks } = forecast
+  const result = describeResult(forecast)
   return wins || oneWayLinks === null
     ? result
     : t(/* id: resultAndReason */ '{result}. {explanation}', {
@@ -30,11 +34,12 @@ export function describeElectionForecast(candidacy: ElectionForecast): string {
       })
 }
 
-function describeResult(candidacy: ElectionForecast): string {
-  const { noElectionReason, wins, voters, refusals, reachesQuorum, waitedForDisk } = candidacy
-  if (noElectionReason === 'unconfirmed') return describeUnconfirmedLeader(candidacy)
+/** Says why the server starts no election, or else with whose votes it wins, or else the main reason why it loses. */
+function describeResult(forecast: ElectionForecast): string {
+  const { noElectionReason, wins, voters } = forecast
+  if (noElectionReason === 'unconfirmed') return describeUnconfirmedLeader(forecast)
   if (noElectionReason !== null) return NO_ELECTION_TEXT[noElectionReason]
-  if (candidacy.catchesUpFirst)
+  if (forecast.catchesUpFirst)
     return t(/* id: winsAfterCatchingUp */ 'wins with votes from {voters} once it has caught up', {
       voters: formatSortedServers(voters),
     })
@@ -42,27 +47,36 @@ function describeResult(candidacy: ElectionForecast): string {
     return voters.length === 0
       ? t(/* id: winsAlone */ 'wins')
       : t(/* id: winsWithVotes */ 'wins with votes from {voters}', { voters: formatSortedServers(voters) })
-  const refused = (kind: RefusalKind) => {
-    const ids = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
-    return ids.length === 0 ? null : describeRefusal(kind, ids, candidacy)
-  }
+  return describeDefeat(forecast)
+}
+
+/** If voters refuse for different reasons, only the first of these that applies is reported. */
+const REFUSAL_PRIORITY: readonly RefusalKind[] = [
+  'LogBehind',
+  'LogShorter',
+  'HearsLeader',
+  'AlreadyVoted',
+  'StaleTerm',
+]
+
+function describeDefeat(forecast: ElectionForecast): string {
+  const { refusals, reachesQuorum, waitedForDisk, skipsOwnVote } = forecast
   if (!reachesQuorum) return t(/* id: losesCutOff */ 'loses: it cannot exchange messages with a majority')
   if (waitedForDisk)
     return t(
       /* id: losesToDisk */ 'loses: the election times out while its vote requests wait for a disk write',
     )
-  return (
-    refused('LogBehind') ??
-    refused('LogShorter') ??
-    refused('HearsLeader') ??
-    refused('AlreadyVoted') ??
-    refused('StaleTerm') ??
-    (candidacy.skipsOwnVote
-      ? t(/* id: losesWithoutOwnVote */ 'loses: it does not vote for itself, and gets too few other votes')
-      : t(/* id: losesTooSlow */ 'loses: too few votes arrive in time'))
-  )
+  for (const kind of REFUSAL_PRIORITY) {
+    const refusingVoters = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
+    if (refusingVoters.length > 0) return describeRefusal(kind, refusingVoters, forecast)
+  }
+  // `skipsOwnVote` is set by a deliberate bug.
+  return skipsOwnVote
+    ? t(/* id: losesWithoutOwnVote */ 'loses: it does not vote for itself, and gets too few other votes')
+    : t(/* id: losesTooSlow */ 'loses: too few votes arrive in time')
 }
 
+/** Describes a server that acts as leader, although no majority answers its heartbeats. */
 function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: ElectionForecast): string {
   if (reachesQuorum)
     return lacksCommitted
@@ -77,6 +91,7 @@ function describeUnconfirmedLeader({ reachesQuorum, lacksCommitted }: ElectionFo
     : t(/* id: leadsCutOff */ 'still acts as leader, but it cannot exchange messages with a majority')
 }
 
+/** Why a server starts no election. */
 const NO_ELECTION_TEXT = {
   down: t(/* id: candidateIsDown */ 'is down, so it cannot ask for votes'),
   paused: t(/* id: candidateIsPaused */ 'is paused, so it cannot ask for votes'),
@@ -87,7 +102,7 @@ const NO_ELECTION_TEXT = {
 
 type RefusalKind = AmendedRefusalReason['kind']
 
-/** Why voters refuse a candidate. */
+/** Why voters refuse a candidate, for a reason that can already be seen in the cluster's current state. */
 const REFUSALS: Readonly<Record<RefusalKind, string>> = {
   LogBehind: msg(
     /* id: losesToNewerLogs */ 'loses: {voters} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}',
@@ -106,7 +121,7 @@ const REFUSALS: Readonly<Record<RefusalKind, string>> = {
   ),
 }
 
-/** Like `REFUSALS`, for a reason that does not hold yet at every one of the voters. */
+/** Like `REFUSALS`, but in the future tense: for at least one voter, the reason arises only during the election. */
 const FUTURE_REFUSALS: Readonly<Record<RefusalKind, string>> = {
   LogBehind: msg(
     /* id: losesToFutureLogs */ 'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} by the time its request arrives',
@@ -125,10 +140,10 @@ const FUTURE_REFUSALS: Readonly<Record<RefusalKind, string>> = {
   ),
 }
 
-function describeRefusal(kind: RefusalKind, ids: readonly ServerId[], candidacy: ElectionForecast): string {
+function describeRefusal(kind: RefusalKind, ids: readonly ServerId[], forecast: ElectionForecast): string {
   const values = { voters: formatSortedServers(ids), count: ids.length }
-  if (!candidacy.futureReasons.includes(kind)) return t(REFUSALS[kind], values)
-  return kind === 'LogBehind' && candidacy.areEntriesInFlight
+  if (!forecast.futureReasons.includes(kind)) return t(REFUSALS[kind], values)
+  return kind === 'LogBehind' && forecast.areEntriesInFlight
     ? t(
         /* id: losesToEntriesInFlight */ 'loses: {voters} will have {count, plural, one {a more up-to-date log} other {more up-to-date logs}} once the messages in flight arrive',
         values,

@@ -1,3 +1,6 @@
+// Explains what a safety violation is blamed on, such as a deliberate bug, lost data or an unsafe setting. The cause is
+// looked up among the run's facts, which are the simulator's records of what happened in each event.
+
 import {
   findViolationCause,
   type HarmlessFaults,
@@ -15,21 +18,22 @@ import { describeSafetyViolation, SAFETY_PROPERTY_TEXT } from './safety.ts'
 
 /**
  * Describes a violation in one paragraph: the property, what happened, and its cause or else why it matters.
- * @param facts The run's facts, which may go on past the violation.
- * @param harmless The faults that the violation does not need.
+ * @param facts The run's facts. Those after the violation are ignored.
+ * @param findings What the safety checker has found without stopping the run.
+ * @param harmlessFaults Faults that are not to be blamed, because the violation also happens without them.
  */
 export function describeViolationWithCause(
   violation: SafetyViolation,
   facts: readonly FactRecord[],
-  notes: readonly NonFatalCheckerFinding[],
-  harmless: HarmlessFaults,
+  findings: readonly NonFatalCheckerFinding[],
+  harmlessFaults: HarmlessFaults,
 ): string {
   const [summary, explanation] = describeSafetyViolation(violation)
   const cause = findViolationCause(
     facts.filter(({ event }) => event <= violation.event),
     violation,
-    notes,
-    harmless,
+    findings,
+    harmlessFaults,
   )
   return joinSentences(
     t('{property} is violated.', { property: SAFETY_PROPERTY_TEXT[violation.kind].name }),
@@ -56,18 +60,23 @@ export function describeViolationCause(cause: ViolationCause): string {
       t('Client sessions prevent this (§8).'),
     )
   }
+  // Every other cause is a recorded fact, which is described with its time.
   const { at, fact } = cause.record
   const remark = REMARKS[cause.kind]
-  // The remark takes the place of the citation.
-  const sentence = { ...describeFact(fact), ...(remark !== undefined && { rule: null }) }
+  const description = describeFact(fact)
+  // A remark replaces the description's citation of the paper (`rule`).
+  const sentence = remark === undefined ? description : { ...description, rule: null }
   const event = t(/* id: violationCause */ 'At {time} ms: {event}', {
-    time: (Math.round(at / 100) / 10).toFixed(1),
+    time: formatMilliseconds(at),
     event: formatEventSentenceAsText(sentence),
   })
   return joinSentences(event, remark ?? '')
 }
 
-/** What was wrong with an event, for the causes whose own caption does not say. */
+/** Converts microseconds to milliseconds, rounded to one decimal and without a unit. */
+const formatMilliseconds = (micros: number): string => (Math.round(micros / 100) / 10).toFixed(1)
+
+/** A sentence on why an event was unsafe, for the causes whose own description does not say so. */
 const REMARKS: Partial<Record<ViolationCause['kind'], string>> = {
   OutlivedLease: t(
     'A lease is safe only if the servers’ clocks run at nearly the same rate (Thesis §6.4.1).',

@@ -1,3 +1,7 @@
+// The text about the safety properties that are checked during a run: each property's name and definition, and a
+// description of each way to violate it. Violations come from deliberate bugs, unsafe settings, manual edits and faults
+// that Raft does not tolerate.
+
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type NodeId, type ServerId } from '#core/base/ids.ts'
 import type { ObservedClientOperation, StoredKeyValue } from '#core/check/linearizability/client-operation.ts'
@@ -98,9 +102,14 @@ export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPrope
   },
 }
 
+type ViolationText = readonly [whatHappened: string, whyItMatters: string]
+
+type ViolationOf<Kind extends SafetyPropertyId> = SafetyViolation & { kind: Kind }
+
 /** Describes a safety violation as a pair of strings: what happened, and why it is harmful. */
-export function describeSafetyViolation(violation: SafetyViolation): readonly [string, string] {
+export function describeSafetyViolation(violation: SafetyViolation): ViolationText {
   const { servers } = violation
+  // Throughout this file, `server` names the offender, and `other` names the server that it conflicts with, if any.
   const server = serverNameAt(servers, 0)
   const other = serverNameAt(servers, 1)
   switch (violation.kind) {
@@ -128,30 +137,8 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
           'The AppendEntries consistency check compares only one entry and assumes that all earlier entries match.',
         ),
       ]
-    case 'LeaderCompleteness': {
-      const { term, index, entryTerm, committedIn, found, commands } = violation
-      const values = { server, term, index, entryTerm }
-      const missing =
-        found === null || found === entryTerm
-          ? t('{server} became leader in term {term} without entry {index} from term {entryTerm}.', values)
-          : t(
-              '{server} became leader in term {term} without entry {index} from term {entryTerm} (its entry at that index was from term {foundTerm}).',
-              { ...values, foundTerm: found },
-            )
-      return [
-        joinSentences(
-          missing,
-          t('{server} marked that entry as committed in term {term}.', { server: other, term: committedIn }),
-          commands === undefined
-            ? ''
-            : t('It holds {otherCommand}, but {server}’s entry with that index and term held {command}.', {
-                server,
-                ...nameCommands(commands),
-              }),
-        ),
-        t('Followers replicate the leader’s log, so they may erase the committed entry.'),
-      ]
-    }
+    case 'LeaderCompleteness':
+      return describeIncompleteLeader(violation, server, other)
     case 'StateMachineSafety':
       return [
         describeAppliedEntries(violation, server, other),
@@ -166,22 +153,8 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
         }),
         t('A server that returns to an earlier term could vote in that term a second time.'),
       ]
-    case 'OneVote': {
-      const { term, was, votedFor } = violation
-      const values = { server, term, first: formatNodeName(was), isFirstSelf: was === servers[0] }
-      return [
-        votedFor === null
-          ? t(
-              '{server} voted for {isFirstSelf, select, true {itself} other {{first}}} in term {term} and then forgot that vote.',
-              values,
-            )
-          : t(
-              '{server} voted for {isFirstSelf, select, true {itself} other {{first}}} in term {term} and then for {isSecondSelf, select, true {itself} other {{second}}}.',
-              { ...values, second: formatNodeName(votedFor), isSecondSelf: votedFor === servers[0] },
-            ),
-        t('A server that votes twice in one term can help elect two leaders.'),
-      ]
-    }
+    case 'OneVote':
+      return describeChangedVote(violation, server)
     case 'CommitRises':
       return [
         t('{server}’s {variable} decreased from {oldIndex} to {index}.', {
@@ -202,81 +175,14 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
         t('An entry must be in the log before it is committed, and committed before it is applied.'),
       ]
     }
-    case 'LogTermsRise': {
-      const { index, term, before, currentTerm } = violation
-      return [
-        term < before
-          ? t(
-              '{server}’s entry at index {index} is from term {term}, but follows one from term {previousTerm}.',
-              {
-                server,
-                index,
-                term,
-                previousTerm: before,
-              },
-            )
-          : t('{server} is in term {currentTerm}, but its entry at index {index} is from term {term}.', {
-              server,
-              currentTerm,
-              index,
-              term,
-            }),
-        t('Leaders append entries only in their own term, and terms only increase.'),
-      ]
-    }
-    case 'StoreFollowsLog': {
-      const { index, key, expected, found } = violation
-      return [
-        key === null
-          ? t('After applying entry {index}, {server} has keys that do not come from its log.', {
-              index,
-              server,
-            })
-          : t('After applying entry {index}, {server} has {found}, but its log implies {expected}.', {
-              index,
-              server,
-              found: formatKeyValue(key, found),
-              expected: formatKeyValue(key, expected),
-            }),
-        t('Servers stay consistent only if their data comes solely from their logs.'),
-      ]
-    }
-    case 'CommittedStays': {
-      const { command } = violation
-      return [
-        joinSentences(
-          describeHolders(violation),
-          command === undefined
-            ? ''
-            : t('The entry holds {command}. A different entry with the same index and term does not count.', {
-                command: formatEntryPayload(command),
-              }),
-        ),
-        violation.outside
-          ? t(
-              'A disk lost data, which Raft assumes never happens. Now a server without the entry can be elected.',
-            )
-          : t('A server without the entry can be elected, and the others would then erase the entry.'),
-      ]
-    }
-    case 'ExactlyOnce': {
-      const { client, command, first, index, promised } = violation
-      return [
-        t('{client}’s {command} was applied at index {firstIndex} and again at index {index}.', {
-          client: formatNodeName(client),
-          command: formatCommandAsInLog(command),
-          firstIndex: first,
-          index,
-        }),
-        promised
-          ? t(
-              'The client has a session, so servers must recognize the repeated command and not apply it again.',
-            )
-          : t(
-              /* id: appliedTwiceWithoutSession */ 'The command was sent or delivered twice. Without a session, no server can tell that it is the same command.',
-            ),
-      ]
-    }
+    case 'LogTermsRise':
+      return describeMisplacedTerm(violation, server)
+    case 'StoreFollowsLog':
+      return describeWrongStore(violation, server)
+    case 'CommittedStays':
+      return describeLostMajority(violation)
+    case 'ExactlyOnce':
+      return describeRepeatedCommand(violation)
     case 'Linearizability':
       return describeLinearizabilityViolation(violation.evidence, server)
     default:
@@ -284,8 +190,130 @@ export function describeSafetyViolation(violation: SafetyViolation): readonly [s
   }
 }
 
+function describeIncompleteLeader(
+  violation: ViolationOf<'LeaderCompleteness'>,
+  server: string,
+  other: string,
+): ViolationText {
+  const { term, index, entryTerm, committedIn, found: foundTerm, commands } = violation
+  const values = { server, term, index, entryTerm }
+  // `foundTerm` is the term of the entry that the leader has at that index instead, if any. If the two terms are
+  // equal, only the commands tell the entries apart.
+  const missing =
+    foundTerm === null || foundTerm === entryTerm
+      ? t('{server} became leader in term {term} without entry {index} from term {entryTerm}.', values)
+      : t(
+          '{server} became leader in term {term} without entry {index} from term {entryTerm} (its entry at that index was from term {foundTerm}).',
+          { ...values, foundTerm },
+        )
+  return [
+    joinSentences(
+      missing,
+      t('{server} marked that entry as committed in term {term}.', { server: other, term: committedIn }),
+      commands === undefined
+        ? ''
+        : t('It holds {otherCommand}, but {server}’s entry with that index and term held {command}.', {
+            server,
+            ...nameCommands(commands),
+          }),
+    ),
+    t('Followers replicate the leader’s log, so they may erase the committed entry.'),
+  ]
+}
+
+function describeChangedVote(violation: ViolationOf<'OneVote'>, server: string): ViolationText {
+  const { term, was: firstVote, votedFor, servers } = violation
+  const [voter] = servers
+  const values = { server, term, first: formatNodeName(firstVote), isFirstSelf: firstVote === voter }
+  return [
+    votedFor === null
+      ? t(
+          '{server} voted for {isFirstSelf, select, true {itself} other {{first}}} in term {term} and then forgot that vote.',
+          values,
+        )
+      : t(
+          '{server} voted for {isFirstSelf, select, true {itself} other {{first}}} in term {term} and then for {isSecondSelf, select, true {itself} other {{second}}}.',
+          { ...values, second: formatNodeName(votedFor), isSecondSelf: votedFor === voter },
+        ),
+    t('A server that votes twice in one term can help elect two leaders.'),
+  ]
+}
+
+function describeMisplacedTerm(violation: ViolationOf<'LogTermsRise'>, server: string): ViolationText {
+  const { index, term, before: previousTerm, currentTerm } = violation
+  return [
+    term < previousTerm
+      ? t(
+          '{server}’s entry at index {index} is from term {term}, but follows one from term {previousTerm}.',
+          { server, index, term, previousTerm },
+        )
+      : t('{server} is in term {currentTerm}, but its entry at index {index} is from term {term}.', {
+          server,
+          currentTerm,
+          index,
+          term,
+        }),
+    t('Leaders append entries only in their own term, and terms only increase.'),
+  ]
+}
+
+function describeWrongStore(violation: ViolationOf<'StoreFollowsLog'>, server: string): ViolationText {
+  const { index, key, expected, found } = violation
+  return [
+    key === null
+      ? t('After applying entry {index}, {server} has keys that do not come from its log.', {
+          index,
+          server,
+        })
+      : t('After applying entry {index}, {server} has {found}, but its log implies {expected}.', {
+          index,
+          server,
+          found: formatKeyValue(key, found),
+          expected: formatKeyValue(key, expected),
+        }),
+    t('Servers stay consistent only if their data comes solely from their logs.'),
+  ]
+}
+
+function describeLostMajority(violation: ViolationOf<'CommittedStays'>): ViolationText {
+  const { command, outside: wasDataLost } = violation
+  return [
+    joinSentences(
+      describeHolders(violation),
+      command === undefined
+        ? ''
+        : t('The entry holds {command}. A different entry with the same index and term does not count.', {
+            command: formatEntryPayload(command),
+          }),
+    ),
+    wasDataLost
+      ? t(
+          'A disk lost data, which Raft assumes never happens. Now a server without the entry can be elected.',
+        )
+      : t('A server without the entry can be elected, and the others would then erase the entry.'),
+  ]
+}
+
+function describeRepeatedCommand(violation: ViolationOf<'ExactlyOnce'>): ViolationText {
+  const { client, command, first, index, promised: hasSession } = violation
+  return [
+    t('{client}’s {command} was applied at index {firstIndex} and again at index {index}.', {
+      client: formatNodeName(client),
+      command: formatCommandAsInLog(command),
+      firstIndex: first,
+      index,
+    }),
+    hasSession
+      ? t('The client has a session, so servers must recognize the repeated command and not apply it again.')
+      : t(
+          /* id: appliedTwiceWithoutSession */ 'The command was sent or delivered twice. Without a session, no server can tell that it is the same command.',
+        ),
+  ]
+}
+
+/** Says how two logs differ. If `isPast`, `other` no longer has its entry, and may be the same server as `server`. */
 function describeLogMismatch(
-  { term, index, differs, commands, isPast }: SafetyViolation & { kind: 'LogMatching' },
+  { term, index, differs, commands, isPast }: ViolationOf<'LogMatching'>,
   server: string,
   other: string,
 ): string {
@@ -311,8 +339,9 @@ function describeLogMismatch(
       )
 }
 
+/** Contrasts two entries applied at one index: by their commands if their terms are equal, or else by their terms. */
 function describeAppliedEntries(
-  { index, mine, theirs, commands }: SafetyViolation & { kind: 'StateMachineSafety' },
+  { index, mine: term, theirs: otherTerm, commands }: ViolationOf<'StateMachineSafety'>,
   server: string,
   other: string,
 ): string {
@@ -322,7 +351,7 @@ function describeAppliedEntries(
       ? t('At index {index}, {server} applied {command}, but had earlier applied {otherCommand}.', values)
       : t('At index {index}, {server} applied {command}, but {other} applied {otherCommand}.', values)
   }
-  const values = { index, server, other, term: mine, otherTerm: theirs }
+  const values = { index, server, other, term, otherTerm }
   return server === other
     ? t(
         'At index {index}, {server} applied an entry from term {term}, but had earlier applied one from term {otherTerm}.',
@@ -334,9 +363,10 @@ function describeAppliedEntries(
       )
 }
 
-/** Names two conflicting commands. If they read the same, they differ in the client request that they came from. */
-function nameCommands([mine, theirs]: ConflictingCommands) {
-  const [command, otherCommand] = [formatEntryPayload(mine), formatEntryPayload(theirs)]
+/** Names two conflicting commands, the offender's first. Two with the same text came from different requests. */
+function nameCommands([payload, otherPayload]: ConflictingCommands) {
+  const command = formatEntryPayload(payload)
+  const otherCommand = formatEntryPayload(otherPayload)
   return {
     command,
     otherCommand:
@@ -344,12 +374,8 @@ function nameCommands([mine, theirs]: ConflictingCommands) {
   }
 }
 
-function describeHolders({
-  index,
-  term,
-  voters,
-  holders,
-}: SafetyViolation & { kind: 'CommittedStays' }): string {
+/** Says which of the voters still have a committed entry on disk. */
+function describeHolders({ index, term, voters, holders }: ViolationOf<'CommittedStays'>): string {
   const values = { index, term, members: formatNodeList(voters) }
   if (voters.length === 1)
     return t(
@@ -374,9 +400,9 @@ const formatKeyValue = (key: string, value: string | null): string =>
 
 /** Returns two sentences about a non-linearizable reply. `server` is the server that sent it. */
 function describeLinearizabilityViolation(
-  { key, operation, found, possible, source }: LinearizabilityEvidence,
+  { key, operation, found: returnedValue, possible, source: sourceWrite }: LinearizabilityEvidence,
   server: string,
-): [string, string] {
+): ViolationText {
   const { command, answered } = operation
   const values = { server, operation: identifyOperation(operation) }
   const reply =
@@ -386,19 +412,24 @@ function describeLinearizabilityViolation(
           ...values,
           result: formatCommandResult(command, answered.result),
         })
-  const objection =
-    source === null && found !== null
-      ? t('But no client wrote that value.')
-      : describePossibleValues(key, possible)
+  const wasNeverWritten = sourceWrite === null && returnedValue !== null
+  const objection = wasNeverWritten
+    ? t('But no client wrote that value.')
+    : describePossibleValues(key, possible)
   return [
     joinSentences(reply, objection),
     t('A single server that handles one command at a time could never give this reply.'),
   ]
 }
 
+const MAX_LISTED_VALUES = 3
+
+/** Says which values a linearizable reply could have reported for `key`. */
 function describePossibleValues(key: string, possible: readonly StoredKeyValue[]): string {
   if (possible.length === 0) return t('But no sequence of client commands could produce this value.')
-  const listed = possible.slice(0, 3).map((value) => value ?? tInContext('value of a key', 'unset'))
+  const listed = possible
+    .slice(0, MAX_LISTED_VALUES)
+    .map((value) => value ?? tInContext('value of a key', 'unset'))
   if (possible.length > listed.length) listed.push(t('another value'))
   return t(/* id: onlyPossibleValues */ 'But {key} can only have been {values} at that time.', {
     key,
@@ -406,7 +437,7 @@ function describePossibleValues(key: string, possible: readonly StoredKeyValue[]
   })
 }
 
-/** Names a client operation for use in a sentence, such as `C1’s get x`. */
+/** Names a client operation for use in a sentence, such as `C1’s get x`. One from the initial logs has no client. */
 function identifyOperation({ client, command }: ObservedClientOperation): string {
   const commandText = formatCommandAsInLog(command)
   return client === null

@@ -1,3 +1,6 @@
+// Works out what the Safety panel says about each safety property: whether it holds, and with which caveat. Also
+// explains why a run has halted. The input comes from the checker, which tests the properties as the run goes on.
+
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import {
   FIGURE_3_PROPERTIES,
@@ -16,6 +19,7 @@ export type SafetyPropertyStatus = { readonly note: string | null } & (
   | { readonly kind: 'holds' }
   | {
       readonly kind: 'broken'
+      /** The time and the event number of the violation. */
       readonly at: Micros
       readonly event: number
       /** Whether Raft guarantees the violated property under the current settings. */
@@ -28,6 +32,7 @@ export type SafetyPropertyStatus = { readonly note: string | null } & (
 interface CheckerResults {
   readonly notes: readonly NonFatalCheckerFinding[]
   readonly serversWithDataLoss: readonly ServerId[]
+  /** Whether the user has edited a server's state or a message in a way that Raft does not tolerate. */
   readonly hasUnsafeEdit?: boolean
 }
 
@@ -35,26 +40,25 @@ interface CheckerResults {
  * Derives a safety property's status from the checker's findings. The status is `unknown` only for
  * linearizability, when a key was incremented or had too many concurrent operations to check.
  */
-export function getSafetyPropertyStatus(
-  id: SafetyPropertyId,
-  { notes, serversWithDataLoss, hasUnsafeEdit }: CheckerResults,
-): SafetyPropertyStatus {
-  const all = notes.filter((note): note is SafetyViolation => note.kind === id)
-  const broken = all.find(violatesRaftGuarantee) ?? all[0]
-  const diskNote = serversWithDataLoss.length === 0 ? null : describeDiskFaultCaveat(id, serversWithDataLoss)
-  const note = (hasUnsafeEdit ? describeEditCaveat(id) : null) ?? diskNote
-  if (broken !== undefined) {
-    const { at, event } = broken
-    const isGuaranteed = violatesRaftGuarantee(broken)
+export function getSafetyPropertyStatus(id: SafetyPropertyId, results: CheckerResults): SafetyPropertyStatus {
+  const findings = results.notes
+  const note = describeCaveat(id, results)
+
+  // Report the first violation of a guarantee. The only violation that Raft allows is a command that is applied twice
+  // without a client session (§8), so that one is reported only if there is no other.
+  const violations = findings.filter((finding): finding is SafetyViolation => finding.kind === id)
+  const violation = violations.find(violatesRaftGuarantee) ?? violations[0]
+  if (violation !== undefined) {
+    const { at, event } = violation
+    const isGuaranteed = violatesRaftGuarantee(violation)
     return { kind: 'broken', at, event, isGuaranteed, note: isGuaranteed ? note : NO_SESSIONS_NOTE }
   }
-  const keys = notes.flatMap((entry) => (entry.kind === 'UndecidedKey' ? [entry.key] : []))
-  if (id !== 'Linearizability' || keys.length === 0) return { kind: 'holds', note }
+
+  const undecidedKeys = findings.flatMap((finding) => (finding.kind === 'UndecidedKey' ? [finding.key] : []))
+  if (id !== 'Linearizability' || undecidedKeys.length === 0) return { kind: 'holds', note }
   const caveat = t(
     'Undecided for {keys}: the checker cannot handle increments or too many concurrent commands. The property holds for all other keys.',
-    {
-      keys: formatList(keys),
-    },
+    { keys: formatList(undecidedKeys) },
   )
   return { kind: 'unknown', note: caveat }
 }
@@ -63,13 +67,31 @@ const NO_SESSIONS_NOTE = t(
   /* id: sessionsOff */ 'Client sessions are off, so a command that is sent again can be applied again.',
 )
 
+/** Returns the note on an unsafe edit, or else the one on lost disk data, or `null` if neither applies. */
+function describeCaveat(
+  id: SafetyPropertyId,
+  { serversWithDataLoss, hasUnsafeEdit }: CheckerResults,
+): string | null {
+  const editCaveat = hasUnsafeEdit ? describeEditCaveat(id) : null
+  if (editCaveat !== null) return editCaveat
+  return serversWithDataLoss.length === 0 ? null : describeDiskFaultCaveat(id, serversWithDataLoss)
+}
+
+/** The properties that an edit of a server's variables could break directly. The checker does not count that. */
+const PROPERTIES_EXEMPT_FROM_EDITS: readonly SafetyPropertyId[] = [
+  'TermsRise',
+  'OneVote',
+  'CommitRises',
+  'IndexOrder',
+]
+
 /** Returns a note on how an unsafe edit affects a safety property, or `null` if no note applies. */
 function describeEditCaveat(id: SafetyPropertyId): string | null {
   if (FIGURE_3_PROPERTIES.includes(id))
     return t(
       'After an edit that Raft does not tolerate, this property is not guaranteed. Violations are still reported.',
     )
-  return id === 'TermsRise' || id === 'OneVote' || id === 'CommitRises' || id === 'IndexOrder'
+  return PROPERTIES_EXEMPT_FROM_EDITS.includes(id)
     ? t('An edit does not itself count as a violation. Any violations that it causes do count.')
     : null
 }
@@ -103,16 +125,20 @@ export function formatSimulationHaltTitle(fact: Fact | null): string {
 }
 
 /**
- * Explains why a run cannot continue. `fact` is the fact that halted it, or `null` for a safety violation.
- * @param broken The assumption that the run had broken by then, if any.
+ * Explains why a run cannot continue.
+ * @param fact The simulator's record of what halted the run, or `null` if a safety violation did.
+ * @param brokenAssumption The assumption of Raft that the run had broken by then, if any.
  */
-export function describeHaltReason(fact: Fact | null, broken: BrokenAssumption | null = null): string {
+export function describeHaltReason(
+  fact: Fact | null,
+  brokenAssumption: BrokenAssumption | null = null,
+): string {
   if (fact?.kind === 'TooManyMessages')
     return t('Too many messages are in flight for the simulation to continue.')
   if (fact?.kind === 'TooLong') return t('This run is too long for any more events to be recorded.')
-  if (broken === 'UnsafeEdit') return t('An edit has voided Raft’s guarantees.')
-  if (broken === 'DataLoss') return t('A disk lost data, so Raft’s guarantees no longer apply.')
-  if (broken === 'ForcedConfiguration')
+  if (brokenAssumption === 'UnsafeEdit') return t('An edit has voided Raft’s guarantees.')
+  if (brokenAssumption === 'DataLoss') return t('A disk lost data, so Raft’s guarantees no longer apply.')
+  if (brokenAssumption === 'ForcedConfiguration')
     return t(
       'A configuration was forced without the old majority’s consent, so Raft’s guarantees no longer apply.',
     )
