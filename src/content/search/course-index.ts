@@ -1,3 +1,10 @@
+// The full-text index behind the course's search. It finds passages (a lesson's step or description, or a library
+// scenario's description) by their terms, which are stemmed words with synonyms merged.
+//
+// There are three MiniSearch indexes, whose documents are passages, single headings and whole lessons. In each, a
+// document's ID is its position in the corresponding list. Besides single terms, they hold two kinds of synthetic term,
+// which reward a query for matching a phrase or an entire heading (see `addPhraseTerms`).
+
 import { max, rollup } from 'd3-array'
 import MiniSearch from 'minisearch'
 import { type Catalog, withCatalog } from '#core/i18n/translate.ts'
@@ -14,77 +21,81 @@ import {
 import { listQueryTerms } from './query.ts'
 
 /** A passage that has some of a query's terms. */
-export interface PassageMatch<Found = LessonPassage | LibraryPassage> {
+export interface PassageMatch<PassageType = LessonPassage | LibraryPassage> {
   /** In the language of the page, whichever language was searched. */
-  readonly passage: Found
+  readonly passage: PassageType
   /** From 0 to 2: up to 1 for the whole passage, and up to 1 for its best heading. */
   readonly score: number
-  /** The query's terms that it has. */
+  /** The query's terms that the passage has. */
   readonly terms: readonly string[]
 }
 
-/** How much a term counts in a heading, and how much two adjacent terms add. */
+/** The weight of a match in a heading, and of a matching pair of adjacent terms. A term in the text has weight 1. */
 const BOOST = { heading: 2, pair: 0.25 } as const
-/** The indexes get their text as a list of terms, with this between them. */
+/** Text is tokenized before MiniSearch gets it, and is passed as its terms joined by this separator. */
 const SEPARATOR = '\n'
-/** The first character of the term for two adjacent words, and of that for the set of all words in a heading or paragraph. */
-const MARKERS = { pair: '+', whole: '=' } as const
+/** The prefixes that keep the two kinds of synthetic term apart from real ones. */
+const PREFIXES = { pair: '+', wholeText: '=' } as const
 
-/** Ranks the passages of the course and the library, and whole lessons, by BM25. Any of a query's terms may be missing. */
+/** Ranks passages and whole lessons by BM25. A result needs only one of the query's terms. */
 export class CourseIndex {
   /** The headings of all passages, in the language that is searched. */
   readonly headings: readonly string[]
+  /** The passages to return, in the language of the page. Their order is the same in every language. */
   private readonly passages = listPassages(COURSE_LESSONS).all
   private readonly byPassage = createEngine()
   private readonly byHeading = createEngine()
+  private readonly byLesson = createEngine()
   /** The position in `passages` of the passage that each of `headings` belongs to. */
   private readonly headingOwners: readonly number[]
-  /** How many passages have each term that was asked about. One query asks about a term several times. */
-  private readonly counts = new Map<string, number>()
-  private readonly byLesson = createEngine()
+  /** Caches how many passages have a term, because one query needs the rarity of a term several times. */
+  private readonly passageCounts = new Map<string, number>()
 
   /** @param catalog The language of the text to search. The tokenizer must know its vocabulary. */
   constructor(catalog: Catalog) {
-    const { lessons, all } = withCatalog(catalog, () => listPassages(translateCourse()))
+    const { byLesson: passagesByLesson, all } = withCatalog(catalog, () => listPassages(translateCourse()))
     this.headings = all.flatMap(({ headings }) => headings)
     this.headingOwners = all.flatMap(({ headings }, id) => headings.map(() => id))
     this.byHeading.addAll(
       this.headings.map((heading, id) => ({ id, ...toFields({ headings: [heading], paragraphs: [] }) })),
     )
-    const fields = new Map(all.map((passage) => [passage, toFields(passage)]))
-    this.byPassage.addAll([...fields.values()].map((own, id) => ({ id, ...own })))
+    const fieldsByPassage = new Map(all.map((passage) => [passage, toFields(passage)]))
+    this.byPassage.addAll([...fieldsByPassage.values()].map((fields, id) => ({ id, ...fields })))
     this.byLesson.addAll(
-      lessons.map((passages, id) => ({
+      passagesByLesson.map((passages, id) => ({
         id,
-        heading: passages.map((passage) => fields.get(passage)?.heading).join(SEPARATOR),
-        text: passages.map((passage) => fields.get(passage)?.text).join(SEPARATOR),
+        heading: passages.map((passage) => fieldsByPassage.get(passage)?.heading).join(SEPARATOR),
+        text: passages.map((passage) => fieldsByPassage.get(passage)?.text).join(SEPARATOR),
       })),
     )
   }
 
   /** Returns how rare a term is, between 0 and 1. It is 0 if no passage has it. */
   getRarity(term: string): number {
-    const count = this.counts.get(term) ?? this.byPassage.search(term, { prefix: matchesByPrefix }).length
-    this.counts.set(term, count)
+    const count =
+      this.passageCounts.get(term) ?? this.byPassage.search(term, { prefix: matchesByPrefix }).length
+    this.passageCounts.set(term, count)
     return count === 0 ? 0 : 1 - count / (this.passages.length + 1)
   }
 
   /**
-   * Lists the passages that have any of `terms`, best first. A passage's best heading adds its own score, in proportion
-   * to the terms that it has, so that one common question with all of them beats several with one each.
+   * Lists the passages that have any of `terms`, best first. The score of a passage's best heading is added to its own,
+   * scaled by the share of `terms` that the heading has. A passage with one heading that has all the terms thus beats a
+   * passage with several headings that have one term each.
    */
   findPassages(terms: readonly string[]): PassageMatch[] {
     const termCount = new Set(terms).size
+    // The score of each passage's best heading, by the passage's ID.
     const headingScores = rollup(
       search(this.byHeading, terms),
       (hits) => max(hits, (hit) => (hit.score * hit.terms.length) / termCount),
       ({ id }) => this.headingOwners[id],
     )
     return search(this.byPassage, terms)
-      .map(({ id, score, terms: found }) => ({
+      .map(({ id, score, terms: matchedTerms }) => ({
         passage: this.passages[id] as PassageMatch['passage'],
         score: score + (headingScores.get(id) ?? 0),
-        terms: found,
+        terms: matchedTerms,
       }))
       .sort((a, b) => b.score - a.score)
   }
@@ -97,44 +108,51 @@ export class CourseIndex {
   }
 }
 
-/** Lists the passages in the active language. Their order is the same in every language. */
+/** Lists the passages in the active language: the course's by lesson, and all of them, with the library's last. */
 function listPassages(course: readonly Lesson[]) {
-  const lessons = listCoursePassages(course)
-  return { lessons, all: [...lessons.flat(), ...translateLibrary().map(toLibraryPassage)] }
+  const byLesson = listCoursePassages(course)
+  return { byLesson, all: [...byLesson.flat(), ...translateLibrary().map(toLibraryPassage)] }
 }
 
 const createEngine = () =>
   new MiniSearch({ fields: ['heading', 'text'], tokenize: (text) => text.split(SEPARATOR) })
 
+/** Converts a passage to the two fields of a MiniSearch document. */
 function toFields({ headings, paragraphs }: Passage) {
-  const join = (texts: readonly string[]) => texts.map(listQueryTerms).flatMap(expandTerms).join(SEPARATOR)
-  return { heading: join(headings), text: join(paragraphs) }
+  const toField = (texts: readonly string[]) =>
+    texts.map(listQueryTerms).flatMap(addPhraseTerms).join(SEPARATOR)
+  return { heading: toField(headings), text: toField(paragraphs) }
 }
 
-/** Adds the terms by which a phrase, or a whole heading or paragraph, scores higher than its words. */
-const expandTerms = (terms: readonly string[]): string[] => [
-  ...terms,
-  ...terms.slice(1).map((term, i) => `${MARKERS.pair}${terms[i]},${term}`),
-  MARKERS.whole + [...new Set(terms)].sort().join(),
-]
+/**
+ * Adds synthetic terms to the terms of a heading, paragraph or query: one for each adjacent pair, and one for the whole
+ * set. For example, `vote split` gains `+vote,split` and `=split,vote`. A query then scores higher on a text that has
+ * its words side by side, or that has exactly its words.
+ */
+function addPhraseTerms(terms: readonly string[]): string[] {
+  const pairTerms = terms.slice(1).map((term, i) => `${PREFIXES.pair}${terms[i]},${term}`)
+  const wholeTextTerm = PREFIXES.wholeText + [...new Set(terms)].sort().join()
+  return [...terms, ...pairTerms, wholeTextTerm]
+}
 
-const getBoost = (term: string): number => (term.startsWith(MARKERS.pair) ? BOOST.pair : 1)
+const getBoost = (term: string): number => (term.startsWith(PREFIXES.pair) ? BOOST.pair : 1)
 
-/** "§5.4" should also find §5.4.2. */
+/** Whether a term also matches longer ones. Only a section number does, so that "§5.4" finds §5.4.2. */
 const matchesByPrefix = (term: string): boolean => /^\d+\.\d+$/.test(term)
 
+/** Searches one index. Returns its hits best first, with their scores scaled so that the best is 1. */
 function search(engine: MiniSearch, terms: readonly string[]) {
   const hits = engine
-    .search([...new Set(expandTerms(terms))].join(SEPARATOR), {
+    .search([...new Set(addPhraseTerms(terms))].join(SEPARATOR), {
       boost: { heading: BOOST.heading },
       boostTerm: getBoost,
       prefix: matchesByPrefix,
     })
     .map(({ id, score, queryTerms }) => {
-      const own = queryTerms.filter((term) => terms.includes(term))
-      // MiniSearch multiplies a score by the number of matching terms, in which only single words should count.
-      return { id: id as number, score: (score * own.length) / queryTerms.length, terms: own }
+      const realTerms = queryTerms.filter((term) => terms.includes(term))
+      // MiniSearch multiplies a score by the number of matching terms. Take the synthetic terms out of that factor.
+      return { id: id as number, score: (score * realTerms.length) / queryTerms.length, terms: realTerms }
     })
-  const best = max(hits, ({ score }) => score) ?? 1
-  return hits.map((hit) => ({ ...hit, score: hit.score / best })).sort((a, b) => b.score - a.score)
+  const bestScore = max(hits, ({ score }) => score) ?? 1
+  return hits.map((hit) => ({ ...hit, score: hit.score / bestScore })).sort((a, b) => b.score - a.score)
 }

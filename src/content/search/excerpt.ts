@@ -1,10 +1,13 @@
+// Builds the quotation that is shown under a search result, with the words that match the query marked. Words are
+// compared as terms, which means after stemming and with synonyms merged.
+
 import { greatest, sum } from 'd3-array'
 import { tokenize } from './tokenize.ts'
 
 /** A short quotation, in parts. The marked ones match the query. */
 export type Excerpt = readonly { readonly text: string; readonly isMarked: boolean }[]
 
-/** The position after a sentence's closing punctuation. */
+/** Matches between sentences: after English punctuation unless a lowercase letter follows, or after Chinese. */
 const SENTENCE_END = /(?<=[.?!]\s)(?=[^a-z])|(?<=[。？！])/
 /** A sentence with fewer terms than this is shown with the next one. */
 const MIN_TERMS = 9
@@ -16,28 +19,34 @@ const MIN_TERMS = 9
  */
 export function buildExcerpt(paragraphs: readonly string[], weights: ReadonlyMap<string, number>): Excerpt {
   const quotations = paragraphs.flatMap(listQuotations)
-  const rate = (text: string) =>
+  // A quotation scores the weight of each query term that it has, however often the term occurs.
+  const getScore = (text: string) =>
     sum(new Set(tokenize(text).map(({ term }) => term)), (term) => weights.get(term))
-  return markTerms(greatest(quotations, rate) ?? '', weights)
+  return markTerms(greatest(quotations, getScore) ?? '', weights)
 }
 
+/** Lists a possible quotation for each sentence: the sentence itself, together with the next one if it is short. */
 function listQuotations(paragraph: string): string[] {
   const sentences = paragraph.split(SENTENCE_END)
-  return sentences.map((sentence, i) =>
-    (tokenize(sentence).length < MIN_TERMS ? sentence + (sentences[i + 1] ?? '') : sentence).trim(),
-  )
+  return sentences.map((sentence, i) => {
+    const isShort = tokenize(sentence).length < MIN_TERMS
+    const quotation = isShort ? sentence + (sentences[i + 1] ?? '') : sentence
+    return quotation.trim()
+  })
 }
 
-/** Splits a text at the words that have one of `terms`. Adjacent ones share a mark. */
+/** Splits a text into parts, and marks the words that match one of `terms`. Adjacent matches share one marked part. */
 export function markTerms(text: string, terms: Pick<ReadonlySet<string>, 'has'>): Excerpt {
   const marks: { start: number; end: number }[] = []
   for (const { start, end } of tokenize(text).filter(({ term }) => terms.has(term))) {
-    const last = marks.at(-1)
-    if (last !== undefined && text.slice(last.end, start).trim() === '') last.end = end
+    const previous = marks.at(-1)
+    const isAdjacent = previous !== undefined && text.slice(previous.end, start).trim() === ''
+    if (isAdjacent) previous.end = end
     else marks.push({ start, end })
   }
-  const edges = [0, ...marks.flatMap(({ start, end }) => [start, end])]
-  return edges
-    .map((edge, i) => ({ text: text.slice(edge, edges[i + 1]), isMarked: i % 2 === 1 }))
+  // Cutting the text at the start and end of every mark gives parts that alternate between unmarked and marked.
+  const cuts = [0, ...marks.flatMap(({ start, end }) => [start, end])]
+  return cuts
+    .map((cut, i) => ({ text: text.slice(cut, cuts[i + 1]), isMarked: i % 2 === 1 }))
     .filter((part) => part.text !== '')
 }

@@ -1,4 +1,5 @@
-// Divides the course and the library into the pieces of text that a search can find.
+// Divides the course and the scenario library into passages: the pieces of text that a search can find. There is one
+// passage for each lesson's description, each step (page) of a lesson, and each library scenario.
 
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -17,7 +18,7 @@ import { findStepsThatTeachTerms } from './term-steps.ts'
 
 /** Something that a search can find. All its text is without markup. */
 export interface Passage {
-  /** Names for it, which count for more than its text. The first is its title. */
+  /** The title, and then other labels, such as keywords. A match here counts for more than one in a paragraph. */
   readonly headings: readonly string[]
   readonly paragraphs: readonly string[]
 }
@@ -35,28 +36,34 @@ export interface LibraryPassage extends Passage {
 }
 
 /**
- * Lists the passages of each lesson, which must be in the active language: its description with its recap, and then its steps.
- * The headings of a step include the common questions that it answers, and the glossary's terms that it teaches.
+ * Lists the passages of each lesson: first its description with its recap, and then its steps. The headings of a step
+ * include the common questions that it answers, and the glossary terms that it teaches.
+ * @param lessons The course, in the active language.
  */
 export function listCoursePassages(lessons: readonly Lesson[]): LessonPassage[][] {
-  const headwords = new Map(translateGlossary().map(({ englishTerm, word }) => [englishTerm, word]))
-  const names = [
-    ...translateFaq(),
-    ...[...findStepsThatTeachTerms(COURSE_LESSONS)].map(([{ englishTerm }, { id, step }]) => ({
-      text: headwords.get(englishTerm) ?? englishTerm,
-      lesson: id,
-      step,
-    })),
-  ]
+  const stepHeadings = [...translateFaq(), ...listGlossaryHeadings()]
   return lessons.map((lesson) =>
     listLessonPassages(
       lesson,
-      names.filter((name) => name.lesson === lesson.id),
+      stepHeadings.filter((heading) => heading.lesson === lesson.id),
     ),
   )
 }
 
-function listLessonPassages(lesson: Lesson, names: readonly FaqEntry[]): LessonPassage[] {
+/** An extra heading for a step: its `text`, the ID of the `lesson`, and the 1-based `step`. */
+type StepHeading = FaqEntry
+
+/** Makes each glossary term, in the active language, a heading of the step that teaches it. */
+function listGlossaryHeadings(): StepHeading[] {
+  const headwords = new Map(translateGlossary().map(({ englishTerm, word }) => [englishTerm, word]))
+  return [...findStepsThatTeachTerms(COURSE_LESSONS)].map(([{ englishTerm }, { id, step }]) => ({
+    text: headwords.get(englishTerm) ?? englishTerm,
+    lesson: id,
+    step,
+  }))
+}
+
+function listLessonPassages(lesson: Lesson, stepHeadings: readonly StepHeading[]): LessonPassage[] {
   const { title, description, misconception, chapter, keywords = [], sources = [], recap, steps } = lesson
   return [
     {
@@ -76,7 +83,7 @@ function listLessonPassages(lesson: Lesson, names: readonly FaqEntry[]): LessonP
       step: i + 1,
       headings: [
         title,
-        ...names.filter(({ step }) => step === i + 1).map((entry) => entry.text),
+        ...stepHeadings.filter(({ step }) => step === i + 1).map((heading) => heading.text),
         ...citeSections(rules),
       ],
       paragraphs: toParagraphs([text, ...listAnswerTexts(question)]),
@@ -91,16 +98,22 @@ export function toLibraryPassage(entry: LibraryEntry): LibraryPassage {
   return { entry, headings: [title, t(chapter), ...settings], paragraphs: [description] }
 }
 
-/** Much of what a step teaches is in the reply to its question. That to a wrong option would mislead on its own. */
+/**
+ * Returns the explanation that is shown once a step's question is answered, which holds much of what the step teaches.
+ * For a multiple-choice question, only the right option's is used, because the others would mislead out of context.
+ */
 function listAnswerTexts(question: Question | null): string[] {
   if (question === null) return []
-  return [getReply(question, question.kind === 'choice' ? (question.right ?? 0) : 0)]
+  if (question.kind !== 'choice') return [getReply(question)]
+  // If no option is marked as right, the first one is used.
+  return [getReply(question, question.right ?? 0)]
 }
 
 /** Lists the sections of the paper that state the given rules. */
 const citeSections = (rules: readonly RuleId[]): string[] =>
   rules.map((id) => RULE_TEXT[id].citation).filter((citation) => citation.startsWith('§'))
 
+/** Splits texts into their lines, removes the markup, and translates the citations. */
 const toParagraphs = (texts: readonly string[]): string[] =>
   texts
     .flatMap((text) => text.split(/\n+/))

@@ -1,3 +1,10 @@
+// Searches the course and the scenario library for keywords or a question.
+//
+// 1. The query's spelling is corrected, and it is reduced to terms: stemmed words, with synonyms merged.
+// 2. The index scores the passages that have those terms. A passage is a step (page) of a lesson, or the description of
+//    a lesson or library scenario.
+// 3. The lessons are ranked, and each result quotes one passage.
+
 import { groups } from 'd3-array'
 import { activeCatalog, type Catalog, SOURCE_CATALOG, withCatalog } from '#core/i18n/translate.ts'
 import type { Lesson } from '../lessons/lesson.ts'
@@ -26,12 +33,15 @@ export interface LibrarySearchResult extends Pick<CourseSearchResult, 'title' | 
   readonly entry: LibraryEntry
 }
 
-/** An outage uses terms that the course explains, and the introduction touches on everything. */
+/**
+ * Lowers the scores of the lessons about real outages and of the introduction. They mention many terms that other
+ * lessons explain, so those other lessons should come first.
+ */
 const OUTAGE_OR_INTRO_WEIGHT = 0.8
 const MAX_RESULTS = 8
-/** A result that lacks some of the query's terms needs this share of the best one's score. */
+/** A lesson whose best passage lacks some of the query's terms is listed only with this share of the top score. */
 const MIN_SCORE_SHARE = 0.3
-/** A step needs this share of the score of its lesson's description to be offered instead. */
+/** If a lesson's description matches best, a step with this share of the description's score is shown instead. */
 const MIN_STEP_SHARE = 0.25
 
 /**
@@ -65,31 +75,45 @@ export function searchScenarioLibrary(query: string): LibrarySearchResult[] {
 export const dropUnfinishedWord = (query: string): string =>
   getSearchData(query).spelling.dropUnfinishedWord(query)
 
-function findMatches(typed: string) {
-  const query = limitQuery(typed)
-  if (query === '') return NO_MATCHES
-  const data = getSearchData(query)
-  const found = matchQuery(query, data)
-  return found.matches.length > 0 ? found : matchQuery(data.spelling.dropUnfinishedWord(query), data)
+/** The passages that match a query, and what is needed to turn them into results. */
+interface QueryMatches {
+  readonly terms: readonly string[]
+  /** Best first. */
+  readonly matches: readonly PassageMatch[]
+  /** Scores each lesson as one text, from 0 to 1. The keys are lesson IDs. */
+  readonly scoreLessons: () => ReadonlyMap<string, number>
+  /** Returns a passage's title and an excerpt of its text, with the query's terms marked. */
+  readonly quote: (passage: PassageMatch['passage']) => Pick<CourseSearchResult, 'title' | 'excerpt'>
 }
 
-const NO_MATCHES: ReturnType<typeof matchQuery> = {
+const NO_MATCHES: QueryMatches = {
   terms: [],
   matches: [],
   scoreLessons: () => new Map(),
   quote: () => ({ title: [], excerpt: [] }),
 }
 
-function matchQuery(typed: string, { index, isKnown, spelling }: SearchData) {
+/** Matches a query. If nothing matches, tries again without a last word that the user may still be typing. */
+function findMatches(typed: string): QueryMatches {
+  const query = limitQuery(typed)
+  if (query === '') return NO_MATCHES
+  const data = getSearchData(query)
+  const result = matchQuery(query, data)
+  return result.matches.length > 0 ? result : matchQuery(data.spelling.dropUnfinishedWord(query), data)
+}
+
+function matchQuery(typed: string, { index, isKnown, spelling }: SearchData): QueryMatches {
   const query = spelling.correct(typed)
   const terms = listQueryTerms(query)
+  // Rare terms count for more in choosing the sentence to quote.
   const weights = new Map([...new Set(terms)].map((term) => [term, index.getRarity(term)]))
   const matches = terms.length === 0 ? [] : index.findPassages(terms)
   return {
     terms,
+    // A query on another topic may share a word with the course by chance, so it must match in full.
     matches: isAboutRaft(query, isKnown) ? matches : matches.filter((match) => hasAll(match, terms)),
     scoreLessons: () => index.scoreLessons(terms),
-    quote: ({ headings: [title = ''], paragraphs }: PassageMatch['passage']) => ({
+    quote: ({ headings: [title = ''], paragraphs }) => ({
       title: markTerms(title, weights),
       excerpt: buildExcerpt(paragraphs, weights),
     }),
@@ -99,40 +123,51 @@ function matchQuery(typed: string, { index, isKnown, spelling }: SearchData) {
 const hasAll = (match: PassageMatch, terms: readonly string[]): boolean =>
   terms.every((term) => match.terms.includes(term))
 
-/** Returns one passage of each good lesson, best first. A lesson's score as a whole adds to that of its best passage. */
+type LessonMatch = PassageMatch<LessonPassage>
+
+/**
+ * Ranks the lessons that match well enough, and returns one passage for each, best first. A lesson's score is the sum
+ * of its best passage's score and its entry in `lessonScores`.
+ */
 function rankLessons(
   matches: readonly PassageMatch[],
   lessonScores: ReadonlyMap<string, number>,
   terms: readonly string[],
 ): LessonPassage[] {
-  const inLessons = matches.filter((match): match is PassageMatch<LessonPassage> => 'lesson' in match.passage)
-  const ranked = groups(inLessons, ({ passage }) => passage.lesson)
-    .map(([lesson, own]) => {
-      const best = own[0] as PassageMatch<LessonPassage>
-      // A description or recap leads only to the start of its lesson, so a step that comes close is more useful.
-      const bestStep = own.find(
-        (match) =>
-          match.passage.step !== null &&
-          (hasAll(match, best.terms) || match.score >= MIN_STEP_SHARE * best.score),
-      )
-      const weight = lesson.chapter === 'Outages' || lesson.chapter === null ? OUTAGE_OR_INTRO_WEIGHT : 1
+  const lessonMatches = matches.filter((match): match is LessonMatch => 'lesson' in match.passage)
+  const ranked = groups(lessonMatches, ({ passage }) => passage.lesson)
+    .map(([lesson, matchesInLesson]) => {
+      const best = matchesInLesson[0] as LessonMatch
+      const isOutageOrIntro = lesson.chapter === 'Outages' || lesson.chapter === null
+      const weight = isOutageOrIntro ? OUTAGE_OR_INTRO_WEIGHT : 1
       return {
-        isComplete: hasAll(best, terms),
-        passage: (bestStep ?? best).passage,
+        hasAllTerms: hasAll(best, terms),
+        passage: choosePassage(matchesInLesson, best),
         score: weight * (best.score + (lessonScores.get(lesson.id) ?? 0)),
       }
     })
     .sort((a, b) => b.score - a.score)
   const minScore = MIN_SCORE_SHARE * (ranked[0]?.score ?? 0)
   return ranked
-    .filter(({ isComplete, score }) => isComplete || score >= minScore)
+    .filter(({ hasAllTerms, score }) => hasAllTerms || score >= minScore)
     .map(({ passage }) => passage)
 }
 
-/** The languages in which the course can be searched, by their locale. */
+/**
+ * Chooses the passage to show for a lesson. The lesson's description links only to its start, so a step is preferred
+ * if it has all the terms of the `best` match, or a large enough share of its score.
+ */
+function choosePassage(matchesInLesson: readonly LessonMatch[], best: LessonMatch): LessonPassage {
+  const isCloseToBest = (match: LessonMatch) =>
+    hasAll(match, best.terms) || match.score >= MIN_STEP_SHARE * best.score
+  const bestStep = matchesInLesson.find((match) => match.passage.step !== null && isCloseToBest(match))
+  return (bestStep ?? best).passage
+}
+
+/** The translation catalogs of the languages in which the course can be searched, by locale. */
 const catalogs = new Map([SOURCE_CATALOG, activeCatalog()].map((catalog) => [catalog.locale, catalog]))
 
-/** Lets queries in another language than the page's search the course's translation. Adding a language again does nothing. */
+/** Makes the course searchable in a language other than the page's. Adding a language again does nothing. */
 export function addSearchLanguage(catalog: Catalog): void {
   if (catalogs.has(catalog.locale)) return
   catalogs.set(catalog.locale, catalog)
@@ -142,7 +177,7 @@ export function addSearchLanguage(catalog: Catalog): void {
 type SearchData = ReturnType<typeof buildSearchData>
 const searchData = new Map<Catalog, SearchData>()
 
-/** Returns the index for a query's language. Indexing takes a noticeable moment, so it waits for the first such query. */
+/** Returns the index and spelling corrector for a query's language. Indexing is slow, so it is done on first use. */
 function getSearchData(query: string): SearchData {
   const catalog = catalogs.get(getQueryLocale(query)) ?? activeCatalog()
   const data = searchData.get(catalog) ?? buildSearchData(catalog)
@@ -154,6 +189,6 @@ function buildSearchData(catalog: Catalog) {
   const index = new CourseIndex(catalog)
   const isKnown = (term: string) => index.getRarity(term) > 0
   const vocabulary = withCatalog(catalog, () => [...translateGlossary(), ...listSynonyms()])
-  const names = [...index.headings, ...vocabulary.flatMap(({ forms }) => forms)]
-  return { index, isKnown, spelling: createSpelling(names, isKnown) }
+  const dictionaryTexts = [...index.headings, ...vocabulary.flatMap(({ forms }) => forms)]
+  return { index, isKnown, spelling: createSpelling(dictionaryTexts, isKnown) }
 }

@@ -1,8 +1,10 @@
+// Finds where the course teaches each glossary term, so that a search for the term leads to that step (lesson page).
+
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { Lesson } from '../lessons/lesson.ts'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '../narration/glossary.ts'
 
-/** A step of a lesson. `step` is 1-based. */
+/** Identifies a step by its lesson's `id` and its 1-based number. */
 export interface LessonStepAddress {
   readonly id: string
   readonly step: number
@@ -20,27 +22,35 @@ export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<Glossar
       address: { id, step: i + 1 },
     })),
   )
+  // The three kinds of evidence, strongest first. Each term keeps the first step that is found for it.
   const candidates = [
     ...steps.map(({ address, teaches }) => ({ address, terms: teaches.flatMap(findWholeTerm) })),
     ...steps.map(({ address, text }) => ({ address, terms: listBoldPhrases(text).flatMap(findWholeTerm) })),
     ...steps.map(({ address, text }) => ({ address, terms: listGlossaryEntries(text) })),
   ]
-  const found = new Map<GlossaryEntry, LessonStepAddress>()
+  const addressByTerm = new Map<GlossaryEntry, LessonStepAddress>()
   for (const { address, terms } of candidates)
-    for (const term of terms) if (!found.has(term)) found.set(term, address)
-  return found
+    for (const term of terms) if (!addressByTerm.has(term)) addressByTerm.set(term, address)
+  return addressByTerm
 }
 
-/** Some terms are defined only in the reply to a question. */
-function joinStepText({ text, question }: ScenarioStep): string {
-  const parts = question === null ? [] : question.kind === 'choice' ? question.options : [question]
-  return [text, ...parts.map(({ reply }) => reply)].join('\n')
+/** Joins a step's text with the replies to its question, because some terms are defined only in a reply. */
+const joinStepText = ({ text, question }: ScenarioStep): string => [text, ...listReplies(question)].join('\n')
+
+/** Lists the explanations that can be shown after an answer. A multiple-choice question has one for each option. */
+function listReplies(question: ScenarioStep['question']): string[] {
+  if (question === null) return []
+  return question.kind === 'choice' ? question.options.map(({ reply }) => reply) : [question.reply]
 }
 
+/** Lists the phrases between pairs of `**`, which are every second part of the split text. */
 const listBoldPhrases = (text: string): string[] => text.split('**').filter((_, i) => i % 2 === 1)
 
 const listGlossaryEntries = (text: string): GlossaryEntry[] =>
   splitAtGlossaryTerms(text).flatMap(({ entry }) => entry ?? [])
 
+/** Returns the glossary entry that the entire phrase names, as a list of one, or else an empty list. */
 const findWholeTerm = (phrase: string): GlossaryEntry[] =>
-  splitAtGlossaryTerms(phrase).flatMap(({ text, entry }) => (text === phrase && entry) || [])
+  splitAtGlossaryTerms(phrase).flatMap(({ text, entry }) =>
+    text === phrase && entry !== undefined ? [entry] : [],
+  )

@@ -1,4 +1,9 @@
-// Reduces text in any language to the terms by which it is indexed and searched.
+// Reduces text in any language to the terms by which the course is indexed and searched. For example, "the peer died"
+// and "a server crashes" have the same two terms.
+//
+// 1. Split the text into words, and stem each one. In Chinese, which has no spaces, each character counts as a word.
+// 2. Replace each known phrase (a synonym, glossary term or stop word) with its terms, preferring the longest phrase.
+// 3. Join the remaining Chinese characters into overlapping pairs.
 
 import { greatest } from 'd3-array'
 import { stemmer } from 'stemmer'
@@ -30,19 +35,21 @@ interface Word extends Token {
 export function tokenize(text: string): Token[] {
   const words = splitWords(text)
   const tokens: Token[] = []
-  let unknown: Word[] = []
+  // The unspaced characters since the last term. They belong to no known phrase.
+  let looseCharacters: Word[] = []
   for (let i = 0; i < words.length; ) {
-    const { length, terms } = lookUp(words, i)
-    const { start } = words[i] as Word
-    if (terms === null) unknown.push(words[i] as Word)
+    const firstWord = words[i] as Word
+    const { wordCount, terms } = readTermsAt(words, i)
+    if (terms === null) looseCharacters.push(firstWord)
     else {
-      const { end } = words[i + length - 1] as Word
-      tokens.push(...pairCharacters(unknown), ...terms.map((term) => ({ term, start, end })))
-      unknown = []
+      const { start } = firstWord
+      const { end } = words[i + wordCount - 1] as Word
+      tokens.push(...pairCharacters(looseCharacters), ...terms.map((term) => ({ term, start, end })))
+      looseCharacters = []
     }
-    i += length
+    i += wordCount
   }
-  return [...tokens, ...pairCharacters(unknown)]
+  return [...tokens, ...pairCharacters(looseCharacters)]
 }
 
 /** Returns the distinct terms of a text. */
@@ -55,49 +62,75 @@ export const isCitation = (term: string): boolean => /^(figure|section)\d+$|^\d+
 export const UNSPACED = new RegExp(UNSPACED_CHARACTER, 'u')
 const WORD_PATTERN = new RegExp(
   [
-    // Chinese citations are spelled out, because a query may be in Chinese on an English page.
+    // "Figure 8" or "fig. 8". The Chinese form is always included, because a query on an English page may use it.
     `(?<figure>(?:\\bfig(?:ure|\\.)?|图)\\s*\\d+|${FIGURE_CITATION})`,
-    // The bare number of a top-level section would also match every term and index with that value.
+    // "§6" or "section 6". It keeps its prefix, because a bare 6 would also match every Raft term and log index 6.
     '(?<section>(?:§|\\bsection)\\s*\\d+(?!\\.?\\d)|第\\s*\\d+\\s*节)',
+    // The number of a subsection, such as 5.4.2.
     '\\d+(?:\\.\\d+)+',
     UNSPACED_CHARACTER,
+    // An ordinary word or number, with any ending after an apostrophe.
     `(?:(?!${UNSPACED_CHARACTER})[\\p{L}\\p{N}])+(?:['’][a-z]+)?`,
   ].join('|'),
   'giu',
 )
 
+/** Matches a final `'s`, or else the apostrophe in a contraction such as "don't". */
+const APOSTROPHE = /['’]s$|['’]/
+
 function splitWords(text: string): Word[] {
-  return [...text.matchAll(WORD_PATTERN)].map(({ 0: written, index: start, groups = {} }) => {
-    const citation = ['figure', 'section'].find((kind) => groups[kind] !== undefined)
-    const text =
-      citation === undefined
-        ? written.toLowerCase().replace(/['’]s$|['’]/, '')
-        : citation + written.replace(/\D/g, '')
-    return { text, term: stem(text), start, end: start + written.length, isUnspaced: UNSPACED.test(text) }
+  return [...text.matchAll(WORD_PATTERN)].map((match) => {
+    const word = normalizeWord(match)
+    const start = match.index
+    return {
+      text: word,
+      term: stem(word),
+      start,
+      end: start + match[0].length,
+      isUnspaced: UNSPACED.test(word),
+    }
   })
+}
+
+/** Spells a citation as `figure8` or `section6`, and any other word in lowercase without its apostrophe. */
+function normalizeWord(match: RegExpExecArray): string {
+  const written = match[0]
+  const citationKind = ['figure', 'section'].find((kind) => match.groups?.[kind] !== undefined)
+  if (citationKind !== undefined) return citationKind + written.replace(/\D/g, '')
+  return written.toLowerCase().replace(APOSTROPHE, '')
 }
 
 const stems = new Map<string, string>()
 
-/** Stems an English word. Most words occur many times, so it remembers them. */
+/** Stems an English word. The results are cached, because most words occur many times. */
 function stem(word: string): string {
   if (!stems.has(word)) stems.set(word, stemmer(word))
   return stems.get(word) as string
 }
 
-/** Finds the longest known phrase at `index`, or else takes one word. `terms` is `null` for a Chinese character in no phrase. */
-function lookUp(words: readonly Word[], index: number): { length: number; terms: readonly string[] | null } {
+/**
+ * Reads the longest known phrase that starts at `index`, or else one word. Returns how many words were read, and their
+ * terms. `terms` is `null` for an unspaced character that starts no phrase, which the caller pairs with its neighbors.
+ */
+function readTermsAt(
+  words: readonly Word[],
+  index: number,
+): { wordCount: number; terms: readonly string[] | null } {
   const { term, isUnspaced } = words[index] as Word
-  const startsHere = (phrase: Phrase) =>
-    // Stop words must match as written, because "on" is one and "one" is not.
-    phrase.words.every(
-      (word, i) =>
-        word.term === words[index + i]?.term &&
-        (phrase.terms.length > 0 || word.text === words[index + i]?.text),
-    )
-  const phrase = greatest(PHRASES.get(term)?.filter(startsHere) ?? [], (one) => one.words.length)
-  if (phrase !== undefined) return { length: phrase.words.length, terms: phrase.terms }
-  return { length: 1, terms: isUnspaced ? null : [term] }
+  const matching = PHRASES.get(term)?.filter((phrase) => isPhraseAt(phrase, words, index)) ?? []
+  const longest = greatest(matching, (phrase) => phrase.words.length)
+  if (longest !== undefined) return { wordCount: longest.words.length, terms: longest.terms }
+  return { wordCount: 1, terms: isUnspaced ? null : [term] }
+}
+
+/** Compares words by their stems. A stop word must also match as written: "one" has the stem of the stop word "on". */
+function isPhraseAt(phrase: Phrase, words: readonly Word[], index: number): boolean {
+  const isStopWord = phrase.terms.length === 0
+  return phrase.words.every((expected, i) => {
+    const actual = words[index + i]
+    if (actual?.term !== expected.term) return false
+    return !isStopWord || expected.text === actual?.text
+  })
 }
 
 /** One or more words that stand for `terms`. A stop word stands for none. */
@@ -109,16 +142,18 @@ interface Phrase {
 /** The known phrases, by the stem of their first word. If two have the same stems, the first one wins. */
 const PHRASES = new Map<string, readonly Phrase[]>()
 
-// A translated glossary leaves out most English spellings, which English queries still need.
+// Learn the English vocabulary first, and then that of the page's language. English is needed on any page, because a
+// translated glossary leaves out most of the spellings that English queries use.
 withCatalog(SOURCE_CATALOG, learnVocabulary)
 if (activeCatalog() !== SOURCE_CATALOG) learnVocabulary()
 
-/** Adds the stop words, synonyms and glossary terms of the active language. Phrases that are already known keep their meaning. */
+/** Adds the active language's stop words, synonyms and glossary terms. Known phrases keep their meaning. */
 export function learnVocabulary(): void {
   definePhrases(listStopWords(), [])
   for (const { name, forms } of listSynonyms()) {
-    const words = splitWords(name).map(({ term }) => term)
-    definePhrases(forms, [words.join(' ')])
+    // All the synonyms stand for a single term, even if their name has several words.
+    const nameStems = splitWords(name).map(({ term }) => term)
+    definePhrases(forms, [nameStems.join(' ')])
   }
   for (const { englishTerm, forms } of translateGlossary()) {
     // Variables are also written as in "commit index" or "prev_log_term".
@@ -127,10 +162,11 @@ export function learnVocabulary(): void {
   }
 }
 
+/** Makes each of the spellings in `forms` stand for `terms`. */
 function definePhrases(forms: readonly string[], terms: readonly string[]): void {
   for (const words of forms.map(splitWords)) {
-    const key = words[0]?.term ?? ''
-    PHRASES.set(key, [...(PHRASES.get(key) ?? []), { words, terms }])
+    const firstStem = words[0]?.term ?? ''
+    PHRASES.set(firstStem, [...(PHRASES.get(firstStem) ?? []), { words, terms }])
   }
 }
 
@@ -139,11 +175,12 @@ export function splitCamelCase(word: string): string {
   return word.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
 }
 
-/** Makes a term of each two adjacent characters, and of a character that stands alone. */
+/** Makes a term of each pair of adjacent characters, so ABC gives AB and BC. An isolated character is its own term. */
 function pairCharacters(characters: readonly Word[]): Token[] {
   return characters.flatMap(({ term, start, end }, i) => {
     const [previous, next] = [characters[i - 1], characters[i + 1]]
     if (next?.start === end) return { term: term + next.term, start, end: next.end }
-    return previous?.end === start ? [] : { term, start, end }
+    const isInPreviousPair = previous?.end === start
+    return isInPreviousPair ? [] : { term, start, end }
   })
 }

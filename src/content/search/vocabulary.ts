@@ -1,4 +1,6 @@
-// The words that the search treats specially. Each list is one message, to which a translation adds its own words.
+// The words that the course's search treats specially: synonyms, stop words, and words that show what kind of query
+// was typed. Each `msg` is a comma-separated list that is translated as a whole, so a language can have any number of
+// words in it. The English words keep working in every language.
 
 import { msg } from '#core/i18n/translate.ts'
 import { listSearchTerms, splitTermList } from '../narration/terms.ts'
@@ -12,7 +14,7 @@ export interface SynonymGroup {
 
 /**
  * Words that people use for the same thing, beyond the spellings in the glossary. They include the variable names of
- * common course labs. Regular inflections need not be listed.
+ * common university Raft labs. The first word names the group. Regular inflections need not be listed.
  */
 const SYNONYM_LISTS = [
   // Servers and their roles
@@ -168,6 +170,7 @@ const QUESTION_WORD_LIST = msg(
 /** Words that show that a query is a question. */
 export const QUESTION_WORDS = listSearchTerms(QUESTION_WORD_LIST)
 
+/** Words that the search ignores. The grouping into lists has no effect on the search. */
 const STOP_WORD_LISTS = [
   msg('a, an, the, this, that, these, those, some, any, each, every, both, such, other, another'),
   msg(
@@ -204,10 +207,10 @@ export const HOW_TO_PHRASES = listSearchTerms(
   msg('how do I, how can I, how to, can I, where can I, where is, I want to'),
 )
 
-/** Words that suggest that a query is about Raft, besides those of the glossary. Their synonyms are implied. */
-export const SUBJECT_WORDS =
+/** Words that suggest that a query is about Raft, besides those of the glossary. Their synonyms count too. */
+export const SUGGESTIVE_WORDS =
   'server, cluster, client, election, vote, timeout, member, crash, disk, stale, minority, data center, fsync, retry, failure, failover'
 
-/** Words that leave no doubt of it, besides the paper's variables and RPCs. Their synonyms are implied. */
+/** Words that prove that a query is about Raft, besides the paper's variables and RPCs. Their synonyms count too. */
 export const UNAMBIGUOUS_WORDS =
   'Raft, Paxos, etcd, consensus, snapshot, linearizability, Byzantine, two leaders, joint consensus, no-op'
