@@ -3,21 +3,31 @@
 
 /** From `#compiled/course`: the lessons, in order. */
 export const lessons: readonly import('./lessons/lesson.ts').Lesson[]
-/** From `#compiled/lesson-index`: every built-in lesson without its text, and the import of each one of the course. */
+
+/** From `#compiled/lesson-index`: every built-in lesson, without its text. */
 export const index: readonly import('./built-in/lesson-index.ts').BuiltInLessonEntry[]
+
+/** From `#compiled/lesson-index`: for each lesson of the course, by ID, a function that downloads that lesson. */
 export const loaders: Readonly<
   Record<string, () => Promise<{ default: import('./lessons/lesson.ts').Lesson }>>
 >
+
 /** From `#compiled/challenges`: the challenges, in order. */
 export const challenges: readonly import('./lessons/lesson.ts').Lesson[]
-/** From `#compiled/lectures`: the longest lecture, and the others, which share its steps. */
+
+/** From `#compiled/lectures`: the longest lecture. */
 export const fullLecture: import('./lessons/lesson.ts').Lesson
+
+/** From `#compiled/lectures`: the other lectures, which reuse slides of `fullLecture`. */
 export const shortLectures: readonly import('./lessons/lesson.ts').Lesson[]
-/** From `#compiled/library`: the scenarios, in order. */
+
+/** From `#compiled/library`: the example scenarios, in order. */
 export const entries: readonly import('./library/entry.ts').ScenarioLibraryEntry[]
-/** From `#compiled/faq`. */
+
+/** From `#compiled/faq`: common questions, each with the lesson ID and 1-based step number of its answer. */
 export const faq: readonly { readonly text: string; readonly lesson: string; readonly step: number }[]
-/** From `#compiled/glossary`. The first of an entry's forms is its headword. */
+
+/** From `#compiled/glossary`: the glossary's entries. `forms` lists a term's spellings, starting with its headword. */
 export const terms: readonly {
   readonly word: string
   readonly forms: readonly string[]

@@ -3,7 +3,10 @@ import { READY_LECTURES } from '../lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '../lessons/course/course.ts'
 import type { Lesson } from '../lessons/lesson.ts'
 
-/** Returns the built-in lesson, challenge or lecture that has this ID, or has replaced the one that had it. */
+/**
+ * Returns the built-in lesson, challenge or lecture with this ID, or `undefined` if there is none. The ID of a lesson
+ * that no longer exists finds its replacement, which lists that ID in `formerIds`.
+ */
 export const findLesson = (id: string): Lesson | undefined =>
   [...COURSE_LESSONS, ...COURSE_CHALLENGES, ...READY_LECTURES].find(
     (lesson) => lesson.id === id || lesson.formerIds?.includes(id),

@@ -1,3 +1,6 @@
+// The course's challenges. Each gives the learner a cluster and a goal, such as recreating Figure 8, to reach by
+// crashing servers, cutting links and so on.
+
 import { challenges } from '#compiled/challenges'
 import { assert } from '#core/base/assert.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
@@ -6,11 +9,13 @@ import type { Lesson } from '../lessons/lesson.ts'
 import { translateLesson } from '../lessons/translate-lesson.ts'
 
 /**
- * A lesson whose only step is a goal. Saved homework is replayed against its scene and goal, so never change the scene,
- * and keep a goal that you replace in `FORMER_GOALS`, for the assignments that were made with it.
+ * A lesson with a single step, whose question is a goal.
+ *
+ * Homework is graded by replaying the student's saved actions in `scenario`, so never change a challenge's scenario.
+ * If you change its goal, add the old goal to `FORMER_GOALS` in replay.ts, so that existing assignments still pass.
  */
 export interface CourseChallenge extends Lesson {
-  /** The scene, whose script is the solution. */
+  /** The scenario that the step shows. Its script (the timed list of actions) is the model solution. */
   readonly scenario: Scenario
   readonly question: GoalQuestion
 }

@@ -1,3 +1,6 @@
+// Grades a challenge that was handed in as homework. The student's solution is a script: a timed list of actions on
+// the cluster, such as crashes. It is replayed in the challenge's scenario to see whether it reaches the goal.
+
 import { findGoalOutcome } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
@@ -5,7 +8,10 @@ import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { CourseChallenge } from './challenges.ts'
 
-/** The goals that some challenges had before version 1.0, by ID. Each is implied by the current one. */
+/**
+ * The weaker goals that some challenges had before version 1.0, by challenge ID. A script that reaches a challenge's
+ * current goal also reaches its former goal.
+ */
 const FORMER_GOALS: Readonly<Record<string, ClusterConditions>> = {
   'three-crashes': {
     happened: [
@@ -23,15 +29,16 @@ const FORMER_GOALS: Readonly<Record<string, ClusterConditions>> = {
 export const hasFormerGoal = (id: string): boolean => Object.hasOwn(FORMER_GOALS, id)
 
 /**
- * Whether a validated script reaches a challenge's goal. It may act before the challenge's step and with any
- * intervention, as the solutions in older result files do.
- * @param options.acceptsFormerGoals Set it for an assignment that may have been made with the former goal.
+ * Whether a validated script reaches a challenge's goal. Solutions in older result files may act earlier than the
+ * challenge starts, or use actions that it does not offer, so neither is checked.
+ * @param options.acceptsFormerGoals Whether the former goal is enough, for an assignment that may predate the change.
  */
 export function solvesChallenge(
   { id, scenario, question }: CourseChallenge,
   script: readonly ScriptItem[],
   { acceptsFormerGoals = false }: { readonly acceptsFormerGoals?: boolean } = {},
 ): boolean {
-  const goal = (acceptsFormerGoals && FORMER_GOALS[id]) || question.goal
+  const formerGoal = acceptsFormerGoals ? FORMER_GOALS[id] : undefined
+  const goal = formerGoal ?? question.goal
   return findGoalOutcome({ ...scenario, script }, goal, beforeEventsAt(micros(0))).kind === 'reached'
 }

@@ -1,8 +1,12 @@
+// The title and main finding of each built-in experiment. An experiment simulates many runs to measure the effect of a
+// setting, and a lesson or lecture can show its results as a slide.
+
 import { msg, t } from '#core/i18n/translate.ts'
 
 /**
- * What a lecture says about each built-in experiment: its title, stored in English, and what its results show.
- * Links and lectures refer to the keys, so never change one.
+ * The summaries, by experiment ID. Links and lectures refer to the IDs, so never change one.
+ * A `title` is saved in the experiment's links and files, so `msg` leaves it in English, to be translated when it is
+ * shown. A `finding` is already translated.
  */
 export const EXPERIMENT_SUMMARIES = {
   'random-timeouts': {

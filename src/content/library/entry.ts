@@ -1,3 +1,5 @@
+// The types and chapters of the scenario library, the built-in list of example runs that a user can open and watch.
+
 import { msg } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
@@ -22,8 +24,8 @@ export type ScenarioLibraryChapter = (typeof SCENARIO_LIBRARY_CHAPTERS)[number]
 
 /**
  * A built-in example scenario, with the metadata that the library lists. The title and description are translated.
- * The scenario's name and steps stay in English (see stored-text.ts). Links identify it by that name,
- * so never change it.
+ * The name and steps inside `scenario` stay in English, so that its links and files are the same in every language.
+ * Links identify the example by `scenario.name`, so never change that name.
  */
 export interface ScenarioLibraryEntry {
   /** The example scenario's unique ID. Must never change: URLs and the CLI refer to it. */
@@ -34,14 +36,14 @@ export interface ScenarioLibraryEntry {
   readonly chapter: ScenarioLibraryChapter
   /** The URL fragment of the lesson, or of its step, that teaches what the scenario shows; `null` if none does. */
   readonly lessonFragment: string | null
-  /** Whether its steps explain the run. Otherwise, they only mark where to start and stop watching. */
+  /** Whether the scenario's steps (its pages) explain the run, rather than only mark which part of it to watch. */
   readonly isNarrated: boolean
   /** The group of related examples that this one is compared with; `null` if it stands alone. */
   readonly variantGroup: VariantGroup | null
   /** Whether the scenario deliberately violates a safety property. */
   readonly violatesSafety: boolean
   readonly scenario: Scenario
-  /** The IDs, titles and claims of the scenario's steps, in step order. */
+  /** For each of `scenario.steps`, what a scenario cannot store: the step's ID, title and assertions for tests. */
   readonly steps: readonly StepDetails[]
 }
 

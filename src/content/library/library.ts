@@ -1,3 +1,6 @@
+// The scenario library: the built-in example runs that a user can open and watch. It starts with a fresh cluster, which
+// is defined here. Each of the other examples is a Markdown file in this folder, which the build compiles.
+
 import { entries } from '#compiled/library'
 import { t } from '#core/i18n/translate.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -28,5 +31,5 @@ export const translateLibrary = (): ScenarioLibraryEntry[] => [
   })),
 ]
 
-/** All built-in example scenarios, by chapter and from easiest to hardest. Each is a Markdown file in this folder. */
+/** All built-in example scenarios, by chapter and from easiest to hardest. */
 export const SCENARIO_LIBRARY: readonly ScenarioLibraryEntry[] = translateLibrary()

@@ -1,3 +1,5 @@
+// The languages that the app is translated into, and the choice of one from the user's preferences.
+
 /// <reference path="./po.d.ts" />
 import { type Catalog, SOURCE_CATALOG } from '#core/i18n/translate.ts'
 
@@ -13,7 +15,10 @@ export interface Language {
 
 /** A file of translations. */
 export interface CatalogFile extends Pick<Catalog, 'messages'> {
-  /** If the build has split the catalog, the URLs of the other files that each chunk needs, by the chunk's URL. */
+  /**
+   * Set if the build has split the translations into several files. Maps the URL of each JavaScript chunk to the URLs
+   * of the further translation files that the chunk needs.
+   */
   readonly filesByChunk?: Readonly<Record<string, readonly string[]>>
 }
 
@@ -27,8 +32,8 @@ export const LANGUAGES: readonly Language[] = [
 ]
 
 /**
- * Returns the language for the first tag in `preferred` that has one. Regions are ignored, but scripts are not:
- * `zh` and `zh-SG` select Simplified Chinese, and `zh-TW` does not. Malformed tags are skipped.
+ * Returns the first available language among the BCP 47 tags in `preferred`, or else English. Regions are ignored, but
+ * scripts are not: `zh` and `zh-SG` select Simplified Chinese, and `zh-TW` does not. Malformed tags are skipped.
  */
 export function matchLanguage(preferred: readonly string[], languages = LANGUAGES): Language {
   for (const tag of preferred) {

@@ -1,3 +1,7 @@
+// Turns a randomly generated practice question into a lesson with one step (one page). Most questions ask for a
+// decision: the learner plays a server and says how it handles a message. A question whose `decision` is `null` instead
+// asks who can win the next election.
+
 import type { Decision } from '#analysis/decisions/decision.ts'
 import type { PracticeQuestion } from '#analysis/practice/practice.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -13,18 +17,21 @@ import { PRACTICE_KIND_LABELS } from './kind-labels.ts'
 /** Builds the lesson whose only step asks a generated question, so that it is played and explained like any other. */
 export function buildPracticeLesson(question: PracticeQuestion): Lesson {
   const { kind, setup, at, decision, solution } = question
+  // A step that asks for a decision is shown just before the message arrives.
   const step = moveStepToDecision(setup, {
     ...afterEventsAt(at),
     shows: ['logs'],
     targets: [],
     notes: '',
-    ...ask(question),
+    ...buildQuestion(question),
   })
   const view = { at: step.at, skip: step.skip, selection: null }
   const scenario = { ...setup, engine: ENGINE_VERSION, name: '', view, steps: [] }
   const details = {
     id: kind,
+    // The step's assertions, which state what is true of the cluster at this step.
     claims: decision === null ? { winners: solution } : {},
+    // The rules of Figure 2 to mark beside the step.
     rules: decision === null ? (['requestVote.upToDate'] as const) : findDecidingRules(decision),
   }
   return {
@@ -35,8 +42,8 @@ export function buildPracticeLesson(question: PracticeQuestion): Lesson {
   }
 }
 
-/** The wording does not depend on the situation, which would give the answer away. */
-function ask({ decision }: PracticeQuestion): Pick<ScenarioStep, 'text' | 'question'> {
+/** Returns the step's text and question. The wording is the same for every case of a kind, so that it gives no hint. */
+function buildQuestion({ decision }: PracticeQuestion): Pick<ScenarioStep, 'text' | 'question'> {
   if (decision === null)
     return {
       text: t(
@@ -53,7 +60,7 @@ function ask({ decision }: PracticeQuestion): Pick<ScenarioStep, 'text' | 'quest
   }
 }
 
-/** Words a question about a vote, an AppendEntries or a leader's commit: its situation, and the question itself. */
+/** Phrases a question about a vote, an AppendEntries or a leader's commit: its situation, and the question itself. */
 export function describeDecision({ kind, message }: Decision): readonly [text: string, title: string] {
   const names = { server: formatNodeName(message.to), sender: formatNodeName(message.from) }
   if (kind === 'vote')
@@ -72,7 +79,7 @@ export function describeDecision({ kind, message }: Decision): readonly [text: s
   ]
 }
 
-/** The rules of Figure 2 that can settle a request. The core stops at the first that it fails. */
+/** The rules of Figure 2 that can decide how a server answers a RequestVote or an AppendEntries. */
 const REQUEST_RULES: readonly RuleId[] = [
   'requestVote.term',
   'requestVote.votedFor',
@@ -83,7 +90,10 @@ const REQUEST_RULES: readonly RuleId[] = [
   'appendEntries.truncate',
 ]
 
+/** Returns the rules of Figure 2 that explain the right answer. */
 function findDecidingRules({ kind, evaluations }: Decision): readonly RuleId[] {
   if (kind === 'commit') return ['leader.commit', 'leader.ownTerm']
-  return evaluations.flatMap(({ rule }) => (REQUEST_RULES.includes(rule) ? [rule] : [])).slice(-1)
+  // A server stops at the first check that fails, so the last of these rules that it evaluated is the deciding one.
+  const deciding = evaluations.findLast(({ rule }) => REQUEST_RULES.includes(rule))
+  return deciding === undefined ? [] : [deciding.rule]
 }

@@ -3,6 +3,8 @@
 // Parsing or checking a lesson simulates its scenarios on the page's thread, so a careless or hostile file could
 // freeze the page. Three budgets, counted in simulated events, prevent that: one for reading a lesson, one for reading
 // all the lessons of an assignment, and one for the editor's checks.
+//
+// A lesson is a list of steps (pages). A file can include steps from built-in lessons and library scenarios.
 
 import { EventBudgetError, spendEvents, withEventBudget } from '#analysis/goals/event-budget.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -89,7 +91,7 @@ async function loadIncludable({ kind, id }: BuiltInId): Promise<Lesson | undefin
   return (await import('../built-in/library-lessons.ts')).LIBRARY_LESSONS.find((lesson) => lesson.id === id)
 }
 
-/** Points at the line on which a file passes the length limit, and blames an inline image if that line has one. */
+/** Reports the line on which a file exceeds the length limit. If that line has an inline image, blames the image. */
 function explainOversizedFile(text: string): LessonMistake {
   const linesWithinLimit = text.slice(0, MAX_LESSON_FILE_LENGTH).split('\n')
   const sentence = linesWithinLimit.at(-1)?.includes('data:image/')
