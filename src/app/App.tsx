@@ -1,3 +1,6 @@
+// The root of the React tree, and the router that picks a page for the current URL. The simulator is the home page,
+// whose route has the kind `cluster`. `Run` is the handle on its simulation, which is kept while other pages are shown.
+
 import { type ReactElement, StrictMode, useLayoutEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -94,7 +97,7 @@ function StandaloneQrCodeDialog() {
   return useUiState(({ dialog }) => dialog === 'qrCode') ? <ActiveDialog /> : null
 }
 
-/** Takes the place of a page that has failed or could not be downloaded. The other pages stay within reach. */
+/** Replaces a page that has crashed or could not be downloaded. Its header still links to the other pages. */
 const FailedPage = ({ error }: { error: unknown }) => (
   <>
     <SiteHeader />
@@ -104,11 +107,11 @@ const FailedPage = ({ error }: { error: unknown }) => (
 
 /** Renders the page of the current route. Every page but the simulator is loaded on demand. */
 function AppRouter() {
-  const [{ route, key }, setPage] = useState(() => ({ route: currentRoute(), key: 0 }))
+  const [{ route, navigationKey }, setPage] = useState(() => ({ route: currentRoute(), navigationKey: 0 }))
   useLayoutEffect(
     () =>
       onNavigation(({ route }, hasFragmentChanged) => {
-        if (hasFragmentChanged) setPage(({ key }) => ({ route, key: key + 1 }))
+        if (hasFragmentChanged) setPage((page) => ({ route, navigationKey: page.navigationKey + 1 }))
       }),
     [],
   )
@@ -126,14 +129,14 @@ function AppRouter() {
       <RunErrorBoundary
         fallback={(error) => <FailedPage error={error} />}
         onError={resetUiMode}
-        resetKey={key}
+        resetKey={navigationKey}
       >
         {route.kind === 'cluster' ? (
           <WithServerNames>
             <SimulatorPage />
           </WithServerNames>
         ) : (
-          <LazyPage route={route} navigationKey={key} />
+          <LazyPage route={route} navigationKey={navigationKey} />
         )}
       </RunErrorBoundary>
       <FeatureSlot name="pageOverlay" />
@@ -145,8 +148,9 @@ function AppRouter() {
 type LazyRoute = Exclude<Route, { kind: 'cluster' }>
 
 /**
- * Starts a page with the paper's server names and numbering. React renders a new page before it unmounts the previous
- * one, whose format would still be in effect, so the scope is remounted whenever the page is.
+ * Renders a page in a `DisplayFormatScope`, so that it starts with the Raft paper's server names and numbering.
+ * React renders a new page before it unmounts the previous one, whose format would then still be in effect. The
+ * scope's key prevents that, by remounting the scope whenever the page is remounted.
  */
 function LazyPage({ route, navigationKey }: { route: LazyRoute; navigationKey: number }) {
   const page = renderLazyPage(route, navigationKey)

@@ -1,3 +1,6 @@
+// A scenario that is open in the simulator can come with steps: pages of text that each explain one point in its run.
+// These components present the steps as a lesson, with the same layout and panel that the course uses.
+
 import { BookOpen, CornerUpLeft, X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -18,17 +21,15 @@ import { useBackToPreviousPageAction, useLessonEndAction } from './caption-bar/e
 import { useLibraryPosition } from './caption-bar/use-library-position.ts'
 
 /**
- * Plays the open scenario's steps as a lesson. The playback bar stays below the picture, and gives way to the
- * actions for whatever the user selects.
+ * Plays the open scenario's steps as a lesson. The playback bar is below the picture, except while the user has
+ * selected something or picked a tool. The bar of actions then replaces it.
  */
 export function ScenarioLesson({ parts, banner }: { parts: WorkbenchParts; banner: ReactNode }) {
-  // Many scenarios open with a server selected, which is not the user's doing.
-  const isActing = useRunState(
-    ({ tool, selection, selectedLink, selectedSite, scenario }) =>
-      tool !== 'select' ||
-      (selectedLink ?? selectedSite) !== null ||
-      (selection !== null && selection !== scenario.view.selection),
-  )
+  const isActing = useRunState(({ tool, selection, selectedLink, selectedSite, scenario }) => {
+    if (tool !== 'select' || selectedLink !== null || selectedSite !== null) return true
+    // Many scenarios open with a server already selected. That selection is not the user's, so it does not count.
+    return selection !== null && selection !== scenario.view.selection
+  })
   return (
     <LessonLayout isLesson={false} footer={isActing ? parts.actions : parts.playback}>
       <ScenarioStepPanel hasStepKeys banner={banner} />
@@ -36,12 +37,15 @@ export function ScenarioLesson({ parts, banner }: { parts: WorkbenchParts; banne
   )
 }
 
-/** The steps whose start was last handled. The panel is remounted when the layout changes, which starts nothing. */
+/**
+ * The steps for which the panel last ran its opening effect. This is kept outside the component, because a change of
+ * layout remounts the panel, and that must not move the focus or the timeline again.
+ */
 let startedSteps: Lesson['steps'] | null = null
 
 /**
- * The step panel of the open scenario. Away from the steps, it shows the latest event.
- * @param props.hasStepKeys Whether the keys of a lesson work, rather than those of the debugger.
+ * Shows the open scenario's current step or, while playback is elsewhere in the run, a caption of the latest event.
+ * @param props.hasStepKeys Whether the keyboard moves between steps, in which case the panel shows the shortcut.
  */
 export function ScenarioStepPanel({
   hasStepKeys = false,
@@ -58,12 +62,13 @@ export function ScenarioStepPanel({
   useEffect(() => {
     if (steps === startedSteps) return
     startedSteps = steps
-    // An edit of the scenario renews its steps, which must not move the focus or the timeline.
+    // Editing the scenario creates a new array of the same steps, which must not move the focus or the timeline.
     const { operations, scenario } = run.state.getState()
-    if (operations.length > 0 && steps[0]?.scene?.steps === scenario.steps) return
+    const isAfterEdit = operations.length > 0 && steps[0]?.scene?.steps === scenario.steps
+    if (isAfterEdit) return
     // Fit all the steps into the timeline.
     timelineCamera.fit(steps.at(-1)?.at ?? 0)
-    // A user who just arrived by a link should start at the top of the page.
+    // If nothing has the focus, as after arriving by a link, leave the user at the top of the page.
     if (document.activeElement === document.body) return
     panel.current?.focus({ preventScroll: true })
     smoothScrollIntoView(panel.current, 'end')

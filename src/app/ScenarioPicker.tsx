@@ -9,7 +9,10 @@ import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import './scenario-picker.css'
 
-/** The middle of the simulator's header: the open scenario, which leads to the others, and the ways to vary it. */
+/**
+ * The middle of the simulator's header: a button with the open scenario's name, which opens the list of scenarios,
+ * and a menu of cluster options.
+ */
 export function ScenarioPicker() {
   const name = useRunState(({ scenario }) => formatScenarioTitle(scenario.name))
   const edited = useRunState((state) => state.edited)
@@ -34,15 +37,16 @@ export function ScenarioPicker() {
   )
 }
 
+/** Offers to start a cluster of another size, change the settings, break a rule of Raft or compare two runs. */
 function ClusterOptionsMenu() {
   const run = useRun()
-  const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
+  const serverCount = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   const trigger = (
     <Button label={t('Cluster options')}>
       <SlidersHorizontal aria-hidden="true" />
     </Button>
   )
-  const sizes: MenuItems = CLUSTER_SIZES.map((size) => ({
+  const sizeItems: MenuItems = CLUSTER_SIZES.map((size) => ({
     kind: 'action',
     label: formatClusterSize(size),
     onSelect: () => startClusterOfSize(run, size),
@@ -50,8 +54,8 @@ function ClusterOptionsMenu() {
   const items: MenuItems = [
     {
       kind: 'submenu',
-      label: formatClusterSize(servers),
-      items: [{ kind: 'group', label: t('Start a new cluster'), items: sizes }],
+      label: formatClusterSize(serverCount),
+      items: [{ kind: 'group', label: t('Start a new cluster'), items: sizeItems }],
     },
     { kind: 'command', command: 'dialog.settings', label: t('Settings') },
     { kind: 'separator' },

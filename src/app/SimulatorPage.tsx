@@ -1,3 +1,7 @@
+// The home page: the simulator. It fills the slots of the `Workbench` layout with the header, the ring (the diagram of
+// servers and messages), the caption and the timeline. If the open scenario has steps, which are pages of text that
+// explain its run, they take the caption's place.
+
 import { Presentation } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
@@ -42,6 +46,7 @@ const WalkthroughButtons = lazyComponent(() =>
 export function SimulatorPage() {
   const endAction = useLessonEndAction()
   const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
+  // A shared link can bring a note from its sender, and a walkthrough: playback from the start to the shared position.
   const link = useStore(getLinkIntroductionStore(useRun()))
   const walkthroughButtons = link.walkthroughEnd !== null && <WalkthroughButtons />
   useFocusRecovery()
@@ -104,12 +109,13 @@ const Ring = () => (
   </>
 )
 
+/** Reports that the run has ended, has violated a safety property, or may differ from what its author saw. */
 function RunEndBanner() {
-  const hasEnded = useRunState(
+  const hasSomethingToReport = useRunState(
     ({ frame, replayMismatchWarning }) => (frame?.end ?? frame?.violation ?? replayMismatchWarning) !== null,
   )
   return (
-    hasEnded && (
+    hasSomethingToReport && (
       <ToastErrorBoundary>
         <ViolationBanner />
       </ToastErrorBoundary>
@@ -117,12 +123,17 @@ function RunEndBanner() {
   )
 }
 
-/** Whether keys move through the steps. Away from them, and with a tool in use, they control the simulator. */
+/**
+ * Whether the keyboard moves between the scenario's steps. It does while playback is at a step or on its way to one,
+ * unless the user has picked a tool. Otherwise, the same keys control the simulator.
+ */
 function isFollowingSteps(run: Run): boolean {
   const state = getLessonStore(run).getState()
-  return (state.isAnimating || isAtOrSeekingStep(run, state)) && run.state.getState().tool === 'select'
+  const isAtOrNearingStep = state.isAnimating || isAtOrSeekingStep(run, state)
+  return isAtOrNearingStep && run.state.getState().tool === 'select'
 }
 
+/** Replaces the workbench's usual layout and keys when the scenario has steps. */
 const LESSON_LAYOUT: WorkbenchLayout = {
   render: (parts) => (
     <PanelErrorBoundary name={t('Steps')}>

@@ -9,14 +9,14 @@ import { Button } from '#ui/components/Button.tsx'
 import { useRunState } from '#ui/hooks/run-context.ts'
 import './welcome-prompt.css'
 
-/** Offers the introductory lesson until the user accepts or dismisses it, and not while they are making changes. */
+/** Offers the introductory lesson until the user accepts or dismisses it. It is hidden in an edited scenario. */
 export function WelcomePrompt() {
   const isWelcomed = useStore(courseProgressStore, (state) => state.isWelcomed)
   const isEdited = useRunState((state) => state.edited)
   const isOffered = !isWelcomed && !isEdited
-  const [wasOffered] = useState(isOffered)
-  // On a phone, the picture would otherwise grow into the prompt's row.
-  if (!isOffered) return wasOffered ? <div className="welcome-prompt" /> : null
+  const [wasOfferedAtMount] = useState(isOffered)
+  // A prompt that disappears leaves an empty row behind. On a phone, the picture would otherwise jump to fill that row.
+  if (!isOffered) return wasOfferedAtMount ? <div className="welcome-prompt" /> : null
   const startIntroLesson = () => {
     dismissWelcomePrompt()
     navigate(lessonUrlFragment('raft-in-ten-minutes'))

@@ -1,3 +1,6 @@
+// Keeps the browser's full screen in sync with presentation mode. Browsers make that hard in two ways: a page may enter
+// full screen only on a key press or click, and they take the Escape key for themselves to leave it.
+
 import { useEffect } from 'react'
 import { takePopupOpened } from '#services/ui-state/popup.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
@@ -12,41 +15,50 @@ const FULLSCREEN_EXIT_MS = 1000
 export function useFullscreenWhilePresenting(): void {
   const presenting = useUiState(isPresenting)
   useEffect(() => {
-    if (!presenting) {
-      if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined)
-      return
-    }
-    // Full screen requires a user gesture, so after a reload it has to wait for a key or click.
-    let needsGesture = navigator.userActivation?.isActive === false
-    let lastEscapeAt = -Infinity
-    if (!needsGesture) enterFullscreen()
-    const onGesture = (event: Event) => {
-      if (event instanceof KeyboardEvent && event.key === 'Escape') {
-        if (event.isTrusted) lastEscapeAt = performance.now()
-      } else if (needsGesture && navigator.userActivation?.isActive !== false) {
-        needsGesture = false
-        enterFullscreen()
-      }
-    }
-    // Without Keyboard Lock, Escape leaves full screen and may never reach the page. Forward it, so that it closes
-    // only the topmost dialog or overlay. If the presentation continues, the next key or click restores full screen.
-    const onChange = () => {
-      if (document.fullscreenElement) return
-      needsGesture = true
-      if (takePopupOpened() || performance.now() - lastEscapeAt < FULLSCREEN_EXIT_MS) return
-      document.activeElement?.dispatchEvent(
-        new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }),
-      )
-    }
-    const listeners = new AbortController()
-    const options = { capture: true, signal: listeners.signal }
-    addEventListener('keydown', onGesture, options)
-    // A modifier key does not count as a gesture, and a touch counts only when it ends (HTML §6.4.2).
-    addEventListener('pointerdown', onGesture, options)
-    addEventListener('pointerup', onGesture, options)
-    document.addEventListener('fullscreenchange', onChange, options)
-    return () => listeners.abort()
+    if (presenting) return keepFullscreen()
+    if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined)
+    return undefined
   }, [presenting])
+}
+
+/** Enters full screen, and enters it again whenever it is lost. Returns a function that stops doing so. */
+function keepFullscreen(): () => void {
+  // Full screen requires a user gesture, so after a reload it has to wait for a key or click.
+  let needsGesture = navigator.userActivation?.isActive === false
+  let lastEscapeAtMs = -Infinity
+  if (!needsGesture) enterFullscreen()
+
+  const onGesture = (event: Event) => {
+    if (event instanceof KeyboardEvent && event.key === 'Escape') {
+      if (event.isTrusted) lastEscapeAtMs = performance.now()
+    } else if (needsGesture && navigator.userActivation?.isActive !== false) {
+      needsGesture = false
+      enterFullscreen()
+    }
+  }
+
+  // Without Keyboard Lock, Escape leaves full screen and may never reach the page. Forward it, so that it closes
+  // only the topmost dialog or overlay. If the presentation continues, the next key or click restores full screen.
+  const onFullscreenChange = () => {
+    if (document.fullscreenElement) return
+    needsGesture = true
+    // Opening a pop-up window also ends full screen, without any key press.
+    if (takePopupOpened()) return
+    const hasPageReceivedEscape = performance.now() - lastEscapeAtMs < FULLSCREEN_EXIT_MS
+    if (hasPageReceivedEscape) return
+    document.activeElement?.dispatchEvent(
+      new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }),
+    )
+  }
+
+  const listeners = new AbortController()
+  const options = { capture: true, signal: listeners.signal }
+  addEventListener('keydown', onGesture, options)
+  // A modifier key does not count as a gesture, and a touch counts only when it ends (HTML §6.4.2).
+  addEventListener('pointerdown', onGesture, options)
+  addEventListener('pointerup', onGesture, options)
+  document.addEventListener('fullscreenchange', onFullscreenChange, options)
+  return () => listeners.abort()
 }
 
 function enterFullscreen(): void {

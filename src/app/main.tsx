@@ -1,3 +1,6 @@
+// Mounts the application, or the embeddable player, once boot/start.ts has loaded React and the user's language.
+// A `Run` is the page's handle on a simulation, which is computed in a Web Worker.
+
 import { StrictMode } from 'react'
 import type { Root } from 'react-dom/client'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
@@ -25,10 +28,11 @@ registerFeatureModules(APP_FEATURE_MODULES)
 /** How long the first render waits for the linked lesson or scenario. */
 const MAX_RENDER_DELAY_MS = 300
 
-/** Renders the application. */
+/** Creates the simulator's run, opens its first scenario and renders the application. */
 export async function mountApp(root: Root): Promise<void> {
   document.title = t('Whitewater — watch Raft think')
   ignoreKeysDuringComposition()
+  // The single-file build can be a saved web page, which has its own lesson or scenario to open.
   const notice =
     import.meta.env.MODE === 'single-file' && (await import('./saved-page.ts')).startAtSavedDocument()
   const run = new Run(FRESH_SCENARIO)
@@ -37,10 +41,10 @@ export async function mountApp(root: Root): Promise<void> {
   addEventListener('vite:preloadError', notifyChunkLoadError)
   const sessionStarted = trackWork(openInitialScenarioWithAutosave(run)).catch(reportErrorOnce)
   void Promise.all([sessionStarted, whenOutsideLessons()]).then(() => run.start())
-  // Opening a scenario clears the toast.
+  // Opening a scenario clears the toast, so the notice is shown afterward.
   if (notice) void sessionStarted.then(() => setToast(notice))
   const route = currentRoute()
-  // The sentences arrive during the first render.
+  // Request the text of the simulator's captions now, so that it downloads during the first render.
   if (route.kind === 'cluster') void loadCaptionSentences()
   // Rendering keeps the main thread busy, so the worker should get its scenario first and simulate in the meantime.
   await withTimeout(
@@ -59,10 +63,15 @@ export async function mountApp(root: Root): Promise<void> {
   )
 }
 
-/** Resolves once the page is not a lesson. A lesson has a run of its own, which should get the spare worker. */
+/**
+ * Resolves once the current page is not a lesson. One worker is started early, and goes to the first run that starts.
+ * A lesson has a run of its own, so the simulator's run waits, in order to leave that worker to the lesson.
+ */
 function whenOutsideLessons(): Promise<void> {
   return new Promise((resolve) => {
-    const check = () => currentRoute().kind !== 'lesson' && resolve()
+    const check = () => {
+      if (currentRoute().kind !== 'lesson') resolve()
+    }
     onNavigation(check)
     check()
   })

@@ -1,3 +1,6 @@
+// Opens a file that the user has chosen or dropped. The file's name and first bytes decide what kind it is, and so
+// which page shows it. The functions that open a file report their own failures in a toast, and then return false.
+
 import { MAX_LESSON_FILE_BYTES } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '#core/scenario/file.ts'
@@ -21,11 +24,12 @@ import { readWebPageFile } from '#services/sharing/web-page.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 
 /**
- * Opens a scenario, lesson, lecture, experiment or trace file, or a saved web page. A trace is merged with `others`. On failure, shows a toast and
- * resolves to false.
+ * Opens a scenario, lesson, lecture, experiment or trace file, or a saved web page. Resolves to whether that worked.
+ * @param others Files that were chosen with `file`. They are merged with it if it is a trace, and otherwise ignored.
  */
 export async function openUserFile(run: Run, file: File, ...others: File[]): Promise<boolean> {
   const isOpen = await openFileByKind(run, file, others)
+  // The file may have been written by a newer version of the app.
   if (!isOpen) void offerNewerVersionForFile()
   return isOpen
 }
@@ -51,27 +55,27 @@ async function openFileByKind(run: Run, file: File, others: readonly File[]): Pr
   return openJsonFile(run, file)
 }
 
-/** Lectures, experiments and scenarios are all JSON, and are told apart by their fields. */
+/** Lectures, experiments and scenarios are all JSON, and are distinguished by their fields. */
 async function openJsonFile(run: Run, file: File): Promise<boolean> {
   if (file.size > MAX_SCENARIO_FILE_LENGTH) return rejectLargeScenario(file)
   const text = await file.text().catch(() => null)
   if (text === null) return rejectFile(t('This file could not be read.'))
-  if (isLectureFile(text)) return openAsLesson(text)
+  if (isLectureFile(text)) return openLectureAsLesson(text)
   if (isExperimentFile(text)) return openExperiment(text)
   return openScenarioText(run, text)
 }
 
 function openScenarioText(run: Run, text: string): boolean {
-  const checked = parseScenarioFile(text)
-  if (!checked.ok) return rejectFile(checked.sentence)
+  const parsed = parseScenarioFile(text)
+  if (!parsed.ok) return rejectFile(parsed.sentence)
   if (currentRoute().kind !== 'cluster') {
     navigate(SIMULATOR_URL_FRAGMENT)
-    // Otherwise, the browser's Back button would first show the simulator's previous scenario.
+    // Detach the simulator's previous scenario from the new history entry, or Back would show that scenario first.
     clearHistoryEntryScenarioId()
   }
-  // Stay at the position at which the file was saved.
-  if (checked.scenario.view.at > 0) pausePlayback(run)
-  void openScenario(run, checked.scenario)
+  // If the file was saved partway through its run, pause, so that playback stays at that position.
+  if (parsed.scenario.view.at > 0) pausePlayback(run)
+  void openScenario(run, parsed.scenario)
   return true
 }
 
@@ -98,14 +102,15 @@ async function openLessonFile(file: File): Promise<boolean> {
   return lessons.openLessonMarkdown(markdown)
 }
 
+/** Opens what a saved web page holds. Such a page is an HTML file with a copy of the app and a document. */
 async function openWebPage(file: File): Promise<boolean> {
   const saved = await readWebPageFile(file)
   if (typeof saved === 'string') return rejectFile(saved)
   const [lesson] = saved.lessons
   if (lesson !== undefined && parseRoute(saved.fragment).kind === 'lesson')
     return (await loadLessonOpener())?.openLessonMarkdown(lesson) ?? false
-  // An assignment's images must outlast a reload.
-  for (const assigned of saved.lessons) void saveImages(takeImages(assigned))
+  // Any lessons here belong to an assignment. Store their images in the browser, so that they survive a reload.
+  for (const assignedLesson of saved.lessons) void saveImages(takeImages(assignedLesson))
   navigate(saved.fragment)
   return true
 }
@@ -113,15 +118,16 @@ async function openWebPage(file: File): Promise<boolean> {
 const isWebPage = (name: string, prefix: string): boolean =>
   /\.html?$/i.test(name) || /^\s*<!doctype html/i.test(prefix)
 
-/** It brings the lesson parser, which other kinds of file do not need. */
+/** Downloads the lesson parser, which other kinds of file do not need. Resolves to `undefined` if that fails. */
 const loadLessonOpener = async () =>
   (await import('#services/lessons/open-lesson.ts').catch(notifyChunkLoadError)) ?? undefined
 
-async function openAsLesson(lectureFile: string): Promise<boolean> {
+/** Converts a lecture file, the format of an earlier version, into a lesson, and opens it in the lesson editor. */
+async function openLectureAsLesson(lectureFile: string): Promise<boolean> {
   const module = await import('#services/compatibility/convert-lecture.ts').catch(notifyChunkLoadError)
   const converted = module?.convertLectureFile(lectureFile)
-  if (typeof converted === 'string') showToast(converted, 'bad')
-  if (typeof converted !== 'object') return false
+  if (converted === undefined) return false
+  if (typeof converted === 'string') return rejectFile(converted)
   navigate(lessonEditorUrlFragment(addLesson(converted.text)))
   if (converted.notice !== '') showToast(converted.notice)
   return true

@@ -23,12 +23,13 @@ import type { ToastMessage } from '#services/ui-state/ui-store.ts'
 /**
  * Makes a saved web page start at its document, unless its URL leads elsewhere. Call it before the URL is first read.
  * If the page is embedded in a frame, this also adds global listeners that keep its links and forms working.
- * @returns What the user must be told, if anything.
+ * @returns An error or a warning to show to the user, or `null`.
  */
 export function startAtSavedDocument(): ToastMessage | null {
   addFrameListeners()
   const json = document.getElementById(DOCUMENT_ELEMENT_ID)?.textContent
   const saved = json === undefined ? null : parseWebPageDocument(json)
+  // A string is the error message for a document that cannot be read.
   if (typeof saved === 'string') return { text: saved, tone: 'bad', action: null }
   if (saved !== null) openDocument(saved)
   // An assignment's page shows its own warning about the sandbox.

@@ -1,3 +1,10 @@
+// Decides which scenario the simulator shows after a page load or a navigation, and saves the user's edits.
+//
+// A scenario can come from three places: a link in the URL, this tab's copy in sessionStorage, or the repository of
+// saved scenarios, which all tabs share. Each browser history entry records the ID of its scenario, so that a reload,
+// Back and Forward can bring it back. The repository may be slow, so the app waits for it only briefly, and handles a
+// late answer without replacing anything that the user has done in the meantime.
+
 import { t } from '#core/i18n/translate.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
@@ -55,14 +62,14 @@ const STARTUP_TIMEOUT_MS = 1000
  */
 export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
   const navigation = currentBrowserNavigation()
-  const isFresh = shouldOpenDefaultScenario()
-  if (isFresh) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
+  const startsWithDefault = shouldOpenDefaultScenario()
+  if (startsWithDefault) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
   if (wasPresentingBeforeReload()) startPresenting()
   keepAutoRateInTab(run)
   enableAutosave(run)
-  watchProgress()
+  watchCourseProgress()
   onNavigation((next) => void trackWork(handleNavigation(run, next)))
-  if (!isFresh) return openInitialScenario(run, navigation)
+  if (!startsWithDefault) return openInitialScenario(run, navigation)
   // A saved scenario may still exist after a browser crash. Not awaited, because creating the database would
   // delay every first visit.
   void openInitialScenario(run, navigation)
@@ -80,7 +87,7 @@ function enableAutosave(run: Run): void {
     saveOpenScenario(run)
   })
   addEventListener('pagehide', () => {
-    // Names and numbers are applied when their field loses the focus, which a reload does not trigger.
+    // A text field applies its value when it loses the focus. A reload does not trigger that, so blur the field first.
     if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
     saveOpenScenario(run)
   })
@@ -92,7 +99,8 @@ function enableAutosave(run: Run): void {
   })
 }
 
-function watchProgress(): void {
+/** Keeps this tab's course progress in sync with that of other tabs, and warns the user if it cannot be saved. */
+function watchCourseProgress(): void {
   addEventListener('storage', syncCourseProgress)
   addEventListener('pageshow', syncCourseProgress)
   courseProgressStore.subscribe(({ hasUnsaved }, before) => {
@@ -102,8 +110,8 @@ function watchProgress(): void {
 }
 
 /**
- * After a page reload, shows the link's note again, and reopens the what-if comparison from before it, or else the
- * one in the URL, if any.
+ * After a reload, restores what was shown with the scenario. That is a feature's view, such as a what-if comparison,
+ * if one was open. Otherwise, it is the note and the comparison that come with the link in the URL, if any.
  */
 async function restoreLinkedViews(run: Run): Promise<void> {
   const { route, signal } = currentBrowserNavigation()
@@ -113,6 +121,7 @@ async function restoreLinkedViews(run: Run): Promise<void> {
   await openLinkedComparison(route.link, signal)
 }
 
+/** Opens the history entry's scenario if possible, or else the one in the URL or the one that was last edited. */
 async function openInitialScenario(
   run: Run,
   { route, scenarioId, signal }: BrowserNavigation,
@@ -124,6 +133,7 @@ async function openInitialScenario(
   } catch {
     showToast(t('Your previous scenario could not be reopened. Look for it under Scenarios.'), 'bad')
   } finally {
+    // A new history entry has no scenario ID yet, so record whichever scenario is now open.
     if (scenarioId === null && !signal.aborted)
       replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
   }
@@ -138,6 +148,7 @@ async function handleNavigation(run: Run, { route, scenarioId, signal }: Browser
   if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
     return restoreLinkIntroduction(run, link, signal)
   if (link !== null && (await openScenarioLink(run, link, signal))) return
+  // Nothing else was opened, so the history entry now refers to the scenario that is still open.
   if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
 }
 
@@ -148,22 +159,26 @@ async function handleNavigation(run: Run, { route, scenarioId, signal }: Browser
 async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
   const sessionCopy = loadScenarioFromSessionStorage(id)
   if (import.meta.env.DEV && sessionCopy !== null && (await hasLibraryFileChanged(sessionCopy))) return false
-  // The session's copy may be stale after a browser crash or an edit in another tab.
+  // This tab's copy may be stale after a browser crash or an edit in another tab, so look for a newer one in the
+  // repository. A copy that was never edited is used as it is.
   const lookup = sessionCopy?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
-  const newer = lookup.then((stored) =>
+  const newerCopyLookup = lookup.then((stored) =>
     sessionCopy === null || isSavedScenarioOutdated(sessionCopy, stored) ? stored : null,
   )
-  const stored = await withTimeout(newer, STARTUP_TIMEOUT_MS, () => {
-    void newer.then((late) => late !== null && offerSaved(run, late))
+  const newerCopy = await withTimeout(newerCopyLookup, STARTUP_TIMEOUT_MS, () => {
+    void newerCopyLookup.then((lateCopy) => lateCopy !== null && offerSaved(run, lateCopy))
     return null
   })
-  const latest = stored ?? sessionCopy
-  return signal.aborted || (latest !== null && openSavedScenario(run, latest))
+  // The navigation was canceled or followed by another in the meantime, so nothing should be opened.
+  if (signal.aborted) return true
+  const latest = newerCopy ?? sessionCopy
+  return latest !== null && openSavedScenario(run, latest)
 }
 
 /**
- * Whether this is an unedited copy of a library scenario that now differs. A contributor expects to see the change,
- * whereas a user expects a reload to bring back the same run.
+ * Whether a tab's copy is of a built-in scenario, is unedited, and no longer matches that scenario's file. This is
+ * checked only in development: a contributor who changes the file expects a reload to show the change, whereas a user
+ * expects a reload to bring back the same run.
  */
 async function hasLibraryFileChanged({ edited, link, journal }: SessionStorageScenario): Promise<boolean> {
   const source = getScenarioLink(parseRoute(link ?? ''))?.source
@@ -178,33 +193,40 @@ async function hasLibraryFileChanged({ edited, link, journal }: SessionStorageSc
  */
 async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
   const lookup = scenarioRepository.inProgress()
+  // `null` means that there is nothing to resume, and `undefined` that the repository has not answered in time.
   const saved = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => undefined)
   const showsLink =
     link !== null && saved?.link !== link.fragment && (await openScenarioLink(run, link, signal))
-  // Opening the link ended the initial navigation.
+  // Opening the link has aborted `signal`, so only a newer signal can show that the user has moved on.
   const resumeSignal = showsLink ? currentBrowserNavigation().signal : signal
-  const onFound = (found: SavedScenario | null) => {
-    if (found === null || found.id === getOpenScenarioId(run) || (showsLink && found.link !== link.fragment))
-      return
+  const resumeOrOffer = (lastEdited: SavedScenario | null) => {
+    if (lastEdited === null || lastEdited.id === getOpenScenarioId(run)) return
+    // Work that started from anywhere else must not replace the linked scenario.
+    if (showsLink && lastEdited.link !== link.fragment) return
     // Never replace something that the user has edited or opened in the meantime.
-    if (resumeSignal.aborted || run.state.getState().edited) offerSaved(run, found)
-    else resume(run, found, link)
+    if (resumeSignal.aborted || run.state.getState().edited) offerSaved(run, lastEdited)
+    else resume(run, lastEdited, link)
   }
-  if (saved !== undefined) return onFound(saved)
-  const isExpected = currentUrlFragment() === '' && safeLocalStorage.get(LAST_SCENARIO_STORAGE_KEY) !== null
-  if (isExpected)
-    void withTimeout(
-      lookup,
-      STORAGE_TIMEOUT_MS,
-      () => uiStore.getState().toast ?? showToast(NOT_LOADED_MESSAGE),
-    )
-  void lookup.then(onFound)
+  if (saved !== undefined) return resumeOrOffer(saved)
+  warnIfSavedWorkIsLate(lookup)
+  void lookup.then(resumeOrOffer)
+}
+
+/** If the user expects their last scenario on the home page, and `lookup` still takes long, explains why in a toast. */
+function warnIfSavedWorkIsLate(lookup: Promise<unknown>): void {
+  const expectsSavedWork =
+    currentUrlFragment() === '' && safeLocalStorage.get(LAST_SCENARIO_STORAGE_KEY) !== null
+  if (!expectsSavedWork) return
+  void withTimeout(lookup, STORAGE_TIMEOUT_MS, () => {
+    if (!uiStore.getState().toast) showToast(NOT_LOADED_MESSAGE)
+  })
 }
 
 const NOT_LOADED_MESSAGE = t(
   /* id: workNotLoaded */ 'Your saved work has not loaded yet because this browser’s storage is not responding.',
 )
 
+/** Shows a toast with a button that opens a saved scenario. */
 function offerSaved(run: Run, { id, name }: SavedScenario): void {
   showToast(t('Your saved work “{name}” is now available.', { name: formatScenarioTitle(name) }), 'plain', {
     label: t('Open'),
@@ -212,15 +234,17 @@ function offerSaved(run: Run, { id, name }: SavedScenario): void {
   })
 }
 
+/** Reopens a saved scenario at its latest position. If it started from `link`, offers the original in a toast. */
 function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void {
   const { toast } = uiStore.getState()
   const lastPosition = readLastPosition()
-  const hasMoved = lastPosition?.id === saved.id && lastPosition.savedAt > saved.savedAt
+  const hasNewerPosition = lastPosition?.id === saved.id && lastPosition.savedAt > saved.savedAt
   // The position is stored separately. If it is corrupt, the scenario itself can still be opened.
   const isOpen =
-    (hasMoved && openSavedScenario(run, { ...saved, view: lastPosition.view })) ||
+    (hasNewerPosition && openSavedScenario(run, { ...saved, view: lastPosition.view })) ||
     openSavedScenario(run, saved)
   if (!isOpen) return
+  // Opening a scenario clears the toast. Restore it, unless it says that this very scenario has not loaded.
   if (toast?.text !== NOT_LOADED_MESSAGE) setToast(toast)
   if (link !== null && saved.link === link.fragment) {
     showToast(t('You changed this scenario after you opened the link.'), 'plain', {

@@ -23,15 +23,15 @@ export interface ChunkLoader {
 export function createChunkLoader(): ChunkLoader {
   const factories = new Map<string, ChunkFactory>()
   const exportsByPath = new Map<string, ChunkExports>()
-  /** Wake the imports whose chunks have not arrived yet. */
-  const waiting: (() => void)[] = []
+  /** For each import whose chunk has not arrived yet, a function that makes it check again. */
+  const waitingImports: (() => void)[] = []
   let isFinished = false
 
   function requireChunk(path: string): ChunkExports {
-    const known = exportsByPath.get(path)
-    if (known !== undefined) return known
+    const cachedExports = exportsByPath.get(path)
+    if (cachedExports !== undefined) return cachedExports
     const factory = factories.get(path)
-    // `isChunkLoadError` recognizes these words.
+    // The message imitates that of a failed `import()`, so that `isChunkLoadError` recognizes it.
     if (factory === undefined) throw new Error(`The file ends before the dynamically imported module ${path}`)
     const chunkExports = {}
     // Stored before the chunk runs, because two chunks may import each other.
@@ -43,12 +43,12 @@ export function createChunkLoader(): ChunkLoader {
   async function importChunk(path: string): Promise<ChunkExports> {
     // Like `import()`, this never runs a chunk before its caller has returned.
     await Promise.resolve()
-    while (!factories.has(path) && !isFinished) await new Promise<void>((wake) => waiting.push(wake))
+    while (!factories.has(path) && !isFinished) await new Promise<void>((wake) => waitingImports.push(wake))
     return requireChunk(path)
   }
 
   function wakeWaitingImports(): void {
-    for (const wake of waiting.splice(0)) wake()
+    for (const wake of waitingImports.splice(0)) wake()
   }
 
   return {

@@ -1,3 +1,6 @@
+// What the user sees if the app loads slowly or not at all. The placeholder is the loading screen that is part of the
+// HTML page, and stays until the app has rendered something.
+
 import { msg } from '#core/i18n/translate.ts'
 import { removePlaceholder, setPlaceholderStatus } from '#services/ui-state/placeholder.ts'
 import { reloadPage } from '#services/ui-state/reload.ts'
@@ -9,7 +12,7 @@ const SLOW_LOAD_MS = 20_000
 /**
  * Replaces the placeholder with a load error and a Reload button. Uses plain DOM and the placeholder's styles, because
  * React and the app's style sheet may have failed to load.
- * @param translate Omitted by the inline script, which has no catalog and must stay small.
+ * @param translate Omitted by the inline script, which has no translations and must stay small.
  */
 export function showAppLoadError(translate = (message: string) => message): void {
   if (rejectOldBrowser()) return
@@ -31,12 +34,12 @@ export function showAppLoadError(translate = (message: string) => message): void
 }
 
 /**
- * Makes the placeholder suggest a reload if it is still there after a while. A request can hang, and Chromium tells a
- * page nothing when its own download breaks off, so there may never be an error to show.
+ * Makes the placeholder suggest a reload if it is still there after a while. There may never be an error to show: a
+ * request can hang, and Chromium fires no event when the download of the HTML page itself breaks off.
  */
 export function suggestReloadIfSlow(): void {
   setTimeout(() => {
-    // In both languages, because the catalog may be what has not arrived.
+    // Show the text in both English and Chinese, because the translations may be what has failed to arrive.
     const chinese = Object.assign(document.createElement('div'), {
       lang: 'zh-CN',
       textContent: '仍在加载。如果一直没有反应，请检查网络连接并重新加载页面。',

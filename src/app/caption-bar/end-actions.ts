@@ -1,3 +1,6 @@
+// The buttons that lead on from a scenario in the simulator: to the next scenario of the built-in library, or back to
+// the page that opened this one.
+
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { getOpenScenarioId, openScenario } from '#services/persistence/open-scenario.ts'
@@ -9,8 +12,8 @@ import { simulatorBackLinkStore } from '#ui/lesson/use-open-in-simulator.ts'
 import { useLibraryPosition } from './use-library-position.ts'
 
 /**
- * Returns the button action after a scenario's last step: open the next library scenario or, failing that, go
- * back to the previous page. `null` if neither applies.
+ * Returns the action of the button on a scenario's last step (its last page of explanation): open the next library
+ * scenario or, failing that, go back to the previous page. Returns `null` if neither applies.
  */
 export function useLessonEndAction(): LessonEndAction | null {
   const run = useRun()
@@ -29,14 +32,15 @@ export function useLessonEndAction(): LessonEndAction | null {
  */
 export function useBackToPreviousPageAction(): LessonEndAction | null {
   const run = useRun()
-  const { from, scenarioId } = useStore(simulatorBackLinkStore)
+  const { from: previousPageFragment, scenarioId } = useStore(simulatorBackLinkStore)
+  // The link back belongs to one scenario, and is hidden once the user has opened another.
   const isLinkedScenario = useRunState(() => getOpenScenarioId(run) === scenarioId)
-  if (from === null || !isLinkedScenario) return null
+  if (previousPageFragment === null || !isLinkedScenario) return null
   const onSelect = () => {
     simulatorBackLinkStore.setState({ from: null })
-    navigate(from)
+    navigate(previousPageFragment)
   }
-  return { label: BACK_LABELS[parseRoute(from).kind] ?? t('Back to the lesson'), onSelect }
+  return { label: BACK_LABELS[parseRoute(previousPageFragment).kind] ?? t('Back to the lesson'), onSelect }
 }
 
 const BACK_LABELS: Partial<Record<Route['kind'], string>> = {

@@ -3,14 +3,21 @@ import type { LibraryEntry } from '#content/library/library.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRunState } from '#ui/hooks/run-context.ts'
 
+/** Where the open scenario is in the library of built-in scenarios. */
+interface LibraryPosition {
+  readonly current?: LibraryEntry | undefined
+  readonly next?: LibraryEntry | undefined
+}
+
 /**
- * Returns the open scenario's library entry and the one after it. Both are missing for an edited scenario or one
- * that is not built in, and until the library has loaded, which it does when a scenario has steps.
+ * Looks up the open scenario in the library by its name, downloading the library first if necessary. The result is
+ * empty during that download, and for a scenario that is edited, is not built in or has no explanatory steps.
  */
-export function useLibraryPosition(): Partial<Record<'current' | 'next', LibraryEntry | undefined>> {
-  const name = useRunState(({ scenario, undoable }) =>
-    undoable.length > 0 || scenario.steps.length === 0 ? null : scenario.name,
-  )
+export function useLibraryPosition(): LibraryPosition {
+  const name = useRunState(({ scenario, undoable }) => {
+    const isEdited = undoable.length > 0
+    return isEdited || scenario.steps.length === 0 ? null : scenario.name
+  })
   const [library, setLibrary] = useState<readonly LibraryEntry[]>([])
   useEffect(() => {
     if (name === null) return

@@ -1,4 +1,6 @@
-// The files of this version, and how they get into the caches.
+// The service worker's list of the files in this version of the app, and the code that downloads them into its cache
+// for offline use. An asset is a file in assets/, whose name contains a hash of its content. Any other file, such as an
+// HTML page, keeps its name across versions, so Workbox adds a revision to its cache key.
 
 import { PrecacheController, type PrecacheEntry } from 'workbox-precaching'
 import { getAppCacheName, type SaveReport } from '#services/offline/protocol.ts'
@@ -8,32 +10,33 @@ declare const self: ServiceWorkerGlobalScope
 declare const TRANSLATED_LOCALES: readonly string[]
 
 export const { scope } = self.registration
-/** Has the assets and, once the whole app is saved, the other files with their revisions. All versions share it. */
+/** The cache that holds the assets and, once the whole app is saved, the other files. All versions share it. */
 export const APP_CACHE = getAppCacheName(scope)
 
-/** Knows each file's key in `APP_CACHE`. Its own `install` is not used, because that stops at the first failure. */
+/** Maps each file's URL to its key in `APP_CACHE`. Its `install` method is not used, as it stops at any failure. */
 export const precache = new PrecacheController({ cacheName: APP_CACHE })
 precache.addToCacheList(self.__WB_MANIFEST as PrecacheEntry[])
 
 const HOME_PAGE_URL = `${scope}index.html`
-/** Leaves some of the browser's six connections to the page. */
+/** A browser opens six connections to a host at most. This leaves two of them free for the page. */
 const PARALLEL_DOWNLOADS = 4
 const DOWNLOAD_TIMEOUT_MS = 60_000
 
-/** An asset's name contains a hash of its content, so any copy of it will do. */
+/** Whether a URL is that of an asset. Its content never changes, so any cached copy is up to date. */
 export const isAsset = (url: string): boolean => url.startsWith(`${scope}assets/`)
 
-/** Whether a response is the file. Some hosts answer with their home page for one that they do not have. */
+/** Whether a response really holds the requested file. Some hosts answer with their home page if a file is missing. */
 export const isFileResponse = (url: string, response: Response): boolean =>
   response.status === 200 && !(isAsset(url) && response.headers.get('content-type')?.includes('text/html'))
 
 /**
- * Downloads the files that are missing, and goes on after one fails. The result is never `saving`.
- * @param locale A language to save, besides those that the cache has files of.
+ * Downloads every file of the app that is not cached yet, continuing after failures. Resolves to the final report.
+ * @param locale A language whose translations to save, besides those that already have files in the cache.
  * @param onProgress Called with a fraction from 0 to 1, and not at all if nothing is missing.
  */
 export async function saveApp(locale?: string, onProgress?: (progress: number) => void): Promise<SaveReport> {
   const cachedKeys = (await (await caches.open(APP_CACHE)).keys()).map(({ url }) => url)
+  // `undefined` is the locale of every file that is not a translation.
   const locales = new Set([undefined, locale, ...cachedKeys.map(getLocale)])
   const wanted = precache
     .getCachedURLs()
@@ -41,13 +44,13 @@ export async function saveApp(locale?: string, onProgress?: (progress: number) =
   const missing = wanted.filter((url) => !cachedKeys.includes(getCacheKey(url)))
   let savedCount = wanted.length - missing.length
   const errors = await saveFiles(missing, () => onProgress?.(++savedCount / wanted.length))
-  // Last, because from then on visits are served from the cache. See `hasSavedApp`.
+  // The home page is saved last, because its presence tells `hasSavedApp` that the whole app is in the cache.
   if (errors.length === 0) errors.push(...(await saveFiles([HOME_PAGE_URL])))
   if (errors.length === 0) return { kind: 'saved' }
   return { kind: errors.some(isQuotaError) ? 'storageFull' : 'interrupted' }
 }
 
-/** Returns the language of a file of translations, which `splitCatalogPlugin` names after it. */
+/** Returns the locale that starts the name of a file of translations, or `undefined` for any other file. */
 const getLocale = (url: string): string | undefined =>
   TRANSLATED_LOCALES.find((locale) => url.startsWith(`${scope}assets/${locale}-`))
 
@@ -59,23 +62,25 @@ const isQuotaError = (error: unknown): boolean =>
 /** Puts the files in `APP_CACHE` unless they are there, and resolves to the errors of those that failed. */
 export async function saveFiles(urls: readonly string[], onSaved?: () => void): Promise<unknown[]> {
   const errors: unknown[] = []
+  // The parallel loops share one iterator, so each URL is taken by exactly one of them.
   const queue = urls.values()
-  const work = async () => {
+  const saveQueuedFiles = async () => {
     for (const url of queue) await saveFile(url).then(onSaved, (error) => errors.push(error))
   }
-  await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, work))
+  await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, saveQueuedFiles))
   return errors
 }
 
 async function saveFile(url: string): Promise<void> {
   const key = getCacheKey(url)
   const cache = await caches.open(APP_CACHE)
-  // Two tabs may ask for the same file.
+  // Two tabs may ask for the same file. The lock keeps it from being downloaded twice.
   await navigator.locks.request(key, async () => {
     if (await cache.match(key, { ignoreVary: true })) return
-    // The browser's own cache may hold an error in place of an asset, and an old version of any other file.
-    const copy = isAsset(url) ? await download(url, 'only-if-cached').catch(() => null) : null
-    await cache.put(key, copy ?? (await download(url, 'reload')))
+    // Take an asset from the browser's HTTP cache if a valid copy is there. Otherwise, bypass that cache, which may
+    // hold an error in place of an asset, or an old version of any other file.
+    const httpCacheCopy = isAsset(url) ? await download(url, 'only-if-cached').catch(() => null) : null
+    await cache.put(key, httpCacheCopy ?? (await download(url, 'reload')))
   })
 }
 
@@ -84,6 +89,7 @@ export async function download(url: string, cache: RequestCache): Promise<Respon
   const signal = AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS)
   const response = await fetch(url, { cache, mode: 'same-origin', signal })
   if (!isFileResponse(url, response)) throw new Error(`${url} could not be downloaded`)
-  // A navigation refuses a redirected response, and some hosts redirect index.html to its folder.
+  // Copy the response to clear its `redirected` flag. Browsers refuse a redirected response for a navigation, and
+  // some hosts redirect index.html to its folder.
   return new Response(await response.blob(), response)
 }

@@ -1,8 +1,11 @@
-// Keeps the files that a visitor opens, and saves the whole app when a page asks for that. A saved app is served from
-// the cache, and its next version waits until it is complete, and then until a tab asks for it or all tabs are closed.
+// The service worker, which makes the app work offline. By default, it caches only the files that a visitor opens.
+// When a page asks it to save the app, it downloads all files, and from then on serves them from the cache. The next
+// version of a saved app installs only once all of its files are cached, and takes over when a tab asks it to or when
+// all tabs are closed. An asset is a file whose name contains a hash of its content, unlike an HTML page or an icon.
 //
 // Deployments may share an origin, even one inside another's folder. That rules out two common Workbox features:
 // a navigation fallback would answer for a nested deployment, and `cleanupOutdatedCaches` would delete its cache.
+
 import { PrecacheRoute } from 'workbox-precaching'
 import { registerRoute } from 'workbox-routing'
 import { CacheFirst, NetworkFirst } from 'workbox-strategies'
@@ -22,19 +25,22 @@ declare const self: ServiceWorkerGlobalScope
 
 /** Until the app is saved, holds the pages and icons as they were last opened, whatever their version. */
 const PAGE_CACHE = `whitewater-pages ${scope}`
-/** Where version 1.0 kept Build Raft's editor and interpreter. */
+/** Where version 1.0 cached the editor and interpreter of the Build Raft page. It is only ever deleted. */
 const FORMER_BUILD_RAFT_CACHE = `whitewater-lab ${scope}`
 /** How long a visitor waits for the newest page before getting the one that they opened last. */
 const PAGE_TIMEOUT_SECONDS = 3
 
+/** Matches a request for any file of this version, whatever its query string, and finds the file's cache key. */
 const fileRoute = new PrecacheRoute(precache, { ignoreURLParametersMatching: [/.*/] })
 
+/** A Workbox plugin that keeps errors, and pages that a host sends for a missing asset, out of the cache. */
 const cacheOnlyFiles = {
   cacheWillUpdate: async ({ request, response }: { request: Request; response: Response }) =>
     isFileResponse(request.url, response) ? response : null,
 }
 const assetStrategy = new CacheFirst({ cacheName: APP_CACHE, plugins: [cacheOnlyFiles] })
-// An old page would ask for assets that neither the cache nor the host has.
+// Until the app is saved, pages come from the network if possible, and are revalidated with the host. An outdated
+// page would ask for assets that neither the cache nor the host has.
 const pageStrategy = new NetworkFirst({
   cacheName: PAGE_CACHE,
   networkTimeoutSeconds: PAGE_TIMEOUT_SECONDS,
@@ -48,12 +54,13 @@ const pageStrategy = new NetworkFirst({
   ],
 })
 
-// This includes the assets of other versions, for the tabs that run them.
+// Serve assets from any cache that has them. That includes the assets of other versions, for tabs that still run them.
 registerRoute(
   ({ url }) => isAsset(url.href),
   async (options) =>
     (await caches.match(options.request, { ignoreVary: true })) ?? assetStrategy.handle(options),
 )
+// Serve any other file from the saved app or, if it is not saved, from the network.
 registerRoute(fileRoute.match, async (options) => {
   const { cacheKey } = options.params as { cacheKey: string }
   return (await findSavedFile(cacheKey)) ?? pageStrategy.handle(options)
@@ -67,9 +74,10 @@ self.addEventListener('activate', (event) => event.waitUntil(activate(event)))
 self.addEventListener('message', (event) => event.waitUntil(handleMessage(event)))
 
 async function install(): Promise<void> {
-  // Anything there is left from an installation of version 1.0 that failed, and would pass for a saved app.
+  // On a first installation, empty the cache. Anything in it is left from a failed installation of version 1.0, and
+  // would be mistaken for a saved app.
   if (self.registration.active === null) await caches.delete(APP_CACHE)
-  // The files that did arrive stay for the next try.
+  // An update of a saved app fails unless all of its files can be saved. Those that did arrive stay for the next try.
   else if ((await hasSavedApp(scope)) && (await saveApp()).kind !== 'saved')
     throw new Error('the new version could not be saved')
 }
@@ -78,15 +86,15 @@ async function activate(event: ExtendableEvent): Promise<void> {
   // Take control of open tabs, so that even a first visit keeps working offline.
   await self.clients.claim()
   const tabs = await self.clients.matchAll({ type: 'window' })
-  // Old files stay until an update finds no tab that could still need them.
+  // Delete the files of old versions, unless some tab may still be running one. A later update then deletes them.
   if (tabs.some(({ id }) => id !== updatedClientId)) return
-  // All versions share one cache, and an even newer one may be filling it.
+  // Nor is anything deleted while an even newer version is installing, because its files go into the same cache.
   if (self.registration.installing === null)
     await Promise.all([precache.activate(event), caches.delete(FORMER_BUILD_RAFT_CACHE)])
 }
 
 async function handleMessage(event: ExtendableMessageEvent): Promise<void> {
-  // The sender may be a page of an earlier version, so this string must never change.
+  // The sender may be a page of an earlier version, so the string 'take over' must never change.
   const request: OfflineRequest | 'take over' = event.data
   if (request === 'take over') {
     if (event.source instanceof Client) updatedClientId = event.source.id
@@ -95,24 +103,26 @@ async function handleMessage(event: ExtendableMessageEvent): Promise<void> {
   else if (request.kind === 'save') await saveAndReport(request.locale, event.ports[0])
 }
 
+/** Saves the whole app, and sends the progress and the result to the page through `port`. */
 async function saveAndReport(locale: string, port: MessagePort | undefined): Promise<void> {
-  // After a hard reload, a tab bypasses the service worker, and would not find the saved files.
+  // Take control of all tabs. After a hard reload, a tab bypasses the service worker and would not get saved files.
   await self.clients.claim()
   const report = (message: SaveReport) => port?.postMessage(message)
   const saving = saveApp(locale, (progress) => report({ kind: 'saving', progress }))
   report(await saving.catch((): SaveReport => ({ kind: 'interrupted' })))
 }
 
-/** Copies files that a page has loaded from the browser's own cache, so that they are not downloaded again. */
+/** Caches the files that a page has already loaded. They come from the browser's HTTP cache if it still has them. */
 async function keepFiles(urls: readonly string[], event: ExtendableEvent): Promise<void> {
   const assets = urls.filter(isAsset)
-  // A page does not see what its workers load.
+  // A page cannot list what its workers have loaded, so add the WebAssembly that Build Raft's worker needs.
   if (assets.some((url) => url.includes('/build-raft-worker-')))
     assets.push(...precache.getCachedURLs().filter((url) => url.endsWith('.wasm')))
   const pages = urls.filter((url) => !isAsset(url))
   await Promise.allSettled([saveFiles(assets), ...pages.map((url) => keepPage(url, event))])
 }
 
+/** Puts a file that is not an asset into `PAGE_CACHE`, unless it is not the app's or is already saved. */
 async function keepPage(url: string, event: ExtendableEvent): Promise<void> {
   const file = fileRoute.match({ url: new URL(url), request: new Request(url), sameOrigin: true, event })
   if (!file || (await findSavedFile(file.cacheKey))) return
@@ -123,4 +133,5 @@ async function keepPage(url: string, event: ExtendableEvent): Promise<void> {
 const findSavedFile = (cacheKey: string): Promise<Response | undefined> =>
   caches.match(cacheKey, { cacheName: APP_CACHE, ignoreVary: true })
 
+/** Removes the query string in which Workbox records a file's version. */
 const withoutRevision = (cacheKey: string): string => cacheKey.replace(/\?.*/, '')
