@@ -1,13 +1,20 @@
+// Turns the answers to a lesson's questions into text for the reader, and finds the author's explanation of them.
+
 import { serverId } from '#core/base/ids.ts'
 import { tInContext } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
 import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
 import { formatDecisionAnswer } from '../decisions/answer-text.ts'
 import { formatNodeList } from '../narration/sentence.ts'
-/** The label of `NO_SERVER_ANSWER`. */
+
+/** The label of the answer that picks no server at all, `NO_SERVER_ANSWER`. */
 export const NO_SERVER_LABEL = tInContext('no server', 'None')
 
-/** Words an answer to a question: an option's index, a decision, a number or server IDs. */
+/**
+ * Formats an answer for display.
+ * @param answer Depending on the kind of question: the index of an option, the code of a decision that the learner
+ * made in place of a server, a number, or any number of server IDs.
+ */
 export function formatAnswer(question: Question, answer: readonly number[]): string {
   const [first = 0] = answer
   if (question.kind === 'choice') return question.options[first]?.text ?? ''
@@ -16,6 +23,9 @@ export function formatAnswer(question: Question, answer: readonly number[]): str
   return answer.includes(NO_SERVER_ANSWER) ? NO_SERVER_LABEL : formatNodeList(answer.map(serverId))
 }
 
-/** Returns the author's explanation of a question. A multiple-choice question has one for each option. */
-export const getReply = (question: Question, option = 0): string =>
-  question.kind === 'choice' ? (question.options[option]?.reply ?? '') : question.reply
+/**
+ * Returns a question's reply, which is the explanation that its author wrote to be shown with the answer.
+ * @param optionIndex Picks the reply of a multiple-choice question, which has one for each option.
+ */
+export const getReply = (question: Question, optionIndex = 0): string =>
+  question.kind === 'choice' ? (question.options[optionIndex]?.reply ?? '') : question.reply

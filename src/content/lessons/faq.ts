@@ -4,8 +4,9 @@ import { tInContext } from '#core/i18n/translate.ts'
 /** A frequently asked question about Raft, and the lesson step that answers it. */
 export interface FaqEntry {
   readonly text: string
+  /** The ID of the lesson. */
   readonly lesson: string
-  /** 1-based step number, counted across all scenes of the lesson. */
+  /** The 1-based number of the step, which is one page of the lesson. */
   readonly step: number
 }
 

@@ -1,6 +1,12 @@
-// A lesson shows an image with `![description][image-…]`, a reference-style image (CommonMark §6.4), whose label is
-// derived from the image's data. The file ends with the definitions of those labels, as data URLs. Everywhere else the
-// text does without them, so that it stays small enough to be parsed, saved and compared at every key press.
+// Moves image data out of a lesson's Markdown file and back into it. A file uses reference-style images (CommonMark
+// §6.4), and ends with their data:
+//
+//     ![A map of three sites][image-3fa9…]
+//
+//     [image-3fa9…]: data:image/png;base64,iVBOR…
+//
+// The label is the image's ID, a hash of its data. Inside the app, the text lacks these definitions, so that it stays
+// small enough to be parsed, saved and compared at every key press.
 
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
@@ -14,20 +20,24 @@ export const MAX_LESSON_IMAGES = 50
 export const MAX_LESSON_FILE_BYTES = (MAX_LESSON_IMAGES + 1) * MAX_IMAGE_URL_LENGTH
 
 const ID = 'image-[0-9a-z]{1,20}'
+/** An image's description, in which brackets and backslashes are escaped. */
 const ALT = String.raw`(?:[^\\[\]\n]|\\.){0,2000}`
-/** Only formats that cannot hold a script or load anything. */
+/** Allows only image formats that cannot hold a script or load anything. */
 const DATA_URL = 'data:image/(?:png|jpeg|gif);base64,[A-Za-z0-9+/=]+'
 
+/** Matches `![description][id]`, and captures both parts. */
 const IMAGE = new RegExp(String.raw`^!\[(${ALT})\]\[(${ID})\]$`)
+/** Matches `[label]: data:…`, and captures the label and the URL. */
 const DEFINITION = new RegExp(String.raw`^\[([\w -]{1,60})\]: *<?(${DATA_URL})>?\s*$`)
+/** Matches the end of `![description](data:…)`, and captures the URL. */
 const INLINE_IMAGE = new RegExp(String.raw`\]\((${DATA_URL})\)`, 'g')
 /** Matches the label that follows an image's description. */
 const LABEL = /\]\[([\w -]{1,60})\]/g
-/** Matches an image whose description is also its label. */
+/** Matches `![label][]`, an image whose description is also its label. */
 const COLLAPSED_IMAGE = /!\[([\w -]{1,60})\]\[\]/g
 /**
- * Matches fenced code or an HTML comment. One that has no end goes on to the end of the text. The lexer is not asked,
- * because a file with its images is too large for it, and built-in lessons load this module.
+ * Matches fenced code or an HTML comment, up to the end of the text if it is never closed. The Markdown lexer is not
+ * used for this: a file with its images is too large for it, and built-in lessons would then have to download it.
  */
 const CODE_OR_COMMENT =
   /^ {0,3}(?:(`{3,}(?![^`\n]*`)|~{3,}(?!~))[^\n]*\n.*?(?:^ {0,3}\1[`~]* *$|$(?!.))|<!--.*?(?:-->|$(?!.)))/gms
@@ -46,7 +56,8 @@ export function parseImage(text: string): LessonImage | null {
 
 /**
  * Returns the ID of the image with this data URL, which is the same in every lesson and browser. The hash is
- * cryptographic, so that nobody's file can replace another lesson's image. Web Crypto is missing over plain HTTP.
+ * cryptographic, so that nobody's file can replace another lesson's image. It comes from a library, because Web Crypto
+ * is unavailable over plain HTTP.
  */
 export const createImageId = (url: string): string =>
   `image-${bytesToHex(sha256(utf8ToBytes(url)).subarray(0, ID_BYTES))}`
@@ -63,35 +74,58 @@ export const listImageIds = (text: string): string[] => [
  */
 export function extractImages(file: string): { text: string; images: ReadonlyMap<string, string> } {
   if (!file.includes('data:image/')) return { text: file, images: new Map() }
-  const proseLines = blankCodeAndComments(file).split('\n')
-  const lines = file.split('\n').map((text, i) => ({
-    text: proseLines[i] ? text.replace(COLLAPSED_IMAGE, '![$1][$1]') : text,
-    isProse: proseLines[i] !== '',
-  }))
-  const usedLabels = new Set(lines.flatMap(({ text }) => text.toLowerCase().match(LABEL) ?? []))
   const images = new Map<string, string>()
-  const take = (url: string): string => {
+  const addImage = (url: string): string => {
     const id = createImageId(url)
     images.set(id, url)
     return id
   }
-  const idsByLabel = new Map<string, string>()
-  const kept: typeof lines = []
-  for (const line of lines) {
-    const [, label = '', url = ''] = (line.isProse && DEFINITION.exec(line.text)) || []
-    if (!usedLabels.has(`][${label.toLowerCase()}]`) || url.length > MAX_IMAGE_URL_LENGTH) kept.push(line)
-    else {
-      idsByLabel.set(label.toLowerCase(), take(url))
-      if (kept.at(-1)?.text === '') kept.pop()
-    }
-  }
+  const { remainingLines, idsByLabel } = removeDefinitions(splitLines(file), addImage)
   const referToIds = (text: string): string =>
     text
       .replace(LABEL, (_, label: string) => `][${idsByLabel.get(label.toLowerCase()) ?? label}]`)
       .replace(INLINE_IMAGE, (inline, url: string) =>
-        url.length > MAX_IMAGE_URL_LENGTH ? inline : `][${take(url)}]`,
+        url.length > MAX_IMAGE_URL_LENGTH ? inline : `][${addImage(url)}]`,
       )
-  return { text: kept.map(({ text, isProse }) => (isProse ? referToIds(text) : text)).join('\n'), images }
+  const text = remainingLines.map((line) => (line.isProse ? referToIds(line.text) : line.text)).join('\n')
+  return { text, images }
+}
+
+interface Line {
+  readonly text: string
+  /** False for an empty line, and for one of fenced code or a comment, where image syntax is just text. */
+  readonly isProse: boolean
+}
+
+/** Splits a file into lines, and expands each `![label][]` in its prose to `![label][label]`. */
+function splitLines(file: string): Line[] {
+  const proseLines = blankCodeAndComments(file).split('\n')
+  return file.split('\n').map((text, i) => {
+    const isProse = proseLines[i] !== ''
+    return { text: isProse ? text.replace(COLLAPSED_IMAGE, '![$1][$1]') : text, isProse }
+  })
+}
+
+/**
+ * Removes the definitions of the images that are used and small enough, each with the blank line above it.
+ * @param addImage Takes the data URL of each removed image, and returns its ID.
+ * @returns The other lines, and the ID for each removed label, in lowercase.
+ */
+function removeDefinitions(lines: readonly Line[], addImage: (url: string) => string) {
+  // Each of these is a label with the brackets around it, as in `][logo]`.
+  const references = new Set(lines.flatMap(({ text }) => text.toLowerCase().match(LABEL) ?? []))
+  const idsByLabel = new Map<string, string>()
+  const remainingLines: Line[] = []
+  for (const line of lines) {
+    const definition = line.isProse ? DEFINITION.exec(line.text) : null
+    const [, label = '', url = ''] = definition ?? []
+    const isUsedDefinition = references.has(`][${label.toLowerCase()}]`)
+    if (isUsedDefinition && url.length <= MAX_IMAGE_URL_LENGTH) {
+      idsByLabel.set(label.toLowerCase(), addImage(url))
+      if (remainingLines.at(-1)?.text === '') remainingLines.pop()
+    } else remainingLines.push(line)
+  }
+  return { remainingLines, idsByLabel }
 }
 
 /** Empties the lines of a lesson's fenced code and comments. The other lines keep their numbers. */
@@ -101,7 +135,8 @@ const blankCodeAndComments = (text: string): string =>
 /** Reverses `extractImages`. An image for which `findUrl` has no data stays a bare reference. */
 export function embedImages(text: string, findUrl: (id: string) => string | null | undefined): string {
   const definitions = listImageIds(text).flatMap((id) => (findUrl(id) ? `[${id}]: ${findUrl(id)}` : []))
-  // The file ends as the text does, because a link finds its lesson's notes by the exact text.
+  // End with a line break only if the text does, so that `extractImages` returns exactly the same text. A link has
+  // no speaker notes, and finds those of its saved lesson by comparing the texts.
   const ending = text.endsWith('\n') ? '\n' : ''
   return [text.replace(/\n$/, ''), ...definitions].join('\n\n') + ending
 }

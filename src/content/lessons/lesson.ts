@@ -1,3 +1,7 @@
+// The data model of a lesson, and small queries on it. A lesson is a list of steps, each of which is one page or slide.
+// Most steps pause a simulated run at some time and explain it. The scenario that defines that run is the step's scene.
+// The picture beside the text is usually the ring, the diagram of the servers and their messages.
+
 import { dequal } from 'dequal'
 import { Hasher } from '#core/base/hash.ts'
 import { msg } from '#core/i18n/translate.ts'
@@ -18,7 +22,7 @@ export const LESSON_CHAPTERS = [
   msg('Snapshots and membership'),
 ] as const
 
-/** A sequence of steps, which can be read, presented, printed, shared and assigned. It is written in Markdown (docs/lessons.md). */
+/** A sequence of steps to read, present, print, share or assign. It is written in Markdown (docs/lessons.md). */
 export interface Lesson {
   /**
    * What follows `#/learn/` in the lesson's link. That of a built-in lesson must never change, because saved progress
@@ -36,7 +40,7 @@ export interface Lesson {
   readonly course?: string
   /** The picture on the title slide, such as a logo. */
   readonly image?: LessonImage
-  /** The course chapter that lists the lesson; `null` for the introductory lesson. Outages have their own page. */
+  /** The course chapter that lists the lesson, or `null` if none does. Lessons on real outages have their own page. */
   readonly chapter: (typeof LESSON_CHAPTERS)[number] | 'Outages' | null
   /** Sorts the lessons of a chapter, lowest first. */
   readonly order: number
@@ -58,13 +62,19 @@ export interface Lesson {
   readonly experiment?: string
   /** The ID under which this browser has saved the lesson's text, if the user wrote it. */
   readonly savedId?: string
-  /** Whether the steps are written as slides. Their titles are then shown to a reader too, and their options in order. */
+  /**
+   * Whether the steps are written as slides. If so, their titles are shown even outside a presentation, and the
+   * options of their questions normally keep their written order.
+   */
   readonly isDeck?: boolean
-  /** If set, an unfinished attempt at the lesson's only goal is kept under this name for as long as the tab is open. */
+  /**
+   * For a lesson with a single goal, a task that the learner solves by acting on the cluster. If set, an unfinished
+   * attempt is stored under this name for as long as the tab is open.
+   */
   readonly attemptName?: string
-  /** Set if the lesson is assigned: the IDs of the points that its teacher chose. See `listLessonPoints`. */
+  /** Set if the lesson is homework: the IDs of the items that its teacher chose to grade. See `listLessonPoints`. */
   readonly countedIds?: readonly string[]
-  /** What to tell the reader on opening it, such as that an included step no longer exists. */
+  /** A message to show when the lesson opens, such as that an included step no longer exists. */
   readonly notice?: string
   /** The reports that an outage is modeled on, the main one first. */
   readonly sources?: readonly LessonSource[]
@@ -102,7 +112,7 @@ export interface LessonSource {
   readonly url: string
 }
 
-/** A step of a lesson. It shows a moment of a run, an experiment, or only its text and perhaps an image. */
+/** A step of a lesson. It shows a position in a run, an experiment, or only its text and perhaps an image. */
 export interface LessonStep extends ScenarioStep, StepDetails {
   /** The run that the step shows, or `null` if it shows none. The steps of one run share the object. */
   readonly scene: Scenario | null
@@ -112,7 +122,7 @@ export interface LessonStep extends ScenarioStep, StepDetails {
   readonly image?: LessonImage
   /** Set if the lesson includes a built-in step by reference. The step may override some of its fields. */
   readonly origin?: StepOrigin
-  /** Whether the run has been edited before this step's moment, and the author has not looked at the step since. */
+  /** Whether an edit has changed the run before this step's time, and the author has not looked at the step since. */
   readonly needsReview?: boolean
 }
 
@@ -122,34 +132,36 @@ export interface BuiltInId {
   readonly id: string
 }
 
-/** The longest lecture, which still has the slides that an update has dropped from a shorter one. */
+/** The longest built-in lecture. If an update drops a slide from a shorter one, the slide is looked up here. */
 export const FULL_LECTURE: BuiltInId = { kind: 'lesson', id: 'raft-in-90-minutes' }
 
 /** Where an included step comes from. */
 interface StepOrigin extends BuiltInId, Pick<Lesson, 'title' | 'sources' | 'isDeck'> {
-  /** The step as it is there, and its 1-based number. */
+  /** The unchanged step in the built-in lesson or scenario, and its 1-based number there. */
   readonly step: LessonStep
   readonly stepNumber: number
 }
 
-/**
- * The details that a step can leave out of the picture. `commitment` is what the logs say about it, `names` are the
- * names from Figure 2, and `warnings` are those about bugs and violations. Without the `ring`, the logs or
- * the board of a decision fill the picture. `stateMachines` are those beside the logs.
- */
+/** The details that a step can leave out of the picture. */
 export const OMITTABLE_DETAILS = [
+  // The crown that marks the leader.
   'crown',
   'terms',
   'timers',
+  // The words and counts that say which entries are committed.
   'commitment',
+  // The names of Figure 2's fields and variables.
   'names',
+  // The warnings about bugs and safety violations.
   'warnings',
+  // The ring itself. The logs, or the panel in which the learner decides for a server, then fill the picture.
   'ring',
+  // The state machines beside the logs.
   'stateMachines',
 ] as const
 export type OmittableDetail = (typeof OMITTABLE_DETAILS)[number]
 
-/** What Markdown can say about a step, and a scenario's link cannot. */
+/** The fields that a step has in a lesson, but not in a scenario or its link. */
 export interface StepDetails {
   /** Unique within the lesson. Translations, links and the FAQ refer to it. */
   readonly id: string
@@ -157,6 +169,7 @@ export interface StepDetails {
   readonly title: string
   /** The title of the section of a long lesson that the step is in, or an empty string. */
   readonly section: string
+  /** The assertions in the step's `expect` field. */
   readonly claims: LessonStepAssertions
   /** The rules that the step teaches. The Algorithm panel is shown beside the step with these marked. */
   readonly rules: readonly RuleId[]
@@ -166,11 +179,11 @@ export interface StepDetails {
   readonly isPrediction: boolean
   /** What the picture leaves out, because the lesson has not explained it yet or the step is not about it. */
   readonly omits?: readonly OmittableDetail[]
-  /** Once these conditions have held, no further move reaches the step's goal. */
+  /** For a step that sets the learner a goal: once these conditions have held, the goal can no longer be reached. */
   readonly deadEnd?: ClusterConditions
 }
 
-/** What a lesson's step claims about its run. `findStepProblems` checks it. */
+/** What a step asserts about its run, so that its text stays true. `findStepProblems` checks it. */
 export interface LessonStepAssertions extends ClusterConditions {
   /** The servers that could win an election at this step. */
   readonly winners?: readonly number[]
@@ -219,14 +232,16 @@ export const listScenes = ({ steps }: Pick<Lesson, 'steps'>): Scenario[] => [
 export const listImages = (lesson: Pick<Lesson, 'image' | 'steps'>): LessonImage[] =>
   [lesson, ...lesson.steps].flatMap(({ image }) => image ?? [])
 
-/** Whether two scenes are the same run, wherever each was written. */
+/** Whether two scenes are both present, and are equal apart from their names. */
 export const isSameScene = (a: Scenario | null | undefined, b: Scenario | null | undefined): boolean =>
   a != null && b != null && (a === b || dequal({ ...a, name: '' }, { ...b, name: '' }))
 
 /**
- * Returns the index at which a moment of a run belongs among the steps: after the run's last step at or before that
- * moment, or else before its first step. Only the stretch of steps around `index` is searched.
- * @param at The moment's simulated time, in µs.
+ * Returns the index at which a step would be inserted to show a run at the time `at`: after the run's last step at or
+ * before that time, or else before its first step.
+ * @param index A run can appear in several stretches of a lesson. Only the stretch around this index is searched.
+ * @param at A simulated time, in µs.
+ * @param isThisRun Whether a step's scene is the run in question.
  */
 export function findMomentInsertionIndex(
   steps: readonly LessonStep[],
@@ -240,7 +255,7 @@ export function findMomentInsertionIndex(
   )
   if (lastPassed !== -1) return start + lastPassed + 1
   const firstWithRun = stretch.findIndex(({ scene }) => scene !== null)
-  return start + Math.max(0, firstWithRun)
+  return firstWithRun === -1 ? start : start + firstWithRun
 }
 
 /**
@@ -267,28 +282,42 @@ export const haveSameOrigin = ({ origin: a }: LessonStep, { origin: b }: LessonS
   a?.kind === b?.kind && a?.id === b?.id
 
 /**
- * Returns what names the step at `index` in an address, so that it is found after other steps come or go. That is its ID
- * or, if the ID might not find it, a hash of its heading. A step with no ID at all goes by its 1-based number.
+ * Returns the name of the step at `index` in a URL, chosen so that the link survives when other steps are added or
+ * removed. That is normally the step's ID. If the ID is unreliable, it is a hash of the step's title, and if the step
+ * has no ID, its 1-based number.
  */
 export function getStepAddress({ steps }: Pick<Lesson, 'steps'>, index: number): string | number {
   const { id, title = '' } = steps[index] ?? {}
   if (!id) return index + 1
-  const stem = trimStepId(id)
-  const isAmbiguous = stem !== id && steps.some((step, i) => i !== index && trimStepId(step.id) === stem)
+  const trimmedId = trimStepId(id)
+  const isAmbiguous =
+    trimmedId !== id && steps.some((step, i) => i !== index && trimStepId(step.id) === trimmedId)
   if (!isAmbiguous && !LINE_ID.test(id)) return id
-  const occurrence = steps.slice(0, index).filter((step) => step.title === title).length
-  return `s-${new Hasher().string(title.trim()).number(occurrence).value().toString(36)}`
+  const earlierSameTitleCount = steps.slice(0, index).filter((step) => step.title === title).length
+  return `s-${new Hasher().string(title.trim()).number(earlierSameTitleCount).value().toString(36)}`
 }
 
-/** The ID of a step whose heading yields none. A shared lesson lacks the speaker notes, so its lines have other numbers. */
+/**
+ * Matches the ID that the parser makes from a line number when a step's heading yields none. Such an ID is unreliable
+ * in a link, because sharing a lesson removes its speaker notes, which renumbers its lines.
+ */
 const LINE_ID = /^(step-at-)?line-\d+$/
 
-/** Returns a step's ID as it arrives in an address, which loses its final underscores because they are usually Markdown. */
+/**
+ * Returns a step's ID as it is read back from a URL. Trailing underscores are dropped there, because they are usually
+ * Markdown emphasis around a pasted link.
+ */
 export const trimStepId = (id: string): string => id.replace(/_+$/, '')
 
-/** Whether a lesson's title slide says who it is from. A reader is shown only such a one, since the header has the title. */
+/**
+ * Whether a lesson's title slide says who it is from. Outside a presentation, the title slide is shown only if it
+ * does, because the page's header already has the title.
+ */
 export const hasCredits = ({ author, course, image }: TitleSlideFields): boolean =>
   Boolean(author || course || image)
 
-/** Whether a lesson's address can be sent to someone. That of a saved lesson or web page that is too long for a link cannot. */
+/**
+ * Whether a lesson's URL works for someone else. It does not if it only names a lesson that is saved in this browser,
+ * or if the ID, which can hold the lesson's whole text, is too long for a link.
+ */
 export const hasLink = ({ id, savedId }: Lesson): boolean => id !== savedId && id.length < LINK_LIMITS.length

@@ -1,4 +1,5 @@
-// An included step stays a reference when its words or its view of the run change. The lesson stores only the difference.
+// A lesson can include a step (a page) of a built-in lesson by reference, and still change its words or its picture.
+// The lesson then stores only those changes, the overrides, so that the rest of the step stays up to date.
 
 import { dequal } from 'dequal'
 import type { Question } from '#core/scenario/step.ts'
@@ -20,12 +21,15 @@ export interface StepOverrides {
   readonly reply?: string
   /** The changed options of a multiple-choice question, by their 1-based numbers. */
   readonly options?: readonly (readonly [number, OptionOverrides])[]
+  /** The pictures to show. */
   readonly focus?: LessonStep['shows']
+  /** The servers, entries and messages to emphasize. */
   readonly highlight?: LessonStep['targets']
+  /** The details to leave out of the picture. */
   readonly omit?: NonNullable<LessonStep['omits']>
 }
 
-/** Returns a step with overrides. Those of a question or an option that the step lacks have no effect. */
+/** Returns a step with its overrides applied. Overrides for a question or an option that it lacks are ignored. */
 export function applyOverrides(step: LessonStep, overrides: StepOverrides): LessonStep {
   const {
     title = step.title,
@@ -39,28 +43,31 @@ export function applyOverrides(step: LessonStep, overrides: StepOverrides): Less
 }
 
 function rewordQuestion(original: Question, { question, reply, options }: StepOverrides): Question {
-  if ((question ?? reply ?? options) === undefined) return original
+  if (question === undefined && reply === undefined && options === undefined) return original
   const text = question ?? original.text
   if (original.kind !== 'choice') return { ...original, text, reply: reply ?? original.reply }
-  const changes = new Map(options)
+  const changesByNumber = new Map(options)
   return {
     ...original,
     text,
-    options: original.options.map((option, i) => ({ ...option, ...changes.get(i + 1) })),
+    options: original.options.map((option, i) => ({ ...option, ...changesByNumber.get(i + 1) })),
   }
 }
 
-/** Returns how an included step differs from its original. That is empty for a step of the lesson's own. */
+/** Returns how an included step differs from its original. The result is empty if the step is not included. */
 export const findOverrides = (step: LessonStep): StepOverrides => {
   const original = step.origin?.step ?? step
   const options = listOptions(step).flatMap((option, i) => {
     const changed = pickChanged(option, listOptions(original)[i])
     return Object.keys(changed).length === 0 ? [] : [[i + 1, changed] as const]
   })
-  return { ...pickChanged(getFields(step), getFields(original)), ...(options.length > 0 && { options }) }
+  return {
+    ...pickChanged(getOverridableFields(step), getOverridableFields(original)),
+    ...(options.length > 0 && { options }),
+  }
 }
 
-const getFields = ({ title, text, question, shows, targets, omits = [] }: LessonStep) => ({
+const getOverridableFields = ({ title, text, question, shows, targets, omits = [] }: LessonStep) => ({
   title,
   text,
   ...(question && { question: question.text }),
@@ -72,14 +79,19 @@ const getFields = ({ title, text, question, shows, targets, omits = [] }: Lesson
 
 const listOptions = ({ question }: LessonStep) => (question?.kind === 'choice' ? question.options : [])
 
+/** Returns the fields whose values differ from those in `original`. */
 const pickChanged = <Fields extends object>(fields: Fields, original: Fields | undefined): Partial<Fields> =>
   Object.fromEntries(
     Object.entries(fields).filter(([name, value]) => !dequal(value, original?.[name as keyof Fields])),
   ) as Partial<Fields>
 
-/** Whether overrides can express all that has changed in an included step. A new run or answer needs a copy. */
+/**
+ * Whether overrides can express all that has changed in an included step. If they cannot, as after a change to its run
+ * or its correct answer, the lesson needs its own copy of the step.
+ */
 export function canStayIncluded(step: LessonStep): boolean {
   if (step.origin === undefined) return false
+  // These fields are left out of the comparison, by giving both sides the same values.
   const { id, section, notes, origin, omits } = step
   const rebuilt = applyOverrides(origin.step, findOverrides(step))
   return dequal({ ...rebuilt, id, section, notes, origin, omits }, { ...step, omits })

@@ -1,3 +1,6 @@
+// A scenario can carry steps, which are pages of text that explain its run. This file wraps them in a `Lesson`, so that
+// the lesson player can show them.
+
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { PictureId } from '#core/scenario/step.ts'
 import { translateStepText, translateStoredName } from '#core/scenario/stored-text.ts'
@@ -5,8 +8,9 @@ import { BLANK_LESSON, BLANK_STEP, type Lesson } from './lesson.ts'
 
 /** Returns the steps that explain a scenario, such as a counterexample, as a lesson in the active language. */
 export function toLesson(scene: Scenario): Lesson {
-  const choosesPictures = scene.steps.some(({ shows }) => shows.length > 0)
-  const defaults: readonly PictureId[] = hasOnlyElections(scene) ? [] : ['ring', 'logs']
+  const hasOwnPictures = scene.steps.some(({ shows }) => shows.length > 0)
+  // An empty list shows only the ring, the diagram of servers and messages.
+  const defaultPictures: readonly PictureId[] = hasOnlyElections(scene) ? [] : ['ring', 'logs']
   return {
     ...BLANK_LESSON,
     title: translateStoredName(scene.name),
@@ -15,16 +19,19 @@ export function toLesson(scene: Scenario): Lesson {
       ...step,
       id: `step-${i + 1}`,
       text: translateStepText(step.text),
-      shows: choosesPictures ? step.shows : defaults,
+      shows: hasOwnPictures ? step.shows : defaultPictures,
       scene,
     })),
   }
 }
 
-/** Whether a lesson only explains the open scenario, and so has no page or run of its own. */
+/** Whether a lesson comes from `toLesson`. It has an empty ID, because it has no page or run of its own. */
 export const explainsScenario = ({ id }: Lesson): boolean => id === ''
 
-/** Whether nothing in a scenario gives the logs anything to show. If that is wrong, the ring still has their ends. */
+/**
+ * Whether a scenario seems to add no log entries, so that the logs are not worth showing. A wrong guess does little
+ * harm, because the ring still shows the end of each log.
+ */
 const hasOnlyElections = ({ initial, settings, script }: Scenario): boolean =>
   initial === null &&
   settings.clientRate === 0 &&

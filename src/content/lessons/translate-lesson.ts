@@ -1,14 +1,15 @@
-// A lesson's translation is a Markdown file beside it. The build adds its text to the language's catalog, with the
-// lesson or step as the context, so that only readers of that language download it.
+// Translates a built-in lesson into the active language. A lesson's translation is a Markdown file beside it. The build
+// adds its text to that language's message catalog, so that only readers of the language download it. Each text is
+// looked up by its English wording and a context, which names the lesson or the step that it belongs to.
 
 import { tInContext } from '#core/i18n/translate.ts'
 import { splitTermList } from '../narration/terms.ts'
 import type { Lesson, LessonStep, StepDetails } from './lesson.ts'
 
-/** Returns the catalog context of the text of one step. That of the rest of the lesson is the lesson's ID. */
+/** Returns the context of a step's texts. Texts outside any step have the lesson's ID as their context. */
 export const getStepContext = (lessonId: string, stepId = ''): string => `${lessonId}/${stepId}`
 
-/** Returns a built-in lesson in the active language. Its keywords also keep the English ones. */
+/** Returns a built-in lesson in the active language. Its search keywords are in both that language and English. */
 export function translateLesson(lesson: Lesson): Lesson {
   const { id, keywords } = lesson
   const translate = (text: string) => tInContext(id, text)
@@ -43,6 +44,10 @@ function translateStep(lessonId: string, step: LessonStep): LessonStep {
 /** The fields of a step or its question, at any depth, that hold text for the reader. */
 const TEXT_FIELDS = new Set(['text', 'reply', 'hints', 'label', 'notes'])
 
+/**
+ * Returns a deep copy of `value` in which the strings in `TEXT_FIELDS` are translated.
+ * @param isText Whether `value` is itself the content of such a field.
+ */
 function translateFields<Value>(context: string, value: Value, isText = false): Value {
   if (typeof value === 'string') return isText ? (tInContext(context, value) as Value) : value
   if (Array.isArray(value)) return value.map((item) => translateFields(context, item, isText)) as Value

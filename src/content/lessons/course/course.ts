@@ -1,3 +1,6 @@
+// The lessons of the built-in course. They are written as Markdown files in this folder, which the build compiles into
+// `#compiled/course`. An outage is a lesson that reenacts a real incident, and then shows a remedy for it.
+
 import { lessons } from '#compiled/course'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { type Lesson, listScenes } from '../lesson.ts'
@@ -16,13 +19,15 @@ export const COURSE_LESSONS: readonly Lesson[] = translateCourse()
 export const OUTAGES: readonly Lesson[] = COURSE_LESSONS.filter(({ chapter }) => chapter === 'Outages')
 
 /**
- * Returns an outage's first scene, and the run with its remedy, which is the scene after the last what-if question.
+ * Returns two of the scenarios that an outage's steps show (their scenes). The first scene is the outage itself. The
+ * lesson's last what-if question proposes the remedy, and the next scene after that question's has the remedy applied.
  * @throws If the lesson has no such scene.
  */
 export function getOutageRuns(lesson: Lesson): { outage: Scenario; remedied: Scenario } {
-  const runs = listScenes(lesson)
-  const offer = lesson.steps.findLast(({ question }) => question?.kind === 'what if')?.scene
-  const [outage, remedied] = [runs[0], offer && runs[runs.indexOf(offer) + 1]]
+  const scenes = listScenes(lesson)
+  const outage = scenes[0]
+  const whatIfScene = lesson.steps.findLast(({ question }) => question?.kind === 'what if')?.scene
+  const remedied = whatIfScene && scenes[scenes.indexOf(whatIfScene) + 1]
   if (!outage || !remedied) throw new Error(`${lesson.id} has no run with a remedy`)
   return { outage, remedied }
 }

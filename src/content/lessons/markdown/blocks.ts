@@ -1,4 +1,5 @@
-// The blocks of a Markdown file, and what a lesson may not have in them.
+// Splits a lesson's Markdown into top-level blocks, such as headings, paragraphs and lists. It rejects whatever a
+// lesson cannot show safely or as its author meant, with an error that names the line.
 
 import type { MarkedToken } from 'marked'
 import { t } from '#core/i18n/translate.ts'
@@ -10,7 +11,7 @@ import { lexBlocks } from './lexer.ts'
 /** A top-level block with its 1-based line in the file. It has no inline tokens. */
 export type Block = MarkedToken & { readonly line: number }
 
-/** Matches a field of a step that is written as text. */
+/** Matches a line such as `at: 100 ms`, which looks like a field of a step but lacks the `> ` that fields need. */
 export const UNQUOTED_FIELD = new RegExp(`^(${STEP_FIELD_NAMES.join('|')}): `, 'm')
 /** Matches a text that is one HTML comment, and captures its content. */
 export const COMMENT = /^<!--((?:(?!-->).)*)-->\s*$/s
@@ -19,8 +20,8 @@ export const COMMENT = /^<!--((?:(?!-->).)*)-->\s*$/s
 export const countLines = (text: string): number => text.split('\n').length - 1
 
 /**
- * Lists the blocks of a text that starts at `firstLine` of a file, without blank lines and rules.
- * @throws MarkdownError If it has HTML, an unsupported image or an unsafe link.
+ * Lists the blocks of a text that starts at `firstLine` of a file, without blank lines and horizontal rules.
+ * @throws MarkdownError If it has HTML, an unsupported image, an unsafe link, an unquoted field or unclosed code.
  */
 export function listBlocks(text: string, firstLine: number): Block[] {
   let line = firstLine
@@ -34,12 +35,16 @@ export function listBlocks(text: string, firstLine: number): Block[] {
   })
 }
 
+/** The source of a pattern for one attribute of an HTML tag, with the space before it. */
 const ATTRIBUTE = String.raw`\s+[a-z:_][\w.:-]*(?:\s*=\s*(?:"[^"<]*"|'[^'<]*'|[^\s"'=<>]+))?`
 
-/** No alternative reads past the start of another of its kind, so the search takes linear time. */
+/**
+ * Finds the inline markup that a lesson may not have, in the groups `html`, `image` and `link` (one whose scheme is not
+ * https). No alternative reads past the start of another match of its kind, so the search takes linear time.
+ */
 const INLINE_MARKUP = new RegExp(
   [
-    // Escapes and code hide what is in them.
+    // Escapes and inline code are matched without a group, so that any markup inside them is skipped.
     '\\\\.',
     '(?<!`)`+[^`]+`+',
     String.raw`(?<html><\/?[a-z][\w-]*(?:${ATTRIBUTE})*\s*\/?>|<!--[^<]*-->)`,
@@ -50,7 +55,8 @@ const INLINE_MARKUP = new RegExp(
 )
 
 function rejectUnsupportedContent({ type, raw, line }: Block): void {
-  if (type === 'code' || (type === 'html' && COMMENT.test(raw.trim())) || parseImage(raw) !== null) return
+  const isComment = type === 'html' && COMMENT.test(raw.trim())
+  if (type === 'code' || isComment || parseImage(raw) !== null) return
   const errorAt = (offset: number, sentence: string) =>
     new MarkdownError(line + countLines(raw.slice(0, offset)), sentence)
   const noHtml = t(/* id: noHtml */ 'A lesson cannot contain HTML. Remove this, or write it as text.')
@@ -75,18 +81,13 @@ function rejectUnsupportedContent({ type, raw, line }: Block): void {
     )
 }
 
-/** Such a block would take in whatever is written after it. */
+/** Rejects fenced code without a closing fence, because it would swallow the rest of the lesson. */
 function rejectUnclosedCode({ type, raw, line }: Block): void {
-  const [fence] = /^ {0,3}(`{3,}|~{3,})/.exec(raw)?.slice(1) ?? []
-  const code = raw.trimEnd()
-  if (
-    type === 'code' &&
-    fence !== undefined &&
-    !code
-      .slice(code.lastIndexOf('\n') + 1 || code.length)
-      .trim()
-      .startsWith(fence)
-  )
+  const fence = /^ {0,3}(`{3,}|~{3,})/.exec(raw)?.[1]
+  if (type !== 'code' || fence === undefined) return
+  const linesAfterFence = raw.trimEnd().split('\n').slice(1)
+  const isClosed = linesAfterFence.at(-1)?.trim().startsWith(fence) ?? false
+  if (!isClosed)
     throw new MarkdownError(
       line,
       t(/* id: unclosedCode */ 'This block has no end. Close it with a line that has only “{fence}”.', {

@@ -1,3 +1,7 @@
+// Checks a lesson's step against a simulation of its scene, the scenario that it shows. The lesson editor reports the
+// problems to the author. Three things are checked: the assertions in the step's `expect` field, a goal that the
+// learner must reach by acting on the cluster, and a decision that the learner makes in place of a server.
+
 import { dequal } from 'dequal'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { findGoalProblems, type GoalProblem } from '#analysis/goals/check-goal.ts'
@@ -24,81 +28,99 @@ export interface LessonProblem {
 }
 
 /**
- * Simulates a step, and returns its false claims, and why its goal or decision cannot be played as written.
- * @param randomAttempts How many random attempts an impossible goal must withstand.
+ * Simulates a step, and returns its false assertions, and why its goal or decision cannot be played as written.
+ * @param randomAttempts How many random attempts a goal that is marked as impossible must withstand.
  */
-
 export function findStepProblems(step: LessonStep, randomAttempts?: number): LessonProblem[] {
-  const { id: stepId, scene, claims, question } = step
+  const { id: stepId, scene, claims: assertions, question } = step
   if (scene === null) return []
-  const falseClaims = [
-    ...(Object.keys(claims).length === 0 ? [] : describeFalseClaims(findFalseClaims(scene, step, claims))),
-    ...describeFalseClaims(findFalseWhatIfClaims(scene, step, claims), 'afterWhatIf'),
+  const hasAssertions = Object.keys(assertions).length > 0
+  const falseAssertions = [
+    ...(hasAssertions ? describeFalseAssertions(findFalseAssertions(scene, step, assertions)) : []),
+    ...describeFalseAssertions(findFalseWhatIfAssertions(scene, step, assertions), 'afterWhatIf'),
   ]
-  const problems = question?.kind === 'goal' ? findGoalProblems(scene, step, question, randomAttempts) : []
+  const goalProblems =
+    question?.kind === 'goal' ? findGoalProblems(scene, step, question, randomAttempts) : []
   const problemIn = (field: LessonProblem['field'], sentence: string) => ({ stepId, field, sentence })
   return [
-    ...falseClaims.map((sentence) => problemIn('expect', sentence)),
-    ...problems.map((problem) => problemIn(getGoalField(problem), describeGoalProblem(problem))),
+    ...falseAssertions.map((sentence) => problemIn('expect', sentence)),
+    ...goalProblems.map((problem) => problemIn(getGoalField(problem), describeGoalProblem(problem))),
     ...findDecisionProblems(scene, step).map((sentence) => problemIn('decide', sentence)),
   ]
 }
 
-/** A decision is found when its step is read, but the solution of a later step's goal can still change the run. */
+/**
+ * The parser builds a decision's question when it reads the step. A later step with a goal then adds its solution to
+ * the same scenario, which can change the run. So this builds the question again, and reports any difference.
+ */
 function findDecisionProblems(scenario: Scenario, step: ScenarioStep): string[] {
   if (step.question?.kind !== 'decide') return []
-  const found = buildDecisionQuestion(scenario, step, step.question)
-  if (typeof found === 'string') return [found]
-  return dequal(found, step.question) ? [] : [t('A later step’s solution changes this decision.')]
+  const rebuiltOrError = buildDecisionQuestion(scenario, step, step.question)
+  if (typeof rebuiltOrError === 'string') return [rebuiltOrError]
+  return dequal(rebuiltOrError, step.question) ? [] : [t('A later step’s solution changes this decision.')]
 }
 
-function findFalseClaims(
+/** Runs a scenario up to `position`, and returns the assertions that fail there. Those in `afterWhatIf` are skipped. */
+function findFalseAssertions(
   scenario: Scenario,
   position: StoredPosition,
-  claims: LessonStepAssertions,
+  assertions: LessonStepAssertions,
 ): UnmetConditions {
-  const { winners, afterWhatIf: _, ...conditions } = claims
+  const { winners, afterWhatIf: _, ...conditions } = assertions
   const { world, unmet } = runAndCheckConditions(scenario, position, conditions)
   if (winners === undefined) return unmet
   const actual = forecastElections(scenario, world.snapshot()).flatMap(({ server, wins }) =>
     wins ? [server] : [],
   )
-  return actual.join() === winners.join() ? unmet : { ...unmet, winners: { claimed: winners, actual } }
+  return dequal(actual, winners) ? unmet : { ...unmet, winners: { claimed: winners, actual } }
 }
 
-function findFalseWhatIfClaims(
+/** If a step asks a what-if question, runs the scenario with that action added, and checks `afterWhatIf` at the end. */
+function findFalseWhatIfAssertions(
   scenario: Scenario,
   { at, question }: ScenarioStep,
-  claims: LessonStepAssertions,
-) {
+  assertions: LessonStepAssertions,
+): UnmetConditions {
   if (question?.kind !== 'what if') return {}
   const script = [
     ...scenario.script.filter((item) => item.at <= at),
     { ...beforeEventsAt(at), act: question.act },
     ...scenario.script.filter((item) => item.at > at),
   ]
-  return findFalseClaims({ ...scenario, script }, afterEventsAt(question.until), claims.afterWhatIf ?? {})
+  return findFalseAssertions(
+    { ...scenario, script },
+    afterEventsAt(question.until),
+    assertions.afterWhatIf ?? {},
+  )
 }
 
-/** Describes claims as they are written in a lesson. `parent` is the claim that they are nested in. */
-const describeFalseClaims = (unmet: UnmetConditions, parent?: string): string[] =>
+/**
+ * Returns a sentence for each false assertion, which quotes it in the lesson's own syntax.
+ * @param parentField The field that the assertions are nested in, if any.
+ */
+const describeFalseAssertions = (unmet: UnmetConditions, parentField?: string): string[] =>
   Object.entries(unmet).map(([name, { claimed, actual }]) => {
-    const write = (value: unknown): YamlData => Object(claimsSyntax.write({ [name]: value }))[name]
-    const format = (data: YamlData) =>
-      formatYamlFields(parent ? { [parent]: { [name]: data } } : { [name]: data }).join()
-    const claim = format(write(claimed))
+    const claim = formatAssertion(name, claimed, parentField)
     if (actual == null)
       return t(/* id: claimDoesNotHold */ 'The step expects “{claim}”, but that is not true of the run.', {
         claim,
       })
-    // JSON leaves out the values of servers that do not exist.
-    const found = JSON.parse(JSON.stringify(actual))
+    // A server that does not exist has the value `undefined`, which a round trip through JSON removes.
+    const definedValues = JSON.parse(JSON.stringify(actual))
     return t(/* id: claimDiffers */ 'The step expects “{claim}”, but the run has “{actual}”.', {
       claim,
-      actual: format(write(found)),
+      actual: formatAssertion(name, definedValues, parentField),
     })
   })
 
+/** Formats one assertion as a line of YAML, such as `leaders: [S1]` or `afterWhatIf: {committed: 2}`. */
+function formatAssertion(name: string, value: unknown, parentField: string | undefined): string {
+  const data: YamlData = Object(claimsSyntax.write({ [name]: value }))[name]
+  const [line = ''] = formatYamlFields(parentField ? { [parentField]: { [name]: data } } : { [name]: data })
+  return line
+}
+
+/** Returns the field that causes a problem. Solution 0 is in `solution`, and those from 1 on are in `alsoSolvedBy`. */
 function getGoalField(problem: GoalProblem): LessonProblem['field'] {
   if ('solution' in problem) return problem.solution > 0 ? 'alsoSolvedBy' : 'solution'
   return problem.kind === 'notImpossible' ? 'impossible' : 'goal'

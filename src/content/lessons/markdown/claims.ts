@@ -1,3 +1,7 @@
+// How conditions on a cluster are written in a lesson's YAML, such as `{leaders: [S1], committed: 2+}`. They state what
+// the learner must achieve (`goal`), when that has become impossible (`deadEnd`), and what the author asserts about the
+// run (`expect`). Each `Syntax` below both reads and writes one kind of value. See "Conditions" in docs/lessons.md.
+
 import { FIGURE_3_PROPERTIES, NON_FATAL_SAFETY_PROPERTIES } from '#core/check/properties.ts'
 import {
   type Amount,
@@ -14,7 +18,6 @@ import { acceptFormerConditions, rejectFormerOccurrence } from './former-names.t
 import {
   choiceSyntax,
   convertedSyntax,
-  expected,
   type FieldSyntaxes,
   integerSyntax,
   listSyntax,
@@ -23,6 +26,7 @@ import {
   objectSyntax,
   patternSyntax,
   readItems,
+  rejectValue,
   type Syntax,
   textSyntax,
 } from './syntax.ts'
@@ -30,7 +34,7 @@ import { serverSyntax, timeSyntax } from './values.ts'
 
 const server: Syntax<number> = serverSyntax
 
-/** Servers in any order. */
+/** A list of servers. It is sorted when it is read, so that the order in which it is written does not matter. */
 const servers: Syntax<readonly number[]> = {
   read: (node) => listSyntax(server).read(node).toSorted(),
   write: listSyntax(server).write,
@@ -56,13 +60,16 @@ const items = <Item>(list: Syntax<readonly Item[]>): Syntax<Items<Item>> => ({
   write: (value) => ('atLeast' in value ? [list.write(value.atLeast), AND_OTHERS].flat() : list.write(value)),
 })
 
-/** An amount, or a value of another kind. */
-const amountOr = <Value>(other: Syntax<Value>): Syntax<Amount | Value> => ({
-  read: (node) => (typeof node.value === 'string' && /^\d/.test(node.value) ? amount : other).read(node),
-  write: (value) =>
-    typeof (isAtLeast(value) ? value.atLeast : value) === 'number'
-      ? amount.write(value as Amount)
-      : other.write(value as Value),
+/** An amount such as `2+`, or else a value in the syntax `alternative`. Only an amount starts with a digit. */
+const amountOr = <Value>(alternative: Syntax<Value>): Syntax<Amount | Value> => ({
+  read(node) {
+    const isAmount = typeof node.value === 'string' && /^\d/.test(node.value)
+    return isAmount ? amount.read(node) : alternative.read(node)
+  },
+  write(value) {
+    const isAmount = typeof (isAtLeast(value) ? value.atLeast : value) === 'number'
+    return isAmount ? amount.write(value as Amount) : alternative.write(value as Value)
+  },
 })
 
 /** A value for each of some servers, such as `{S1: 2, S2: 3}`. */
@@ -73,7 +80,7 @@ const byServer = <Value>(syntax: Syntax<Value>): Syntax<ByServer<Value>> =>
     (values) => Object.entries(values).map(([id, value]) => [Number(id), value] as const),
   )
 
-/** The terms of a log's entries, such as `1 1 2`, or `empty`. */
+/** The terms of a log's entries, such as `1 1 2`, or `empty`. They are held as a string of digits, `112`. */
 const logTerms = patternSyntax(
   /^(?:empty|(\d(?: \d)*))$/,
   '1 1 2',
@@ -81,34 +88,39 @@ const logTerms = patternSyntax(
   (terms) => [...terms].join(' ') || 'empty',
 )
 
+/** The expected values in the state machines, as a flat list of `[server, key, value]`. */
+type StateMachineValues = NonNullable<LessonStepAssertions['data']>
+
 /** Values in the servers' state machines, such as `{S1: {x: 7, y: none}}`. */
-const data: Syntax<NonNullable<LessonStepAssertions['data']>> = convertedSyntax(
+const data: Syntax<StateMachineValues> = convertedSyntax(
   mapSyntax(server, mapSyntax(textSyntax, nullableSyntax(textSyntax))),
   (stores) => stores.flatMap(([id, pairs]) => pairs.map(([key, value]) => [id, key, value] as const)),
-  (values) =>
-    [...new Set(values.map(([id]) => id))].map(
-      (id) =>
-        [
-          id,
-          values.filter(([owner]) => owner === id).map(([, key, value]) => [key, value] as const),
-        ] as const,
-    ),
+  (values) => groupByServer(values),
 )
+
+/** Turns a list of `[server, key, value]` into one of `[server, [[key, value], …]]`. */
+function groupByServer(values: StateMachineValues) {
+  const serverIds = new Set(values.map(([id]) => id))
+  return [...serverIds].map((id) => {
+    const pairs = values.filter(([owner]) => owner === id).map(([, key, value]) => [key, value] as const)
+    return [id, pairs] as const
+  })
+}
 
 const occurrenceKindSyntax = choiceSyntax(RUN_OCCURRENCE_KINDS)
 
 /** Something that has happened: `elected`, `entries-erased S1`, `crashed S1 2 times` or `crashed on 3 servers`. */
 const occurrenceSyntax: Syntax<RunOccurrence> = {
   read(node) {
-    const [, kind = '', id, times, count] =
+    const [, kind = '', id, times, serverCount] =
       /^(\S+)(?: (S\S*))?(?: (\d{1,9}) times)?(?: on (\d) servers)?$/.exec(textSyntax.read(node)) ??
-      expected(node, '[elected S1, write-acknowledged 2 times, crashed on 3 servers]')
+      rejectValue(node, '[elected S1, write-acknowledged 2 times, crashed on 3 servers]')
     rejectFormerOccurrence(node.line, kind)
     return {
       kind: occurrenceKindSyntax.read({ ...node, value: kind }),
       server: id === undefined ? null : server.read({ ...node, value: id }),
       ...(times !== undefined && { times: Number(times) }),
-      ...(count !== undefined && { servers: Number(count) }),
+      ...(serverCount !== undefined && { servers: Number(serverCount) }),
     }
   },
   write: ({ kind, server, times, servers }) =>
@@ -120,14 +132,14 @@ const occurrenceSyntax: Syntax<RunOccurrence> = {
     ].join(' '),
 }
 
-/** The voters according to some servers, or as a plain list, those of the committed configuration. */
+/** The voters of the committed configuration, as in `[S1, S2]`, or those that each server knows: `{S1: [S1, S2]}`. */
 const voters: Syntax<NonNullable<ClusterConditions['voters']>> = {
   read: (node) => (node.value instanceof Map ? byServer(servers) : servers).read(node),
   write: (value) =>
     Array.isArray(value) ? servers.write(value) : byServer(servers).write(value as ByServer<number[]>),
 }
 
-// A misspelled property would make any goal look impossible.
+/** The name of a safety property. Unknown names are rejected, or a typo would make a goal impossible to reach. */
 const property = choiceSyntax<string>([
   ...FIGURE_3_PROPERTIES,
   ...NON_FATAL_SAFETY_PROPERTIES,
@@ -136,6 +148,7 @@ const property = choiceSyntax<string>([
   'StoreFollowsLog',
 ])
 
+/** Conditions inside a condition. The functions defer the use of `conditionsSyntax`, which is defined below. */
 const nested: Syntax<ClusterConditions> = {
   read: (node) => conditionsSyntax.read(node),
   write: (conditions) => conditionsSyntax.write(conditions),
@@ -163,18 +176,21 @@ const CONDITION_SYNTAXES: FieldSyntaxes<ClusterConditions> = {
   inOrder: listSyntax(nested),
 }
 
-/** A step's `goal` field. */
+/** A step's `goal` or `deadEnd` field. Conditions with the names of earlier versions are accepted too. */
 export const conditionsSyntax: Syntax<ClusterConditions> = acceptFormerConditions(
   objectSyntax(CONDITION_SYNTAXES),
   { nested, property },
 )
 
-/** A step's `expect` field. */
+/** A step's `expect` field, which has two more kinds of assertion. */
 export const claimsSyntax: Syntax<LessonStepAssertions> = acceptFormerConditions(
   objectSyntax<LessonStepAssertions>({
     ...CONDITION_SYNTAXES,
     winners: servers,
-    afterWhatIf: { read: (node) => claimsSyntax.read(node), write: (claims) => claimsSyntax.write(claims) },
+    afterWhatIf: {
+      read: (node) => claimsSyntax.read(node),
+      write: (assertions) => claimsSyntax.write(assertions),
+    },
   }),
   { nested, property },
 )

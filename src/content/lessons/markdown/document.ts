@@ -1,5 +1,12 @@
-// The structure that lessons, the glossary and the FAQ share: front matter, `scenario` blocks, and sections that have
-// a heading with an ID, fields in a block quote, and text. Text stays Markdown source; nothing is turned into HTML.
+// Parses and formats the Markdown structure that lessons, the glossary and the FAQ share. After the front matter come:
+//
+//     # A group                       A heading over the sections that follow.
+//     ```scenario or ```include       A fenced block of YAML, which sets up a run or includes built-in steps.
+//     ## A section {#its-id}          In a lesson, one step.
+//     > at: 100 ms                    The section's fields, as YAML in a block quote.
+//     Text, and perhaps a question.   It stays Markdown source; nothing is turned into HTML.
+//
+// The parser comes first in this file, and then the formatter, which escapes text that would be read as structure.
 
 import type { Tokens } from 'marked'
 import { t } from '#core/i18n/translate.ts'
@@ -22,7 +29,7 @@ export interface MarkdownDocument {
   readonly frontMatter: YamlNode
   readonly sections: readonly Section[]
   readonly includes: readonly IncludeBlock[]
-  /** The file, cut before each heading and block that starts something. The first piece is the front matter. */
+  /** The file's source, cut before each group, section, `scenario` and `include`. The front matter comes first. */
   readonly pieces: readonly Piece[]
 }
 
@@ -44,8 +51,8 @@ export interface Piece {
   readonly text: string
 }
 
-/** The blocks of a piece: the heading or fenced block that starts it, and those that follow. */
-interface Unit {
+/** A piece as Markdown blocks: the heading or fenced block that starts it, and the blocks that follow. */
+interface LexedPiece {
   readonly kind: Piece['kind']
   readonly start: StartBlock
   readonly blocks: Block[]
@@ -53,6 +60,7 @@ interface Unit {
 
 type StartBlock = Block & (Tokens.Heading | Tokens.Code)
 
+/** Matches the `{#id}` at the end of a heading. */
 const EXPLICIT_ID = /\{#([^{}]*)\}$/
 
 /**
@@ -61,31 +69,36 @@ const EXPLICIT_ID = /\{#([^{}]*)\}$/
  */
 export function parseMarkdownDocument(source: string): MarkdownDocument {
   const { head, frontMatter, body } = splitFrontMatter(source)
-  const units = groupBlocks(listBlocks(body, countLines(head) + 1))
-  const { sections, includes } = readUnits(units)
-  const pieces = cutIntoPieces(head + body, units)
-  return { frontMatter: parseYaml(frontMatter, head === '' ? 1 : 2), sections, includes, pieces }
+  const lexedPieces = groupBlocks(listBlocks(body, countLines(head) + 1))
+  const { sections, includes } = readPieces(lexedPieces)
+  const pieces = cutIntoPieces(head + body, lexedPieces)
+  // The YAML starts below the opening `---`, if there is one.
+  const frontMatterLine = head === '' ? 1 : 2
+  return { frontMatter: parseYaml(frontMatter, frontMatterLine), sections, includes, pieces }
 }
 
-/** Reads the sections and `include` blocks. A `#` heading applies until the next, and a `scenario` block to the next section. */
-function readUnits(units: readonly Unit[]): Pick<MarkdownDocument, 'sections' | 'includes'> {
+/**
+ * Reads the sections and `include` blocks. Each is in the group of the latest `#` heading, and each section gets the
+ * `scenario` blocks that have appeared since the previous section.
+ */
+function readPieces(lexedPieces: readonly LexedPiece[]): Pick<MarkdownDocument, 'sections' | 'includes'> {
   const explicitIds = new Set(
-    units.flatMap(({ kind, start }) => (kind === 'section' ? findExplicitId(start) : [])),
+    lexedPieces.flatMap(({ kind, start }) => (kind === 'section' ? findExplicitId(start) : [])),
   )
   const ids = new Set<string>()
   const sections: Section[] = []
   const includes: IncludeBlock[] = []
   let group = ''
   let scenarios: YamlNode[] = []
-  for (const unit of units) {
-    const { kind, start } = unit
+  for (const piece of lexedPieces) {
+    const { kind, start } = piece
     if (kind === 'group') group = readInline(start.text)
     else if (kind === 'scenario') scenarios.push(parseFencedYaml(start))
-    else if (kind === 'include') includes.push(readInclude(unit, group))
+    else if (kind === 'include') includes.push(readInclude(piece, group))
     else {
       const heading = readHeading(start, ids, explicitIds)
       ids.add(heading.id)
-      sections.push({ ...heading, group, scenarios, ...readSectionBody(unit) })
+      sections.push({ ...heading, group, scenarios, ...readSectionBody(piece) })
       scenarios = []
     }
   }
@@ -95,24 +108,25 @@ function readUnits(units: readonly Unit[]): Pick<MarkdownDocument, 'sections' | 
 
 const parseFencedYaml = ({ text, line }: StartBlock): YamlNode => parseYaml(text, line + 1)
 
-function readInclude({ start, blocks }: Unit, group: string): IncludeBlock {
+function readInclude({ start, blocks }: LexedPiece, group: string): IncludeBlock {
   const notes = blocks.length === 0 ? null : readNotes(blocks)
   return { line: start.line, fields: parseFencedYaml(start), group, notes }
 }
 
-/** A block quote right below the heading holds the section's fields. */
-function readSectionBody({ start, blocks }: Unit): Pick<Section, 'fields'> & SectionText {
+/** Reads a section's fields, which are in a block quote right below its heading, and then its text. */
+function readSectionBody({ start, blocks }: LexedPiece): Pick<Section, 'fields'> & SectionText {
   const [first, ...rest] = blocks
   return first?.type === 'blockquote'
     ? { fields: parseYaml(first.raw.replace(/^ *> ?/gm, ''), first.line), ...readSectionText(rest) }
     : { fields: parseYaml('', start.line), ...readSectionText(blocks) }
 }
 
-function cutIntoPieces(text: string, units: readonly Unit[]): Piece[] {
+/** Cuts the file's source text at the line where each piece starts. */
+function cutIntoPieces(text: string, lexedPieces: readonly LexedPiece[]): Piece[] {
   const lines = text.split('\n')
   const starts = [
     { kind: 'frontMatter', line: 1 } as const,
-    ...units.map(({ kind, start }) => ({ kind, line: start.line })),
+    ...lexedPieces.map(({ kind, start }) => ({ kind, line: start.line })),
   ]
   return starts.map(({ kind, line }, i) => {
     const nextLine = starts[i + 1]?.line ?? Infinity
@@ -130,20 +144,24 @@ export function rejectUnusedScenario([unused]: readonly YamlNode[]): void {
     )
 }
 
+/** The languages of fenced blocks that are read as YAML, instead of being shown as code. */
 const RESERVED_LANGUAGES = ['scenario', 'include'] as const
-/** The language of code that is shown whatever it looks like. */
+/** A block in this language is always shown as code, even if its content looks like that of a reserved block. */
 const PLAIN_LANGUAGE = 'text'
 
-/** Matches a field that gives away a block of each reserved kind. */
-const TELLTALE_FIELDS = {
+/** For each reserved language, matches a line that is typical of such a block. */
+const TYPICAL_FIELDS = {
   scenario: /^(?:servers: \d|seed: \d|break: \[|script:$|initial:$)/m,
   include: /^(?:lesson|scenario): [\w-]+$/m,
 }
 
-/** A misspelled `scenario` block would be shown as code, and the steps after it would show the wrong run. */
+/**
+ * Rejects code that looks like a reserved block but has another language. If `scenario` were misspelled, the block
+ * would be shown as code, and the steps after it would show the wrong run.
+ */
 function rejectMislabeledBlock({ lang = '', text, line }: Block & Tokens.Code): void {
   if ([...RESERVED_LANGUAGES, PLAIN_LANGUAGE].includes(lang)) return
-  const name = RESERVED_LANGUAGES.find((name) => TELLTALE_FIELDS[name].test(text))
+  const name = RESERVED_LANGUAGES.find((name) => TYPICAL_FIELDS[name].test(text))
   if (name !== undefined)
     throw new MarkdownError(
       line,
@@ -154,14 +172,14 @@ function rejectMislabeledBlock({ lang = '', text, line }: Block & Tokens.Code): 
     )
 }
 
-/** Puts each block that starts a piece together with the blocks that follow it. */
-function groupBlocks(all: readonly Block[]): Unit[] {
-  const units: Unit[] = []
+/** Groups blocks into pieces. Only a section may contain text, but an HTML comment is allowed anywhere. */
+function groupBlocks(all: readonly Block[]): LexedPiece[] {
+  const lexedPieces: LexedPiece[] = []
   for (const block of all) {
     if (block.type === 'code') rejectMislabeledBlock(block)
-    const last = units.at(-1)
-    const next = startUnit(block)
-    if (next !== null) units.push(next)
+    const last = lexedPieces.at(-1)
+    const next = startPiece(block)
+    if (next !== null) lexedPieces.push(next)
     else if (last?.kind === 'section' || block.type === 'html') last?.blocks.push(block)
     else
       throw new MarkdownError(
@@ -169,11 +187,11 @@ function groupBlocks(all: readonly Block[]): Unit[] {
         t(/* id: textOutsideStep */ 'This text is not part of a step. Start a step with a “## Title” line.'),
       )
   }
-  return units
+  return lexedPieces
 }
 
-/** Returns the unit that a block starts, or `null` if it starts none. */
-function startUnit(start: Block): Unit | null {
+/** Returns the piece that a block starts, or `null` if it starts none. */
+function startPiece(start: Block): LexedPiece | null {
   if (start.type === 'heading' && start.depth <= 2)
     return { kind: start.depth === 1 ? 'group' : 'section', start, blocks: [] }
   if (start.type !== 'code') return null
@@ -183,6 +201,11 @@ function startUnit(start: Block): Unit | null {
 
 const findExplicitId = ({ text }: StartBlock): string | undefined => EXPLICIT_ID.exec(text)?.[1]
 
+/**
+ * Returns a section's line, title and ID. Without an `{#id}`, the ID is made from the title or else the line number.
+ * @param takenIds The IDs of the earlier sections.
+ * @param explicitIds Every `{#id}` in the file, which a generated ID must avoid even if it comes later.
+ */
 function readHeading(heading: StartBlock, takenIds: ReadonlySet<string>, explicitIds: ReadonlySet<unknown>) {
   const { text, line } = heading
   const explicit = findExplicitId(heading)
@@ -211,25 +234,31 @@ export const createSlug = (title: string): string =>
     .replace(/^[\d-]+/, '')
     .slice(0, 60)
 
-/** A section's text runs up to its question, which starts with a `###` heading or with options. Notes and an image can be anywhere. */
+/**
+ * Splits a section's blocks into its text and its question, which starts at a `###` heading or at a list of options.
+ * Speaker notes, which are HTML comments, and one image can be anywhere.
+ */
 function readSectionText(blocks: readonly Block[]): SectionText {
-  const [image, excess] = blocks.filter(isImage)
-  if (excess !== undefined)
-    throw new MarkdownError(excess.line, t(/* id: secondImage */ 'A step can have only one image.'))
-  const shown = blocks.filter((block) => block.type !== 'html' && block !== image)
-  const questionStart = shown.findIndex((block) => block.type === 'heading' || isOptionList(block))
-  const textEnd = questionStart === -1 ? shown.length : questionStart
+  const [image, secondImage] = blocks.filter(isImage)
+  if (secondImage !== undefined)
+    throw new MarkdownError(secondImage.line, t(/* id: secondImage */ 'A step can have only one image.'))
+  const textBlocks = blocks.filter((block) => block.type !== 'html' && block !== image)
+  const questionStart = textBlocks.findIndex((block) => block.type === 'heading' || isOptionList(block))
+  const textEnd = questionStart === -1 ? textBlocks.length : questionStart
   return {
-    paragraphs: shown.slice(0, textEnd).map(readTextBlock),
+    paragraphs: textBlocks.slice(0, textEnd).map(readTextBlock),
     image: parseImage(image?.raw ?? ''),
-    ...readQuestionText(shown.slice(textEnd)),
+    ...readQuestionText(textBlocks.slice(textEnd)),
     notes: readNotes(blocks),
   }
 }
 
 const isImage = ({ type, raw }: Block): boolean => type === 'paragraph' && parseImage(raw) !== null
 
-/** Below the prompt, a list holds options or hints, and everything else is the reply. */
+/**
+ * Reads a question. Its prompt is the heading, if any. A list with checkboxes holds options, and a plain list holds
+ * hints. Everything else is the reply, the explanation that is shown with the answer.
+ */
 function readQuestionText(blocks: readonly Block[]): Omit<SectionText, 'paragraphs' | 'image' | 'notes'> {
   const [first, ...rest] = blocks
   const prompt = first?.type === 'heading' ? readInline(first.text) : null
@@ -272,7 +301,7 @@ function readTextBlock(block: Block): string {
   )
 }
 
-/** A table is a paragraph to the lexer. It keeps its line breaks. */
+/** Joins a paragraph's lines, unless it is a table. The lexer does not know tables, and reports them as paragraphs. */
 function readParagraph(text: string): string {
   const lines = text.split('\n')
   return lines.some((line) => TABLE_DELIMITER_ROW.test(line))
@@ -280,9 +309,10 @@ function readParagraph(text: string): string {
     : readInline(text)
 }
 
+/** Splits a list item into its own text and the items nested in it. */
 function readListItem({ text }: Tokens.ListItem): ListItem {
-  const [own = '', ...children] = text.split(/\n *(?:[-*]|\d{1,9}\.) +/).map(readInline)
-  return { text: own, children }
+  const [ownText = '', ...children] = text.split(/\n *(?:[-*]|\d{1,9}\.) +/).map(readInline)
+  return { text: ownText, children }
 }
 
 const CHECKBOX = /^\[[ xX]\] +(?=\S)/
@@ -292,69 +322,91 @@ const isOptionList = (block: Block): boolean => block.type === 'list' && block.i
 const isPlainList = (block: Block): boolean => block.type === 'list' && !block.items.some(isOption)
 const getListItems = (block: Block): Tokens.ListItem[] => (block.type === 'list' ? block.items : [])
 
+/** Reads an item such as `[x] Yes`. Its first line is the option, and any further lines are the reply to it. */
 function readOption({ text }: Tokens.ListItem) {
   const [first = '', ...rest] = text.replace(CHECKBOX, '').split('\n')
   return { text: readInline(first), reply: readInline(rest.join('\n')), isChecked: !text.startsWith('[ ]') }
 }
 
+/** A Chinese or Japanese character or punctuation mark. Lines are joined without a space between two of these. */
 const UNSPACED = `(?:${UNSPACED_CHARACTER}|[\\u3000-\\u303f\\uff00-\\uffef])`
 const UNSPACED_LINE_BREAK = new RegExp(`(?<=${UNSPACED})\\n(?=${UNSPACED})`, 'gu')
 
 /** Matches a nested item of a list that was escaped. Its indentation is all that says that it is nested. */
 const ESCAPED_SUBITEM = /^ {2,}\\- /
 
+/** Matches the backslash before a line's leading `*` or `_` that would otherwise start a list or a horizontal rule. */
+const ESCAPE_BEFORE_STARS = /^\\(?=\* |[*_][ *_]*\\?$)/
+
+/** Matches an escaped character or line break, which it captures, or else a plain line break. */
+const ESCAPE_OR_LINE_BREAK = /\\([\n\\<>#[`~=|.:+)-])|\n/g
+
 /** Joins wrapped lines, and undoes the escapes of `escapeText`. Inline markup is left for `parseMarkup`. */
 const readInline = (text: string): string =>
   text
     .split('\n')
-    .map((line) => (ESCAPED_SUBITEM.test(line) ? line : line.trim()).replace(/^\\(?=\* |[*_][ *_]*\\?$)/, ''))
+    .map((line) => (ESCAPED_SUBITEM.test(line) ? line : line.trim()).replace(ESCAPE_BEFORE_STARS, ''))
     .join('\n')
     .trim()
     .replace(UNSPACED_LINE_BREAK, '')
-    .replace(/\\([\n\\<>#[`~=|.:+)-])|\n/g, (_, escaped = ' ') => escaped)
+    .replace(ESCAPE_OR_LINE_BREAK, (_, escaped: string | undefined) => escaped ?? ' ')
 
-/** Finds where stars or underscores would be a list or a rule. Elsewhere, their escapes are left to `parseMarkup`. */
+// The rest of this file is the formatter.
+
+/** Matches the start of a line whose `*` or `_` would begin a list or a horizontal rule, rather than emphasis. */
 const STARS_AT_LINE_START = /^(?=\* |[*_][ *_]*$)/
 
-/** Escapes whatever `parseMarkdownDocument` would take for structure in a table's cell, which never starts a line. */
-const escapeCell = (text: string): string =>
-  text
-    .trim()
-    .replace(
-      /\\|<(?=\S)|(?<=!)\[|(?<=\]\((?!https:)[a-z][\w+.-]{0,40}):|^[>#[~=|+:-]|^`(?=``)|(?<= )#(?=#*$)|(?<=^\d+)[.)](?= |$)/gi,
-      '\\$&',
-    )
-    .replace(UNQUOTED_FIELD, '$1\\: ')
+/** Matches each character of a line that the parser would take for structure, or reject. */
+const STRUCTURAL_CHARACTER = new RegExp(
+  [
+    /\\/, // A backslash.
+    /<(?=\S)/, // The start of an HTML tag.
+    /(?<=!)\[/, // The bracket of an image.
+    /(?<=\]\((?!https:)[a-z][\w+.-]{0,40}):/, // The colon of a link whose scheme is not https.
+    /^[>#[~=|+:-]/, // The start of a block, such as a quote, heading, list or table.
+    /^`(?=``)/, // A code fence.
+    /(?<= )#(?=#*$)/, // The optional closing hashes of a heading.
+    /(?<=^\d+)[.)](?= |$)/, // The marker of a numbered list.
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'gi',
+)
 
-/** Escapes each line of a paragraph in the same way, and also the stars that start it. */
+/** Escapes a table's cell. Its leading stars need no escape, because a cell never starts a line. */
+const escapeCell = (text: string): string =>
+  text.trim().replace(STRUCTURAL_CHARACTER, '\\$&').replace(UNQUOTED_FIELD, '$1\\: ')
+
+/** Escapes each line of a paragraph like a cell, and also its leading stars and the line breaks. */
 const escapeParagraph = (text: string): string =>
   text
     .split('\n')
     .map((line) => escapeCell(line).replace(STARS_AT_LINE_START, '\\'))
     .join('\\\n')
 
-/** Formats a step's text as Markdown. A list stays one only if `keepsLists` is set. */
+/** Formats a step's text as Markdown. If `keepsLists` is false, a list is escaped to become a paragraph. */
 const escapeText = (text: string, { keepsLists = true } = {}): string =>
   parseTextBlocks(text)
     .map((block) => {
       if (block.kind === 'list' && !keepsLists)
         return formatTextBlock(block).replace(/\S.*/g, escapeParagraph).replaceAll('\n', '\\\n')
       if (block.kind === 'table') return formatTextBlock(block, escapeCell)
+      // Code that the parser would take for a `scenario` or `include` block is relabeled as plain text.
       const isReserved =
         block.kind === 'code' &&
-        RESERVED_LANGUAGES.some((name) => name === block.language || TELLTALE_FIELDS[name].test(block.text))
+        RESERVED_LANGUAGES.some((name) => name === block.language || TYPICAL_FIELDS[name].test(block.text))
       return formatTextBlock(isReserved ? { ...block, language: PLAIN_LANGUAGE } : block, escapeParagraph)
     })
     .join('\n\n')
 
-/** Stands for an option without text, which Markdown would not read as one. */
+/** The text written for an empty option, because a checkbox with nothing after it is not read as an option. */
 const BLANK_OPTION = '…'
 
 /** Formats a text as one line of Markdown, such as a heading. */
 export const escapeOneLine = (text: string): string =>
   escapeParagraph(text.replace(/\s+/g, (space) => (space.includes('\n') ? ' ' : space)))
 
-/** Formats front matter, with one line for each field of the lists named in `expanded`. */
+/** Formats front matter, with one line for each item of the lists named in `expanded`. */
 export const formatFrontMatter = (
   fields: Readonly<Record<string, YamlData>>,
   expanded: readonly string[] = [],
@@ -379,8 +431,6 @@ export function formatSection(
     reply = '',
     notes = '',
   } = section
-  const formatOption = ({ text, reply, isChecked }: SectionText['options'][number]) =>
-    `- [${isChecked ? 'x' : ' '}] ${escapeOneLine(text) || BLANK_OPTION}${reply === '' ? '' : `\n  ${escapeOneLine(reply)}`}`
   const heading = ['##', escapeOneLine(title), `{#${id}}`].filter(Boolean).join(' ')
   return [
     [heading, ...formatYamlFields(fields).map((line) => `> ${line}`)].join('\n'),
@@ -389,10 +439,16 @@ export function formatSection(
     prompt === null ? '' : `### ${escapeOneLine(prompt)}`.trimEnd(),
     options.map(formatOption).join('\n'),
     hints.map((hint, i) => `${i + 1}. ${escapeOneLine(hint)}`).join('\n'),
-    // A list here would be read as hints.
+    // Lists in the reply are escaped, because the parser would read them as hints.
     escapeText(reply, { keepsLists: false }),
     notes.trim() === '' ? '' : formatNotes(notes),
   ]
     .filter((part) => part !== '')
     .join('\n\n')
+}
+
+/** The inverse of `readOption`. */
+function formatOption({ text, reply, isChecked }: SectionText['options'][number]): string {
+  const firstLine = `- [${isChecked ? 'x' : ' '}] ${escapeOneLine(text) || BLANK_OPTION}`
+  return reply === '' ? firstLine : `${firstLine}\n  ${escapeOneLine(reply)}`
 }

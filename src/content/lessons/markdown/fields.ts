@@ -1,4 +1,6 @@
-// The fields of a lesson's front matter and of its steps. See docs/lessons.md.
+// The YAML fields of a lesson's Markdown file. Those of the whole lesson are in the front matter, and those of a step
+// (one page) are in a block quote below its `##` heading. A `Syntax` reads and writes one kind of value. The fields are
+// described for authors in docs/lessons.md.
 
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -38,6 +40,7 @@ import { positionSyntax } from './values.ts'
 /** The ID of the section that lists a lesson's recap instead of being a step. */
 export const RECAP_ID = 'recap'
 
+/** Text that matches `pattern`, whose first group must capture all of it. `example` is shown in errors. */
 const matching = (pattern: RegExp, example: string) =>
   patternSyntax(pattern, example, (text = '') => text, String)
 
@@ -69,14 +72,12 @@ const sourceSyntax = objectSyntax<LessonSource>(
   ['kind', 'title', 'publisher', 'date', 'url'],
 )
 
-/** What a lesson's front matter can say. */
+/** The fields of a `Lesson` that come from the body of its file, or that the app sets. */
+type NonFrontMatterField = 'steps' | 'recap' | 'savedId' | 'isDeck' | 'attemptName' | 'countedIds' | 'notice'
+
+/** What a lesson's front matter can say. Only the title is required. */
 export type FrontMatterFields = Pick<Lesson, 'title'> &
-  Partial<
-    Omit<
-      Lesson,
-      'steps' | 'recap' | 'chapter' | 'savedId' | 'isDeck' | 'attemptName' | 'countedIds' | 'notice'
-    >
-  > & {
+  Partial<Omit<Lesson, NonFrontMatterField | 'chapter'>> & {
     readonly chapter?: NonNullable<Lesson['chapter']>
   }
 
@@ -104,28 +105,39 @@ export const frontMatterSyntax = objectSyntax<FrontMatterFields>(
 
 /** What the block quote below a step's title can say. */
 export interface StepFields extends QuestionFields {
+  /** Where in the run the step pauses. By default, that is where the previous step ended. */
   readonly at?: StoredPosition
+  /** The pictures to show, or `text` for none. */
   readonly focus?: readonly PictureId[] | 'text'
   /** The ID or encoding of the experiment to show in place of a cluster. */
   readonly experiment?: string
+  /** The servers, entries, messages and so on that the picture emphasizes. */
   readonly highlight?: readonly HighlightTarget[]
+  /** The details to leave out of the picture. */
   readonly omit?: NonNullable<StepDetails['omits']>
+  /** The rules of Raft to show beside the step. */
   readonly rules?: readonly RuleId[]
+  /** The concepts that the step introduces. */
   readonly teaches?: readonly string[]
+  /** Whether the question comes before its answer is taught, and so is not graded. */
   readonly predict?: boolean
+  /** Conditions after which the learner can no longer reach the step's goal. */
   readonly deadEnd?: ClusterConditions
+  /** Assertions about the run, which the editor checks. */
   readonly expect?: LessonStepAssertions
   /** The editor's mark on a step whose run has changed. */
   readonly review?: boolean
 }
 
-/** A built-in experiment's ID, or what follows `#/experiments/` in the link to another, which has a period. */
+/** Matches an encoded experiment, as it follows `#/experiments/` in a link. Unlike an ID, it contains a period. */
+const ENCODED_EXPERIMENT = /^\w+\.[\w-]+$/
+
+/** An encoded experiment, or the ID of a built-in one. */
 const experimentSyntax: Syntax<string> = {
-  read: (node) =>
-    (/^\w+\.[\w-]+$/.test(textSyntax.read(node))
-      ? textSyntax
-      : choiceSyntax(Object.keys(EXPERIMENT_SUMMARIES))
-    ).read(node),
+  read(node) {
+    const text = textSyntax.read(node)
+    return ENCODED_EXPERIMENT.test(text) ? text : choiceSyntax(Object.keys(EXPERIMENT_SUMMARIES)).read(node)
+  },
   write: (source) => source,
 }
 

@@ -1,4 +1,5 @@
-// Reads the names that the format no longer has, so that the lessons that users have written with them still open.
+// Keeps users' older lessons working. Earlier versions of the lesson format had other names for some fields of a step
+// and for some conditions on the cluster. This file converts each to its current form, or reports that it has none.
 
 import { t } from '#core/i18n/translate.ts'
 import { upgradeConditions } from '#core/scenario/upgrade-conditions.ts'
@@ -17,25 +18,30 @@ import {
 import { serverSyntax, serversSyntax } from './values.ts'
 
 /**
- * Rewrites a step's former fields. A task with a button becomes text, and a goal's pace follows from its solution.
- * @throws MarkdownError If that is not possible.
+ * Rewrites the former fields of a step, which is one section of the file.
+ * @throws MarkdownError If the step has `skip` without `at`, or if one of the two is malformed.
  */
 export function upgradeSection(section: Section): Section {
   const fields = new Map(readMap(section.fields))
   const [skip, majorities, button] = ['skip', 'majorities', 'button'].map((name) => fields.get(name))
+  // `click` and `time` have no replacement. The pace of a goal, which `time` set, now follows from its solution.
   for (const name of ['skip', 'majorities', 'button', 'click', 'time']) fields.delete(name)
+  // `at: 120 ms` with `skip: 2` is now `at: 120 ms +2`.
   if (skip !== undefined) {
     const at = fields.get('at') ?? rejectRemovedName(skip.line, 'skip')
     fields.set('at', { ...at, value: `${textSyntax.read(at)} +${integerSyntax.read(skip)}` })
   }
+  // `majorities` is now a value of `ask`.
   if (majorities !== undefined)
     fields.set('ask', {
       ...majorities,
       value: majorities.value === 'entry' ? 'entry-majorities' : 'majorities',
     })
+  // The picture `clients` no longer exists.
   const focus = fields.get('focus')
   if (focus !== undefined)
     fields.set('focus', { ...focus, value: readItems(focus).filter(({ value }) => value !== 'clients') })
+  // A task with a `button` is no longer a question, so its prompt becomes the last paragraph of the text.
   const { paragraphs, prompt } = section
   return {
     ...section,
@@ -80,19 +86,21 @@ export function acceptFormerConditions<Conditions>(
   return {
     write: syntax.write,
     read(node) {
-      const current = new Map(readMap(node))
+      const currentFields = new Map(readMap(node))
       const former: Record<string, unknown> = {}
       for (const [name, value] of readMap(node)) {
         if (!formerSyntaxes.has(name)) continue
-        current.delete(name)
+        currentFields.delete(name)
         former[name] = formerSyntaxes.get(name)?.read(value)
+        // Try each condition alone, so that the error can name the one that has no current form.
         if (upgradeConditions({ [name]: former[name] }) === null) rejectRemovedName(value.line, name)
       }
-      return upgradeConditions({ ...syntax.read({ ...node, value: current }), ...former }) as Conditions
+      return upgradeConditions({ ...syntax.read({ ...node, value: currentFields }), ...former }) as Conditions
     },
   }
 }
 
+/** The kinds of event that the condition `happened` used to accept. */
 const REMOVED_OCCURRENCE_KINDS = [
   'stale-reply-ignored',
   'command-appended',
@@ -105,7 +113,7 @@ const REMOVED_OCCURRENCE_KINDS = [
   'rule-broken',
 ]
 
-/** @throws MarkdownError If `happened` can no longer name this. */
+/** @throws MarkdownError If `kind` is one that the condition `happened` no longer accepts. */
 export function rejectFormerOccurrence(line: number, kind: string): void {
   if (REMOVED_OCCURRENCE_KINDS.includes(kind)) rejectRemovedName(line, kind)
 }

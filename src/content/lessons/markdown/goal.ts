@@ -1,4 +1,5 @@
-// How the fields of a goal are written. See docs/lessons.md.
+// How a goal is written in a lesson's YAML. A goal is a task in which the learner acts on a live cluster, for example
+// by crashing servers, until some conditions hold. Each such action is a move. See "Goals" in docs/lessons.md.
 
 import { dequal } from 'dequal'
 import { micros } from '#core/base/ids.ts'
@@ -29,26 +30,33 @@ import { timeSyntax } from './values.ts'
 
 /** The fields of a step that describe its goal. */
 export interface GoalFields {
+  /** The conditions to reach. */
   readonly goal?: ClusterConditions
+  /** What the learner may do: kinds of action, and specific actions, which each get a button. */
   readonly allow?: readonly (GoalControl | Intervention)[]
+  /** The moves that are shown to a learner who asks for the solution. */
   readonly solution?: readonly GoalMove[]
+  /** Other solutions, which are only checked. */
   readonly alsoSolvedBy?: readonly (readonly GoalMove[])[]
+  /** Whether the learner is meant to try and fail. */
   readonly impossible?: boolean
 }
 
 const controlNameSyntax = choiceSyntax(GOAL_CONTROLS)
 
-/** One word names a kind of action, and anything longer is a specific one. */
+/** An item of `allow`: one word for a kind of action, such as `crash`, or a specific action, such as `crash S1`. */
 const controlSyntax: Syntax<GoalControl | Intervention> = {
-  read: (node) =>
-    (typeof node.value === 'string' && !node.value.includes(' ')
-      ? controlNameSyntax
-      : interventionSyntax
-    ).read(node),
+  read(node) {
+    const isOneWord = typeof node.value === 'string' && !node.value.includes(' ')
+    return isOneWord ? controlNameSyntax.read(node) : interventionSyntax.read(node)
+  },
   write: (control) => (typeof control === 'string' ? control : interventionSyntax.write(control)),
 }
 
-/** Actions with waits between them. `cut-link S1 S2` and `restore-link S1 S2` act on both directions, as a link's button does. */
+/**
+ * Actions with waits between them, such as `[crash S1, wait 200 ms, restart S1]`. Like a link's button in the UI,
+ * `cut-link S1 S2` and `restore-link S1 S2` stand for two moves, one for each direction.
+ */
 const movesSyntax: Syntax<readonly GoalMove[]> = {
   read(node) {
     const moves: GoalMove[] = []
@@ -59,11 +67,13 @@ const movesSyntax: Syntax<readonly GoalMove[]> = {
         wait = micros(wait + timeSyntax.read({ ...item, value: text.slice('wait '.length) }))
         continue
       }
-      const isLink = /^(cut|restore)-link /.test(text)
-      const act = interventionSyntax.read(isLink ? { ...item, value: text.replace('-link', '') } : item)
+      const isBothDirections = /^(cut|restore)-link /.test(text)
+      const act = interventionSyntax.read(
+        isBothDirections ? { ...item, value: text.replace('-link', '') } : item,
+      )
       moves.push({ wait, act })
       wait = micros(0)
-      if (isLink && (act.kind === 'Cut' || act.kind === 'Mend'))
+      if (isBothDirections && (act.kind === 'Cut' || act.kind === 'Mend'))
         moves.push({ wait, act: { ...act, from: act.to, to: act.from } })
     }
     return moves
@@ -73,6 +83,7 @@ const movesSyntax: Syntax<readonly GoalMove[]> = {
       const written = interventionSyntax.write(act)
       return [
         ...(wait > 0 ? [`wait ${timeSyntax.write(wait)}`] : []),
+        // A move and its reverse are written as one: `cut S1 S2` becomes `cut-link S1 S2`.
         reverse === undefined ? written : `${written}`.replace(' ', '-link '),
       ]
     }),
@@ -117,11 +128,14 @@ export const writeGoalFields = (question: GoalQuestion): GoalFields => ({
   ...(question.isImpossible && { impossible: true }),
 })
 
-/** Lists the script items that a step adds to its scene, which continues from the solution to its goal. */
+/**
+ * Lists the moves of a step's solution as timed script items, or none if the step has no goal. They are added to the
+ * scenario that the step shows (its scene), so that later steps continue from the solved goal.
+ */
 export const listSolutionItems = ({ at, question }: ScenarioStep) =>
   question?.kind === 'goal' ? scheduleGoalMoves(at, question.solution) : []
 
-/** Returns a scene without the items that `step` adds to it, or `null` if the scene lacks any of them. */
+/** Returns a scene without the moves of `step`'s solution, or `null` if its script lacks any of them. */
 export function omitSolution(scene: Scenario, step: ScenarioStep): Scenario | null {
   let { script } = scene
   for (const item of listSolutionItems(step)) {

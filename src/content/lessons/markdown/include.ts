@@ -1,4 +1,9 @@
-// The `include` block, which takes steps from a built-in lesson or scenario by reference. See docs/lessons.md.
+// Reads and writes the `include` block, with which a lesson takes steps (pages) from a built-in lesson or scenario by
+// reference. The block's other fields are overrides, which change its first step. See docs/lessons.md. For example:
+//
+//     lesson: raft-in-ten-minutes
+//     steps: [store, crash]
+//     title: My title for the first of them
 
 import { t } from '#core/i18n/translate.ts'
 import { MAX_STEP_NOTES_LENGTH, pickScenarioStep } from '#core/scenario/step.ts'
@@ -11,11 +16,11 @@ import { MarkdownError } from './error.ts'
 import { DEFAULT_SCENE } from './scene.ts'
 import {
   choiceSyntax,
-  expected,
   integerSyntax,
   listSyntax,
   mapSyntax,
   objectSyntax,
+  rejectValue,
   type Syntax,
   textSyntax,
 } from './syntax.ts'
@@ -28,16 +33,16 @@ export type FindIncludable = (id: BuiltInId) => Lesson | undefined
 interface IncludeFields extends StepOverrides {
   readonly lesson?: string
   readonly scenario?: string
-  /** The ID of any step in a section, which stands for all of that section. Titles differ between languages. */
+  /** Includes the whole section that this step ID is in. A section's title could not name it, as it is translated. */
   readonly sectionOf?: string
   readonly steps?: readonly string[]
 }
 
-/** An included step keeps its run, so it cannot become a text step. */
+/** The `focus` field without the value `text`. An included step keeps its run, so it cannot become a text step. */
 const picturesSyntax: Syntax<LessonStep['shows']> = {
   read(node) {
     const focus = focusSyntax.read(node)
-    return focus === 'text' ? expected(node, '[logs]') : focus
+    return focus === 'text' ? rejectValue(node, '[logs]') : focus
   },
   write: focusSyntax.write,
 }
@@ -67,28 +72,41 @@ export function readInclude(
   block: IncludeBlock,
   find: FindIncludable,
 ): { steps: LessonStep[]; missing: string[] } {
-  const { fields, group } = block
-  const { lesson: _, scenario: __, sectionOf, steps: ids, ...overrides } = includeSyntax.read(fields)
+  const {
+    lesson: _,
+    scenario: __,
+    sectionOf,
+    steps: stepIds,
+    ...overrides
+  } = includeSyntax.read(block.fields)
   const { kind, id } = readIncludeSource(block)
   const source = find({ kind, id })
   if (source === undefined) return { steps: [], missing: [id] }
-  // A slide that an update has dropped from a shorter lecture is still in the longest.
-  const known = [...source.steps, ...((source.isDeck && find(FULL_LECTURE)?.steps) || [])]
-  const all = includeSteps({ ...source, steps: known }, kind)
-  const indexOf = (stepId: string) => known.findIndex((step) => step.id === stepId)
-  const section = sectionOf === undefined ? undefined : (known[indexOf(sectionOf)]?.section ?? null)
-  const chosen =
-    ids?.flatMap((stepId) => all[indexOf(stepId)] ?? []) ??
-    all.slice(0, source.steps.length).filter((_, i) => section === undefined || known[i]?.section === section)
-  // If an update has removed the first step, its edits must not pass to the next.
-  const hasFirst = ids === undefined || indexOf(ids[0] ?? '') !== -1
+
+  // If an update has dropped a slide from a short lecture, the slide can still be found in the longest lecture.
+  const fallbackSteps = source.isDeck ? (find(FULL_LECTURE)?.steps ?? []) : []
+  const originals = [...source.steps, ...fallbackSteps]
+  // The same steps in the same order, but with the IDs and the section that they get when included.
+  const includable = includeSteps({ ...source, steps: originals }, kind)
+  const indexOf = (stepId: string) => originals.findIndex((step) => step.id === stepId)
+  const exists = (stepId: string) => indexOf(stepId) !== -1
+
+  function chooseSteps(): LessonStep[] {
+    if (stepIds !== undefined) return stepIds.flatMap((stepId) => includable[indexOf(stepId)] ?? [])
+    const withoutFallbacks = includable.slice(0, originals.length - fallbackSteps.length)
+    if (sectionOf === undefined) return withoutFallbacks
+    const section = originals[indexOf(sectionOf)]?.section
+    return withoutFallbacks.filter((_, i) => originals[i]?.section === section)
+  }
+
+  // The overrides are meant for the first step. If an update has removed that step, they must not pass to the next.
+  const hasFirstStep = stepIds === undefined || exists(stepIds[0] ?? '')
+  const namedStepIds = stepIds ?? (sectionOf === undefined ? [] : [sectionOf])
   return {
-    steps: chosen
-      .map((step) => moveToSection(step, group))
-      .map((step, i) => (i === 0 && hasFirst ? applyEdits(step, overrides, block) : step)),
-    missing: [ids ?? sectionOf ?? []]
-      .flat()
-      .flatMap((stepId) => (indexOf(stepId) === -1 ? `${id}/${stepId}` : [])),
+    steps: chooseSteps()
+      .map((step) => moveToSection(step, block.group))
+      .map((step, i) => (i === 0 && hasFirstStep ? applyEdits(step, overrides, block) : step)),
+    missing: namedStepIds.filter((stepId) => !exists(stepId)).map((stepId) => `${id}/${stepId}`),
   }
 }
 
@@ -103,7 +121,10 @@ export function readIncludeSource({ line, fields }: IncludeBlock): BuiltInId {
   throw new MarkdownError(line, t('The field “{name}” is missing.', { name: 'lesson' }))
 }
 
-/** @throws MarkdownError If the step is not valid with the overrides. */
+/**
+ * Applies a block's overrides and speaker notes to a step.
+ * @throws MarkdownError If the step is not valid with the overrides.
+ */
 function applyEdits(step: LessonStep, overrides: StepOverrides, block: IncludeBlock): LessonStep {
   const edited = applyOverrides(
     { ...step, notes: block.notes?.slice(0, MAX_STEP_NOTES_LENGTH) ?? step.notes },
@@ -120,7 +141,10 @@ const hasOwnNotes = ({ notes, origin }: LessonStep): boolean => notes !== origin
 export const isEdited = (step: LessonStep): boolean =>
   hasOwnNotes(step) || Object.keys(findOverrides(step)).length > 0
 
-/** Formats steps from one origin as an `include` block. It names each, so that no update adds steps to the lesson. */
+/**
+ * Formats steps from one built-in lesson or scenario as an `include` block. The block lists every step by ID, so that
+ * steps which an update adds to the original do not appear in this lesson.
+ */
 export function formatInclude(steps: readonly LessonStep[]): string {
   const [first] = steps
   if (first?.origin === undefined) return ''

@@ -1,6 +1,8 @@
-// How interventions are written in a lesson. The syntax follows from `INTERVENTION_SCHEMAS`, so a new kind of
-// intervention needs no code here unless it has a new type of field.
+// How an intervention, an outside action on the cluster such as `crash S1`, is written in a lesson. The syntax follows
+// from `INTERVENTION_SCHEMAS`, which lists the fields of each kind of intervention and their types. So a new kind needs
+// no code here unless it has a new type of field.
 
+import { dequal } from 'dequal'
 import type { ServerId } from '#core/base/ids.ts'
 import { interventionCodec } from '#core/scenario/intervention-codec.ts'
 import {
@@ -14,13 +16,13 @@ import {
   booleanSyntax,
   choiceSyntax,
   describeIssue,
-  expected,
   integerSyntax,
   listSyntax,
   nullableSyntax,
   objectSyntax,
   patternSyntax,
   readMap,
+  rejectValue,
   type Syntax,
   textSyntax,
   unknownName,
@@ -48,6 +50,7 @@ const groupsSyntax: Syntax<readonly (readonly ServerId[])[]> = {
   write: (groups) => groups.map((group) => group.map(serverSyntax.write).join(' ')).join(' | '),
 }
 
+/** Where a client is in the network: next to a server, such as `S1`, or at the site with the given name. */
 const clientPlaceSyntax: Syntax<ClientPlace> = {
   read: (node) =>
     /^S\d$/.test(textSyntax.read(node))
@@ -56,6 +59,7 @@ const clientPlaceSyntax: Syntax<ClientPlace> = {
   write: (place) => (place.kind === 'site' ? place.site : serverSyntax.write(place.server)),
 }
 
+/** A new value for a field of a message: a number, `true` or `false`. */
 const messageValueSyntax = patternSyntax<number | boolean>(
   /^(\d{1,10}|true|false)$/,
   '3',
@@ -96,6 +100,7 @@ const FIELD_SYNTAXES: Readonly<Record<FieldType, Syntax<unknown>>> = {
   messageValue: messageValueSyntax,
 }
 
+/** The fields that may be left out. `INTERVENTION_SCHEMAS` lists only the required ones. */
 const OPTIONAL_FIELDS: Partial<Record<Intervention['kind'], Record<string, Syntax<unknown>>>> = {
   Command: { once: booleanSyntax },
   SetVariable: { peer: serverSyntax },
@@ -112,12 +117,13 @@ const KINDS_BY_NAME = new Map(
   ]),
 )
 
-const listFields = (kind: Intervention['kind']) =>
-  Object.entries<FieldType>(INTERVENTION_SCHEMAS[kind][1]).map(([name, type]) => ({
-    name,
-    syntax: FIELD_SYNTAXES[type],
-  }))
+/** Lists the required fields of a kind of intervention, in the order in which they are written. */
+function listFields(kind: Intervention['kind']) {
+  const [_tag, fieldTypes] = INTERVENTION_SCHEMAS[kind]
+  return Object.entries<FieldType>(fieldTypes).map(([name, type]) => ({ name, syntax: FIELD_SYNTAXES[type] }))
+}
 
+/** Returns the syntax of the map that holds all fields of a kind of intervention, including the optional ones. */
 const createFieldsSyntax = (kind: Intervention['kind']) => {
   const fields = listFields(kind)
   return objectSyntax<Record<string, unknown>>(
@@ -127,6 +133,7 @@ const createFieldsSyntax = (kind: Intervention['kind']) => {
 }
 
 const COMMAND_VERBS = ['put', 'get', 'delete', 'increment', 'cas']
+/** Splits `put x 3 to S1 once` into the command and its two optional suffixes. */
 const COMMAND_PATTERN = /^(.+?)(?: to (S\d))?( once)?$/
 /** A word, or a number with its unit. */
 const ARGUMENT_PATTERN = /[\d.]+ m?s\b|\S+/g
@@ -142,37 +149,45 @@ export const interventionSyntax: Syntax<Intervention> = {
     ) as Intervention
     const issue = interventionCodec.validate(intervention)
     if (issue === null) return intervention
-    const field = listFields(intervention.kind).find(({ name }) => name === issue.path.join())
-    const name = typeof node.value === 'string' && issue.range !== undefined && { name: node.value }
+    const field = listFields(intervention.kind).find(({ name }) => dequal(issue.path, [name]))
+    // The short form has no field names, so an error about a number's range quotes the whole intervention.
+    const quoted = typeof node.value === 'string' && issue.range !== undefined ? { name: node.value } : {}
     throw new MarkdownError(
       node.line,
-      describeIssue(issue, { ...name, syntax: field?.syntax as Syntax<number> | undefined }),
+      describeIssue(issue, { ...quoted, syntax: field?.syntax as Syntax<number> | undefined }),
     )
   },
-  write(intervention) {
-    if (intervention.kind === 'Command') {
-      const { command, server, once } = intervention
-      const words = commandSyntax.write(command)
-      // A key or a value can look like a suffix, as in `put x once`.
-      if (COMMAND_PATTERN.exec(`${words}`)?.[1] !== words)
-        return { command: createFieldsSyntax('Command').write({ ...intervention }) }
-      return `${words}${server === null ? '' : ` to S${server}`}${once ? ' once' : ''}`
-    }
-    const name = formatInterventionKind(intervention.kind)
-    const fields = createFieldsSyntax(intervention.kind).write({ ...intervention })
-    const values = Object.values(fields)
-    if (values.length === 1 && typeof values[0] === 'string') return `${name} ${values[0]}`
-    const isWord = (value: YamlData) =>
-      typeof value === 'string' && value.match(ARGUMENT_PATTERN)?.length === 1
-    if (values.length === listFields(intervention.kind).length && values.every(isWord))
-      return [name, ...values].join(' ')
-    return { [name]: values.length === 1 ? (values[0] ?? '') : fields }
-  },
+  write: (intervention) =>
+    intervention.kind === 'Command' ? writeCommand(intervention) : writeNamedIntervention(intervention),
 }
+
+function writeCommand(intervention: Extract<Intervention, { kind: 'Command' }>): YamlData {
+  const { command, server, once } = intervention
+  const words = commandSyntax.write(command)
+  // If a key or a value would be read as a suffix, as in `put x once`, the command is written as a map instead.
+  const isAmbiguous = COMMAND_PATTERN.exec(`${words}`)?.[1] !== words
+  if (isAmbiguous) return { command: createFieldsSyntax('Command').write({ ...intervention }) }
+  return `${words}${server === null ? '' : ` to S${server}`}${once ? ' once' : ''}`
+}
+
+/** Writes an intervention as its name and arguments if those can be read back, and otherwise as a map. */
+function writeNamedIntervention(intervention: Intervention): YamlData {
+  const name = formatInterventionKind(intervention.kind)
+  const fields = createFieldsSyntax(intervention.kind).write({ ...intervention })
+  const values = Object.values(fields)
+  if (values.length === 1 && typeof values[0] === 'string') return `${name} ${values[0]}`
+  const hasOnlyRequiredFields = values.length === listFields(intervention.kind).length
+  if (hasOnlyRequiredFields && values.every(isOneArgument)) return [name, ...values].join(' ')
+  return { [name]: values.length === 1 ? (values[0] ?? '') : fields }
+}
+
+const isOneArgument = (value: YamlData): boolean =>
+  typeof value === 'string' && value.match(ARGUMENT_PATTERN)?.length === 1
 
 const findKind = (line: number, name: string) =>
   KINDS_BY_NAME.get(name) ?? unknownName(line, name, [...KINDS_BY_NAME.keys(), ...COMMAND_VERBS])
 
+/** Reads the short form, such as `crash S1` or `put x 3 to S1`. The caller validates the result. */
 function readWords(node: YamlNode, text: string): unknown {
   const word = (value = '') => ({ line: node.line, value })
   const [name = '', ...args] = text.match(ARGUMENT_PATTERN) ?? []
@@ -187,22 +202,24 @@ function readWords(node: YamlNode, text: string): unknown {
   }
   const kind = findKind(node.line, name)
   const fields = listFields(kind)
+  // A single field takes all of the words, as in `partition S1 S2 | S3`.
   const values = fields.length === 1 && args.length > 1 ? [args.join(' ')] : args
   if (values.length !== fields.length)
-    expected(node, [name, ...fields.map((field) => field.name.toUpperCase())].join(' '))
+    rejectValue(node, [name, ...fields.map((field) => field.name.toUpperCase())].join(' '))
   return {
     kind,
     ...Object.fromEntries(fields.map(({ name, syntax }, i) => [name, syntax.read(word(values[i]))])),
   }
 }
 
+/** Reads the map form, `{name: fields}`, or `{name: value}` for a single field. The caller validates the result. */
 function readFields(node: YamlNode): unknown {
   const [entry, ...others] = Array.isArray(node.value) ? [] : readMap(node)
-  if (entry === undefined || others.length > 0) return expected(node, 'crash S1')
+  if (entry === undefined || others.length > 0) return rejectValue(node, 'crash S1')
   const [name, value] = entry
   const kind = findKind(value.line, name)
-  const [only, ...rest] = listFields(kind)
-  return only !== undefined && rest.length === 0
-    ? { kind, [only.name]: only.syntax.read(value) }
+  const [firstField, ...otherFields] = listFields(kind)
+  return firstField !== undefined && otherFields.length === 0
+    ? { kind, [firstField.name]: firstField.syntax.read(value) }
     : { kind, ...createFieldsSyntax(kind).read(value) }
 }

@@ -1,5 +1,6 @@
-// Splits untrusted Markdown into blocks, on the page's thread. Marked's inline lexer can take minutes for a crafted
-// paragraph, so it is never run. Inline markup is left to `parseMarkup`, which sees only short texts.
+// Splits untrusted Markdown into blocks with the Marked library. This runs on the page's main thread, so it avoids
+// every part of Marked that a crafted file could make slow. In particular, Marked's inline lexer can take minutes for
+// one paragraph, so it is never run. Inline markup is left to `parseMarkup`, which sees only short texts.
 
 import { Lexer, type Token, Tokenizer, type Tokens, type TokensList } from 'marked'
 
@@ -11,7 +12,8 @@ const FRONT_MATTER = /^---[ \t]*\n(.*?)^---[ \t]*$/ms
  */
 export function splitFrontMatter(source: string): { head: string; frontMatter: string; body: string } {
   const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
-  const [head = '', frontMatter = ''] = (text.startsWith('---') && FRONT_MATTER.exec(text)) || []
+  const match = text.startsWith('---') ? FRONT_MATTER.exec(text) : null
+  const [head = '', frontMatter = ''] = match ?? []
   return { head, frontMatter, body: text.slice(head.length) }
 }
 
@@ -22,8 +24,8 @@ interface HtmlBlock {
 }
 
 /**
- * Returns the top-level tokens of a file's body, and where those that are HTML start. Adding up the tokens' lengths
- * would not tell, because Marked drops some text, such as a repeated link definition.
+ * Returns the top-level tokens of a file's body, and the position of each HTML block. Callers could not find those
+ * positions by adding up the tokens' lengths, because Marked drops some text, such as a repeated link definition.
  * @throws RangeError If the text exhausts the stack of a regular expression.
  */
 export function lexBlocks(body: string): { tokens: Token[]; htmlBlocks: HtmlBlock[] } {
@@ -37,7 +39,10 @@ export function lexBlocks(body: string): { tokens: Token[]; htmlBlocks: HtmlBloc
   return { tokens, htmlBlocks }
 }
 
-/** Leaves the contents of quotes and list items as text, so that nesting them costs nothing. */
+/**
+ * Leaves the contents of quotes and list items as text, so that nesting them costs nothing. Marked lexes such contents
+ * by calling `blockTokens` recursively, so every call but the first is ignored.
+ */
 class TopLevelLexer extends Lexer {
   private hasStarted = false
 
@@ -48,6 +53,7 @@ class TopLevelLexer extends Lexer {
   }
 }
 
+/** Records where HTML blocks start, and reads block quotes in linear time. */
 class BlockTokenizer extends Tokenizer {
   /** Positions are counted from the end, because a tokenizer sees only the rest of the text. */
   readonly htmlBlocks: { readonly restLength: number; readonly raw: string }[] = []
@@ -58,7 +64,7 @@ class BlockTokenizer extends Tokenizer {
     return token
   }
 
-  /** Takes a quote in one piece. Marked's own way takes quadratic time if some of its lines lack their `>`. */
+  /** Takes a quote in one piece. Marked's own method takes quadratic time if some of its lines lack their `>`. */
   override blockquote(text: string): Tokens.Blockquote | undefined {
     const raw = this.rules.block.blockquote.exec(text)?.[0].trimEnd()
     return raw === undefined ? undefined : { type: 'blockquote', raw, text: raw, tokens: [] }

@@ -1,4 +1,8 @@
-// The text of a lesson's file, sorted by what it describes. With it, an edit changes only its own part of the file.
+// Remembers how each part of a lesson's Markdown file was written. When the editor changes one step (a page), the
+// formatter copies the other parts from this record, so that the author's formatting and comments survive.
+//
+// The parser cuts the file into pieces: the front matter, `#` headings, steps, `include` blocks and `scenario` blocks.
+// A scene is the scenario that some consecutive steps show, as set up by the `scenario` blocks above them.
 
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getWrittenSection } from '../include.ts'
@@ -13,16 +17,19 @@ import type { YamlNode } from './yaml.ts'
 
 /** How each piece of a lesson was written. */
 export interface OriginalText {
+  /** The front matter. */
   readonly head?: { readonly text: string; readonly fields: FrontMatterFields }
   /** The `#` headings, with the ID of the step below each. */
   readonly headings: readonly { readonly section: string; readonly stepId: string; readonly text: string }[]
-  /** The pieces that yield no step, such as an `include` of nothing that exists, with the ID of the next step if any. */
+  /** The pieces that yield no step, such as an `include` of a missing lesson, each with the next step's ID if any. */
   readonly leftovers: readonly { readonly stepId: string | undefined; readonly text: string }[]
   /** The steps by their ID, and the `include` blocks by that of their first step. */
   readonly steps: ReadonlyMap<string, WrittenSteps>
+  /** The section that sums up the lesson, with any `#` headings above it. */
   readonly recap?: string
 }
 
+/** The text of one step or one `include` block, and the steps that it was parsed into. */
 interface WrittenSteps {
   readonly text: string
   readonly steps: readonly LessonStep[]
@@ -38,9 +45,9 @@ interface WrittenSteps {
 /** The `scenario` blocks before the first step of a scene. The default scene has none. */
 interface WrittenScene {
   readonly text: string
-  /** The scene that they describe. */
+  /** The scenario that the blocks describe, without the moves that the solutions of its steps' goals add. */
   base: Scenario
-  /** The earlier scenes that they refer to. */
+  /** The earlier scenes that the blocks continue with `from`. */
   readonly needs: readonly WrittenScene[]
 }
 
@@ -54,7 +61,7 @@ interface ParsedPiece extends Piece {
   readonly steps: readonly LessonStep[]
 }
 
-/** Sorts the text of a parsed lesson by what it describes, so that `formatLesson` can keep whatever was not edited. */
+/** Records the text of each part of a parsed lesson, so that `formatLesson` can keep whatever was not edited. */
 export function readOriginalText(parsed: ParsedLesson): OriginalText {
   const [head, ...pieces] = listParsedPieces(parsed)
   const { headings, recap, trailingHeadings } = attachHeadings(pieces)
@@ -77,7 +84,7 @@ const listParsedPieces = ({ lesson, document, lines }: ParsedLesson): ParsedPiec
     steps: lesson.steps.filter((_, i) => lines[i] === piece.line),
   }))
 
-/** Gives each `#` heading to the step or the recap below it. The trailing ones have neither. */
+/** Gives each `#` heading to the step or the recap below it. Trailing headings have neither below them. */
 function attachHeadings(pieces: readonly ParsedPiece[]) {
   const headings: OriginalText['headings'][number][] = []
   let recap = ''
@@ -114,7 +121,7 @@ function readWrittenSteps(pieces: readonly ParsedPiece[]): Map<string, WrittenSt
     const [step] = steps
     if (step === undefined) continue
     scenes.addBlockFields(section?.scenarios ?? [])
-    // An included step brings its own scene.
+    // Neither an included step, which has no section, nor a step without a run belongs to one of the file's scenes.
     if (section === undefined || step.scene === null) written.set(step.id, { text, steps })
     else
       written.set(step.id, {
@@ -128,7 +135,10 @@ function readWrittenSteps(pieces: readonly ParsedPiece[]): Map<string, WrittenSt
   return written
 }
 
-/** Follows the scenes of a file from top to bottom. `scenario` blocks start a new one at the next step that shows a cluster. */
+/**
+ * Tracks the current scene while a file is read from top to bottom. `scenario` blocks stay pending until the next step
+ * that shows a run, where they start a new scene.
+ */
 class SceneReader {
   private readonly scenesById = new Map<unknown, WrittenScene>()
   private pendingTexts: string[] = []
@@ -144,14 +154,14 @@ class SceneReader {
     this.pendingFields.push(...blocks)
   }
 
-  /** Takes a step that shows `scenario`, and returns its place among the scenes. */
+  /** Adds a step that shows `scenario`, and returns its scene and the step before it in that scene. */
   addStep(step: LessonStep, scenario: Scenario): Pick<WrittenSteps, 'previous' | 'scene'> {
     if (this.scene === undefined || this.pendingTexts.length > 0) {
       this.scene = this.takePendingScene(scenario)
       this.lastStep = undefined
     }
     const { scene, lastStep: previous } = this
-    // A goal's solution is part of the scenario, but is written in the step.
+    // Remove the solution to the step's goal. It is part of the scenario, but is written in the step, not the block.
     scene.base = omitSolution(scene.base, step) ?? scene.base
     this.lastStep = step
     return { previous, scene }
@@ -171,11 +181,16 @@ class SceneReader {
   }
 }
 
-/** Matches the YAML at the start of a piece, and captures what precedes it, the YAML, and what follows it. */
-const YAML_IN_PIECE = /^(---\n|```\w+\n)(.*?\n)((?:---|```).*)|^(##[^\n]*\n+)((?:>[^\n]*(?:\n|$))+)(.*)/s
-/** Matches the quote that starts a quoted value. Any other is an ordinary character. */
+/** Splits front matter or a fenced block into its opening line, its YAML, and the text from its closing line on. */
+const DELIMITED_YAML = /^(---\n|```\w+\n)(.*?\n)((?:---|```).*)/s
+/** Splits a step into its heading, the block quote with its YAML, and its text. */
+const QUOTED_YAML = /^(##[^\n]*\n+)((?:>[^\n]*(?:\n|$))+)(.*)/s
+/** Matches a double quote at the start of a YAML value. Anywhere else, a double quote is an ordinary character. */
 const OPENING_QUOTE = '(?<=^[ >]*|[:,-] |[[{])"'
-/** Captures a line's code and its comment. A `#` in a message's name follows no space, and one in quotes is text. */
+/**
+ * Captures a YAML line's code and its comment. A `#` starts no comment inside quotes, or in the middle of a word such
+ * as the message name `S1>S2#4`.
+ */
 const YAML_COMMENT = new RegExp(
   String.raw`^((?:${OPENING_QUOTE}(?:[^"\\]|\\.)*"|(?!${OPENING_QUOTE}).)*?)(?:^|[ >])(#.*)$`,
 )
@@ -184,34 +199,43 @@ const YAML_COMMENT = new RegExp(
  * Copies the comments of a piece's former text into its new text. A YAML comment goes above the line that it was
  * beside or above if that still exists, and otherwise to the top.
  */
-export function carryComments(former: string | undefined, text: string): string {
-  if (former === undefined || former.startsWith('##') !== text.startsWith('##')) return text
-  const [, yaml, rest] = splitAtYaml(former)
-  const [start, newYaml, end] = splitAtYaml(text)
-  const lines = newYaml.split('\n')
-  const bare = (line: string) => line.replace(/^[ >]+/, '').trimEnd()
-  let comments: string[] = []
-  for (const line of `${yaml}\n`.split('\n')) {
-    const [, code = line, comment] = YAML_COMMENT.exec(line) ?? []
-    if (comment !== undefined) comments.push(comment)
-    if (bare(code) === '' && line !== '') continue
-    const index = Math.max(
-      0,
-      lines.findIndex((other) => other !== '' && bare(other) === bare(code)),
-    )
-    const indent = /^[ >]*/.exec(lines[index] ?? '')?.[0]
-    lines.splice(index, 0, ...comments.map((comment) => indent + comment))
-    comments = []
-  }
-  // Below a step or an `include` block, HTML comments are speaker notes, which the new text has already.
-  const asides = /^(---|```scenario)/.test(former) ? (rest.match(/^<!--.*?-->/gms) ?? []) : []
-  return [start + lines.join('\n') + end, ...asides].join('\n\n')
+export function carryComments(formerText: string | undefined, newText: string): string {
+  if (formerText === undefined) return newText
+  // Comments are not carried between a step and an `include` block.
+  if (formerText.startsWith('##') !== newText.startsWith('##')) return newText
+  const former = splitAtYaml(formerText)
+  const { before, yaml, after } = splitAtYaml(newText)
+  // HTML comments are carried only below front matter and `scenario` blocks. Below a step or an `include` block, they
+  // are speaker notes, which the new text has already.
+  const carriesHtmlComments = /^(---|```scenario)/.test(formerText)
+  const htmlComments = carriesHtmlComments ? (former.after.match(/^<!--.*?-->/gms) ?? []) : []
+  return [before + carryYamlComments(former.yaml, yaml) + after, ...htmlComments].join('\n\n')
 }
 
-function splitAtYaml(piece: string): [before: string, yaml: string, after: string] {
-  const [before = piece, yaml = '', after = ''] =
-    YAML_IN_PIECE.exec(piece)
-      ?.slice(1)
-      .filter((group) => group !== undefined) ?? []
-  return [before, yaml, after]
+function carryYamlComments(formerYaml: string, newYaml: string): string {
+  const lines = newYaml.split('\n')
+  let pendingComments: string[] = []
+  // The added line break ensures a final empty line, at which any comments that are still pending are inserted.
+  for (const formerLine of `${formerYaml}\n`.split('\n')) {
+    const [, code = formerLine, comment] = YAML_COMMENT.exec(formerLine) ?? []
+    if (comment !== undefined) pendingComments.push(comment)
+    // A comment on a line of its own belongs to the next line of code.
+    if (trimYamlLine(code) === '' && formerLine !== '') continue
+    const sameLineIndex = lines.findIndex((line) => line !== '' && trimYamlLine(line) === trimYamlLine(code))
+    const index = sameLineIndex === -1 ? 0 : sameLineIndex
+    const indent = /^[ >]*/.exec(lines[index] ?? '')?.[0]
+    lines.splice(index, 0, ...pendingComments.map((comment) => indent + comment))
+    pendingComments = []
+  }
+  return lines.join('\n')
+}
+
+/** Removes a line's indentation, block quote marker and trailing space. */
+const trimYamlLine = (line: string): string => line.replace(/^[ >]+/, '').trimEnd()
+
+/** Splits a piece's text around its YAML. If it has none, the whole text is `before`. */
+function splitAtYaml(piece: string): { before: string; yaml: string; after: string } {
+  const [, before = piece, yaml = '', after = ''] =
+    DELIMITED_YAML.exec(piece) ?? QUOTED_YAML.exec(piece) ?? []
+  return { before, yaml, after }
 }

@@ -1,3 +1,7 @@
+// Turns a parsed Markdown document into a `Lesson`. Each `##` section becomes a step (one page), and each `include`
+// block adds steps of a built-in lesson. A `scenario` block starts a scene: the simulated run that the steps below it
+// show. A step may set the learner a goal. Its solution joins the scene's script, so later steps continue from it.
+
 import { findSolutionEnd } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -24,7 +28,7 @@ import type { YamlNode } from './yaml.ts'
 
 /** The maximum number of steps in a lesson, with those that it includes. */
 export const MAX_LESSON_STEPS = 500
-/** Each `scenario` block is validated, with all that it inherits. */
+/** Limits the time that parsing takes, since each `scenario` block is validated along with all that it inherits. */
 const MAX_SCENARIO_BLOCKS = 200
 
 /** A lesson, and how it relates to its document. */
@@ -33,8 +37,14 @@ export interface ParsedLesson {
   readonly document: MarkdownDocument
   /** The 1-based line of each step's heading or `include` block, in the order of the steps. */
   readonly lines: readonly number[]
-  /** What the lesson includes that does not exist. */
+  /** The included lessons and steps that do not exist, each with an address such as `two-leaders/split`. */
   readonly missing: readonly { readonly line: number; readonly address: string }[]
+}
+
+/** A step, and the 1-based line of the heading or `include` block that it comes from. */
+interface PlacedStep {
+  readonly line: number
+  readonly step: LessonStep
 }
 
 /** Like `parseLesson`, for a built-in lesson, which includes no other. */
@@ -42,42 +52,29 @@ export const readLesson = (document: MarkdownDocument): Lesson =>
   parseLesson(document, () => undefined).lesson
 
 /**
- * Reads a Markdown document as a lesson whose scenarios are valid. It does not check the lesson's claims. The format
+ * Reads a Markdown document as a lesson whose scenarios are valid. It does not check the steps' assertions. The format
  * is described in docs/lessons.md.
  * @throws MarkdownError For the first mistake.
  */
 export function parseLesson(document: MarkdownDocument, find: FindIncludable): ParsedLesson {
   const { frontMatter, sections, includes } = document
-  if (frontMatter.line === 1)
+  // Real front matter starts on line 2, below its `---`.
+  const hasFrontMatter = frontMatter.line !== 1
+  if (!hasFrontMatter)
     throw new MarkdownError(
       1,
       t(/* id: lessonLacksTitle */ 'A lesson starts with three lines: “---”, “title: My lesson” and “---”.'),
     )
   const fields = frontMatterSyntax.read(frontMatter)
-  const written = sections.filter(({ id }) => id !== RECAP_ID)
-  rejectExcessSteps(written)
+  const stepSections = sections.filter(({ id }) => id !== RECAP_ID)
+  rejectExcessSteps(stepSections)
   rejectUnusedScenario(sections.find(({ id }) => id === RECAP_ID)?.scenarios ?? [])
-  const placed = readSteps(written)
-  const missing: ParsedLesson['missing'][number][] = []
-  for (const block of includes) {
-    const { line } = block
-    const found = readInclude(block, find)
-    missing.push(...found.missing.map((address) => ({ line, address })))
-    for (const step of found.steps) {
-      const id = makeUniqueStepId(
-        step.id,
-        placed.map(({ step }) => step),
-      )
-      rejectExcessSteps([...placed, { line }])
-      placed.push({ line, step: { ...step, id } })
-    }
-  }
+  const { placed, missing } = addIncludedSteps(readSteps(stepSections), includes, find)
   if (placed.length === 0)
     throw new MarkdownError(
       missing[0]?.line ?? 1,
       describeMissingIncludes(missing) || t('This lesson has no steps. Start a step with a “## Title” line.'),
     )
-  placed.sort((a, b) => a.line - b.line)
   const lesson = {
     ...BLANK_LESSON,
     id: createSlug(fields.title) || 'lesson',
@@ -88,6 +85,27 @@ export function parseLesson(document: MarkdownDocument, find: FindIncludable): P
   }
   rejectExcessImages(lesson)
   return { lesson, document, lines: placed.map(({ line }) => line), missing }
+}
+
+/** Returns a lesson's own steps and its included ones in the order of the file, and what could not be included. */
+function addIncludedSteps(
+  ownSteps: readonly PlacedStep[],
+  includes: MarkdownDocument['includes'],
+  find: FindIncludable,
+): { placed: PlacedStep[]; missing: ParsedLesson['missing'] } {
+  const placed = [...ownSteps]
+  const missing: ParsedLesson['missing'][number][] = []
+  for (const block of includes) {
+    const { line } = block
+    const included = readInclude(block, find)
+    missing.push(...included.missing.map((address) => ({ line, address })))
+    for (const step of included.steps) {
+      const stepsSoFar = placed.map(({ step }) => step)
+      placed.push({ line, step: { ...step, id: makeUniqueStepId(step.id, stepsSoFar) } })
+      rejectExcessSteps(placed)
+    }
+  }
+  return { placed: placed.sort((a, b) => a.line - b.line), missing }
 }
 
 function rejectExcessSteps(steps: readonly { readonly line: number }[]): void {
@@ -105,10 +123,13 @@ function rejectExcessImages(lesson: Lesson): void {
 }
 
 const MAX_LISTED_ADDRESSES = 5
+const MAX_ADDRESS_LENGTH = 120
 
 /** Says that some included steps or lessons do not exist. Returns an empty string if there are none. */
 export function describeMissingIncludes(missing: ParsedLesson['missing']): string {
-  const addresses = missing.map(({ address }, i) => (i < MAX_LISTED_ADDRESSES ? address.slice(0, 120) : '…'))
+  const addresses = missing.map(({ address }, i) =>
+    i < MAX_LISTED_ADDRESSES ? address.slice(0, MAX_ADDRESS_LENGTH) : '…',
+  )
   return missing.length === 0
     ? ''
     : t(
@@ -128,52 +149,72 @@ export const listRecapItems = (sections: readonly Section[]): string[] =>
 /** A scene while its steps are read. Each goal adds its solution to `scenario`. */
 interface OpenScene {
   scenario: Scenario
+  /** The scene's most recently read step. */
   last?: ScenarioStep
 }
 
-function readSteps(sections: readonly Section[]): { line: number; step: LessonStep }[] {
+function readSteps(sections: readonly Section[]): PlacedStep[] {
+  rejectExcessScenarios(sections)
+  const scenesById = new Map<string, Scenario>()
+  let openScene: OpenScene = { scenario: DEFAULT_SCENE }
+  let unusedScenarios: YamlNode[] = []
+  const drafts = sections.map(upgradeSection).map((section) => {
+    for (const node of section.scenarios) openScene = { scenario: readScene(node, scenesById) }
+    const fields = stepFieldsSyntax.read(section.fields)
+    const hasCluster = fields.focus !== 'text' && fields.experiment === undefined && section.image === null
+    unusedScenarios = hasCluster ? [] : [...unusedScenarios, ...section.scenarios]
+    if (!hasCluster) rejectClusterFields(section, fields)
+    const scene = hasCluster ? openScene : null
+    return { section, fields, scene, step: readStep(section, fields, scene ?? { scenario: DEFAULT_SCENE }) }
+  })
+  rejectUnusedScenario(unusedScenarios)
+  // Only now is each scenario final, with the solutions of all of its goals, so that its steps can share one object.
+  return drafts.map(({ section, fields, scene, step }) => ({
+    line: section.line,
+    step: { ...step, ...readStepDetails(section, fields), scene: scene?.scenario ?? null },
+  }))
+}
+
+/** Returns the fields that a lesson's step has in addition to those of a `ScenarioStep`, apart from its scene. */
+function readStepDetails({ id, title, group, image }: Section, fields: StepFields) {
+  const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
+  const { omit: omits, deadEnd, experiment, review } = fields
+  return {
+    id,
+    title,
+    section: group,
+    claims,
+    rules,
+    teaches,
+    isPrediction,
+    ...(omits && { omits }),
+    ...(deadEnd && { deadEnd }),
+    ...(experiment && { experiment }),
+    ...(image && { image }),
+    ...(review && { needsReview: true }),
+  }
+}
+
+function rejectExcessScenarios(sections: readonly Section[]): void {
   const excess = sections.flatMap(({ scenarios }) => scenarios)[MAX_SCENARIO_BLOCKS]
   if (excess !== undefined)
     throw new MarkdownError(
+      // The block's opening fence is one line above its YAML.
       excess.line - 1,
       t('A lesson can have at most {limit} scenarios.', { limit: MAX_SCENARIO_BLOCKS }),
     )
-  const named = new Map<string, Scenario>()
-  let open: OpenScene = { scenario: DEFAULT_SCENE }
-  let unused: YamlNode[] = []
-  const read = sections.map(upgradeSection).map((section) => {
-    for (const node of section.scenarios) open = { scenario: readScene(node, named) }
-    const fields = stepFieldsSyntax.read(section.fields)
-    const hasCluster = fields.focus !== 'text' && fields.experiment === undefined && section.image === null
-    unused = hasCluster ? [] : [...unused, ...section.scenarios]
-    if (!hasCluster) rejectClusterFields(section, fields)
-    const scene = hasCluster ? open : null
-    return { section, fields, scene, step: readStep(section, fields, scene ?? { scenario: DEFAULT_SCENE }) }
-  })
-  rejectUnusedScenario(unused)
-  return read.map(({ section: { line, id, title, group, image }, fields, scene, step }) => {
-    const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
-    const { omit: omits, deadEnd, experiment, review } = fields
-    const details = { id, title, section: group, claims, rules, teaches, isPrediction }
-    const optional = {
-      ...(omits && { omits }),
-      ...(deadEnd && { deadEnd }),
-      ...(experiment && { experiment }),
-      ...(image && { image }),
-      ...(review && { needsReview: true }),
-    }
-    return { line, step: { ...step, ...details, ...optional, scene: scene?.scenario ?? null } }
-  })
 }
 
 /** The fields of a step that make sense without a cluster. `answer` must be a number. */
 const TEXT_STEP_FIELDS: readonly string[] = ['focus', 'experiment', 'teaches', 'predict', 'answer', 'review']
 
+/** Rejects the fields that need a cluster, in a step that shows only text, an image or an experiment. */
 function rejectClusterFields({ fields: node, image }: Section, { answer, focus }: StepFields): void {
   const isAllowed = (name: string): boolean => {
     if (name === 'answer') return typeof answer === 'number'
-    if (image !== null && (name === 'experiment' || name === 'focus'))
-      return name === 'focus' && focus === 'text'
+    // An image is the step's only picture.
+    if (image !== null && name === 'experiment') return false
+    if (image !== null && name === 'focus') return focus === 'text'
     return TEXT_STEP_FIELDS.includes(name)
   }
   for (const [name, { line }] of readMap(node))
@@ -184,7 +225,10 @@ function rejectClusterFields({ fields: node, image }: Section, { answer, focus }
       )
 }
 
-/** Returns where a step leaves its scene: after its decision or its goal's solution, or else at its own position. */
+/**
+ * Returns the position in the run at which a step ends, where the next step starts by default. That is after the
+ * decision that the learner makes for a server, after the solution to the goal, or else the step's own position.
+ */
 function findStepEnd(scenario: Scenario, step: ScenarioStep): StoredPosition {
   const { question } = step
   if (question?.kind === 'decide') return question.until

@@ -1,4 +1,6 @@
-// How each kind of question or task is written: the fields of its step, and the text after its `###` heading.
+// How each kind of question is written in a lesson's Markdown: which fields its step (page) has, and what follows its
+// `###` heading. No field names the kind. Instead, the parser tries every kind, and exactly one must fit.
+// A reply is the explanation that is shown with the answer. See "Questions" in docs/lessons.md.
 
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -14,6 +16,7 @@ import type { Section, SectionText } from './section.ts'
 import { choiceSyntax, type FieldSyntaxes, integerSyntax, readMap, type Syntax } from './syntax.ts'
 import { serverSyntax, serversSyntax, timeSyntax } from './values.ts'
 
+/** The built-in questions: who can win an election now, and two variants of picking two majorities that overlap. */
 const READY_QUESTIONS = ['winners', 'majorities', 'entry-majorities'] as const
 
 /** The fields of a step that describe its question. */
@@ -22,17 +25,22 @@ export interface QuestionFields extends GoalFields {
   readonly ask?: (typeof READY_QUESTIONS)[number]
   /** The correct servers or number. */
   readonly answer?: readonly ServerId[] | number
+  /** An action whose effect the learner predicts. The run is shown with and without it, up to the time `until`. */
   readonly whatIf?: Intervention
   readonly until?: Micros
   /** The server in whose place the learner decides. */
   readonly be?: ServerId
+  /** What that server has to decide, such as whether to grant a vote. */
   readonly decide?: DecisionKind
+  /** If set, only a message from this server calls for the decision. */
   readonly sender?: ServerId
 }
 
 const answerSyntax: Syntax<readonly ServerId[] | number> = {
-  read: (node) =>
-    (typeof node.value === 'string' && /^\d/.test(node.value) ? integerSyntax : serversSyntax).read(node),
+  read(node) {
+    const isNumber = typeof node.value === 'string' && /^\d/.test(node.value)
+    return isNumber ? integerSyntax.read(node) : serversSyntax.read(node)
+  },
   write: (answer) => (typeof answer === 'number' ? integerSyntax.write(answer) : serversSyntax.write(answer)),
 }
 
@@ -72,8 +80,8 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
   choice: {
     read({ text, options, reply, line }) {
       if (options.length === 0) return null
-      const checked = options.flatMap(({ isChecked }, i) => (isChecked ? [i] : []))
-      if (checked.length > 1)
+      const checkedIndexes = options.flatMap(({ isChecked }, i) => (isChecked ? [i] : []))
+      if (checkedIndexes.length > 1)
         throw new MarkdownError(
           line,
           t(/* id: severalCorrectOptions */ 'Mark at most one option with “[x]”.'),
@@ -82,7 +90,7 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
         kind: 'choice',
         text,
         options: options.map((option) => ({ text: option.text, reply: option.reply || reply })),
-        right: checked[0] ?? null,
+        right: checkedIndexes[0] ?? null,
       }
     },
     write: ({ options, right }) => ({
@@ -102,7 +110,8 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
   goal: {
     read(source) {
       const question = readGoal(source.fields, source)
-      if (question?.solution.length !== 0 || question.isImpossible) return question
+      if (question === null) return null
+      if (question.solution.length > 0 || question.isImpossible) return question
       throw new MarkdownError(source.line, t('The field “{name}” is missing.', { name: 'solution' }))
     },
     write: (question) => ({
@@ -132,13 +141,13 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
           line,
           t('The field “{name}” is missing.', { name: be === undefined ? 'be' : 'decide' }),
         )
-      const question = buildDecisionQuestion(
+      const questionOrError = buildDecisionQuestion(
         scenario,
         { at, skip },
         { server: be, decision: decide, sender, text, reply },
       )
-      if (typeof question === 'string') throw new MarkdownError(line, question)
-      return question
+      if (typeof questionOrError === 'string') throw new MarkdownError(line, questionOrError)
+      return questionOrError
     },
     write: ({ server, decision, sender, reply }) => ({
       fields: { be: server, decide: decision, sender },
@@ -177,7 +186,9 @@ export function splitStepText({ paragraphs, prompt }: SectionText, hasQuestion: 
  * @throws MarkdownError If the step fits no kind of question, or several.
  */
 export function readQuestion(source: QuestionSource): Question {
-  const [question, other] = Object.values(QUESTION_SYNTAXES).flatMap((syntax) => syntax.read(source) ?? [])
+  const [question, secondQuestion] = Object.values(QUESTION_SYNTAXES).flatMap(
+    (syntax) => syntax.read(source) ?? [],
+  )
   if (question !== undefined && question.kind !== 'goal' && source.hints.length > 0)
     throw new MarkdownError(
       source.line,
@@ -185,7 +196,7 @@ export function readQuestion(source: QuestionSource): Question {
         /* id: hintsWithoutGoal */ 'A list below the question is read as hints, which only a goal can have. Start each option with “- [ ]”, or write the list as paragraphs.',
       ),
     )
-  if (question !== undefined && other === undefined) return question
+  if (question !== undefined && secondQuestion === undefined) return question
   throw new MarkdownError(
     source.line,
     question === undefined

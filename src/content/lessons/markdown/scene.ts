@@ -1,4 +1,5 @@
-// The `scenario` block, which starts a scene. See docs/lessons.md.
+// Reads and writes a lesson's `scenario` block. The block defines a scene, the simulated run that the steps below it
+// show: its servers, settings and script, which is a timed list of actions such as crashes. See docs/lessons.md.
 
 import { dequal } from 'dequal'
 import { type Micros, type ServerId, type Term, term } from '#core/base/ids.ts'
@@ -6,6 +7,7 @@ import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { BUG_IDS, formatBugName } from '#core/bugs/bugs.ts'
 import { t } from '#core/i18n/translate.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
+import type { ValidationIssue } from '#core/scenario/encoding/codec.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { diffSettings, type SettingKey } from '#core/scenario/settings/definition.ts'
 import { findScenarioIssue } from '#core/scenario/validate.ts'
@@ -18,13 +20,13 @@ import {
   booleanSyntax,
   choiceSyntax,
   describeIssue,
-  expected,
   integerSyntax,
   listSyntax,
   nullableSyntax,
   objectSyntax,
   readItems,
   readMap,
+  rejectValue,
   type Syntax,
   textSyntax,
   unknownName,
@@ -32,17 +34,23 @@ import {
 import { commandSyntax, positionSyntax, serverSyntax, settingsSyntax, timeSyntax } from './values.ts'
 import { formatYamlFields, type YamlNode } from './yaml.ts'
 
-/** `380 ms: crash S1`. After `380 ms +2`, two other events of that microsecond run first. */
+/**
+ * An item of a script, such as `380 ms: crash S1`. The action comes before any other event at that time, unless a
+ * count follows the time: with `380 ms +2`, two other events run first.
+ */
 const scriptItemSyntax: Syntax<ScriptItem> = {
   read(node) {
     const [entry, ...others] = node.value instanceof Map ? readMap(node) : []
-    if (entry === undefined || others.length > 0) return expected(node, '100 ms: crash S1')
-    const { at, skip } = positionSyntax.read({ line: node.line, value: entry[0] })
-    return { at, skip: skip ?? 0, act: interventionSyntax.read(entry[1]) }
+    if (entry === undefined || others.length > 0) return rejectValue(node, '100 ms: crash S1')
+    const [timeText, actionNode] = entry
+    const { at, skip } = positionSyntax.read({ line: node.line, value: timeText })
+    return { at, skip: skip ?? 0, act: interventionSyntax.read(actionNode) }
   },
-  write: ({ at, skip, act }) => ({
-    [`${positionSyntax.write({ at, skip: skip || null })}`]: interventionSyntax.write(act),
-  }),
+  write({ at, skip, act }) {
+    // A count of 0 is the default, and `null` leaves it out of the text.
+    const timeText = `${positionSyntax.write({ at, skip: skip === 0 ? null : skip })}`
+    return { [timeText]: interventionSyntax.write(act) }
+  },
 }
 
 /** A log as a list of terms, each optionally followed by its command: `[1, 1, 2 put y 5]`. */
@@ -50,7 +58,7 @@ const logSyntax: Syntax<InitialServerState['log']> = {
   read: (node) =>
     readItems(node).map((item, i) => {
       const [, digits, command] =
-        /^(\d{1,9})(?: (\D.*))?$/.exec(textSyntax.read(item)) ?? expected(item, '[1, 1, 2 put y 5]')
+        /^(\d{1,9})(?: (\D.*))?$/.exec(textSyntax.read(item)) ?? rejectValue(item, '[1, 1, 2 put y 5]')
       const entryTerm = term(Number(digits))
       return {
         term: entryTerm,
@@ -78,6 +86,7 @@ const initialFieldsSyntax = objectSyntax<Partial<InitialServerState>>({
   isDown: booleanSyntax as Syntax<true>,
 })
 
+/** One server's state at the start of the run. Its term defaults to the highest term in its log. */
 const initialStateSyntax: Syntax<InitialServerState> = {
   read(node) {
     const fields = initialFieldsSyntax.read(node)
@@ -87,6 +96,7 @@ const initialStateSyntax: Syntax<InitialServerState> = {
   write: initialFieldsSyntax.write,
 }
 
+/** Maps the name of each deliberate bug, such as `vote-twice`, to the setting that turns it on. */
 const SETTING_BY_BUG = new Map(BUG_IDS.map((id) => [formatBugName(id), id as SettingKey]))
 
 interface SceneFields {
@@ -100,7 +110,9 @@ interface SceneFields {
   readonly seed?: number
   readonly servers?: number
   readonly settings?: Partial<Settings>
+  /** The names of the deliberate bugs to turn on. */
   readonly break?: readonly string[]
+  /** The server that is selected at first. */
   readonly select?: ServerId
   readonly initial?: readonly InitialServerState[]
   readonly script?: readonly ScriptItem[]
@@ -133,32 +145,50 @@ export const mergeScripts = (...scripts: readonly (readonly ScriptItem[])[]): Sc
 
 /**
  * Reads a `scenario` block as a valid scenario without steps.
- * @param named The earlier scenes that have an `id`. This one is added if it has one.
- * @throws MarkdownError
+ * @param scenesById The earlier scenes that have an `id`. This one is added if it has one.
+ * @throws MarkdownError If the block is malformed, or describes an invalid scenario.
  */
-export function readScene(node: YamlNode, named: Map<string, Scenario>): Scenario {
+export function readScene(node: YamlNode, scenesById: Map<string, Scenario>): Scenario {
   const fields = sceneSyntax.read(node)
-  const { from, until = Infinity, script = [], select } = fields
-  const lineOf = (name: string) => readMap(node).get(name)?.line ?? node.line
-  if (from !== undefined && named.size === 0)
+  const scene = buildScene(findBaseScene(node, fields, scenesById), fields)
+  const issue = findScenarioIssue(scene)
+  if (issue !== null) {
+    const isScriptTime = issue.path.at(-1) === 'at'
     throw new MarkdownError(
-      lineOf('from'),
-      t(/* id: noNamedScene */ 'No earlier scenario has “id: {from}”.', { from }),
+      findIssueLine(issue, node, fields, scene),
+      describeIssue(issue, isScriptTime ? { name: 'script', syntax: timeSyntax } : {}),
     )
-  const base =
-    from === undefined
-      ? DEFAULT_SCENE
-      : (named.get(from) ?? unknownName(lineOf('from'), from, [...named.keys()]))
-  // Listing the bugs again turns off those that are left out.
-  const switches = [...SETTING_BY_BUG].flatMap(([name, key]) =>
-    fields.break === undefined ? [] : [[key, fields.break.includes(name)]],
-  )
-  const scene: Scenario = {
+  }
+  const validScene = { ...scene, name: sanitizeDisplayName(scene.name) }
+  if (fields.id !== undefined) scenesById.set(fields.id, validScene)
+  return validScene
+}
+
+/** Returns the earlier scene that a block names in `from`, or else the default scene. */
+function findBaseScene(
+  node: YamlNode,
+  { from }: SceneFields,
+  scenesById: ReadonlyMap<string, Scenario>,
+): Scenario {
+  if (from === undefined) return DEFAULT_SCENE
+  const line = readMap(node).get('from')?.line ?? node.line
+  if (scenesById.size === 0)
+    throw new MarkdownError(line, t(/* id: noNamedScene */ 'No earlier scenario has “id: {from}”.', { from }))
+  return scenesById.get(from) ?? unknownName(line, from, [...scenesById.keys()])
+}
+
+/** Applies a block's fields to the scene that it is based on. The result may be invalid. */
+function buildScene(base: Scenario, fields: SceneFields): Scenario {
+  const { until = Infinity, script = [], select, break: bugNames } = fields
+  // A `break` field sets the switch of every bug, so it also turns off the base scene's bugs that it does not list.
+  const bugSwitches =
+    bugNames === undefined ? [] : [...SETTING_BY_BUG].map(([name, key]) => [key, bugNames.includes(name)])
+  return {
     ...base,
     name: fields.name ?? base.name,
     seed: fields.seed ?? base.seed,
     servers: fields.servers ?? fields.initial?.length ?? base.servers,
-    settings: { ...base.settings, ...Object.fromEntries(switches), ...fields.settings },
+    settings: { ...base.settings, ...Object.fromEntries(bugSwitches), ...fields.settings },
     initial: fields.initial ?? base.initial,
     script: mergeScripts(
       base.script.filter(({ at }) => at < until),
@@ -169,40 +199,39 @@ export function readScene(node: YamlNode, named: Map<string, Scenario>): Scenari
       selection: select === undefined ? null : { kind: 'server', server: select },
     },
   }
-  const issue = findScenarioIssue(scene)
-  if (issue === null) {
-    const valid = { ...scene, name: sanitizeDisplayName(scene.name) }
-    if (fields.id !== undefined) named.set(fields.id, valid)
-    return valid
-  }
-  const [name, index] = issue.path
+}
+
+/** Returns the line of the list item that a validation issue refers to, or else that of its field or of the block. */
+function findIssueLine(
+  { path }: ValidationIssue,
+  node: YamlNode,
+  { script: writtenScript = [] }: SceneFields,
+  scene: Scenario,
+): number {
+  const [name, index] = path
   const field = readMap(node).get(name === 'view' ? 'select' : `${name}`)
-  // The scene's script is sorted, and may include inherited items.
-  const written =
-    name === 'script' ? script.indexOf(scene.script[Number(index)] as ScriptItem) : Number(index)
-  const { line } = (field && readItems(field)[written]) ?? field ?? node
-  throw new MarkdownError(
-    line,
-    describeIssue(issue, issue.path.at(-1) === 'at' ? { name: 'script', syntax: timeSyntax } : {}),
-  )
+  if (field === undefined) return node.line
+  // The scene's script is sorted and may include inherited items, so its indexes differ from those in the block.
+  const writtenIndex =
+    name === 'script' ? writtenScript.indexOf(scene.script[Number(index)] as ScriptItem) : Number(index)
+  return (readItems(field)[writtenIndex] ?? field).line
 }
 
 /** Formats a scene as a `scenario` block that refers to no other. */
 export function formatScene({ seed, servers, settings, initial, script, view }: Scenario): string {
-  const changed = Object.entries(diffSettings(DEFAULT_SCENE.settings, settings))
+  const changedSettings = Object.entries(diffSettings(DEFAULT_SCENE.settings, settings))
   const bugKeys: readonly string[] = [...SETTING_BY_BUG.values()]
-  const others = changed.filter(([key]) => !bugKeys.includes(key))
+  const nonBugSettings = changedSettings.filter(([key]) => !bugKeys.includes(key))
   const bugs = [...SETTING_BY_BUG].flatMap(([name, key]) => (settings[key] ? name : []))
   const fields: SceneFields = {
     seed,
     servers,
     ...(initial && { initial }),
-    ...(others.length > 0 && { settings: Object.fromEntries(others) }),
+    ...(nonBugSettings.length > 0 && { settings: Object.fromEntries(nonBugSettings) }),
     ...(bugs.length > 0 && { break: bugs }),
     ...(view.selection?.kind === 'server' && { select: view.selection.server }),
     ...(script.length > 0 && { script }),
   }
-  return ['```scenario', ...formatYamlFields(sceneSyntax.write(fields), ['initial', 'script']), '```'].join(
-    '\n',
-  )
+  const yamlLines = formatYamlFields(sceneSyntax.write(fields), ['initial', 'script'])
+  return ['```scenario', ...yamlLines, '```'].join('\n')
 }

@@ -1,3 +1,6 @@
+// A section of a parsed Markdown file: a `##` heading and all that is below it. In a lesson, each section is one step
+// (a page), which may end with a question. A reply is the explanation that is shown once the question is answered.
+
 import type { LessonImage } from '../lesson.ts'
 import type { YamlNode } from './yaml.ts'
 
@@ -9,17 +12,17 @@ export interface SectionText {
   readonly image: LessonImage | null
   /** The `###` heading, which asks a question or sets a task, or `null`. */
   readonly prompt: string | null
-  /** The items of a task list. The first line of an item is its text, and the rest is its reply. */
+  /** The items of a `- [ ]` list. The first line of an item is its text, and the rest is its reply. */
   readonly options: readonly { readonly text: string; readonly reply: string; readonly isChecked: boolean }[]
   /** The items of a plain list after the prompt. */
   readonly hints: readonly string[]
   /** The paragraphs after the prompt or the options. */
   readonly reply: string
-  /** The contents of HTML comments. */
+  /** The speaker notes, which are written as HTML comments. */
   readonly notes: string
 }
 
-/** What a `##` heading starts. */
+/** A section's text, with its heading, its fields and its place in the file. */
 export interface Section extends SectionText {
   /** The 1-based line of the heading. */
   readonly line: number
@@ -30,5 +33,6 @@ export interface Section extends SectionText {
   readonly group: string
   /** The `scenario` blocks since the previous section. */
   readonly scenarios: readonly YamlNode[]
+  /** The YAML in the block quote right below the heading, or an empty map. */
   readonly fields: YamlNode
 }

@@ -1,3 +1,5 @@
+// Speaker notes are the HTML comments in a lesson's Markdown. They are removed before the lesson is put into a link.
+
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { lexBlocks, splitFrontMatter } from './lexer.ts'
 
@@ -5,7 +7,7 @@ import { lexBlocks, splitFrontMatter } from './lexer.ts'
 const LEADING_COMMENT = /^ *<!--(?:.*-->|.*)/s
 
 /**
- * Removes a lesson's speaker notes, which links never contain. They are found by the lexer that the parser uses, so a
+ * Returns a lesson's text without its speaker notes. They are found by the lexer that the parser uses, so a
  * comment in a block of code stays. A text is returned unchanged if it has no notes, or is too large to be parsed.
  */
 export function removeSpeakerNotes(text: string): string {
@@ -13,10 +15,16 @@ export function removeSpeakerNotes(text: string): string {
   const { head, body } = splitFrontMatter(text)
   const notes = findNotes(body)
   if (notes.length === 0) return text
-  const textBeforeEach = notes.map(({ start }, i) => body.slice(notes[i - 1]?.end ?? 0, start))
-  return head + textBeforeEach.join('') + body.slice(notes.at(-1)?.end)
+  let result = head
+  let offset = 0
+  for (const { start, end } of notes) {
+    result += body.slice(offset, start)
+    offset = end
+  }
+  return result + body.slice(offset)
 }
 
+/** Returns the range of each note in `body`, or none if the text is too complex for the lexer. */
 function findNotes(body: string): { start: number; end: number }[] {
   try {
     return lexBlocks(body).htmlBlocks.flatMap(({ start, raw }) => {

@@ -1,5 +1,5 @@
-// Building blocks that describe how a value is written in a lesson's YAML. Each reads and writes, so that the parser
-// and the formatter cannot disagree.
+// Building blocks that describe how a value is written in a lesson's YAML. Each `Syntax` both reads and writes, so that
+// the parser and the formatter cannot disagree. They compose: `listSyntax(integerSyntax)` reads and writes `[1, 2]`.
 
 import { t } from '#core/i18n/translate.ts'
 import type { ValidationIssue } from '#core/scenario/encoding/codec.ts'
@@ -25,7 +25,7 @@ const shorten = (text: string): string =>
   text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text
 
 /** Throws the error for a value that does not look like `example`. */
-export function expected(node: YamlNode, example: string): never {
+export function rejectValue(node: YamlNode, example: string): never {
   throw new MarkdownError(
     node.line,
     typeof node.value === 'string' && node.value !== ''
@@ -50,8 +50,9 @@ export const describeRange = (
   })
 
 /**
- * Describes a problem that a codec has found, without its path.
- * @param field What the lesson calls the field, by default the last name in the path, and how it writes its numbers.
+ * Returns a sentence for a lesson's author about a problem that the scenario validator has found.
+ * @param field.name What the lesson calls the invalid field. By default, the last name in the issue's path.
+ * @param field.syntax How the field's numbers are written, for a message about their range.
  */
 export function describeIssue(
   { path, range, describe }: ValidationIssue,
@@ -61,18 +62,19 @@ export function describeIssue(
   return range === undefined ? describe(`“${name}”`) : describeRange(name, range, syntax)
 }
 
-/** The most choices that an error lists. Of more, it lists those that share the most with the unknown name. */
+/** The most choices that an error lists in full. */
 const MAX_LISTED_CHOICES = 16
+/** If there are more choices than that, the error lists this many of the most similar ones. */
+const SUGGESTED_CHOICE_COUNT = 8
+/** Only this many characters of an unknown name are compared with the choices. */
+const MAX_COMPARED_LENGTH = 60
 
 /** Throws the error for a name that is not one of `choices`. */
 export function unknownName(line: number, name: string, choices: readonly string[]): never {
-  const lowercase = name.toLowerCase()
-  const trigrams = Array.from(lowercase.slice(2, 60), (_, i) => lowercase.slice(i, i + 3))
-  const score = (choice: string) => trigrams.filter((part) => choice.toLowerCase().includes(part)).length
   const listed =
     choices.length <= MAX_LISTED_CHOICES
       ? choices
-      : [...choices.toSorted((a, b) => score(b) - score(a)).slice(0, MAX_LISTED_CHOICES / 2), '…']
+      : [...sortBySimilarity(choices, name).slice(0, SUGGESTED_CHOICE_COUNT), '…']
   throw new MarkdownError(
     line,
     t(/* id: unknownName */ '“{name}” is not known here. The choices are: {choices}', {
@@ -80,6 +82,15 @@ export function unknownName(line: number, name: string, choices: readonly string
       choices: listed.join(', '),
     }),
   )
+}
+
+/** Sorts choices by how many of the three-character sequences in `name` they contain, most first. */
+function sortBySimilarity(choices: readonly string[], name: string): string[] {
+  const lowercase = name.toLowerCase()
+  // One sequence ends at each character from the third on.
+  const trigrams = Array.from(lowercase.slice(2, MAX_COMPARED_LENGTH), (_, i) => lowercase.slice(i, i + 3))
+  const score = (choice: string) => trigrams.filter((part) => choice.toLowerCase().includes(part)).length
+  return choices.toSorted((a, b) => score(b) - score(a))
 }
 
 /** Text that matches `pattern`, whose groups are passed to `read`. `example` is shown in errors. */
@@ -91,7 +102,7 @@ export const patternSyntax = <Value>(
 ): Syntax<Value> => ({
   read(node) {
     const match = typeof node.value === 'string' ? pattern.exec(node.value) : null
-    return match === null ? expected(node, example) : read(...match.slice(1).map((group) => group ?? ''))
+    return match === null ? rejectValue(node, example) : read(...match.slice(1).map((group) => group ?? ''))
   },
   write,
 })
@@ -134,9 +145,11 @@ export const nullableSyntax = <Value>(syntax: Syntax<Value>): Syntax<Value | nul
   write: (value) => (value === null ? 'none' : syntax.write(value)),
 })
 
-/** Returns the items of a list. A single value counts as a list of one. */
-export const readItems = (node: YamlNode): readonly YamlNode[] =>
-  Array.isArray(node.value) ? node.value : node.value === '' ? [] : [node]
+/** Returns the items of a list. A single value counts as a list of one, and a blank as an empty list. */
+export function readItems(node: YamlNode): readonly YamlNode[] {
+  if (Array.isArray(node.value)) return node.value
+  return node.value === '' ? [] : [node]
+}
 
 /** A list. The brackets may be left out around a single item. */
 export const listSyntax = <Item>(item: Syntax<Item>): Syntax<readonly Item[]> => ({
@@ -144,9 +157,9 @@ export const listSyntax = <Item>(item: Syntax<Item>): Syntax<readonly Item[]> =>
   write: (items) => items.map((value) => item.write(value)),
 })
 
-/** Returns the fields of a map. */
+/** Returns the fields of a map. Throws a `MarkdownError` if the node is not a map. */
 export function readMap(node: YamlNode): ReadonlyMap<string, YamlNode> {
-  return node.value instanceof Map ? node.value : expected(node, 'name: value')
+  return node.value instanceof Map ? node.value : rejectValue(node, 'name: value')
 }
 
 /** A map whose keys have a syntax too, as a list of pairs. */

@@ -1,13 +1,16 @@
+// How a lesson's step says what to draw: its `focus` field picks the pictures, and its `highlight` field picks the
+// targets to emphasize in them. The default picture is the ring, the diagram of servers and messages.
+
 import { logIndex } from '#core/base/ids.ts'
 import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'
 import { type HighlightTarget, PICTURE_IDS, type PictureId } from '#core/scenario/step.ts'
-import { choiceSyntax, expected, listSyntax, readItems, type Syntax, textSyntax } from './syntax.ts'
+import { choiceSyntax, listSyntax, readItems, rejectValue, type Syntax, textSyntax } from './syntax.ts'
 import { messageSyntax, serverSyntax } from './values.ts'
 import type { YamlNode } from './yaml.ts'
 
 const picturesSyntax = listSyntax(choiceSyntax<PictureId | 'text'>([...PICTURE_IDS, 'text']))
 
-/** A step's `focus` field: the pictures to show, or `text` for none. The ring needs naming only beside another. */
+/** A step's `focus` field: the pictures to show, or `text` for none. The ring alone is the default. */
 export const focusSyntax: Syntax<readonly PictureId[] | 'text'> = {
   read(node) {
     const names = picturesSyntax.read(node)
@@ -22,15 +25,17 @@ export const highlightSyntax: Syntax<readonly HighlightTarget[]> = {
   write(targets) {
     const items: string[] = []
     for (const target of targets) {
-      const continued = target.kind === 'entry' && items.at(-1)?.startsWith(`entry ${target.index} on `)
-      items.push(
-        continued && target.server !== null ? `${items.pop()} S${target.server}` : formatTarget(target),
-      )
+      // Consecutive targets for the same entry on several servers are merged, as in `entry 3 on S1 S2`.
+      const continuesLastItem =
+        target.kind === 'entry' && items.at(-1)?.startsWith(`entry ${target.index} on `)
+      if (continuesLastItem && target.server !== null) items.push(`${items.pop()} S${target.server}`)
+      else items.push(formatTarget(target))
     }
     return items
   },
 }
 
+/** Reads one item of `highlight`. That is one target, except that an entry yields one for each server named. */
 function readTargets(node: YamlNode): HighlightTarget[] {
   const text = textSyntax.read(node)
   const [kind, first = '', second = '', ...rest] = text.split(' ')
@@ -38,16 +43,20 @@ function readTargets(node: YamlNode): HighlightTarget[] {
   if (/^S\d$/.test(text)) return [{ kind: 'server', server: server(text) }]
   if (/^entry \d{1,9}( on .+)?$/.test(text)) {
     const index = logIndex(Number(first))
-    return (rest.length === 0 ? [null] : rest.map(server)).map((id) => ({ kind: 'entry', server: id, index }))
+    // `entry 2` names no server, and means that entry in every log.
+    const serverIds = rest.length === 0 ? [null] : rest.map(server)
+    return serverIds.map((id) => ({ kind: 'entry', server: id, index }))
   }
   if (kind === 'link' && rest.length === 0) return [{ kind, from: server(first), to: server(second) }]
   if (kind === 'message' && second === '')
     return [{ kind, message: messageSyntax.read({ ...node, value: first }) }]
+  // A field is a variable or part of a message, such as `commitIndex`. `hide` shows it as “?” until it is revealed.
   const isField = (name: string) => CLOSE_UP_FIELDS.some((field) => field === name)
   if (isField(text)) return [{ kind: 'field', name: text }]
   if (kind === 'hide' && isField(first) && second === '') return [{ kind: 'blank', name: first }]
+  // A stage is one of the lettered parts of a figure, as in the paper's Figure 8.
   if (/^stage [a-z]$/.test(text)) return [{ kind: 'stage', name: first }]
-  return expected(node, '[S1, entry 2 on S1 S2, link S1 S2, message S1>S2#4, commitIndex, stage a]')
+  return rejectValue(node, '[S1, entry 2 on S1 S2, link S1 S2, message S1>S2#4, commitIndex, stage a]')
 }
 
 function formatTarget(target: HighlightTarget): string {

@@ -1,4 +1,5 @@
-// How the simulator's basic values are written in a lesson. See docs/lessons.md.
+// How the simulator's basic values, such as times, servers and messages, are written in a lesson's YAML. Each `Syntax`
+// both reads and writes one kind of value. Times are held in microseconds. See docs/lessons.md.
 
 import { type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
@@ -31,7 +32,7 @@ export const timeSyntax: Syntax<Micros> = patternSyntax(
   (time) => `${time / 1000} ms`,
 )
 
-/** A time, such as `120 ms`. `120 ms +2` is just after the first two events of that microsecond. */
+/** A position in a run. `120 ms` is after all events at that time, and `120 ms +2` is after only the first two. */
 export const positionSyntax: Syntax<StoredPosition> = {
   read(node) {
     const [, time = '', skip] = /^(.*?)(?: \+(\d{1,9}))?$/s.exec(textSyntax.read(node)) ?? []
@@ -51,7 +52,7 @@ export const serverSyntax: Syntax<ServerId> = patternSyntax(
 /** A list of servers, such as `[S1, S2]`. */
 export const serversSyntax: Syntax<readonly ServerId[]> = listSyntax(serverSyntax)
 
-/** Client Cn is node n + 10. */
+/** Servers and clients share one range of node IDs: server Sn is node n, and client Cn is node n + 10. */
 const CLIENT_ID_OFFSET = 10
 const parseNode = (name = '') => Number(name.slice(1)) + (name.startsWith('C') ? CLIENT_ID_OFFSET : 0)
 const formatNode = (id: number) => (id > CLIENT_ID_OFFSET ? `C${id - CLIENT_ID_OFFSET}` : `S${id}`)
@@ -79,6 +80,7 @@ export const commandSyntax: Syntax<KeyValueCommand> = {
 
 const PARTS_PER_MILLION_IN_PERCENT = 10_000
 
+/** A probability, which is written as a percentage and held in parts per million. */
 const chanceSyntax: Syntax<number> = patternSyntax(
   /^(\d{1,3}(?:\.\d+)?) ?%$/,
   '10%',
@@ -86,12 +88,13 @@ const chanceSyntax: Syntax<number> = patternSyntax(
   (chance) => `${chance / PARTS_PER_MILLION_IN_PERCENT}%`,
 )
 
+const NUMERIC_SETTING_SYNTAXES = { time: timeSyntax, count: integerSyntax, chance: chanceSyntax }
+
+/** Returns the syntax of a setting's value. That of a numeric setting also checks its range. */
 function getSettingSyntax(definition: SettingDefinition): Syntax<unknown> {
   if (definition.kind === 'choice') return choiceSyntax(definition.choices.map(({ value }) => value))
   if (definition.kind === 'switch') return booleanSyntax
-  const syntax: Syntax<number> = { time: timeSyntax, count: integerSyntax, chance: chanceSyntax }[
-    definition.kind
-  ]
+  const syntax: Syntax<number> = NUMERIC_SETTING_SYNTAXES[definition.kind]
   return {
     ...syntax,
     read(node) {
@@ -104,7 +107,7 @@ function getSettingSyntax(definition: SettingDefinition): Syntax<unknown> {
 
 /** Some of the simulation's settings, such as `{preVote: true, latencyMax: 20 ms, loss: 5%}`. */
 export const settingsSyntax: Syntax<Partial<Settings>> = objectSyntax(
-  Object.fromEntries(SETTING_DEFINITIONS.map((row) => [row.key, getSettingSyntax(row)])) as FieldSyntaxes<
-    Partial<Settings>
-  >,
+  Object.fromEntries(
+    SETTING_DEFINITIONS.map((definition) => [definition.key, getSettingSyntax(definition)]),
+  ) as FieldSyntaxes<Partial<Settings>>,
 )

@@ -1,5 +1,6 @@
-// The YAML in a lesson is read as text, lists and maps that know their line. Each field then interprets its own
-// text, so `no` or `1.10` never turns into something that its author did not mean.
+// Parses and formats the YAML in a lesson. It is read only as text, lists and maps, each with its line number for error
+// messages. Each field then interprets its own text, so `no` or `1.10` never turns into something that its author did
+// not mean.
 
 import {
   Composer,
@@ -33,43 +34,55 @@ export type YamlData = string | readonly YamlData[] | { readonly [key: string]: 
 export function parseYaml(text: string, firstLine: number): YamlNode {
   if (text === '') return { line: firstLine, value: new Map() }
   const lineCounter = new LineCounter()
-  // The library's check for unique keys takes quadratic time.
+  // The library's check for unique keys takes quadratic time, so `convertNode` checks them instead.
   const composer = new Composer({ schema: 'failsafe', uniqueKeys: false })
-  const [document, other] = composer.compose(parseTokens(text, firstLine, lineCounter), true, text.length)
+  const tokens = parseTokens(text, firstLine, lineCounter)
+  const [document, secondDocument] = composer.compose(tokens, /* forceDoc */ true, text.length)
   const { contents = null, errors = [] } = document ?? {}
   const lineAt = (offset: number) => firstLine + lineCounter.linePos(offset).line - 1
-  const error = errors[0] ?? (other && { message: 'Source contains multiple documents', pos: other.range })
+  const error =
+    errors[0] ??
+    (secondDocument && { message: 'Source contains multiple documents', pos: secondDocument.range })
   if (error !== undefined) {
     const sentence = t(/* id: invalidYaml */ 'This is not valid YAML: {reason}', { reason: error.message })
-    throw new MarkdownError(lineAt(Math.min(error.pos[0], text.trimEnd().length)), sentence)
+    // An error at the very end, such as an unclosed bracket, is reported on the last line that has text.
+    const offset = Math.min(error.pos[0], text.trimEnd().length)
+    throw new MarkdownError(lineAt(offset), sentence)
   }
-  const lineOf = (node: unknown, fallback: number) =>
-    isNode(node) && node.range ? lineAt(node.range[0]) : fallback
-  const convert = (node: unknown, line: number): YamlNode => {
-    if (node === null) return { line, value: '' }
-    if (isScalar(node)) return { line, value: String(node.value ?? '') }
-    if (isSeq(node)) return { line, value: node.items.map((item) => convert(item, lineOf(item, line))) }
-    if (!isMap(node))
-      throw new MarkdownError(line, t('Lessons cannot use YAML aliases. Write the value out.'))
-    const fields = new Map<string, YamlNode>()
-    for (const { key, value } of node.items) {
-      const [name, keyLine] = [String(key), lineOf(key, line)]
-      if (fields.has(name))
-        throw new MarkdownError(
-          keyLine,
-          t(/* id: duplicateField */ 'The field “{name}” is given twice.', { name }),
-        )
-      fields.set(name, convert(value, keyLine))
-    }
-    return { line, value: fields }
-  }
-  return contents === null ? { line: firstLine, value: new Map() } : convert(contents, firstLine)
+  return contents === null ? { line: firstLine, value: new Map() } : convertNode(contents, firstLine, lineAt)
 }
 
-/** Several times what the deepest field of a lesson needs. */
+/**
+ * Converts a node of the YAML library, and all that it contains. A field's value gets the line of its key.
+ * @param lineAt Returns the line of the file for an offset in the YAML text.
+ */
+function convertNode(node: unknown, line: number, lineAt: (offset: number) => number): YamlNode {
+  const lineOf = (child: unknown) => (isNode(child) && child.range ? lineAt(child.range[0]) : line)
+  if (node === null) return { line, value: '' }
+  if (isScalar(node)) return { line, value: String(node.value ?? '') }
+  if (isSeq(node)) return { line, value: node.items.map((item) => convertNode(item, lineOf(item), lineAt)) }
+  if (!isMap(node)) throw new MarkdownError(line, t('Lessons cannot use YAML aliases. Write the value out.'))
+  const fields = new Map<string, YamlNode>()
+  for (const { key, value } of node.items) {
+    const name = String(key)
+    const keyLine = lineOf(key)
+    if (fields.has(name))
+      throw new MarkdownError(
+        keyLine,
+        t(/* id: duplicateField */ 'The field “{name}” is given twice.', { name }),
+      )
+    fields.set(name, convertNode(value, keyLine, lineAt))
+  }
+  return { line, value: fields }
+}
+
+/** The deepest nesting that is accepted. It is several times what any field of a lesson needs. */
 const MAX_DEPTH = 32
 
-/** Building a document is recursive, and a stack overflow can crash the tab. Parsing the syntax alone is not. */
+/**
+ * Parses YAML into syntax tokens, and rejects deep nesting on the way. This phase is not recursive, but building a
+ * document from the tokens is, and a stack overflow there could crash the tab.
+ */
 function* parseTokens(text: string, line: number, { addNewLine }: LineCounter): Generator<CST.Token> {
   const parser = new Parser(addNewLine)
   addNewLine(0)
@@ -97,7 +110,7 @@ export const formatYamlLine = (data: YamlData): string =>
     lineWidth: 0,
   }).trimEnd()
 
-/** Unless it is in double quotes, a string's line breaks are written as they are. */
+/** Puts a string with line breaks in double quotes, where they are escaped, so that it stays on one line. */
 const quoteLineBreaks = (_: string, value: unknown): unknown =>
   typeof value === 'string' && value.includes('\n')
     ? Object.assign(new Scalar(value), { type: Scalar.QUOTE_DOUBLE })
@@ -108,14 +121,16 @@ export function formatYamlFields(
   fields: Readonly<Record<string, YamlData>>,
   expanded: readonly string[] = [],
 ): string[] {
-  const formatItem = (item: YamlData) =>
-    (typeof item === 'string'
-      ? [formatYamlLine(item)]
-      : formatYamlFields(item as Record<string, YamlData>)
-    ).map((line, i) => (i === 0 ? `  - ${line}` : `    ${line}`))
   return Object.entries(fields).flatMap(([key, data]) =>
     Array.isArray(data) && expanded.includes(key)
-      ? [`${key}:`, ...data.flatMap(formatItem)]
+      ? [`${key}:`, ...data.flatMap(formatListItem)]
       : [`${key}: ${formatYamlLine(data)}`],
   )
+}
+
+/** Formats an item of an expanded list, which is a text or a map, as indented lines that start with a dash. */
+function formatListItem(item: YamlData): string[] {
+  const lines =
+    typeof item === 'string' ? [formatYamlLine(item)] : formatYamlFields(item as Record<string, YamlData>)
+  return lines.map((line, i) => (i === 0 ? `  - ${line}` : `    ${line}`))
 }
