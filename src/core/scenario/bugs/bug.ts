@@ -4,11 +4,13 @@ import type { Settings } from '../../simulation/model/settings.ts'
 import type { Demonstration } from './demonstration.ts'
 
 /**
- * A deliberate departure from Raft that the user can turn on, to see which guarantee breaks. Most have a setting of their
- * own, whose key is a `BugId`. The rest are unsafe values of ordinary settings, such as local reads.
+ * A deliberate departure from Raft that the user can turn on, to see which guarantee breaks. Most bugs have an on/off
+ * setting of their own, whose key is a `BugId`. The others are unsafe values of ordinary settings, such as local reads.
+ * The fields from `BugPatch` name the section of the paper and the rules that the bug violates or affects.
  */
 export interface Bug extends BugText, Pick<BugPatch, 'section' | 'rules' | 'alsoAffects'> {
   readonly name: BugName
+  /** Whether the bug can violate safety, only stops progress, or does neither. */
   readonly harm: BugHarm
   /** The setting that controls it. */
   readonly key: keyof Settings
@@ -20,20 +22,20 @@ export interface Bug extends BugText, Pick<BugPatch, 'section' | 'rules' | 'also
   readonly needsClockDrift?: true
 }
 
-/** The part of a bug that explains it, in words and by a run. */
+/** The part of a bug that explains it to the user: its text, and a scripted run that shows its effect. */
 export interface BugText {
-  /** The bug, as a short command. */
+  /** The bug as a short imperative, such as "Vote twice in a term". */
   readonly label: string
-  /** The correct behavior, worded so that a switch beside it is on while the rule is enforced. */
+  /** The correct behavior, such as "Apply only committed entries". It labels a switch that turns the rule on. */
   readonly requirement: string
   /** What a server does instead, and the harm that follows or the reason why none does. */
   readonly about: string
-  /** Appears while the bug is on, in place of a general warning. */
+  /** The warning that the settings show while the bug is on. Without it, they show a general one about `harm`. */
   readonly warning?: string
   readonly demonstration: Demonstration
 }
 
-/** The name of a bug on the command line. Never change one. */
+/** The name of a bug on the command line. Never change an existing name. */
 export type BugName =
   | BugNameOf<BugId>
   | 'jump-between-configurations'

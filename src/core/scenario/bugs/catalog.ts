@@ -1,3 +1,5 @@
+// The list of deliberate bugs that the user can turn on, and queries over that list. A "rule" here is one statement of
+// Figure 2 or of an extension, as the Algorithm panel lists them.
 // The page loads this folder on demand, and the simulation worker never does.
 
 import { BUG_IDS, BUG_TRAITS, type BugId, formatBugName } from '../../bugs/bugs.ts'
@@ -12,7 +14,7 @@ import { UNSAFE_SETTING_BUGS } from './unsafe-settings.ts'
 /** Every bug, in display order: those with a setting of their own, and then the unsafe values of ordinary settings. */
 export const BUGS: readonly Bug[] = [...BUG_IDS.map(assembleBug), ...UNSAFE_SETTING_BUGS]
 
-/** Joins the parts of a bug, which are declared apart because they load at different times. */
+/** Joins a bug's text, traits and definition. They are in separate modules because they load at different times. */
 function assembleBug(id: BugId): Bug {
   const { section, rules, alsoAffects = [] } = BUG_DEFINITIONS[id]
   return {
@@ -36,9 +38,7 @@ export const listBugsBreakingRule = (id: RuleId): readonly Bug[] =>
 export const affectsRule = ({ rules, alsoAffects = [] }: Bug, id: RuleId): boolean =>
   rules.includes(id) || alsoAffects.includes(id)
 
-/**
- * Whether the settings enable a bug. `clocks` are the servers' clock rates (1000 is normal).
- */
+/** Whether the settings enable a bug. `clocks` are the servers' clock rates (1000 is normal). */
 export function isBugActive(
   { key, unsafeSettings, needsClockDrift }: Bug,
   settings: Settings,
@@ -46,6 +46,7 @@ export function isBugActive(
 ): boolean {
   const keys = Object.keys(unsafeSettings) as (keyof Settings)[]
   if (keys.some((name) => settings[name] !== unsafeSettings[name])) return false
+  // A lease is unsafe only if the clocks run at different rates, which `findUnsafeSettingKeys` checks.
   return needsClockDrift === undefined || findUnsafeSettingKeys(settings, clocks).includes(key)
 }
 

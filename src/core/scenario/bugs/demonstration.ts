@@ -1,3 +1,6 @@
+// The format of a demonstration: the run that plays when the user asks to see the harm of a deliberate bug. Its script
+// consists of interventions, which are outside actions on the cluster, such as a crash or a client's command.
+
 import type { SafetyPropertyId } from '../../check/properties.ts'
 import type { InitialServerState, Intervention } from '../../simulation/model/script.ts'
 import {
@@ -13,27 +16,28 @@ import type { Settings } from '../../simulation/model/settings.ts'
  * out at 1 ms leads from 21 ms, and a command sent at t is appended at t + 10 and committed at t + 30.
  */
 export interface Demonstration {
-  /** Defaults to the length of `initial`, or to 3. */
+  /** The number of servers. Defaults to the length of `initial`, or to 3. */
   readonly servers?: number
-  /** Changes to basic Raft, apart from the bug. */
+  /** The settings that differ from basic Raft, apart from those that turn the bug on. */
   readonly settings?: Partial<Settings>
+  /** The term, vote and log that each server starts with. By default, the disks are empty. */
   readonly initial?: readonly InitialServerState[]
   /** The interventions, grouped by their time in milliseconds. */
   readonly steps: readonly (readonly [ms: number, ...interventions: Intervention[]])[]
   readonly outcome: DemonstrationOutcome
 }
 
-/** The facts whose absence shows a stall. The demonstration has a sentence for each. */
+/** The kinds of progress that a stalled cluster fails to make: electing a leader, or committing an entry. */
 export type ProgressFactKind = 'BecameLeader' | 'Committed'
 
 /** What a demonstration has shown by `atMs`. With the rule intact, the same script shows no harm. */
 export type DemonstrationOutcome = { readonly atMs: number } & (
   | { readonly kind: 'violation'; readonly property: SafetyPropertyId }
-  /** No fact of the `missing` kind occurs from `fromMs` on. */
+  /** The `missing` kind of progress does not occur from `fromMs` on. */
   | { readonly kind: 'stall'; readonly missing: ProgressFactKind; readonly fromMs: number }
   /** An election starts after `fromMs`, although nothing has failed. */
   | { readonly kind: 'disruption'; readonly fromMs: number }
-  /** The bug takes effect, and a client's command succeeds all the same. */
+  /** The bug takes effect, and a client's command succeeds anyway. */
   | { readonly kind: 'harmless' }
 )
 
@@ -47,7 +51,7 @@ export const get = (server: number, key: string): Intervention => clientRequest(
 /** Builds the interventions that cut the link between two servers in both directions. */
 export const disconnect = (a: number, b: number): Intervention[] => [cutLink(a, b), cutLink(b, a)]
 
-/** Builds the outcome in which a read has missed a finished write by `atMs`. */
+/** Builds the outcome in which, by `atMs`, a read has returned a value older than the last completed write. */
 export const staleReadAt = (atMs: number): DemonstrationOutcome => ({
   kind: 'violation',
   property: 'Linearizability',

@@ -1,3 +1,11 @@
+// The deliberate election bugs that the user can turn on: the text of each, and a demonstration, which is a short
+// scripted run that shows the harm. A script row is `[time in ms, ...actions]`. There are three servers, S1 to S3,
+// and a message takes 10 ms.
+//
+//   initialDiskState(1, 3, '11')   a server with currentTerm 1, a vote for S3 and two entries from term 1
+//   delay(2, 1, 3, 50)             delays the third message from S2 to S1 by 50 ms
+//   dropNthMessage(2, 1, 3)        drops that message
+
 import { t } from '../../i18n/translate.ts'
 import {
   crashServer,
@@ -14,6 +22,7 @@ import {
 import type { BugText } from './bug.ts'
 import { type Demonstration, disconnect, put } from './demonstration.ts'
 
+/** S1 and S2 start an election for the same term at the same time, and both win. */
 const TWO_CANDIDATES: Demonstration = {
   steps: [[1, timeOut(1), timeOut(2)]],
   outcome: { kind: 'violation', property: 'ElectionSafety', atMs: 21 },
@@ -37,7 +46,7 @@ const S1_IS_DEPOSED: Demonstration['steps'] = [
   [75, HEAL_NETWORK, ...disconnect(1, 2)],
 ]
 
-/** The text and demonstration of each bug in `bugs/elections.ts`. */
+/** The text and demonstration of each bug that `core/bugs/elections.ts` implements. */
 export const ELECTION_BUG_TEXT = {
   voteWithoutComparing: {
     label: t('Vote without comparing logs'),
@@ -100,7 +109,7 @@ export const ELECTION_BUG_TEXT = {
         [1, isolateServer(3), timeOut(1)],
         [45, put(1, 'x', '2')],
         [90, crashServer(1), HEAL_NETWORK],
-        // Its first attempt only teaches it about term 2.
+        // S3's first election is for term 2, in which S2 has already voted. S3 wins its second election.
         [100, timeOut(3)],
         [130, timeOut(3)],
       ],
@@ -116,7 +125,7 @@ export const ELECTION_BUG_TEXT = {
     warning: t(
       'Election Safety can be violated. To see this, delay a vote until its candidate has started another election.',
     ),
-    // S2's vote in term 1 is still on its way when S2 wins term 2, for which S1 then stands too.
+    // S2's vote for S1 in term 1 is still in flight when S2 wins term 2. S1 then runs in term 2, and counts that vote.
     demonstration: {
       steps: [
         [1, cutLink(1, 3), timeOut(1)],
@@ -137,7 +146,7 @@ export const ELECTION_BUG_TEXT = {
     warning: t(
       'A server can vote twice in a term. To see two leaders, turn on PreVote, make a voter time out just before the winner’s first heartbeat, and then deliver a rival’s vote request.',
     ),
-    // S2 votes for S1, times out just before S1's first heartbeat and yields. Then S3's request arrives.
+    // S2 votes for S1, times out just before S1's first heartbeat and yields to S1. Then S3's vote request arrives.
     demonstration: {
       settings: { preVote: true },
       steps: [
@@ -154,7 +163,7 @@ export const ELECTION_BUG_TEXT = {
     about: t(
       'A server treats AppendEntries from its own term like one from a higher term, and clears votedFor. The leader’s voters can then vote for a rival, and the term can have two leaders.',
     ),
-    // S2 votes for S1 and forgets that on S1's first heartbeat. Then S3's request arrives.
+    // S2 votes for S1 and forgets that vote on S1's first heartbeat. Then S3's vote request arrives.
     demonstration: {
       steps: [
         [1, ...disconnect(1, 3), timeOut(1), timeOut(3)],
@@ -172,7 +181,7 @@ export const ELECTION_BUG_TEXT = {
     warning: t(
       'Elections can stall. To see this, crash the leader and let a server with an outdated log keep timing out first.',
     ),
-    // Only S2 can win, but S3's fast clock makes it time out first, again and again.
+    // Only S2 can win, but S3's clock runs at double speed, so S3 times out first, again and again.
     demonstration: {
       initial: [initialDiskState(1, 1, '11'), initialDiskState(1, 1, '11'), initialDiskState(1, 1, '1')],
       steps: [[0, crashServer(1), setClockRate(3, 2000)]],
@@ -188,7 +197,7 @@ export const ELECTION_BUG_TEXT = {
     warning: t(
       'Elections can take longer. To see this, let an old vote request reach a server that has not yet voted in its current term.',
     ),
-    // S2 is already in term 2, and gives that term's vote to S1's request from term 1. S3 needed it.
+    // S2 is already in term 2, and gives that term's vote to S1's request from term 1. S3 needed that vote.
     demonstration: {
       initial: [initialDiskState(0, null, ''), initialDiskState(2, null, ''), initialDiskState(1, null, '')],
       steps: [

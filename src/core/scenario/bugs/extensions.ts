@@ -1,3 +1,11 @@
+// The deliberate bugs in Raft's extensions that the user can turn on: ReadIndex and lease reads (Thesis §6.4),
+// CheckQuorum (§6.2) and leadership transfer (§3.10). Each has its text and a demonstration, a short run on three
+// servers, S1 to S3, in which a message takes 10 ms. A row of its script is `[time in ms, ...actions]`.
+//
+//   put(1, 'x', '2'), get(1, 'x')   the client asks S1 to write or read x
+//   delay(1, 2, 3, 50)              delays the third message from S1 to S2 by 50 ms
+//   setClockRate(3, 250)            runs S3's clock at a quarter of the normal rate, which is 1000
+
 import { millis } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
 import type { Intervention } from '../../simulation/model/script.ts'
@@ -15,7 +23,10 @@ import {
 import type { BugText } from './bug.ts'
 import { type Demonstration, disconnect, get, put, staleReadAt } from './demonstration.ts'
 
-/** S2 stops hearing from S1, and asks for S3's vote just after S3 has renewed S1's lease. */
+/**
+ * S2 stops hearing from the leader, S1, and asks for S3's vote just after S3 has renewed S1's lease. S2 then commits a
+ * write, which a read from S1 misses.
+ */
 const electS2DuringLease = (...beforeElection: Intervention[]): Demonstration => ({
   settings: { reads: 'lease', noOp: true },
   steps: [
@@ -28,14 +39,14 @@ const electS2DuringLease = (...beforeElection: Intervention[]): Demonstration =>
   outcome: staleReadAt(421),
 })
 
-/** S1 starts a transfer to S2. Its TimeoutNow, which follows a RequestVote and the no-op, is delayed by `ms`. */
+/** S1 starts a transfer to S2, and its TimeoutNow is delayed by `ms`. (It follows a RequestVote and the no-op.) */
 const delayTransfer = (ms: number): Demonstration['steps'] => [
   [151, timeOut(1)],
   [200, transfer(1, 2)],
   [207, delay(1, 2, 3, ms)],
 ]
 
-/** The text and demonstration of each bug in `bugs/extensions.ts`. */
+/** The text and demonstration of each bug that `core/bugs/extensions.ts` implements. */
 export const EXTENSION_BUG_TEXT = {
   readBeforeOwnEntry: {
     label: t('Read before the first commit'),
@@ -46,7 +57,7 @@ export const EXTENSION_BUG_TEXT = {
     warning: t(
       'Reads can be stale. To see this, ask a new leader for a value before it has committed an entry from its own term.',
     ),
-    // S1 crashes before it has told anyone that the write is committed.
+    // S1 crashes before any follower has learned that the write is committed.
     demonstration: {
       settings: { reads: 'readIndex' },
       steps: [
@@ -109,7 +120,7 @@ export const EXTENSION_BUG_TEXT = {
       'A follower answers as soon as it has a readIndex. If it has not applied that many entries, the value can be stale.',
     ),
     warning: t('Reads can be stale. To see this, send a read to a follower that has just missed a write.'),
-    // With its lease, S1 sends the readIndex at once, before a heartbeat has told S3 that the write is committed.
+    // With its lease, S1 sends the readIndex at once, before S3 has learned that the write is committed.
     demonstration: {
       settings: { reads: 'lease', followerReads: 'readIndex', heartbeatInterval: millis(100) },
       steps: [
@@ -138,6 +149,7 @@ export const EXTENSION_BUG_TEXT = {
     about: t(
       'A leader that can send but not receive commits nothing, while its heartbeats keep the others from electing a new leader.',
     ),
+    // Only the links toward S1 are cut, so its heartbeats still arrive.
     demonstration: {
       settings: { checkQuorum: true },
       steps: [

@@ -1,3 +1,12 @@
+// The deliberate bugs in log replication and commitment that the user can turn on. Each has its text and a
+// demonstration: a short scripted run, whose rows are `[time in ms, ...actions]`. By default, it has three servers, S1
+// to S3, and a message takes 10 ms.
+//
+//   put(1, 'x', '2')               the client asks S1 to write x←2
+//   initialDiskState(2, 3, '11')   a server with currentTerm 2, a vote for S3 and two entries from term 1
+//   dropNthMessage(1, 2, 3)        drops the third message from S1 to S2
+//   delay(1, 2, 3, 50)             delays that message by 50 ms
+
 import { t } from '../../i18n/translate.ts'
 import {
   crashServer,
@@ -24,14 +33,14 @@ const FOLLOWER_IS_BEHIND = {
   outcome: { kind: 'stall', missing: 'Committed', fromMs: 0, atMs: 300 },
 } satisfies Demonstration
 
-/** S1 is cut off with x←1. S2 replaces it, and appends x←2 at the same index. */
+/** S1 is cut off and appends x←1. S2 becomes the leader, and appends x←2 at the same index. */
 const RIVAL_WRITES: Demonstration['steps'] = [
   [1, timeOut(1)],
   [35, isolateServer(1), put(1, 'x', '1'), timeOut(2)],
   [60, put(2, 'x', '2')],
 ]
 
-/** The text and demonstration of each bug in `bugs/replication.ts` and `bugs/majority.ts`. */
+/** The text and demonstration of each bug that `replication.ts` and `majority.ts` in `core/bugs` implement. */
 export const REPLICATION_BUG_TEXT = {
   countMinority: {
     label: t('Count a minority as a majority'),
@@ -42,6 +51,7 @@ export const REPLICATION_BUG_TEXT = {
     warning: t(
       'Election Safety can be violated. To see this, partition the cluster and let each side elect a leader.',
     ),
+    // S1 commits x←1 on only two of five servers. S3 is then elected without that entry.
     demonstration: {
       servers: 5,
       steps: [
@@ -77,7 +87,7 @@ export const REPLICATION_BUG_TEXT = {
     warning: t(
       'Leader Completeness can be violated. To see this, let a reelected leader replicate an old entry to a majority, then let a server that lacks the entry win an election.',
     ),
-    // Figure 8 on three servers: S1 copies its entry from term 1 to S2, but S3's entry from term 2 still wins an election.
+    // Figure 8 on three servers: S1 copies its entry from term 1 to S2, but S3, with an entry from term 2, is elected.
     demonstration: {
       initial: [initialDiskState(2, null, '1'), initialDiskState(2, 3, ''), initialDiskState(2, 3, '2')],
       steps: [
@@ -117,6 +127,7 @@ export const REPLICATION_BUG_TEXT = {
     warning: t(
       'Log Matching can be violated. To see this, give a follower entries that no other server has, then let another leader replicate to that follower.',
     ),
+    // S3's first entry differs from S1's, but S3 appends S1's second entry after it.
     demonstration: {
       initial: [initialDiskState(2, 1, '2'), initialDiskState(2, 1, '2'), initialDiskState(1, 3, '1')],
       steps: [
@@ -146,7 +157,8 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A follower takes leaderCommit without limiting it to the entries that the request matched, even if it rejects the request. It can then apply entries that the leader does not have.',
     ),
-    // S3 misses the entry that would replace its own. While that is unanswered, heartbeats to S3 carry no entries.
+    // S3 misses the request that would replace its stale entry. While that request is unanswered, heartbeats to S3
+    // carry leaderCommit but no entries.
     demonstration: {
       settings: { pipeline: 1 },
       initial: [initialDiskState(1, 3, ''), initialDiskState(1, 3, ''), initialDiskState(1, 3, '1')],
@@ -164,7 +176,7 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A follower sets commitIndex from every request that it accepts. A new leader may not know yet how much is committed, so the follower’s commitIndex can decrease.',
     ),
-    // S1 commits x←1, but S2 is elected before a heartbeat tells it so.
+    // S1 commits x←1, but S2 is elected before it has learned of the commit.
     demonstration: {
       steps: [
         [1, timeOut(1)],
@@ -201,7 +213,7 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A follower accepts AppendEntries from an earlier term. A deposed leader can then overwrite entries that its successor has committed.',
     ),
-    // S2 commits x←2 on S3, and then S1's heartbeat replaces it there.
+    // S2 commits x←2 on S3, and then the deposed S1 overwrites that entry in S3's log.
     demonstration: {
       steps: [...RIVAL_WRITES, [92, crashServer(2), HEAL_NETWORK], [120, timeOut(3)]],
       outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 140 },
@@ -263,6 +275,7 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A leader reports success as soon as it has appended a write. A later leader can still replace that entry, so an acknowledged write can be lost.',
     ),
+    // S1 acknowledges x←1 while it is cut off. A later read from the new leader, S2, misses that write.
     demonstration: {
       steps: [
         [1, timeOut(1)],
@@ -323,6 +336,7 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A server does not resend an unanswered request. After a lost vote request, a candidate may have to wait for another election. With pipelining, a follower that misses entries can stay behind for the rest of the term.',
     ),
+    // S3 is down, and S1's only vote request to S2 is lost.
     demonstration: {
       steps: [
         [1, crashServer(3), timeOut(1)],

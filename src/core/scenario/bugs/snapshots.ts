@@ -1,3 +1,12 @@
+// The deliberate snapshot bugs (§7) that the user can turn on: the text of each, and a short scripted run that
+// demonstrates its harm. The runs have three servers, S1 to S3, and a message takes 10 ms. A script row is
+// `[time in ms, ...actions]`.
+//
+//   snapshotAt: 2                      a server takes a snapshot once its log has two applied entries
+//   initialDiskState(2, null, '111')   a server with currentTerm 2, no vote and three entries from term 1
+//   dropNthMessage(1, 3, 5)            drops the fifth message from S1 to S3
+//   delay(1, 3, 5, 200)                delays that message by 200 ms
+
 import { serverId } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
 import {
@@ -21,14 +30,14 @@ const S3_FALLS_BEHIND: Demonstration['steps'] = [
   [90, HEAL_NETWORK],
 ]
 
-/** Without S2, the next write needs S3. */
+/** S3 falls behind and then S2 crashes, so the next write cannot be committed until S3 has caught up. */
 const S3_IS_NEEDED: Demonstration = {
   settings: { snapshotAt: 2 },
   steps: [...S3_FALLS_BEHIND, [130, crashServer(2), put(1, 'z', '1')]],
   outcome: { kind: 'stall', missing: 'Committed', fromMs: 130, atMs: 600 },
 }
 
-/** The text and demonstration of each bug in `bugs/snapshots.ts`. */
+/** The text and demonstration of each bug that `core/bugs/snapshots.ts` implements. */
 export const SNAPSHOT_BUG_TEXT = {
   ignoreSnapshotBoundary: {
     label: t('Ignore the last entry in a snapshot'),
@@ -59,6 +68,7 @@ export const SNAPSHOT_BUG_TEXT = {
     warning: t(
       'Commit indexes can go backward. To see this, delay an InstallSnapshot or let it arrive twice.',
     ),
+    // S1's first snapshot is delayed, and reaches S3 after S3 has caught up and committed a later write.
     demonstration: {
       settings: { snapshotAt: 2 },
       steps: [...S3_FALLS_BEHIND, [105, delay(1, 3, 5, 200)], [180, put(1, 'z', '1')]],
@@ -110,7 +120,7 @@ export const SNAPSHOT_BUG_TEXT = {
     warning: t(
       'State machines can diverge. To see this, send snapshots in small chunks, and let a follower fall behind.',
     ),
-    // The first chunk holds the header and x, but not y.
+    // The first chunk, of 36 bytes, holds the snapshot's header and x, but not y.
     demonstration: {
       settings: { snapshotAt: 2, snapshotChunk: 36 },
       steps: S3_FALLS_BEHIND,
@@ -126,7 +136,8 @@ export const SNAPSHOT_BUG_TEXT = {
     warning: t(
       'Committed entries can be lost. To see this, let a snapshot reach a follower that has already acknowledged later entries.',
     ),
-    // S3's first reply is lost, so S1 sends it a snapshot of entry 1. That crosses S3's reply for entry 2.
+    // S3's reply for entry 1 is lost, so S1 sends S3 a snapshot of that entry. S3 acknowledges entry 2 before the
+    // snapshot arrives, and then discards entry 2.
     demonstration: {
       settings: { snapshotAt: 1 },
       steps: [

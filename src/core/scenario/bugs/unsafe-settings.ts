@@ -1,3 +1,11 @@
+// The ways to break Raft by giving an ordinary setting an unsafe value, described like the deliberate bugs so that the
+// page can list both together. `rules` has the IDs of the Raft rules that the value breaks. A demonstration is a short
+// run that shows the harm. Its script rows are `[time in ms, ...actions]`, a message takes 10 ms, and by default there
+// are three servers, S1 to S3.
+//
+//   membershipChange([4, 5], [2, 3])   asks to add S4 and S5, and to remove S2 and S3
+//   put(1, 'x', '2'), get(1, 'x')      the client asks S1 to write or read x
+
 import { millis } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
 import {
@@ -79,6 +87,7 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: 'Thesis §6.4',
     unsafeSettings: { reads: 'local' },
     safeSettings: { reads: 'log' },
+    // S1 is cut off and still believes that it leads, so it answers a read without the write that S2 has committed.
     demonstration: {
       steps: [
         [1, timeOut(1)],
@@ -127,7 +136,7 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     unsafeSettings: { reads: 'lease' },
     safeSettings: { reads: 'log' },
     needsClockDrift: true,
-    // At a quarter of the speed, S1's lease of 150 ms lasts for 600 ms.
+    // S1's clock runs at a quarter of the normal rate, so its lease of 150 ms lasts for 600 ms.
     demonstration: {
       settings: { noOp: true },
       steps: [
@@ -175,7 +184,8 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: '§8',
     unsafeSettings: { sessions: false },
     safeSettings: { sessions: true },
-    // S1 replicates the second write, but crashes before it can reply. With sessions, the first write opens one.
+    // S1 replicates the second write, but crashes before it can reply. The client's retry is applied again.
+    // The first write is there to open a session when the same script runs with sessions on.
     demonstration: {
       settings: { clientTimeout: millis(100) },
       steps: [
