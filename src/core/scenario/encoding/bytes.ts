@@ -1,3 +1,6 @@
+// Writes and reads the numbers and text that make up the binary data of a share URL. Most numbers are varints: seven
+// bits per byte, lowest first, with the high bit set on every byte but the last. For example, 300 is `AC 02`.
+
 /** Thrown when the binary data in a share URL cannot be decoded. */
 export class DecodeError extends Error {
   /** `newer` if a later version of the app may have written the data, and `broken` if it is malformed. */
@@ -22,12 +25,13 @@ export class ByteWriter {
   }
 
   varint(value: number): this {
-    let rest = value
-    while (rest >= 0x80) {
-      this.bytes.push((rest % 0x80) + 0x80)
-      rest = Math.floor(rest / 0x80)
+    // This divides instead of shifting, because JavaScript's shifts would cut the value to 32 bits.
+    let remaining = value
+    while (remaining >= 0x80) {
+      this.bytes.push((remaining % 0x80) + 0x80)
+      remaining = Math.floor(remaining / 0x80)
     }
-    this.bytes.push(rest)
+    this.bytes.push(remaining)
     return this
   }
 
@@ -38,16 +42,16 @@ export class ByteWriter {
       .byte(value >>> 24)
   }
 
-  /** Writes a time in µs. Whole milliseconds are stored more compactly; the low bit selects the unit. */
+  /** Writes a time in µs. To save space, the low bit selects the unit: 0 for whole milliseconds, and 1 for µs. */
   time(value: number): this {
     return this.varint(value % 1000 === 0 ? (value / 1000) * 2 : value * 2 + 1)
   }
 
   /** Writes a length followed by one varint per code point, so an ASCII character takes one byte. */
   text(value: string): this {
-    const points = Array.from(value, (character) => character.codePointAt(0) as number)
-    this.varint(points.length)
-    for (const point of points) this.varint(point)
+    const codePoints = Array.from(value, (character) => character.codePointAt(0) as number)
+    this.varint(codePoints.length)
+    for (const codePoint of codePoints) this.varint(codePoint)
     return this
   }
 
@@ -97,6 +101,7 @@ export class ByteReader {
     return (low | (this.byte() << 24)) >>> 0
   }
 
+  /** Reads a time in µs. An even varint holds twice the milliseconds, and an odd one twice the µs, plus 1. */
   time(): number {
     const value = this.varint()
     return value % 2 === 0 ? (value / 2) * 1000 : (value - 1) / 2
@@ -106,9 +111,10 @@ export class ByteReader {
     const length = this.varint()
     let value = ''
     for (let i = 0; i < length; i++) {
-      const point = this.varint()
-      if (point > 0x10ffff) throw new DecodeError('broken')
-      value += String.fromCodePoint(point)
+      const codePoint = this.varint()
+      // Unicode ends at U+10FFFF.
+      if (codePoint > 0x10ffff) throw new DecodeError('broken')
+      value += String.fromCodePoint(codePoint)
     }
     return value
   }

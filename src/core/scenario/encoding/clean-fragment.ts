@@ -1,46 +1,64 @@
-// Chat apps, mail clients and the sentence around a link all add to it. Our own URL fragments consist of ASCII
-// letters, digits and `_-./~`, so most additions can be told apart from the address.
+// Recovers the app's address from the URL fragment of a pasted link. Chat apps, mail clients and the sentence around a
+// link all add characters to it. Our own fragments consist of ASCII letters, digits and `_-./~`, so most additions are
+// easy to recognize. An address is a route such as `#/learn/two-leaders`, encoded data such as `#w1.…`, or a log board
+// such as `#/board/112.11`, a page that shows logs which the user has typed.
 
 import { getEncodedDataLength } from './url-fragment.ts'
 
 /** Line breaks from wrapping, invisible characters such as the zero-width space, and Markdown's backslash escapes. */
-const INSERTED = /[\r\n\p{Default_Ignorable_Code_Point}]|\\(?=[_.~-])/gu
+const INSERTED_CHARACTERS = /[\r\n\p{Default_Ignorable_Code_Point}]|\\(?=[_.~-])/gu
+/** The longest start of a fragment that has only characters of our own addresses. */
 const ADDRESS = /^#?[\w./~-]*/
 /** Text that looks like more of a mistyped address, as in `#/learn:two-leaders`. */
 const CONTINUATION = /^[,;:+=@\\][^\W_]/
-/** People type log boards by hand, so a number after one may be another log, as in `#/board/112 11`. */
+/** People type log boards by hand, so a number after the address may be another log, as in `#/board/112 11`. */
 const NEXT_LOG = /^[^\p{L}\p{N}?&#]*\p{N}/u
 const BOARD_PREFIX = '#/board/'
+/** Captures the base64url data at the end of an address, after a prefix such as `w1.`. */
+const FINAL_ENCODED_DATA = /(?:^|[#/~])[a-z]\d+\.([\w-]+)$/
 
 /**
- * Returns a URL fragment without what was added to it on the way: percent-encoding, a tracking query, a trailing
- * slash, Markdown, punctuation in any script, and the words after it. Keeps text that may be part of the address, so that a
- * mistyped link is rejected instead of being read as another one.
+ * Returns a URL fragment without what was added to it in transit: percent-encoding, a tracking query, a trailing slash,
+ * Markdown, and punctuation of any language with the words after it. Keeps text that may be part of the address, so
+ * that a mistyped link is rejected instead of being read as another one.
  * @example cleanUrlFragment('#/learn/two-leaders/).') === '#/learn/two-leaders'
  */
 export function cleanUrlFragment(fragment: string): string {
   // A link that passes through two redirects is encoded twice.
-  const text = decodePercentEscapes(decodePercentEscapes(fragment)).replace(INSERTED, '')
+  const text = decodePercentEscapes(decodePercentEscapes(fragment)).replace(INSERTED_CHARACTERS, '')
   const address = ADDRESS.exec(text)?.[0] ?? ''
-  const rest = text.slice(address.length)
-  const isUnknownName = /[#/]$/.test(address) && /^\p{L}/u.test(rest)
-  const hasNextLog = address.startsWith(BOARD_PREFIX) && NEXT_LOG.test(rest)
-  if (isUnknownName || hasNextLog || CONTINUATION.test(rest)) return text
+  const suffix = text.slice(address.length)
+  return mayContinueAddress(address, suffix) ? text : trimFinalPunctuation(address)
+}
+
+/** Whether the text after an address may have been meant as part of it. */
+function mayContinueAddress(address: string, suffix: string): boolean {
+  // A name that starts with a non-ASCII letter, as in `#/learn/élection`.
+  const isUnknownName = /[#/]$/.test(address) && /^\p{L}/u.test(suffix)
+  const hasNextLog = address.startsWith(BOARD_PREFIX) && NEXT_LOG.test(suffix)
+  return isUnknownName || hasNextLog || CONTINUATION.test(suffix)
+}
+
+/** Removes any `.`, `/`, `~` and `_` from the end of an address, except for underscores that belong to it. */
+function trimFinalPunctuation(address: string): string {
   let end = address.length
   while (/[./~_]/.test(address.charAt(end - 1))) end--
   const trimmed = address.slice(0, end)
-  return trimmed + findOwnUnderscores(trimmed, /^_*/.exec(address.slice(end))?.[0] ?? '')
+  const underscores = /^_*/.exec(address.slice(end))?.[0] ?? ''
+  return trimmed + underscores.slice(0, countMissingUnderscores(trimmed))
 }
 
-/** Returns those of the `underscores` after `address` that are part of it. The others end Markdown's emphasis. */
-function findOwnUnderscores(address: string, underscores: string): string {
-  // A log board writes other characters as a code between two underscores.
-  if (address.startsWith(BOARD_PREFIX))
-    return address.split('_').length % 2 === 0 ? underscores.slice(0, 1) : ''
-  // Base64url may end in underscores, but the data starts with its length.
-  const data = /(?:^|[#/~])[a-z]\d+\.([\w-]+)$/.exec(address)?.[1]
-  if (data === undefined) return ''
-  return underscores.slice(0, Math.max(0, getEncodedDataLength(data) - data.length))
+/** Returns the most underscores that can belong at the end of a trimmed address. Others close Markdown's emphasis. */
+function countMissingUnderscores(address: string): number {
+  // A log board escapes a character as its code between two underscores, such as `_29_`, so they come in pairs.
+  if (address.startsWith(BOARD_PREFIX)) {
+    const underscoreCount = address.split('_').length - 1
+    return underscoreCount % 2
+  }
+  // Base64url may end in underscores. The data starts with its own length, which shows how many are missing.
+  const data = FINAL_ENCODED_DATA.exec(address)?.[1]
+  if (data === undefined) return 0
+  return Math.max(0, getEncodedDataLength(data) - data.length)
 }
 
 /** Decodes each run of `%XX` escapes, except those that are not valid UTF-8. */

@@ -1,3 +1,10 @@
+// Building blocks for describing a data format once, and getting both its validation and its binary encoding in share
+// URLs. Small codecs combine into larger ones:
+//
+//   const entryCodec = objectCodec({ term: integerCodec(1, 99), note: nullableCodec(textCodec(80)) })
+//
+// Data from a JSON file only needs `validate`. Data from a URL goes through `read` and then `validate`.
+
 import { assert } from '../../base/assert.ts'
 import { revealInvisibleChars } from '../../base/visible.ts'
 import { t } from '../../i18n/translate.ts'
@@ -144,7 +151,7 @@ export const arrayCodec = <T>(item: Codec<T>, maxLength: number): Codec<readonly
   },
   read(reader) {
     const values: unknown[] = []
-    for (let left = reader.varint(); left > 0; left--) values.push(item.read(reader))
+    for (let remaining = reader.varint(); remaining > 0; remaining--) values.push(item.read(reader))
     return values
   },
   referencedServers: (values) => values.flatMap((value) => item.referencedServers(value)),
@@ -158,14 +165,15 @@ export type FieldCodecs<T> = { readonly [Name in keyof T]: Codec<T[Name]> }
  * `fields`.
  */
 export function objectCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> {
-  const all = Object.entries(fields) as [keyof T & string, Codec<T[keyof T]>][]
+  const namedCodecs = Object.entries(fields) as [keyof T & string, Codec<T[keyof T]>][]
   return {
     validate: (value) => validateFields(value, fields, Object.keys(fields)),
     write(writer, value) {
-      for (const [name, codec] of all) codec.write(writer, value[name])
+      for (const [name, codec] of namedCodecs) codec.write(writer, value[name])
     },
-    read: (reader) => Object.fromEntries(all.map(([name, codec]) => [name, codec.read(reader)])),
-    referencedServers: (value) => all.flatMap(([name, codec]) => codec.referencedServers(value[name])),
+    read: (reader) => Object.fromEntries(namedCodecs.map(([name, codec]) => [name, codec.read(reader)])),
+    referencedServers: (value) =>
+      namedCodecs.flatMap(([name, codec]) => codec.referencedServers(value[name])),
   }
 }
 
@@ -182,12 +190,12 @@ export function validateFields<T>(
       missing,
       createValidationIssue((field) => t('{field} is missing.', { field })),
     )
-  for (const [name, inner] of Object.entries(value)) {
+  for (const [name, fieldValue] of Object.entries(value)) {
     if (!Object.hasOwn(fields, name))
       return createValidationIssue((field) =>
         t('{field} has an unknown field, "{name}".', { field, name: excerpt(name) }),
       )
-    const issue = fields[name as keyof T].validate(inner)
+    const issue = fields[name as keyof T].validate(fieldValue)
     if (issue !== null) return nestIssue(name, issue)
   }
   return null
@@ -198,14 +206,15 @@ export const isJsonObject = (value: unknown): value is Readonly<Record<string, u
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 type Tagged = { readonly kind: string }
-type OfKind<T extends Tagged, Kind> = Omit<Extract<T, { readonly kind: Kind }>, 'kind'>
+/** The fields of one variant of a union, without `kind`. */
+type VariantFields<T extends Tagged, Kind> = Omit<Extract<T, { readonly kind: Kind }>, 'kind'>
 
 /**
  * How to encode each variant of a union: a number that identifies it, and a codec for each field. Share URLs
  * store these numbers, so never reuse one.
  */
 export type UnionVariantCodecs<T extends Tagged> = {
-  readonly [Kind in T['kind']]: readonly [number: number, fields: FieldCodecs<OfKind<T, Kind>>]
+  readonly [Kind in T['kind']]: readonly [number: number, fields: FieldCodecs<VariantFields<T, Kind>>]
 }
 
 interface UnionCodec<T> extends Codec<T> {
@@ -302,14 +311,17 @@ const nestIssue = (location: string | number, issue: ValidationIssue): Validatio
 /** Prepares untrusted text for an error message, truncating it and replacing invisible characters. */
 const excerpt = (text: string): string => revealInvisibleChars(text.slice(0, 40))
 
-/** Labels an error message with the place in a file that it is about, such as "Script line 3". */
+/** Labels an error message with the place in a file that it refers to, such as "Script line 3". */
 export const withErrorLocation = (location: string, sentence: string): string =>
   t('{location}: {sentence}', { location, sentence })
 
-/** Formats an issue for the user, as in "Script line 3: act.server must be a whole number from 1 to 9." */
+/**
+ * Formats an issue for the user, as in "Script line 3: act.server must be a whole number from 1 to 9." List items are
+ * numbered from 1.
+ */
 export function formatValidationIssue({ path, describe }: ValidationIssue): string {
-  const [location, rest] = splitLocation(path)
-  const field = rest
+  const [location, fieldPath] = splitLocation(path)
+  const field = fieldPath
     .map((part) => (typeof part === 'number' ? `[${part + 1}]` : `.${part}`))
     .join('')
     .replace(/^\./, '')
@@ -317,16 +329,21 @@ export function formatValidationIssue({ path, describe }: ValidationIssue): stri
   return location === null ? describe(field) : withErrorLocation(location, describe(field))
 }
 
+/**
+ * Splits a path into words for the list item that it starts with, if any, and the path within that item. For example,
+ * `['script', 2, 'act', 'server']` becomes "Script line 3" and `['act', 'server']`.
+ */
 function splitLocation(
   path: ValidationIssue['path'],
-): [location: string | null, rest: ValidationIssue['path']] {
-  const [list, i, inner, j] = path
-  if (typeof i !== 'number') return [null, path]
-  if (list === 'script') return [t('Script line {number}', { number: i + 1 }), path.slice(2)]
-  if (list === 'steps') return [t('Step {number}', { number: i + 1 }), path.slice(2)]
-  if (list === 'parts') return [t('Part {number}', { number: i + 1 }), path.slice(2)]
-  const server = `S${i + 1}`
-  if (inner === 'log' && typeof j === 'number')
-    return [t('Initial log of {server}, entry {index}', { server, index: j + 1 }), path.slice(4)]
+): [location: string | null, fieldPath: ValidationIssue['path']] {
+  const [listName, itemIndex, itemField, entryIndex] = path
+  if (typeof itemIndex !== 'number') return [null, path]
+  if (listName === 'script') return [t('Script line {number}', { number: itemIndex + 1 }), path.slice(2)]
+  if (listName === 'steps') return [t('Step {number}', { number: itemIndex + 1 }), path.slice(2)]
+  if (listName === 'parts') return [t('Part {number}', { number: itemIndex + 1 }), path.slice(2)]
+  // Any other list is taken to be a scenario's `initial`, which has one item per server.
+  const server = `S${itemIndex + 1}`
+  if (itemField === 'log' && typeof entryIndex === 'number')
+    return [t('Initial log of {server}, entry {index}', { server, index: entryIndex + 1 }), path.slice(4)]
   return [t('Initial state of {server}', { server }), path.slice(2)]
 }

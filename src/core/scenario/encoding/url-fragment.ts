@@ -1,21 +1,25 @@
+// Packs bytes into the fragment of a URL (the part after `#`) and unpacks them, so that a link can carry a whole
+// scenario, lesson or assignment. The bytes are compressed, given a length and a checksum, and written as base64url.
+
 import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
 
 /** How large a fragment `decodeUrlFragment` accepts. */
 export interface FragmentLimits {
-  /** In characters. */
+  /** The maximum length of the fragment, in characters. */
   readonly length: number
-  /** After decompression. */
+  /** The maximum size of the data after decompression. */
   readonly payloadBytes: number
 }
 
-/** The limits of a link that is sent to someone. Version 1.0 opens no larger one. */
+/** The limits of a link that is sent to someone. Version 1.0 of the app cannot open a larger link. */
 export const LINK_LIMITS: FragmentLimits = { length: 16_384, payloadBytes: 65_536 }
 /**
- * The limits of any scenario, lesson or assignment that is opened, since it may come in a saved web page. They hold the
- * longest lesson, within Firefox's 1 MiB for a URL.
+ * The limits for opening a scenario, lesson or assignment. They are higher than `LINK_LIMITS` because the fragment may
+ * come from a saved web page. They fit the longest lesson, and stay within Firefox's limit of 1 MiB for a URL.
  */
 export const WEB_PAGE_LIMITS: FragmentLimits = { length: 1_000_000, payloadBytes: 1_000_000 }
 
+// The values of a fragment's compression flag.
 const PLAIN = 0
 const DEFLATED = 1
 
@@ -55,17 +59,23 @@ export async function decodeUrlFragment(
   limits = LINK_LIMITS,
 ): Promise<Uint8Array | UrlFragmentDecodeFailure> {
   if (fragment.length > limits.length) return 'too long'
-  const bare = fragment.replace(/\s+/g, '').replace(/^#/, '')
-  if (bare === '' || [prefix, `${prefix}0`, `${prefix}1`].includes(bare)) return 'cut short'
-  const [, compression, text] = new RegExp(`^${prefix}(\\d{1,4})\\.([\\w-]*)[^\\w-]*$`).exec(bare) ?? []
+  const stripped = fragment.replace(/\s+/g, '').replace(/^#/, '')
+  // A fragment that ends before the dot was truncated.
+  if (stripped === '' || [prefix, `${prefix}0`, `${prefix}1`].includes(stripped)) return 'cut short'
+  // Match `<prefix><compression>.<data>`, followed by any punctuation.
+  const [, compression, text] = new RegExp(`^${prefix}(\\d{1,4})\\.([\\w-]*)[^\\w-]*$`).exec(stripped) ?? []
   if (compression === undefined || text === undefined) return 'damaged'
   if (Number(compression) > DEFLATED) return 'newer version'
   const body = readBodyRestoringUnderscore(Number(compression), text, limits)
+  // A string is the reason for a failure.
   if (typeof body === 'string' || Number(compression) === PLAIN) return body
   return (await inflate(body, limits.payloadBytes)) ?? 'damaged'
 }
 
-/** Markdown leaves a final underscore out of an automatic link. The checksum shows whether that is what is missing. */
+/**
+ * Like `readBody`, but retries truncated data with an underscore appended, because Markdown leaves a final underscore
+ * out of an automatic link. The checksum shows whether the underscore was all that was missing.
+ */
 function readBodyRestoringUnderscore(
   compression: number,
   text: string,
@@ -92,10 +102,11 @@ function readBody(
   try {
     const length = reader.varint()
     if (length > limits.length) return 'damaged'
-    const expected = reader.uint32()
+    const expectedChecksum = reader.uint32()
     const body = reader.rest()
     if (body.length < length) return 'cut short'
-    const isIntact = body.length === length && decoded.whole && checksum(compression, body) === expected
+    const isIntact =
+      body.length === length && decoded.whole && checksum(compression, body) === expectedChecksum
     return isIntact ? body : 'damaged'
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
@@ -104,34 +115,40 @@ function readBody(
   }
 }
 
-/** Returns how many characters the `data` of a fragment has when it is whole, judging by its start. Infinite if that is unreadable. */
+/**
+ * Returns how many characters the `data` of a fragment has when it is complete, according to the length in its header.
+ * Returns `Infinity` if that length is unreadable.
+ */
 export function getEncodedDataLength(data: string): number {
   try {
-    const length = new ByteReader(fromBase64url(data.slice(0, 8))?.bytes ?? new Uint8Array()).varint()
-    const headerLength = new ByteWriter().varint(length).uint32(0).toBytes().length
-    return Math.ceil(((headerLength + length) * 8) / 6)
+    // Eight characters are six bytes, which is enough for the varint of any valid length.
+    const bodyLength = new ByteReader(fromBase64url(data.slice(0, 8))?.bytes ?? new Uint8Array()).varint()
+    const headerLength = new ByteWriter().varint(bodyLength).uint32(0).toBytes().length
+    // A byte has 8 bits, and a character holds 6.
+    return Math.ceil(((headerLength + bodyLength) * 8) / 6)
   } catch {
     return Infinity
   }
 }
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
-const VALUES = new Map(Array.from(ALPHABET, (character, value) => [character, value]))
+const VALUES_BY_CHARACTER = new Map(Array.from(ALPHABET, (character, value) => [character, value]))
 
 /** Encodes bytes as unpadded base64url (RFC 4648 §5), which needs no escaping in a URL. */
 export function toBase64url(bytes: Uint8Array): string {
   let text = ''
+  // `pending` holds the bits that are not yet written. There are at most 12, so the 14-bit mask 0x3fff loses none.
   let pending = 0
-  let bits = 0
+  let pendingBitCount = 0
   for (const byte of bytes) {
     pending = ((pending << 8) | byte) & 0x3fff
-    bits += 8
-    while (bits >= 6) {
-      bits -= 6
-      text += ALPHABET[(pending >> bits) & 63]
+    pendingBitCount += 8
+    while (pendingBitCount >= 6) {
+      pendingBitCount -= 6
+      text += ALPHABET[(pending >> pendingBitCount) & 63]
     }
   }
-  return bits === 0 ? text : text + ALPHABET[(pending << (6 - bits)) & 63]
+  return pendingBitCount === 0 ? text : text + ALPHABET[(pending << (6 - pendingBitCount)) & 63]
 }
 
 /**
@@ -140,26 +157,28 @@ export function toBase64url(bytes: Uint8Array): string {
  */
 export function fromBase64url(text: string): { bytes: Uint8Array<ArrayBuffer>; whole: boolean } | null {
   const bytes = new Uint8Array(Math.floor((text.length * 6) / 8))
+  // Each character adds 6 bits to `pending`, and every 8 of them become a byte.
   let pending = 0
-  let bits = 0
+  let pendingBitCount = 0
   let length = 0
   for (const character of text) {
-    const value = VALUES.get(character)
+    const value = VALUES_BY_CHARACTER.get(character)
     if (value === undefined) return null
     pending = ((pending << 6) | value) & 0x3fff
-    bits += 6
-    if (bits < 8) continue
-    bits -= 8
-    bytes[length++] = (pending >> bits) & 0xff
+    pendingBitCount += 6
+    if (pendingBitCount < 8) continue
+    pendingBitCount -= 8
+    bytes[length++] = (pending >> pendingBitCount) & 0xff
   }
-  return { bytes, whole: bits < 6 && (pending & ((1 << bits) - 1)) === 0 }
+  // Complete data leaves only padding: fewer than 6 bits, all of them zero.
+  return { bytes, whole: pendingBitCount < 6 && (pending & ((1 << pendingBitCount) - 1)) === 0 }
 }
 
 const POLYNOMIAL = 0xedb88320
 
-/** Computes the CRC-32 used by gzip (ISO 3309). Pass a previous result as `before` to continue a checksum. */
-export function crc32(bytes: Uint8Array, before = 0): number {
-  let crc = ~before
+/** Computes the CRC-32 used by gzip (ISO 3309). Pass a previous result as `previousCrc` to continue a checksum. */
+export function crc32(bytes: Uint8Array, previousCrc = 0): number {
+  let crc = ~previousCrc
   for (const byte of bytes) {
     crc ^= byte
     for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ POLYNOMIAL : crc >>> 1
@@ -225,11 +244,11 @@ async function pipeThrough(
 }
 
 function concatenate(chunks: readonly Uint8Array[], length: number): Uint8Array {
-  const all = new Uint8Array(length)
-  let at = 0
+  const joined = new Uint8Array(length)
+  let offset = 0
   for (const chunk of chunks) {
-    all.set(chunk, at)
-    at += chunk.length
+    joined.set(chunk, offset)
+    offset += chunk.length
   }
-  return all
+  return joined
 }
