@@ -1,4 +1,5 @@
-// Separate from table.ts, which the page loads at startup, because the text of the settings loads on demand.
+// Joins each simulation setting's type and range with its label and description, and adds an on/off setting for each
+// deliberate bug. This is separate from table.ts, which the page loads at startup, because the text loads on demand.
 
 import { BUG_IDS, BUG_TRAITS } from '../../bugs/bugs.ts'
 import { BUG_DEFINITIONS } from '../../bugs/definitions.ts'
@@ -13,14 +14,23 @@ export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [
   ...SETTING_TABLE.map((row) => ({ ...row, ...SETTING_TEXT[row.key as keyof typeof SETTING_TEXT] })),
   ...BUG_IDS.map((key): SettingDefinition => {
     const { number } = BUG_TRAITS[key]
-    const { section: rule } = BUG_DEFINITIONS[key]
+    const { section } = BUG_DEFINITIONS[key]
     const { label, about } = BUG_TEXT[key]
-    return { kind: 'switch', unit: '', group: msg('Rules you can break'), key, number, label, about, rule }
+    return {
+      kind: 'switch',
+      unit: '',
+      group: msg('Rules you can break'),
+      key,
+      number,
+      label,
+      about,
+      rule: section,
+    }
   }),
 ]
 
-const BY_KEY = new Map(SETTING_DEFINITIONS.map((row) => [row.key, row]))
+const DEFINITIONS_BY_KEY = new Map(SETTING_DEFINITIONS.map((definition) => [definition.key, definition]))
 
 /** Returns the label, type and valid range of a setting. */
 export const getSettingDefinition = (key: SettingKey): SettingDefinition =>
-  BY_KEY.get(key) as SettingDefinition
+  DEFINITIONS_BY_KEY.get(key) as SettingDefinition

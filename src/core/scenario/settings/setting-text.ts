@@ -2,7 +2,10 @@ import type { BugId } from '../../bugs/bugs.ts'
 import { t } from '../../i18n/translate.ts'
 import type { SettingDefinition, SettingKey } from './definition.ts'
 
-/** The label and description of each row of `SETTING_TABLE`. The page loads them on demand. */
+/**
+ * The label and description that the settings panel shows for each simulation setting, except the deliberate bugs.
+ * They are apart from the types and ranges in `SETTING_TABLE` so that the page can load them on demand.
+ */
 export const SETTING_TEXT: Readonly<
   Record<Exclude<SettingKey, BugId>, Pick<SettingDefinition, 'label' | 'about'>>
 > = {

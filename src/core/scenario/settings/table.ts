@@ -1,3 +1,9 @@
+// The type and valid range of each simulation setting. In a row:
+// - `number` identifies the setting in share URLs. Never change or reuse one.
+// - `min`, `max` and `step` (one click of + or −) are in the stored unit: µs for times, parts per million for chances.
+// - `group` is its heading in the settings panel.
+// - `rule` is the section of the Raft paper or thesis that covers it, or `null` if it is not part of the protocol.
+
 import { msg, tInContext } from '../../i18n/translate.ts'
 import type { SettingRow } from './definition.ts'
 
@@ -5,11 +11,14 @@ const MS = 1000
 const MINUTE = 60_000 * MS
 /** The longest election timeout that the settings accept, in µs. */
 export const MAX_ELECTION_TIMEOUT = MINUTE
+const MIN_LATENCY = MS / 10
+
+// The fields that rows of one kind share. A row can override them.
 const time = { kind: 'time', unit: 'ms', min: MS, max: MINUTE } as const
 const toggle = { kind: 'switch', unit: '' } as const
 const chance = { kind: 'chance', unit: '%', min: 0, max: 1_000_000, step: 10_000 } as const
 
-/** The simulation settings in display order, except the switches that break a rule. Their text is in setting-text.ts. */
+/** The simulation settings in display order, except the deliberate bugs. Their text is in setting-text.ts. */
 export const SETTING_TABLE: readonly SettingRow[] = [
   {
     ...time,
@@ -49,7 +58,7 @@ export const SETTING_TABLE: readonly SettingRow[] = [
     ...time,
     key: 'latencyMin',
     number: 5,
-    min: 100,
+    min: MIN_LATENCY,
     step: MS,
     group: msg('Network'),
     rule: null,
@@ -58,7 +67,7 @@ export const SETTING_TABLE: readonly SettingRow[] = [
     ...time,
     key: 'latencyMax',
     number: 6,
-    min: 100,
+    min: MIN_LATENCY,
     step: MS,
     group: msg('Network'),
     rule: null,
