@@ -1,4 +1,5 @@
-// Shorthand for writing built-in scenarios and tests. Times are in milliseconds, and servers are numbered from 1.
+// Shorthand for writing built-in scenarios and tests. A scenario is the document that defines a simulation: a random
+// seed, settings and a script of timed actions, such as crashes.
 
 import { millis } from '../base/ids.ts'
 import { afterEventsAt } from '../simulation/history/position.ts'
@@ -18,9 +19,12 @@ import {
 export interface ScenarioOptions {
   readonly name: string
   readonly seed: number
+  /** The position and selection with which the scenario opens. */
   readonly view?: ScenarioViewState
+  /** The number of servers at the start. */
   readonly servers?: number
   readonly settings?: Partial<Settings>
+  /** The term, vote and log that each server starts with. */
   readonly initial?: readonly InitialServerState[]
   readonly script?: readonly ScriptItem[]
 }

@@ -1,3 +1,6 @@
+// The names of the message fields and server variables that a lesson can highlight in a close-up. A close-up is a
+// picture that a step (one page of a lesson) shows in place of the cluster, such as one message, field by field.
+
 import { EDITABLE_VARIABLES } from '../simulation/model/edit.ts'
 
 /** The variables of a server that a close-up can draw (Figure 2, §6, Thesis §6.3). */
@@ -23,7 +26,7 @@ export const PAPER_MESSAGE_FIELDS = [
   'done',
 ] as const
 
-/** The names that a step can highlight in a close-up. */
+/** Every name that a step can highlight: the paper's message fields, the simulator's extra ones, and the variables. */
 export const CLOSE_UP_FIELDS = [
   ...PAPER_MESSAGE_FIELDS,
   'conflictTerm',

@@ -1,9 +1,12 @@
+// The language in which a lesson states something about a simulated run: either an assertion that is checked at one of
+// its steps (pages), or a goal that the user must reach. For example, "S1 is down and some server leads" is
+// `{ down: { atLeast: [1] }, leaders: { atLeast: 1 } }`.
+
 import type { Micros } from '../base/ids.ts'
 
 /**
- * Statements about a run, all of which must hold. Lessons use them for what a step claims and for the goal of a
- * step. A number or a list must match exactly, unless it is wrapped in `AtLeast`. A server is "running" if it is
- * neither down nor paused.
+ * Statements about a run, all of which must hold. A number or a list must match exactly, unless it is wrapped in
+ * `AtLeast`. A server is "running" if it is neither down nor paused. The "newest" leader has the highest term.
  */
 export interface ClusterConditions {
   /** The running servers in the leader role, including stale leaders, or how many there are. */
@@ -22,17 +25,17 @@ export interface ClusterConditions {
   readonly logs?: ByServer<string>
   /** A log entry's index and term, and the servers that store it. */
   readonly stored?: { readonly index: number; readonly term: number; readonly on: readonly number[] }
-  /** How much longer any running follower's log is than that of the newest running leader, at most. */
+  /** By how many entries the longest log of a running follower exceeds that of the newest running leader. */
   readonly extraEntries?: Amount
   /** Values in each server's key-value store; `null` means the key is absent. */
   readonly data?: readonly (readonly [server: number, key: string, value: string | null])[]
   /**
-   * The voting members in the latest configuration of some servers. A list stands for those of the newest running
-   * leader, once that configuration is committed and not joint.
+   * The voting members in the latest configuration of some servers. A plain list is compared with the voters of the
+   * newest running leader, whose configuration must be committed and not joint.
    */
   readonly voters?: ByServer<readonly number[]> | readonly number[]
   /**
-   * What has become of each of C1's commands, in the order sent: `waiting`, the value that a read returned
+   * The outcome of each command of the first client, C1, in the order sent: `waiting`, the value that a read returned
    * (`null` if the key is absent), or the kind of any other result, such as `Done`.
    */
   readonly replies?: Items<string | null>
@@ -45,13 +48,15 @@ export interface ClusterConditions {
   /** Things that have happened, in any order. One that is listed twice must have happened twice. */
   readonly happened?: readonly RunOccurrence[]
 
+  /** At least one of these holds. */
   readonly any?: readonly ClusterConditions[]
+  /** This does not hold. */
   readonly not?: ClusterConditions
   /** Each of these has held, no earlier than the one before it. */
   readonly inOrder?: readonly ClusterConditions[]
 }
 
-/** This number or a higher one; these items and perhaps others. A lesson writes `2+` and `[S1, ...]`. */
+/** A minimum: this number or a higher one (`2+` in a lesson), or these items and perhaps others (`[S1, ...]`). */
 export interface AtLeast<T> {
   readonly atLeast: T
 }

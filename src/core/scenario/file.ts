@@ -1,3 +1,6 @@
+// Writes and reads the JSON file in which a user saves a scenario: the seed, settings and script of timed actions that
+// define a simulation. A file starts with `"whitewater": 1`, the version of this format.
+
 import { t } from '../i18n/translate.ts'
 import { isJsonObject } from './encoding/codec.ts'
 import { ENGINE_VERSION, SCENARIO_FORMAT_DEFAULTS, type Scenario } from './scenario.ts'
@@ -13,22 +16,22 @@ const FILE_VERSION = 1
 export const MAX_SCENARIO_FILE_LENGTH = 4_000_000
 
 /**
- * Formats a scenario as a JSON file with one line per intervention. Settings with basic Raft's values are
+ * Formats a scenario as a JSON file with one line per action of its script. Settings with basic Raft's values are
  * omitted.
  */
 export function serializeScenario(scenario: Scenario): string {
   const { engine, name, seed, servers, settings, initial, script, view, steps } = scenario
   const lines = [
     `"whitewater": ${FILE_VERSION}`,
-    field('engine', engine),
-    field('name', name),
-    field('seed', seed),
-    field('servers', servers),
-    field('settings', diffSettings(SCENARIO_FORMAT_DEFAULTS.settings, settings)),
-    ...(initial === null ? [] : [list('initial', initial)]),
-    list('script', script),
-    field('view', view),
-    ...(steps.length === 0 ? [] : [list('steps', steps)]),
+    formatField('engine', engine),
+    formatField('name', name),
+    formatField('seed', seed),
+    formatField('servers', servers),
+    formatField('settings', diffSettings(SCENARIO_FORMAT_DEFAULTS.settings, settings)),
+    ...(initial === null ? [] : [formatListField('initial', initial)]),
+    formatListField('script', script),
+    formatField('view', view),
+    ...(steps.length === 0 ? [] : [formatListField('steps', steps)]),
   ]
   return `{\n  ${lines.join(',\n  ')}\n}\n`
 }
@@ -54,22 +57,23 @@ export function scenarioFromJson(json: unknown): ScenarioValidationResult {
     return failure(
       t(/* id: fileLacksVersion */ 'This file is not a scenario: its first field should be "whitewater": 1.'),
     )
-  // Earlier files call the steps "stops".
-  const { whitewater, stops, ...rest } = json
-  const fields: typeof json = { steps: stops, ...rest }
-  if (whitewater > FILE_VERSION || isNewer(fields['engine']))
+  // Older files store the steps (the pages that explain the run) under "stops".
+  const { whitewater: fileVersion, stops, ...otherFields } = json
+  const fields: typeof json = { steps: stops, ...otherFields }
+  if (fileVersion > FILE_VERSION || isNewerEngine(fields['engine']))
     return failure(
       t(
         /* id: fileNewerVersion */ 'This file is from a newer version of Whitewater. Reload the page to update.',
       ),
     )
-  if (whitewater !== FILE_VERSION)
+  if (fileVersion !== FILE_VERSION)
     return failure(t('This file is not a scenario: its first field should be "whitewater": 1.'))
   return validateScenario(withDefaults(fields))
 }
 
-const isNewer = (engine: unknown): boolean => typeof engine === 'number' && engine > ENGINE_VERSION
+const isNewerEngine = (engine: unknown): boolean => typeof engine === 'number' && engine > ENGINE_VERSION
 
+/** Fills in the fields that a file omits. A field of the wrong type is kept, so that validation reports it. */
 function withDefaults(fields: Readonly<Record<string, unknown>>): unknown {
   const { settings = {}, view = {}, script = [], steps = [] } = fields
   return {
@@ -78,12 +82,13 @@ function withDefaults(fields: Readonly<Record<string, unknown>>): unknown {
     ...fields,
     settings: isJsonObject(settings) ? { ...SCENARIO_FORMAT_DEFAULTS.settings, ...settings } : settings,
     view: isJsonObject(view) ? { ...SCENARIO_FORMAT_DEFAULTS.view, ...view } : view,
-    script: Array.isArray(script) ? script.map(withSkip) : script,
+    script: Array.isArray(script) ? script.map(withDefaultSkip) : script,
     steps: fillMissingSpeakerNotes(steps),
   }
 }
 
-const withSkip = (item: unknown): unknown => (isJsonObject(item) ? { skip: 0, ...item } : item)
+/** A script item's `skip` counts the events at the same time that run before it. By default, the item runs first. */
+const withDefaultSkip = (item: unknown): unknown => (isJsonObject(item) ? { skip: 0, ...item } : item)
 
 /** Adds empty `notes` to steps saved before that field existed. Returns any other input unchanged. */
 export const fillMissingSpeakerNotes = (steps: unknown): unknown =>
@@ -93,18 +98,21 @@ export const fillMissingSpeakerNotes = (steps: unknown): unknown =>
 
 const lacksNotes = (step: unknown): step is object => isJsonObject(step) && step['notes'] === undefined
 
-const field = (name: string, value: unknown): string => `"${name}": ${oneLine(value)}`
+const formatField = (name: string, value: unknown): string => `"${name}": ${formatOnOneLine(value)}`
 
-function list(name: string, items: readonly unknown[]): string {
+/** Formats a field whose value is a list, with one item per line. */
+function formatListField(name: string, items: readonly unknown[]): string {
   if (items.length === 0) return `"${name}": []`
-  return `"${name}": [\n    ${items.map(oneLine).join(',\n    ')}\n  ]`
+  return `"${name}": [\n    ${items.map(formatOnOneLine).join(',\n    ')}\n  ]`
 }
 
 /** Formats JSON on one line, with spaces for readability. */
-function oneLine(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(oneLine).join(', ')}]`
+function formatOnOneLine(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatOnOneLine).join(', ')}]`
   if (!isJsonObject(value)) return JSON.stringify(value)
-  const fields = Object.entries(value).map(([name, inner]) => `${JSON.stringify(name)}: ${oneLine(inner)}`)
+  const fields = Object.entries(value).map(
+    ([name, inner]) => `${JSON.stringify(name)}: ${formatOnOneLine(inner)}`,
+  )
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`
 }
 

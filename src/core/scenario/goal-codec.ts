@@ -1,3 +1,7 @@
+// Validates a goal and encodes it for share URLs. A goal is a task in a lesson: the user acts on the cluster until some
+// conditions hold, such as `{ leaders: [4] }`. The conditions are stored as one JSON string, so that adding a kind of
+// condition does not change the binary format. The codecs for their parts are therefore used only to validate.
+
 import { MAX_SERVERS } from '../base/ids.ts'
 import {
   type AtLeast,
@@ -22,25 +26,27 @@ import {
   validateFields,
 } from './encoding/codec.ts'
 import { GOAL_CONTROLS, type GoalMove, type GoalQuestion } from './goal.ts'
-import { nonNegativeIntegerCodec as count, interventionCodec, timestampCodec } from './intervention-codec.ts'
+import { interventionCodec, nonNegativeIntegerCodec, timestampCodec } from './intervention-codec.ts'
 
+/** The maximum length of any list in a goal. */
 const MAX_ITEMS = 50
-/** The maximum length of a goal as JSON. It also limits how deeply conditions are nested. */
+/** The maximum length of a goal's conditions as JSON. It also limits how deeply conditions are nested. */
 const MAX_CONDITIONS_LENGTH = 2000
 
-const list = <T>(item: Codec<T>) => arrayCodec(item, MAX_ITEMS)
-const server = integerCodec<number>(1, MAX_SERVERS)
-const servers = list(server)
-const text = textCodec(200)
-const value = nullableCodec(text)
+const listOf = <T>(item: Codec<T>) => arrayCodec(item, MAX_ITEMS)
+const serverCodec = integerCodec<number>(1, MAX_SERVERS)
+const serverListCodec = listOf(serverCodec)
+const shortTextCodec = textCodec(200)
+const nullableTextCodec = nullableCodec(shortTextCodec)
 
-/** Conditions are stored as JSON, so that a new one needs no tag. Their parts therefore need only validation. */
+/** Creates a codec that validates with the given function, and stores a value as JSON text. */
 const jsonCodec = <T>(validate: Codec<T>['validate']): Codec<T> => ({
   validate,
   write: (writer, data) => void writer.text(JSON.stringify(data)),
   read(reader) {
     const json = reader.text()
     try {
+      // Text that is too long is cut off, so it fails to parse.
       return JSON.parse(json.slice(0, MAX_CONDITIONS_LENGTH))
     } catch {
       throw new DecodeError('broken')
@@ -49,6 +55,7 @@ const jsonCodec = <T>(validate: Codec<T>['validate']): Codec<T> => ({
   referencedServers: () => [],
 })
 
+/** Validates an object whose keys are server IDs, all of them optional. */
 const byServer = <T>(item: Codec<T>) =>
   jsonCodec<Readonly<Record<number, T>>>((data) =>
     validateFields(
@@ -58,27 +65,34 @@ const byServer = <T>(item: Codec<T>) =>
     ),
   )
 
-/** Validates a value that has two forms, as `first` if it passes `isFirst`. */
+/** Validates a value that has two forms: with `first` if it passes `isFirst`, and otherwise with `second`. */
 const either = <A, B>(isFirst: (data: unknown) => boolean, first: Codec<A>, second: Codec<B>) =>
   jsonCodec<A | B>((data) => (isFirst(data) ? first : second).validate(data))
 
+/** Extends a codec to also accept a minimum, written `{ atLeast: value }`. */
 const orAtLeast = <T>(codec: Codec<T>) =>
   either(isAtLeast, objectCodec<AtLeast<T>>({ atLeast: codec }), codec)
 
+/** An amount is an exact number or a minimum, such as `2` or `{ atLeast: 2 }`. */
 const isAmount = (data: unknown) => typeof (isAtLeast(data) ? data.atLeast : data) === 'number'
-const amount = orAtLeast(count)
-const serversOrAmount = either(isAmount, amount, orAtLeast(servers))
-const amounts = either(isAmount, amount, byServer(amount))
+const amountCodec = orAtLeast(nonNegativeIntegerCodec)
+const amountOrServersCodec = either(isAmount, amountCodec, orAtLeast(serverListCodec))
+const amountOrAmountByServerCodec = either(isAmount, amountCodec, byServer(amountCodec))
 
-const occurrence = jsonCodec<RunOccurrence>((data) =>
+const occurrenceCodec = jsonCodec<RunOccurrence>((data) =>
   validateFields(
     data,
-    { kind: enumCodec(RUN_OCCURRENCE_KINDS), server: nullableCodec(server), times: count, servers: count },
+    {
+      kind: enumCodec(RUN_OCCURRENCE_KINDS),
+      server: nullableCodec(serverCodec),
+      times: nonNegativeIntegerCodec,
+      servers: nonNegativeIntegerCodec,
+    },
     ['kind', 'server'],
   ),
 )
 
-/** Validates and encodes the conditions of a goal. */
+/** Validates and encodes the conditions of a goal. It checks their total length first, and then each field. */
 const conditionsCodec: Codec<ClusterConditions> = jsonCodec(
   (data) =>
     (isJsonObject(data) ? textCodec(MAX_CONDITIONS_LENGTH).validate(JSON.stringify(data)) : null) ??
@@ -86,44 +100,49 @@ const conditionsCodec: Codec<ClusterConditions> = jsonCodec(
 )
 
 const CONDITION_CODECS: FieldCodecs<Required<ClusterConditions>> = {
-  leaders: serversOrAmount,
-  down: serversOrAmount,
-  terms: amounts,
-  lastIndexes: amounts,
-  snapshots: amounts,
-  committed: amount,
-  extraEntries: amount,
-  stored: objectCodec({ index: count, term: count, on: servers }),
-  logs: byServer(text),
-  data: list(
+  leaders: amountOrServersCodec,
+  down: amountOrServersCodec,
+  terms: amountOrAmountByServerCodec,
+  lastIndexes: amountOrAmountByServerCodec,
+  snapshots: amountOrAmountByServerCodec,
+  committed: amountCodec,
+  extraEntries: amountCodec,
+  stored: objectCodec({ index: nonNegativeIntegerCodec, term: nonNegativeIntegerCodec, on: serverListCodec }),
+  logs: byServer(shortTextCodec),
+  // A row is `[server, key, value]`. It is validated as an object keyed by index, whose last item is required.
+  data: listOf(
     jsonCodec((row) =>
-      validateFields(Array.isArray(row) && { ...row }, { 0: server, 1: text, 2: value }, ['2']),
+      validateFields(
+        Array.isArray(row) && { ...row },
+        { 0: serverCodec, 1: shortTextCodec, 2: nullableTextCodec },
+        ['2'],
+      ),
     ),
   ),
-  voters: either(Array.isArray, servers, byServer(servers)),
-  replies: orAtLeast(list(value)),
+  voters: either(Array.isArray, serverListCodec, byServer(serverListCodec)),
+  replies: orAtLeast(listOf(nullableTextCodec)),
   clientWaiting: timestampCodec,
-  violations: orAtLeast(list(text)),
-  now: list(enumCodec(CLUSTER_SITUATIONS)),
-  happened: list(occurrence),
-  any: list(conditionsCodec),
+  violations: orAtLeast(listOf(shortTextCodec)),
+  now: listOf(enumCodec(CLUSTER_SITUATIONS)),
+  happened: listOf(occurrenceCodec),
+  any: listOf(conditionsCodec),
   not: conditionsCodec,
-  inOrder: list(conditionsCodec),
+  inOrder: listOf(conditionsCodec),
 }
 
-const moves = list(objectCodec<GoalMove>({ wait: timestampCodec, act: interventionCodec }))
+const movesCodec = listOf(objectCodec<GoalMove>({ wait: timestampCodec, act: interventionCodec }))
 
-/** Returns the codecs for the fields of a goal, given the one for a step's text. */
+/** Returns the codecs for the fields of a goal, given the codec for the text that a lesson shows. */
 export const createGoalFieldCodecs = (stepText: Codec<string>): FieldCodecs<Omit<GoalQuestion, 'kind'>> => ({
   text: stepText,
   goal: conditionsCodec,
-  allow: list(enumCodec(GOAL_CONTROLS)),
-  // A button may add a server that the scenario's script does not.
-  buttons: { ...list(interventionCodec), referencedServers: () => [] },
+  allow: listOf(enumCodec(GOAL_CONTROLS)),
+  // A button may add a server that the scenario does not have, so its servers are not checked for existence.
+  buttons: { ...listOf(interventionCodec), referencedServers: () => [] },
   time: enumCodec(['auto', 'manual']),
-  solution: moves,
-  alsoSolvedBy: { ...list(moves), referencedServers: () => [] },
+  solution: movesCodec,
+  alsoSolvedBy: { ...listOf(movesCodec), referencedServers: () => [] },
   isImpossible: booleanCodec,
-  hints: list(stepText),
+  hints: listOf(stepText),
   reply: stepText,
 })

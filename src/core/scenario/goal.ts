@@ -1,3 +1,6 @@
+// A goal is a task in a lesson, such as "make S4 the leader". At one step (page) of the lesson, the user acts on the
+// live cluster until some conditions hold. Each such action, like a crash or a write, is an intervention.
+
 import { type Micros, micros, millis } from '../base/ids.ts'
 import { beforeEventsAt, type StoredPosition } from '../simulation/history/position.ts'
 import type { Intervention, ScriptItem } from '../simulation/model/script.ts'
@@ -6,6 +9,7 @@ import type { ClusterConditions } from './conditions.ts'
 /** A task in which the user acts on the live cluster until `goal` holds. Any way of reaching it counts. */
 export interface GoalQuestion {
   readonly kind: 'goal'
+  /** The task, as the user reads it. */
   readonly text: string
   readonly goal: ClusterConditions
   /** The kinds of action that the user may apply to any server, link or message. */
@@ -16,7 +20,7 @@ export interface GoalQuestion {
   readonly time: 'auto' | 'manual'
   /** One way to reach the goal, from which the lesson continues. For an impossible goal, an attempt that fails. */
   readonly solution: readonly GoalMove[]
-  /** Other ways, which are only checked. */
+  /** Other solutions. Checking a lesson verifies that they reach the goal, but the lesson does not play them. */
   readonly alsoSolvedBy: readonly (readonly GoalMove[])[]
   /** Whether the user is meant to try and fail. */
   readonly isImpossible: boolean
@@ -25,13 +29,14 @@ export interface GoalQuestion {
   readonly reply: string
 }
 
-/** An intervention, and the time since the previous one or since the step, in µs. */
+/** One action of a solution. */
 export interface GoalMove {
+  /** The time since the previous move, or since the step if this move is the first. */
   readonly wait: Micros
   readonly act: Intervention
 }
 
-/** The kinds of action that a goal can allow. Share URLs store the position, so only append to this list. */
+/** The kinds of action that a goal can allow. Share URLs store an index into this list, so only append to it. */
 export const GOAL_CONTROLS = [
   'crash',
   'restart',
@@ -54,23 +59,35 @@ export type GoalControl = (typeof GOAL_CONTROLS)[number]
 /** The key that the `write` and `read` controls use. */
 export const GOAL_KEY = 'x'
 
+/** The moves that the user makes with one click. */
+interface GoalClick {
+  readonly wait: Micros
+  readonly acts: [act: Intervention, oppositeDirection?: Intervention]
+}
+
 /** Groups moves as the user makes them: one click cuts or restores both directions of a link. */
-export function groupMovesByClick(moves: readonly GoalMove[]) {
-  const clicks: { readonly wait: Micros; readonly acts: [Intervention, Intervention?] }[] = []
+export function groupMovesByClick(moves: readonly GoalMove[]): GoalClick[] {
+  const clicks: GoalClick[] = []
   for (const { wait, act } of moves) {
-    const acts = clicks.at(-1)?.acts
-    if (wait === 0 && acts?.length === 1 && isOtherDirection(acts[0], act)) acts[1] = act
+    const lastActs = clicks.at(-1)?.acts
+    if (wait === 0 && lastActs?.length === 1 && isOtherDirection(lastActs[0], act)) lastActs[1] = act
     else clicks.push({ wait, acts: [act] })
   }
   return clicks
 }
 
+/** Whether two interventions both cut, or both restore, the same link in opposite directions. */
 const isOtherDirection = (a: Intervention, b: Intervention): boolean =>
   (a.kind === 'Cut' || a.kind === 'Mend') && b.kind === a.kind && a.from === b.to && a.to === b.from
 
-/** Returns the pace that suits a solution: `manual` if two of its moves are so close that they would be a race. */
+/** Clicks that are closer together than this would be a race against the running cluster. */
+const MIN_WAIT_FOR_AUTO_TIME = millis(100)
+
+/** Returns the `time` mode that suits a solution: `manual` if any click must follow the previous one very quickly. */
 export const chooseGoalTime = (solution: readonly GoalMove[]): GoalQuestion['time'] =>
-  groupMovesByClick(solution).some(({ wait }, i) => i > 0 && wait < millis(100)) ? 'manual' : 'auto'
+  groupMovesByClick(solution).some(({ wait }, i) => i > 0 && wait < MIN_WAIT_FOR_AUTO_TIME)
+    ? 'manual'
+    : 'auto'
 
 /** Turns moves into script items. They start 1 µs after the step, so that the step shows the cluster without them. */
 export function scheduleGoalMoves(stepAt: Micros, moves: readonly GoalMove[]): ScriptItem[] {
@@ -81,6 +98,12 @@ export function scheduleGoalMoves(stepAt: Micros, moves: readonly GoalMove[]): S
   })
 }
 
-/** Returns the part of a script that has run at a step. An attempt at the step's goal starts from it. */
-export const listScriptUpTo = (script: readonly ScriptItem[], { at, skip }: StoredPosition): ScriptItem[] =>
-  script.filter((item) => item.at < at || (item.at === at && (skip === null || item.skip < skip)))
+/** Returns the part of a script that has run at a step's position. An attempt at the step's goal starts from there. */
+export const listScriptUpTo = (script: readonly ScriptItem[], position: StoredPosition): ScriptItem[] =>
+  script.filter((item) => hasRunAt(item, position))
+
+/** Several events can share a time. `skip` counts those that come first, and `null` stands for all of them. */
+function hasRunAt(item: ScriptItem, { at, skip }: StoredPosition): boolean {
+  if (item.at !== at) return item.at < at
+  return skip === null || item.skip < skip
+}

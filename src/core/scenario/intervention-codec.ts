@@ -1,3 +1,8 @@
+// Validates interventions and encodes them for share URLs. An intervention is an outside action on the cluster, such as
+// a crash, a partition or a client's command. It is written as a tag (a number that identifies its kind) followed by
+// its fields. This file starts with the codecs for those fields, such as settings and commands. Existing links must
+// keep working, so never change a tag or an encoding.
+
 import {
   type ClientId,
   isServer,
@@ -66,7 +71,7 @@ const ENCODED_SETTINGS = [
   ...BUG_IDS.map((key) => ({ key, number: BUG_TRAITS[key].number, codec: booleanCodec })),
 ]
 
-/** Removed bugs are still read, so that `validateScenario` can say what a link needs. */
+/** Adds the settings of deliberate bugs that were removed, so that validation can name the one that a link needs. */
 const READABLE_SETTINGS = [
   ...ENCODED_SETTINGS,
   ...Object.entries(REMOVED_BUG_NUMBERS).map(([key, number]) => ({ key, number, codec: booleanCodec })),
@@ -86,14 +91,14 @@ function codecForSetting(row: SettingRow): Codec<never> {
 const partialSettingsCodec: Codec<Partial<Settings>> = {
   validate: (value) => validateFields(value, settingCodecs, []),
   write(writer, settings) {
-    const given = ENCODED_SETTINGS.filter(({ key }) => settings[key] !== undefined)
-    writer.varint(given.length)
-    for (const { number, key } of given)
+    const presentSettings = ENCODED_SETTINGS.filter(({ key }) => settings[key] !== undefined)
+    writer.varint(presentSettings.length)
+    for (const { number, key } of presentSettings)
       (settingCodecs[key] as Codec<unknown>).write(writer.varint(number), settings[key])
   },
   read(reader) {
     const settings: Record<string, unknown> = {}
-    for (let left = reader.varint(); left > 0; left--) {
+    for (let remaining = reader.varint(); remaining > 0; remaining--) {
       const number = reader.varint()
       const row = READABLE_SETTINGS.find((definition) => definition.number === number)
       if (row === undefined) throw new DecodeError('newer')
@@ -130,7 +135,7 @@ const linkSettingsCodec: Codec<NetworkLinkSettings> = {
 }
 
 const MAX_COUNT = 1_000_000_000
-const MAX_WORD_LENGTH = 16
+const MAX_KEY_OR_VALUE_LENGTH = 16
 
 /** Validates and encodes a simulated time in µs, up to about 11 days. */
 export const timestampCodec = microsCodec<Micros>(0, 1_000_000_000_000)
@@ -142,27 +147,34 @@ export const serverIdCodec: Codec<ServerId> = {
   referencedServers: (id) => [id],
 }
 
-/** Whether a key or value has no invisible characters and at most `MAX_WORD_LENGTH` code points. */
-const isWord = (value: string): boolean =>
-  [...value].length <= MAX_WORD_LENGTH && revealInvisibleChars(value) === value
-const key = stringCodec(
-  (value) => isWord(value) && value.trim() !== '',
+/** Whether a key or value has no invisible characters and at most `MAX_KEY_OR_VALUE_LENGTH` code points. */
+const isValidKeyOrValue = (value: string): boolean =>
+  [...value].length <= MAX_KEY_OR_VALUE_LENGTH && revealInvisibleChars(value) === value
+const keyCodec = stringCodec(
+  (value) => isValidKeyOrValue(value) && value.trim() !== '',
   (field) =>
-    t('{field} must contain 1 to {maxLength} visible characters.', { field, maxLength: MAX_WORD_LENGTH }),
+    t('{field} must contain 1 to {maxLength} visible characters.', {
+      field,
+      maxLength: MAX_KEY_OR_VALUE_LENGTH,
+    }),
 )
-const value = stringCodec(isWord, (field) =>
-  t('{field} must contain at most {maxLength} visible characters.', { field, maxLength: MAX_WORD_LENGTH }),
+const valueCodec = stringCodec(isValidKeyOrValue, (field) =>
+  t('{field} must contain at most {maxLength} visible characters.', {
+    field,
+    maxLength: MAX_KEY_OR_VALUE_LENGTH,
+  }),
 )
 
 /** Validates and encodes a key-value command. Keys and values have at most 16 characters. */
 export const keyValueCommandCodec: Codec<KeyValueCommand> = taggedUnionCodec<KeyValueCommand>('command', {
-  Put: [1, { key, value }],
-  Get: [2, { key }],
-  Delete: [3, { key }],
-  CompareAndSet: [4, { key, expected: value, value }],
-  Increment: [5, { key }],
+  Put: [1, { key: keyCodec, value: valueCodec }],
+  Get: [2, { key: keyCodec }],
+  Delete: [3, { key: keyCodec }],
+  CompareAndSet: [4, { key: keyCodec, expected: valueCodec, value: valueCodec }],
+  Increment: [5, { key: keyCodec }],
 })
 
+/** A node is a server, with an ID from 1 to 9, or a client, with an ID from 11 to 16. */
 const nodeIdCodec: Codec<NodeId> = {
   ...integerCodec(1, 16),
   validate: (id) =>
@@ -185,8 +197,9 @@ export const legacyMessageIdCodec: Codec<MessageId> = {
 }
 
 /**
- * Validates and encodes a message ID. To keep URLs short, sender and recipient share one byte, and the copy
- * number is written only for duplicates.
+ * Validates and encodes a message ID, in which `n` numbers the messages on one link and `copy` is 0 except in a
+ * duplicate. To keep URLs short, the first byte holds the sender in its high four bits and the recipient in its low
+ * four, each minus 1. Then comes twice `n`, plus 1 if a copy number follows.
  */
 export const messageIdCodec: Codec<MessageId> = {
   ...legacyMessageIdCodec,
@@ -195,37 +208,39 @@ export const messageIdCodec: Codec<MessageId> = {
     if (copy > 0) writer.varint(copy)
   },
   read(reader) {
-    const ends = reader.byte()
-    const head = reader.varint()
-    const copy = head % 2 === 1 ? reader.varint() : 0
-    return { from: (ends >> 4) + 1, to: (ends & 15) + 1, n: Math.floor(head / 2), copy }
+    const endpoints = reader.byte()
+    const nAndCopyFlag = reader.varint()
+    const copy = nAndCopyFlag % 2 === 1 ? reader.varint() : 0
+    return { from: (endpoints >> 4) + 1, to: (endpoints & 15) + 1, n: Math.floor(nAndCopyFlag / 2), copy }
   },
 }
 
-const siteLatency = microsCodec<Micros>(1, MAX_SITE_LATENCY)
+const siteLatencyCodec = microsCodec<Micros>(1, MAX_SITE_LATENCY)
 
-const editedNumber = integerCodec<number>(0, MAX_EDITED_NUMBER)
-const editedTerm = integerCodec<Term>(1, MAX_EDITED_NUMBER)
-const editedIndex = integerCodec<LogIndex>(1, MAX_EDITED_NUMBER)
+// "Edited" values are those that a user writes by hand into a server's state or into a message.
+const editedNumberCodec = integerCodec<number>(0, MAX_EDITED_NUMBER)
+const editedTermCodec = integerCodec<Term>(1, MAX_EDITED_NUMBER)
+const editedIndexCodec = integerCodec<LogIndex>(1, MAX_EDITED_NUMBER)
 
 /** Encodes an entry's term, doubled and with 1 added if a command follows. */
 const editedEntryCodec: Codec<EditedEntry> = {
-  validate: (entry) => validateFields(entry, { term: editedTerm, command: keyValueCommandCodec }, ['term']),
+  validate: (entry) =>
+    validateFields(entry, { term: editedTermCodec, command: keyValueCommandCodec }, ['term']),
   write(writer, { term, command }) {
     writer.varint(term * 2 + (command === undefined ? 0 : 1))
     if (command !== undefined) keyValueCommandCodec.write(writer, command)
   },
   read(reader) {
-    const head = reader.varint()
-    const term = Math.floor(head / 2)
-    return head % 2 === 0 ? { term } : { term, command: keyValueCommandCodec.read(reader) }
+    const termAndCommandFlag = reader.varint()
+    const term = Math.floor(termAndCommandFlag / 2)
+    return termAndCommandFlag % 2 === 0 ? { term } : { term, command: keyValueCommandCodec.read(reader) }
   },
   referencedServers: () => [],
 }
 
 /** Encodes `false` as 0, `true` as 1 and a number n as n + 2. */
 const messageValueCodec: Codec<number | boolean> = {
-  validate: (value) => (typeof value === 'boolean' ? null : editedNumber.validate(value)),
+  validate: (value) => (typeof value === 'boolean' ? null : editedNumberCodec.validate(value)),
   write: (writer, value) => void writer.varint(typeof value === 'boolean' ? Number(value) : value + 2),
   read(reader) {
     const encoded = reader.varint()
@@ -234,17 +249,22 @@ const messageValueCodec: Codec<number | boolean> = {
   referencedServers: () => [],
 }
 
-const FIELDS: { readonly [Type in keyof InterventionFieldTypes]: Codec<InterventionFieldTypes[Type]> } = {
+/** The codec for each type of field that an intervention can have. Times are in µs. */
+const CODECS_BY_FIELD_TYPE: {
+  readonly [Type in keyof InterventionFieldTypes]: Codec<InterventionFieldTypes[Type]>
+} = {
   server: serverIdCodec,
   anyServer: nullableIntegerCodec(serverIdCodec),
   servers: arrayCodec(serverIdCodec, MAX_SERVERS),
   survivors: arrayCodec(serverIdCodec, MAX_SERVERS),
   groups: arrayCodec(arrayCodec(serverIdCodec, MAX_SERVERS), MAX_SERVERS),
+  // The IDs of the clients C1 and C2.
   client: integerCodec<ClientId>(11, 12),
   serial: integerCodec(1, MAX_COUNT),
   command: keyValueCommandCodec,
   message: messageIdCodec,
   time: timestampCodec,
+  // 1000 is normal speed.
   clockRate: integerCodec(100, 10_000),
   diskLatency: nullableIntegerCodec(integerCodec<Micros>(0, 10_000_000)),
   entryCount: integerCodec(1, 1000),
@@ -252,36 +272,42 @@ const FIELDS: { readonly [Type in keyof InterventionFieldTypes]: Codec<Intervent
   storage: enumCodec(['vote', 'disk']),
   settings: partialSettingsCodec,
   linkSettings: nullableCodec(linkSettingsCodec),
-  site: key,
+  // A site, such as a data center, has a name with the same limits as a key.
+  site: keyCodec,
   sites: arrayCodec(
-    objectCodec<Site>({ name: key, servers: arrayCodec(serverIdCodec, MAX_SERVERS) }),
+    objectCodec<Site>({ name: keyCodec, servers: arrayCodec(serverIdCodec, MAX_SERVERS) }),
     MAX_SITES,
   ),
-  siteLatency,
-  siteLatencies: arrayCodec(arrayCodec(siteLatency, MAX_SITES), MAX_SITES),
+  siteLatency: siteLatencyCodec,
+  siteLatencies: arrayCodec(arrayCodec(siteLatencyCodec, MAX_SITES), MAX_SITES),
   clientPlace: nullableCodec(
     taggedUnionCodec<ClientPlace>('place', {
-      site: [1, { site: key }],
+      site: [1, { site: keyCodec }],
       server: [2, { server: serverIdCodec }],
     }),
   ),
   variable: enumCodec(EDITABLE_VARIABLES),
-  variableValue: nullableIntegerCodec(editedNumber),
-  index: editedIndex,
+  variableValue: nullableIntegerCodec(editedNumberCodec),
+  index: editedIndexCodec,
   entries: arrayCodec(editedEntryCodec, MAX_EDITED_ENTRIES),
   timeout: microsCodec<Micros>(0, MAX_EDITED_TIMEOUT),
   messageField: enumCodec(MESSAGE_FIELDS),
   messageValue: messageValueCodec,
 }
 
-const kinds = Object.fromEntries(
+/** The tag and field codecs of each kind of intervention. The schemas give each field's type by name. */
+const variantCodecs = Object.fromEntries(
   Object.entries(INTERVENTION_SCHEMAS).map(([kind, [number, fields]]) => {
-    const parts = Object.entries(fields).map(([name, type]) => [name, FIELDS[type]])
-    return [kind, [number, Object.fromEntries(parts)]]
+    const fieldCodecs = Object.entries(fields).map(([name, type]) => [name, CODECS_BY_FIELD_TYPE[type]])
+    return [kind, [number, Object.fromEntries(fieldCodecs)]]
   }),
 ) as unknown as UnionVariantCodecs<Intervention>
 
-const anyKind = taggedUnionCodec<Intervention>('intervention', kinds, {
+/**
+ * The plain encoding, to which `interventionCodec` adds special cases. The four variants listed here have the original
+ * encoding of message IDs, and are only read.
+ */
+const generalCodec = taggedUnionCodec<Intervention>('intervention', variantCodecs, {
   Drop: [15, { message: legacyMessageIdCodec }],
   Delay: [16, { message: legacyMessageIdCodec, by: timestampCodec }],
   Duplicate: [17, { message: legacyMessageIdCodec }],
@@ -290,7 +316,7 @@ const anyKind = taggedUnionCodec<Intervention>('intervention', kinds, {
 
 /**
  * The interventions, such as `Crash`, whose only field is a server ID. To keep share URLs short, the kind and
- * the ID are encoded as one number (32 or more).
+ * the ID are encoded as one tag: from `FIRST_SINGLE_SERVER_TAG` on, each kind has `MAX_SERVERS` tags, one per server.
  */
 const SINGLE_SERVER_KINDS = [
   'Crash',
@@ -301,20 +327,21 @@ const SINGLE_SERVER_KINDS = [
   'Heartbeat',
   'Isolate',
 ] as const
-const FIRST_ON_SERVER = 32
+const FIRST_SINGLE_SERVER_TAG = 32
 
-type OnServer = Extract<Intervention, { kind: (typeof SINGLE_SERVER_KINDS)[number] }>
-const isOnServer = (intervention: Intervention): intervention is OnServer =>
+type SingleServerIntervention = Extract<Intervention, { kind: (typeof SINGLE_SERVER_KINDS)[number] }>
+const isSingleServerIntervention = (intervention: Intervention): intervention is SingleServerIntervention =>
   SINGLE_SERVER_KINDS.some((kind) => kind === intervention.kind)
 
-/** Precedes a `Command` that has the optional field `once`. */
+/** The tag of a `Command` with the optional field `once`, which the client does not resend if no reply comes. */
 const SENT_ONCE_TAG = 113
 
-const commandFields = { server: FIELDS.anyServer, command: FIELDS.command }
+const commandFields = { server: CODECS_BY_FIELD_TYPE.anyServer, command: CODECS_BY_FIELD_TYPE.command }
 const commandCodec = objectCodec(commandFields)
 
-const VARIABLE_VALUES: Readonly<Record<EditableVariable, Codec<never>>> = {
-  currentTerm: editedNumber,
+/** Validates the value that `SetVariable` gives to each of a server's variables. */
+const CODECS_BY_VARIABLE: Readonly<Record<EditableVariable, Codec<never>>> = {
+  currentTerm: editedNumberCodec,
   votedFor: {
     ...serverIdCodec,
     validate: (id) =>
@@ -324,15 +351,20 @@ const VARIABLE_VALUES: Readonly<Record<EditableVariable, Codec<never>>> = {
             t(/* id: invalidVote */ '{field} must be a server’s number, or null for no vote.', { field }),
           ),
   },
-  commitIndex: editedNumber,
-  lastApplied: editedNumber,
-  nextIndex: editedIndex,
-  matchIndex: editedNumber,
+  commitIndex: editedNumberCodec,
+  lastApplied: editedNumberCodec,
+  nextIndex: editedIndexCodec,
+  matchIndex: editedNumberCodec,
 }
 
-/** Validates the interventions whose fields are optional, or depend on each other. */
-function validateIntervention(intervention: unknown): ReturnType<typeof anyKind.validate> {
-  if (!isJsonObject(intervention)) return anyKind.validate(intervention)
+/**
+ * Validates an intervention. Three kinds need more than `generalCodec` checks:
+ * - `Command` has the optional field `once`.
+ * - In `SetVariable`, the variable determines which values are valid, and whether there must be a `peer`.
+ * - In `SetMessageField`, the field determines whether the value is a boolean or a number.
+ */
+function validateIntervention(intervention: unknown): ReturnType<typeof generalCodec.validate> {
+  if (!isJsonObject(intervention)) return generalCodec.validate(intervention)
   const { kind, ...fields } = intervention
   const requireAll = (codecs: FieldCodecs<Record<string, never>>) =>
     validateFields(fields, codecs, Object.keys(codecs))
@@ -340,53 +372,63 @@ function validateIntervention(intervention: unknown): ReturnType<typeof anyKind.
     return validateFields(fields, { ...commandFields, once: booleanCodec }, Object.keys(commandFields))
   if (kind === 'SetVariable') {
     const name = EDITABLE_VARIABLES.find((known) => known === fields['name'])
-    if (name === undefined) return validateFields({ name: fields['name'] }, { name: FIELDS.variable }, [])
+    // Report an unknown variable first, because the other fields cannot be checked without it.
+    if (name === undefined)
+      return validateFields({ name: fields['name'] }, { name: CODECS_BY_FIELD_TYPE.variable }, [])
     const hasPeer = fields['peer'] !== undefined
+    // nextIndex and matchIndex need a peer other than the server itself. The other variables must not have a peer.
     if (isLeaderVariable(name) ? !hasPeer || fields['peer'] === fields['server'] : hasPeer)
       return createValidationIssue(() =>
         t(
           /* id: invalidPeer */ 'A leader has a nextIndex and a matchIndex for each other server. Give that server as "peer" for these two variables only.',
         ),
       )
-    const peer = isLeaderVariable(name) && { peer: serverIdCodec }
-    return requireAll({ server: serverIdCodec, name: FIELDS.variable, ...peer, value: VARIABLE_VALUES[name] })
+    const peerField = isLeaderVariable(name) && { peer: serverIdCodec }
+    return requireAll({
+      server: serverIdCodec,
+      name: CODECS_BY_FIELD_TYPE.variable,
+      ...peerField,
+      value: CODECS_BY_VARIABLE[name],
+    })
   }
   const field = MESSAGE_FIELDS.find((known) => known === fields['field'])
-  if (kind !== 'SetMessageField' || field === undefined) return anyKind.validate(intervention)
-  const value = isBooleanField(field) ? booleanCodec : editedNumber
-  return requireAll({ message: messageIdCodec, field: FIELDS.messageField, value })
+  if (kind !== 'SetMessageField' || field === undefined) return generalCodec.validate(intervention)
+  const value = isBooleanField(field) ? booleanCodec : editedNumberCodec
+  return requireAll({ message: messageIdCodec, field: CODECS_BY_FIELD_TYPE.messageField, value })
 }
 
 /** Validates and encodes an intervention, using the tags and fields declared in `INTERVENTION_SCHEMAS`. */
 export const interventionCodec: Codec<Intervention> = {
-  ...anyKind,
+  ...generalCodec,
   validate: validateIntervention,
   referencedServers: (intervention) => [
-    ...anyKind.referencedServers(intervention),
+    ...generalCodec.referencedServers(intervention),
     ...(intervention.kind === 'SetVariable' && intervention.peer !== undefined ? [intervention.peer] : []),
   ],
   write(writer, intervention) {
     if (intervention.kind === 'Command' && intervention.once)
       commandCodec.write(writer.varint(SENT_ONCE_TAG), intervention)
-    else if (!isOnServer(intervention)) anyKind.write(writer, intervention)
+    else if (!isSingleServerIntervention(intervention)) generalCodec.write(writer, intervention)
     else
       writer.varint(
-        FIRST_ON_SERVER +
+        FIRST_SINGLE_SERVER_TAG +
           SINGLE_SERVER_KINDS.indexOf(intervention.kind) * MAX_SERVERS +
           intervention.server -
           1,
       )
+    // The optional `peer` is not in the schema, so it follows the other fields.
     if (intervention.kind === 'SetVariable' && intervention.peer !== undefined)
       serverIdCodec.write(writer, intervention.peer)
   },
   read(reader) {
-    const number = reader.varint()
-    if (number === SENT_ONCE_TAG)
+    const tag = reader.varint()
+    if (tag === SENT_ONCE_TAG)
       return { kind: 'Command', ...(commandCodec.read(reader) as object), once: true }
-    const offset = number - FIRST_ON_SERVER
+    // A tag outside the single-server range gives an index outside the list, so `kind` is undefined.
+    const offset = tag - FIRST_SINGLE_SERVER_TAG
     const kind = SINGLE_SERVER_KINDS[Math.floor(offset / MAX_SERVERS)]
     if (kind !== undefined) return { kind, server: (offset % MAX_SERVERS) + 1 }
-    const intervention = anyKind.readFields(number, reader) as Intervention
+    const intervention = generalCodec.readFields(tag, reader) as Intervention
     return intervention.kind === 'SetVariable' && isLeaderVariable(intervention.name)
       ? { ...intervention, peer: serverIdCodec.read(reader) }
       : intervention

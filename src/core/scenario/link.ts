@@ -1,3 +1,6 @@
+// Converts a scenario (the seed, settings and script that define a simulation) to and from the fragment of a share URL.
+// The link holds the whole scenario, and the recipient's browser replays it.
+
 import type { Micros } from '../base/ids.ts'
 import { joinSentences } from '../i18n/join.ts'
 import { t } from '../i18n/translate.ts'
@@ -10,6 +13,9 @@ import { validateScenario } from './validate.ts'
 /** The longest URL, in characters, that is safe to share. Some chat apps truncate messages at 2,000. */
 export const MAX_SHARE_URL_LENGTH = 1900
 
+/** The first letter of the fragment, which distinguishes a scenario's link from the other kinds. */
+const LINK_PREFIX = 'w'
+
 type LinkProblem = 'cut short' | 'newer version' | 'not a scenario'
 
 /** The scenario and expected state hash decoded from a share URL, or an error message to show to the user. */
@@ -21,18 +27,18 @@ export type ScenarioLinkDecodeResult =
 export const fitsShareUrlLimit = (link: string): boolean => link.length <= MAX_SHARE_URL_LENGTH
 
 /**
- * Encodes a scenario as a URL fragment such as `#w1.…`. `stateHash` is the world's hash at `scenario.view`,
- * or `null` if unknown. It lets the recipient verify that the scenario replays identically.
+ * Encodes a scenario as a URL fragment such as `#w1.…`. `stateHash` is the hash of the simulation's state at the
+ * position where the link opens, or `null` if unknown. It lets the recipient verify that the replay is identical.
  */
 export const encodeScenarioLink = (
   scenario: Scenario,
   stateHash: number | null,
   options?: LinkOptions,
-): Promise<string> => encodeUrlFragment('w', encodeScenarioBytes(scenario, stateHash, options))
+): Promise<string> => encodeUrlFragment(LINK_PREFIX, encodeScenarioBytes(scenario, stateHash, options))
 
 /** Decodes and validates a fragment from `encodeScenarioLink`. Errors are returned, not thrown. */
 export async function decodeScenarioLink(fragment: string): Promise<ScenarioLinkDecodeResult> {
-  const payload = await decodeUrlFragment('w', fragment, WEB_PAGE_LIMITS)
+  const payload = await decodeUrlFragment(LINK_PREFIX, fragment, WEB_PAGE_LIMITS)
   if (payload === 'too long')
     return failure('not a scenario', t(/* id: linkTooLong */ 'The link is too long.'))
   if (payload === 'damaged') return failure('not a scenario')
@@ -41,10 +47,10 @@ export async function decodeScenarioLink(fragment: string): Promise<ScenarioLink
 
 function decodePayload(payload: Uint8Array): ScenarioLinkDecodeResult {
   try {
-    const { scenario, ...rest } = decodeScenarioBytes(payload)
-    const checked = validateScenario(scenario)
-    if (!checked.ok) return failure('not a scenario', checked.sentence)
-    return { ok: true, scenario: checked.scenario, ...rest }
+    const { scenario, ...hashAndOptions } = decodeScenarioBytes(payload)
+    const validation = validateScenario(scenario)
+    if (!validation.ok) return failure('not a scenario', validation.sentence)
+    return { ok: true, scenario: validation.scenario, ...hashAndOptions }
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
     return failure(error.reason === 'newer' ? 'newer version' : 'not a scenario')

@@ -1,3 +1,5 @@
+// Parses the command that a user types for the client to send to the cluster's key-value store.
+
 import { revealInvisibleChars } from '../base/visible.ts'
 import { t } from '../i18n/translate.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
@@ -6,14 +8,19 @@ import type { KeyValueCommand } from '../raft/model/commands.ts'
 export type CommandParseResult =
   { readonly ok: true; readonly command: KeyValueCommand } | { readonly ok: false; readonly sentence: string }
 
+/** The maximum length of a key or value, in code points. */
 const MAX_ARGUMENT_LENGTH = 16
 /**
  * The maximum length of a typed command, in characters. Bounds the quadratic time of the `ASSIGNMENT` regex.
  */
 const MAX_COMMAND_LENGTH = 1000
+/** Captures the key and value of `x=3`, `x:=3`, `x<-3` or `x←3`. The colon and equals sign may be full-width. */
 const ASSIGNMENT = /^([^=←\s]+?)\s*(?:[:：]?[=＝]|<-|←)\s*(\S+)$/u
-/** What is left in a key or value by a comparison, a compound assignment or a second command. */
+/** Finds an operator or a final separator in a key or value, as is left over from `x==3` or `put x 3;`. */
 const OPERATOR = /[=＝←]|<-|[,;]$/
+/** Matches the key that `ASSIGNMENT` captures from `x+=1` or `x!=1`. */
+const ENDS_WITH_OPERATOR = /[-+*/%!<>]$/
+const STARTS_OR_ENDS_WITH_QUOTE = /^["“]|["”]$/
 
 /**
  * Parses a user-typed command: `put x 3` (or `x=3`), `get x`, `delete x`, `increment x` or `cas x 3 5`.
@@ -67,38 +74,52 @@ export function parseClientCommand(text: string): CommandParseResult {
   }
 }
 
+/** Parses text such as `x=3` as a put. `verb` is its first word, which the error names if it is no assignment. */
 function parseAssignment(text: string, verb: string): CommandParseResult {
-  const [, key = '', value = ''] = ASSIGNMENT.exec(text) ?? []
-  if (key === '')
+  const [, key, value] = ASSIGNMENT.exec(text) ?? []
+  if (key === undefined || value === undefined)
     return failure(t('There is no command “{verb}”. Try put x 3, get x, delete x or cas x 3 5.', { verb }))
-  if (/[-+*/%!<>]$/.test(key) || [...'+-*/'].some((operator) => value.startsWith(key + operator)))
+  if (isCalculation(key, value))
     return failure(t('Commands cannot calculate or compare. Set a key to a value, as in x=3.'))
-  return parseArguments([key, value], 2, '', ([k, v]) => ({ kind: 'Put', key: k, value: v }))
+  const problem = findArgumentProblem(key) ?? findArgumentProblem(value)
+  return problem === null ? { ok: true, command: { kind: 'Put', key, value } } : failure(problem)
 }
 
-type Arguments = readonly [string, string, string]
+/** Whether an assignment is really a calculation or comparison, such as `x+=1`, `x!=1` or `x=x+1`. */
+const isCalculation = (key: string, value: string): boolean =>
+  ENDS_WITH_OPERATOR.test(key) || [...'+-*/'].some((operator) => value.startsWith(key + operator))
 
+/**
+ * Checks a command's arguments, and builds the command from them.
+ * @param usage The error message if there are not exactly `expectedCount` arguments.
+ * @param buildCommand Receives the arguments, padded to three with empty strings.
+ */
 function parseArguments(
   args: readonly string[],
-  count: number,
+  expectedCount: number,
   usage: string,
-  make: (args: Arguments) => KeyValueCommand,
+  buildCommand: (args: readonly [string, string, string]) => KeyValueCommand,
 ): CommandParseResult {
-  if (args.length !== count) return failure(usage)
+  if (args.length !== expectedCount) return failure(usage)
   for (const arg of args) {
-    if ([...arg].length > MAX_ARGUMENT_LENGTH)
-      return failure(t('“{arg}” has more than {limit} characters.', { arg, limit: MAX_ARGUMENT_LENGTH }))
-    if (revealInvisibleChars(arg) !== arg)
-      return failure(t('“{arg}” contains an invisible character.', { arg: revealInvisibleChars(arg) }))
-    if (OPERATOR.test(arg) || /^["“]|["”]$/.test(arg))
-      return failure(
-        t('“{arg}” is not a plain key or value. Send one command at a time, such as put x 3 or x=3.', {
-          arg,
-        }),
-      )
+    const problem = findArgumentProblem(arg)
+    if (problem !== null) return failure(problem)
   }
   const [first = '', second = '', third = ''] = args
-  return { ok: true, command: make([first, second, third]) }
+  return { ok: true, command: buildCommand([first, second, third]) }
+}
+
+/** Returns an error message if `arg` cannot be a key or value, and otherwise `null`. */
+function findArgumentProblem(arg: string): string | null {
+  if ([...arg].length > MAX_ARGUMENT_LENGTH)
+    return t('“{arg}” has more than {limit} characters.', { arg, limit: MAX_ARGUMENT_LENGTH })
+  if (revealInvisibleChars(arg) !== arg)
+    return t('“{arg}” contains an invisible character.', { arg: revealInvisibleChars(arg) })
+  if (OPERATOR.test(arg) || STARTS_OR_ENDS_WITH_QUOTE.test(arg))
+    return t('“{arg}” is not a plain key or value. Send one command at a time, such as put x 3 or x=3.', {
+      arg,
+    })
+  return null
 }
 
 const failure = (sentence: string): CommandParseResult => ({ ok: false, sentence })

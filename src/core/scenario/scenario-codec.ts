@@ -1,3 +1,10 @@
+// The binary format of a scenario in a share URL, and the validation rules of each of its fields. A scenario defines a
+// simulation: a seed, settings, the servers' initial state and a script of timed actions. It also has a view (where it
+// opens) and may have steps (pages that explain the run).
+//
+// The data is a sequence of fields, each preceded by a numeric tag. Most numbers are varints, so small ones take one
+// byte. Several encodings pack a flag into a number, as twice the number plus 1 if the flag is set.
+
 import {
   type LogIndex,
   MAX_SERVER_NAME_LENGTH,
@@ -75,6 +82,7 @@ const FIELD_TAGS: { readonly [Name in keyof Scenario]: number } = {
   view: 8,
   steps: 10,
 }
+/** Precedes a hash of the simulation's state, with which the recipient verifies that the replay is identical. */
 const STATE_HASH_TAG = 9
 /** Precedes one number for each server in `initial`: twice its commitIndex, plus 1 for the leader. */
 const INITIAL_VOLATILE_STATE_TAG = 11
@@ -85,7 +93,7 @@ const NOTE_TAG = 14
 const LEAD_IN_TAG = 15
 /** Has no value. Says that the sender had the debugger open. */
 const OPENS_DEBUGGER_TAG = 20
-/** Precedes the multiple of Auto speed, in percent. */
+/** Precedes `LinkOptions.autoRate`, in percent. */
 const AUTO_RATE_TAG = 21
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
 
@@ -96,7 +104,7 @@ const OMITTED_VALUES: Partial<Scenario> = { engine: 1, ...SCENARIO_FORMAT_DEFAUL
 
 /** What a link says about the page, apart from its scenario. */
 export interface LinkOptions {
-  /** Whether the link opens the debugger. Other links leave it as the recipient has it. */
+  /** Whether the link opens the debugger. If omitted, the debugger stays as the recipient has it. */
   readonly opensDebugger?: boolean
   /** One line of plain text. Decoding replaces control characters and cuts it to `MAX_LINK_TITLE_LENGTH`. */
   readonly title?: string
@@ -104,7 +112,7 @@ export interface LinkOptions {
   readonly note?: string
   /** How long before `scenario.view` the link starts to play, in µs of simulated time. */
   readonly leadIn?: Micros
-  /** The multiple of Auto speed, such as 0.5. Other links leave it as the recipient has it. */
+  /** The playback speed, as a multiple of the automatic pace, such as 0.5. If omitted, the recipient's is kept. */
   readonly autoRate?: number
 }
 
@@ -114,8 +122,8 @@ export const MAX_LINK_TITLE_LENGTH = MAX_SCENARIO_NAME_LENGTH
 export const MAX_LINK_NOTE_LENGTH = 280
 
 /**
- * Encodes a scenario as the bytes of a share URL. `stateHash` is the world's hash at `scenario.view`, or
- * `null`.
+ * Encodes a scenario as the bytes of a share URL. `stateHash` is the hash of the simulation's state at
+ * `scenario.view`, or `null` to leave it out.
  */
 export function encodeScenarioBytes(
   scenario: Scenario,
@@ -128,12 +136,12 @@ export function encodeScenarioBytes(
     const codec = SCENARIO_FIELD_CODECS[name] as Codec<unknown>
     codec.write(writer.varint(FIELD_TAGS[name]), scenario[name])
   }
-  const volatile = (scenario.initial ?? []).map(
+  const packedVolatileStates = (scenario.initial ?? []).map(
     ({ commitIndex = 0, isLeader }) => 2 * commitIndex + (isLeader ? 1 : 0),
   )
-  if (volatile.some((value) => value > 0)) {
+  if (packedVolatileStates.some((value) => value > 0)) {
     writer.varint(INITIAL_VOLATILE_STATE_TAG)
-    for (const value of volatile) writer.varint(value)
+    for (const value of packedVolatileStates) writer.varint(value)
   }
   if (scenario.initial?.some(({ isDown, name }) => isDown || name !== undefined)) {
     writer.varint(INITIAL_STATUS_AND_NAME_TAG)
@@ -183,33 +191,36 @@ export function decodeScenarioBytes(
 const readPlainText = (reader: ByteReader, maxLength: number): string =>
   sanitizeDisplayName(reader.text().slice(0, maxLength))
 
-const withVolatileState = (disk: object, value: number): object => ({
+/** Adds the commitIndex and leader flag from `packed` to a server's initial state, unless they are 0 and false. */
+const withVolatileState = (disk: object, packed: number): object => ({
   ...disk,
-  ...(value > 1 && { commitIndex: Math.floor(value / 2) }),
-  ...(value % 2 === 1 && { isLeader: true }),
+  ...(packed > 1 && { commitIndex: Math.floor(packed / 2) }),
+  ...(packed % 2 === 1 && { isLeader: true }),
 })
 
-const withStatusAndName = (disk: object, status: number, name: string): object => ({
+/** Marks a server's initial state as down if `downFlag` is 1, and adds its name unless that is empty. */
+const withStatusAndName = (disk: object, downFlag: number, name: string): object => ({
   ...disk,
-  ...(status === 1 && { isDown: true }),
+  ...(downFlag === 1 && { isDown: true }),
   ...(name !== '' && { name }),
 })
 
-const stepText = visibleTextCodec(MAX_STEP_TEXT_LENGTH)
+const stepTextCodec = visibleTextCodec(MAX_STEP_TEXT_LENGTH)
 
 /**
  * The codec for speaker notes. It writes nothing: notes are private, and adding them would break existing
  * URLs.
  */
-const notes: Codec<string> = {
+const notesCodec: Codec<string> = {
   ...visibleTextCodec(MAX_STEP_NOTES_LENGTH),
   write: () => {},
   read: () => '',
 }
 
-const targetName = visibleTextCodec(24)
+const targetNameCodec = visibleTextCodec(24)
 
-const target = taggedUnionCodec<HighlightTarget>('target', {
+/** Something that a step highlights. Each variant is `[tag, fields]`. */
+const targetCodec = taggedUnionCodec<HighlightTarget>('target', {
   server: [1, { server: serverIdCodec }],
   entry: [
     2,
@@ -217,56 +228,72 @@ const target = taggedUnionCodec<HighlightTarget>('target', {
   ],
   link: [3, { from: serverIdCodec, to: serverIdCodec }],
   message: [4, { message: messageIdCodec }],
-  field: [5, { name: targetName }],
-  blank: [6, { name: targetName }],
-  stage: [7, { name: targetName }],
+  field: [5, { name: targetNameCodec }],
+  blank: [6, { name: targetNameCodec }],
+  stage: [7, { name: targetNameCodec }],
 })
 
-const options = arrayCodec(objectCodec({ text: stepText, reply: stepText }), MAX_QUESTION_OPTIONS)
-const servers: Codec<readonly ServerId[]> = arrayCodec(serverIdCodec, 9)
+const choiceOptionsCodec = arrayCodec(
+  objectCodec({ text: stepTextCodec, reply: stepTextCodec }),
+  MAX_QUESTION_OPTIONS,
+)
+const serverListCodec: Codec<readonly ServerId[]> = arrayCodec(serverIdCodec, 9)
 
-const question = taggedUnionCodec<Question>(
+/** A step's question. `right` is the correct answer, and `reply` is the feedback. */
+const questionCodec = taggedUnionCodec<Question>(
   'question',
   {
-    goal: [20, createGoalFieldCodecs(stepText)],
+    goal: [20, createGoalFieldCodecs(stepTextCodec)],
     choice: [
       1,
-      { text: stepText, options, right: nullableIntegerCodec(integerCodec(0, MAX_QUESTION_OPTIONS - 1)) },
+      {
+        text: stepTextCodec,
+        options: choiceOptionsCodec,
+        right: nullableIntegerCodec(integerCodec(0, MAX_QUESTION_OPTIONS - 1)),
+      },
     ],
-    servers: [2, { text: stepText, right: servers, reply: stepText }],
+    servers: [2, { text: stepTextCodec, right: serverListCodec, reply: stepTextCodec }],
     decide: [
       10,
       {
-        text: stepText,
+        text: stepTextCodec,
         server: serverIdCodec,
         sender: serverIdCodec,
         decision: enumCodec(DECISION_KINDS),
         right: nonNegativeIntegerCodec,
         until: objectCodec({ at: timestampCodec, skip: nonNegativeIntegerCodec }),
-        reply: stepText,
+        reply: stepTextCodec,
       },
     ],
-    majorities: [11, { text: stepText, subject: enumCodec(MAJORITY_SUBJECTS), reply: stepText }],
-    winners: [3, { text: stepText, reply: stepText }],
-    number: [4, { text: stepText, right: integerCodec(0, 1_000_000_000), reply: stepText }],
-    'what if': [6, { text: stepText, act: interventionCodec, until: timestampCodec, reply: stepText }],
+    majorities: [11, { text: stepTextCodec, subject: enumCodec(MAJORITY_SUBJECTS), reply: stepTextCodec }],
+    winners: [3, { text: stepTextCodec, reply: stepTextCodec }],
+    number: [4, { text: stepTextCodec, right: integerCodec(0, 1_000_000_000), reply: stepTextCodec }],
+    'what if': [
+      6,
+      { text: stepTextCodec, act: interventionCodec, until: timestampCodec, reply: stepTextCodec },
+    ],
   },
-  // `upgradeScenario` turns this removed kind into text.
-  { do: [5, { text: stepText, button: stepText, server: nullableIntegerCodec(serverIdCodec) }] } as object,
+  // Older links can have the removed kind `do`. It is still read, and `upgradeScenario` turns it into text.
+  {
+    do: [5, { text: stepTextCodec, button: stepTextCodec, server: nullableIntegerCodec(serverIdCodec) }],
+  } as object,
 )
 
-/** Links keep a position for the removed picture `clients`, which `upgradeScenario` drops. */
-const picture = enumCodec(PICTURE_IDS.toSpliced(2, 0, 'clients' as never))
+/**
+ * Links store a picture as an index. The removed picture `clients` keeps index 2, so that the later ones keep theirs.
+ * `upgradeScenario` drops it after decoding.
+ */
+const pictureCodec = enumCodec(PICTURE_IDS.toSpliced(2, 0, 'clients' as never))
 
 const stepsCodec: Codec<readonly ScenarioStep[]> = arrayCodec(
   objectCodec<ScenarioStep>({
     at: timestampCodec,
     skip: nullableIntegerCodec(nonNegativeIntegerCodec),
-    text: stepText,
-    targets: arrayCodec(target, MAX_HIGHLIGHT_TARGETS),
-    shows: arrayCodec(picture, PICTURE_IDS.length),
-    question: nullableCodec(question),
-    notes,
+    text: stepTextCodec,
+    targets: arrayCodec(targetCodec, MAX_HIGHLIGHT_TARGETS),
+    shows: arrayCodec(pictureCodec, PICTURE_IDS.length),
+    question: nullableCodec(questionCodec),
+    notes: notesCodec,
   }),
   MAX_SCENARIO_STEPS,
 )
@@ -274,7 +301,8 @@ const stepsCodec: Codec<readonly ScenarioStep[]> = arrayCodec(
 const MAX_TERM = 1_000_000
 const MAX_INITIAL_ENTRIES = 1000
 
-const engine: Codec<number> = {
+/** The version of the simulator that made the scenario. A link from a later version is rejected as it is read. */
+const engineCodec: Codec<number> = {
   ...integerCodec(1, ENGINE_VERSION),
   read(reader) {
     const value = reader.varint()
@@ -283,9 +311,9 @@ const engine: Codec<number> = {
   },
 }
 
-const name = textCodec(MAX_SCENARIO_NAME_LENGTH)
+const nameCodec = textCodec(MAX_SCENARIO_NAME_LENGTH)
 
-const seed: Codec<number> = {
+const seedCodec: Codec<number> = {
   ...integerCodec(0, 0xffff_ffff),
   write: (writer, value) => void writer.uint32(value),
   read: (reader) => reader.uint32(),
@@ -316,8 +344,11 @@ const optionalFields = {
   ),
 }
 
-/** Encodes only the disks. Links store the optional fields under tags of their own. */
-const logs = arrayCodec<InitialServerState>(
+/**
+ * Validates each server's whole initial state, but encodes only what is on its disk. `encodeScenarioBytes` writes the
+ * optional fields under tags of their own.
+ */
+const initialStatesCodec = arrayCodec<InitialServerState>(
   {
     ...objectCodec(diskFields),
     validate: (value) => validateFields(value, { ...diskFields, ...optionalFields }, Object.keys(diskFields)),
@@ -326,57 +357,63 @@ const logs = arrayCodec<InitialServerState>(
 )
 
 /**
- * Validates and encodes a scenario's script. To save space, each item's time is stored relative to the
- * previous item, and its `skip` field is omitted when it is zero.
+ * Validates and encodes a scenario's script. An item's `skip` counts the events at the same time that run before it,
+ * and is usually 0. To save space, each item starts with twice the time since the previous item, plus 1 if a nonzero
+ * `skip` follows.
  */
-const script: Codec<readonly ScriptItem[]> = {
+const scriptCodec: Codec<readonly ScriptItem[]> = {
   ...arrayCodec(
     objectCodec<ScriptItem>({ at: timestampCodec, skip: nonNegativeIntegerCodec, act: interventionCodec }),
     MAX_SCRIPT_LENGTH,
   ),
   write(writer, items) {
     writer.varint(items.length)
-    let last = 0
+    let previousAt = 0
     for (const { at, skip, act } of items) {
-      writer.varint((at - last) * 2 + (skip > 0 ? 1 : 0))
+      writer.varint((at - previousAt) * 2 + (skip > 0 ? 1 : 0))
       if (skip > 0) writer.varint(skip)
       interventionCodec.write(writer, act)
-      last = at
+      previousAt = at
     }
   },
   read(reader) {
     const items: unknown[] = []
     let at = 0
-    for (let left = reader.varint(); left > 0; left--) {
-      const head = reader.varint()
-      at += Math.floor(head / 2)
-      items.push({ at, skip: head % 2 === 1 ? reader.varint() : 0, act: interventionCodec.read(reader) })
+    for (let remaining = reader.varint(); remaining > 0; remaining--) {
+      const delayAndSkipFlag = reader.varint()
+      at += Math.floor(delayAndSkipFlag / 2)
+      items.push({
+        at,
+        skip: delayAndSkipFlag % 2 === 1 ? reader.varint() : 0,
+        act: interventionCodec.read(reader),
+      })
     }
     return items
   },
 }
 
-const selection = taggedUnionCodec<SelectedServerOrMessage>(
+/** The selected server or message. Tag 2 has the original encoding of message IDs, and is only read. */
+const selectionCodec = taggedUnionCodec<SelectedServerOrMessage>(
   'selection',
   { server: [1, { server: serverIdCodec }], message: [3, { message: messageIdCodec }] },
   { message: [2, { message: legacyMessageIdCodec }] },
 )
 
-const viewFields = objectCodec<ScenarioViewState>({
+const viewFieldsCodec = objectCodec<ScenarioViewState>({
   at: timestampCodec,
   skip: nullableIntegerCodec(nonNegativeIntegerCodec),
-  selection: nullableCodec(selection),
+  selection: nullableCodec(selectionCodec),
 })
 
 /** In a link, a view ends with a reserved number. Older links have a fixed playback speed there, which is ignored. */
-const view: Codec<ScenarioViewState> = {
-  ...viewFields,
+const viewCodec: Codec<ScenarioViewState> = {
+  ...viewFieldsCodec,
   write(writer, value) {
-    viewFields.write(writer, value)
+    viewFieldsCodec.write(writer, value)
     writer.varint(0)
   },
   read(reader) {
-    const value = viewFields.read(reader)
+    const value = viewFieldsCodec.read(reader)
     reader.varint()
     return value
   },
@@ -384,18 +421,18 @@ const view: Codec<ScenarioViewState> = {
 
 /** The validation rules and binary encoding of each field of a `Scenario`. */
 export const SCENARIO_FIELD_CODECS: FieldCodecs<Scenario> = {
-  engine,
-  name,
-  seed,
+  engine: engineCodec,
+  name: nameCodec,
+  seed: seedCodec,
   servers: integerCodec(1, MAX_SERVERS),
   settings: settingsCodec,
   // Links omit this field when it is `null`, so it needs no presence byte.
   initial: {
-    ...nullableCodec(logs),
-    write: (writer, value) => logs.write(writer, value ?? []),
-    read: logs.read,
+    ...nullableCodec(initialStatesCodec),
+    write: (writer, value) => initialStatesCodec.write(writer, value ?? []),
+    read: initialStatesCodec.read,
   },
-  script,
-  view,
+  script: scriptCodec,
+  view: viewCodec,
   steps: stepsCodec,
 }

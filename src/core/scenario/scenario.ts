@@ -1,3 +1,7 @@
+// A scenario is the document that defines a simulation: a random seed, settings and a script. The script is a timed
+// list of interventions, which are outside actions such as a crash or a client's command. The simulator (the "engine")
+// is deterministic, so links and files store only the scenario, and the run is replayed from it.
+
 import { type Micros, millis, type ServerId } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
 import { afterEventsAt, type StoredPosition } from '../simulation/history/position.ts'
@@ -20,25 +24,31 @@ export const ENGINE_VERSION = 6
 export const COMPATIBLE_ENGINE_VERSION = 5
 
 /**
- * Returns a notice if any of the scenarios may have run differently in its engine version, and otherwise an empty string.
- * The old engine is not available for comparison, so the notice does not say whether the history has in fact changed.
+ * Returns a notice if any of the scenarios may run differently now than in the engine version that saved it, and
+ * otherwise an empty string. The old engine is not available for comparison, so the notice does not say whether the
+ * history has in fact changed.
  */
 export const describeOlderEngine = (...scenarios: readonly VersionedScenario[]): string =>
-  scenarios.some(
-    (scenario) =>
-      scenario.engine < (dependsOnVersion6(scenario) ? ENGINE_VERSION : COMPATIBLE_ENGINE_VERSION),
-  )
+  scenarios.some(mayRunDifferentlyNow)
     ? t('This was made with an older version of Whitewater, so the simulation may run differently now.')
     : ''
 
 type VersionedScenario = Pick<Scenario, 'engine' | 'settings' | 'script'>
 
-/** Version 6 starts a run with the settings that are changed at time 0, and narrowed two bugs to one behavior each. */
-const dependsOnVersion6 = ({ settings, script }: VersionedScenario): boolean =>
-  script.some(isInitialSettingsChange) ||
-  [settings, ...script.flatMap(({ act }) => (act.kind === 'Change' ? act.settings : []))].some(
-    (some) => some.ignoreTermsInReplies || some.ignoreSnapshotBoundary,
+const mayRunDifferentlyNow = (scenario: VersionedScenario): boolean =>
+  scenario.engine < (dependsOnVersion6(scenario) ? ENGINE_VERSION : COMPATIBLE_ENGINE_VERSION)
+
+/**
+ * Whether a scenario uses something that version 6 changed. That version applies a change of settings at time 0 before
+ * the servers start, and it narrows the effects of two deliberate bugs.
+ */
+function dependsOnVersion6({ settings, script }: VersionedScenario): boolean {
+  if (script.some(isInitialSettingsChange)) return true
+  const settingChanges = script.flatMap(({ act }) => (act.kind === 'Change' ? act.settings : []))
+  return [settings, ...settingChanges].some(
+    (values) => values.ignoreTermsInReplies || values.ignoreSnapshotBoundary,
   )
+}
 
 /** The maximum number of interventions in a scenario's script. */
 export const MAX_SCRIPT_LENGTH = 2000
@@ -58,10 +68,11 @@ export interface ScenarioViewState extends StoredPosition {
 
 /** The document that users save and share: everything that determines a run, plus its initial view. */
 export interface Scenario extends SimulationConfig {
+  /** The `ENGINE_VERSION` with which the scenario was made. */
   readonly engine: number
   readonly name: string
   readonly view: ScenarioViewState
-  /** The steps with which Whitewater explains the run, as in a counterexample. Users write lessons instead. */
+  /** The pages of text with which the app explains a run that it generated, such as a counterexample. Often empty. */
   readonly steps: readonly ScenarioStep[]
 }
 
@@ -84,7 +95,7 @@ export function countScenarioServers({ servers, script }: Pick<Scenario, 'server
   return Math.max(servers, ...script.flatMap(({ act }) => listServersAddedBy(act)))
 }
 
-/** Returns the names that a scenario gives its servers, in the form of `DisplayFormat.serverNames`. */
+/** Returns the custom name of each server in ID order, with `undefined` for one that keeps its default, such as S1. */
 export const listServerNames = (initial: Scenario['initial']): (string | undefined)[] =>
   initial?.map(({ name }) => name) ?? []
 

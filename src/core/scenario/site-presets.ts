@@ -1,3 +1,6 @@
+// Ready-made network layouts for the user to pick from. A site is a place that hosts servers, such as a data center,
+// and a layout gives the latency between each pair of sites.
+
 import { millis } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
 import type { SiteLayout } from '../simulation/model/topology.ts'
@@ -8,7 +11,8 @@ export interface SitePreset {
   readonly layout: SiteLayout
 }
 
-const preset = (
+/** Builds a preset from one row per site: its name, and its latency to each site, including itself, in row order. */
+const buildPreset = (
   label: string,
   rows: readonly (readonly [name: string, latenciesMs: readonly number[]])[],
 ): SitePreset => ({
@@ -20,20 +24,20 @@ const preset = (
 })
 
 /**
- * Common deployments, with typical one-way latencies. Pass a `layout` to the `SetSites` intervention. Scripts refer to
- * the sites by their English names; show them with `translateStoredName`.
+ * Common deployments, with typical one-way latencies. Pass a `layout` to the `SetSites` action of a script. Scripts
+ * refer to the sites by their English names; show them with `translateStoredName`.
  */
 export const SITE_PRESETS = {
-  twoDataCenters: preset(t('Two data centers'), [
+  twoDataCenters: buildPreset(t('Two data centers'), [
     [msg('East'), [0.5, 10]],
     [msg('West'), [10, 0.5]],
   ]),
-  threeZones: preset(t('Three availability zones'), [
+  threeZones: buildPreset(t('Three availability zones'), [
     [msg('Zone A'), [0.2, 1, 1]],
     [msg('Zone B'), [1, 0.2, 1]],
     [msg('Zone C'), [1, 1, 0.2]],
   ]),
-  threeRegions: preset(t('Three regions'), [
+  threeRegions: buildPreset(t('Three regions'), [
     [msg('Virginia'), [0.5, 30, 40]],
     [msg('Oregon'), [30, 0.5, 65]],
     [msg('Ireland'), [40, 65, 0.5]],

@@ -1,5 +1,9 @@
+// A step is one page of a lesson or scenario: a position in a simulated run, with text, highlights and perhaps a
+// question. By default, a step shows the ring, which is the diagram of servers and messages in flight. It can instead
+// show a close-up, such as one message or a figure of the paper.
+
 import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '../base/ids.ts'
-import type { StoredPosition } from '../simulation/history/position.ts'
+import type { ExactPosition, StoredPosition } from '../simulation/history/position.ts'
 import type { Intervention, MessageId } from '../simulation/model/script.ts'
 import type { GoalQuestion } from './goal.ts'
 
@@ -24,13 +28,14 @@ export type HighlightTarget =
   | { readonly kind: 'entry'; readonly server: ServerId | null; readonly index: LogIndex }
   | { readonly kind: 'link'; readonly from: ServerId; readonly to: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
-  /** One of `CLOSE_UP_FIELDS`. The value of a `blank` is hidden until the step's question is answered. */
+  /** A message field or server variable in a close-up. `name` is one of `CLOSE_UP_FIELDS`. */
   | { readonly kind: 'field'; readonly name: string }
+  /** Like `field`, but the value is hidden until the step's question is answered. */
   | { readonly kind: 'blank'; readonly name: string }
-  /** The letter under which the `stages` close-up shows this step's logs. */
+  /** The letter that labels this step's logs in the `stages` close-up, which sets logs side by side like Figure 8. */
   | { readonly kind: 'stage'; readonly name: string }
 
-/** The close-ups that draw Figures 1, 4, 5 and 11 of the paper. They can show any moment of any run. */
+/** The close-ups that draw Figures 1, 4, 5 and 11 of the paper. They can show any position in any run. */
 const FIGURE_IDS = ['state-machines', 'roles', 'terms', 'joint-consensus'] as const
 /** One of `FIGURE_IDS`. */
 export type FigureId = (typeof FIGURE_IDS)[number]
@@ -51,12 +56,12 @@ export const CLOSE_UP_IDS = [
 /** One of `CLOSE_UP_IDS`. */
 export type CloseUpId = (typeof CLOSE_UP_IDS)[number]
 
-/** Everything that a step can ask to show. Links store positions in this list, so only append to it. */
+/** Everything that a step can ask to show. Links store an index into this list, so only append to it. */
 export const PICTURE_IDS = ['logs', 'timeline', 'ring', ...CLOSE_UP_IDS] as const
 /** One of `PICTURE_IDS`. */
 export type PictureId = (typeof PICTURE_IDS)[number]
 
-/** What the user decides in place of a server. Links store the position in this list, so only append to it. */
+/** What the user decides in place of a server. Links store an index into this list, so only append to it. */
 export const DECISION_KINDS = ['vote', 'append', 'commit', 'reply', 'snapshot'] as const
 /** One of `DECISION_KINDS`. */
 export type DecisionKind = (typeof DECISION_KINDS)[number]
@@ -68,26 +73,29 @@ export interface DecisionQuestion {
   readonly server: ServerId
   readonly sender: ServerId
   readonly decision: DecisionKind
-  /** What the Raft core does with the message, as a `DecisionAnswer`. */
+  /** The correct answer: what the Raft core does with the message, encoded as a `DecisionAnswer`. */
   readonly right: number
   /** The position just after the server has handled the message. Playback goes there once the answer is revealed. */
-  readonly until: { readonly at: Micros; readonly skip: number }
+  readonly until: ExactPosition
   readonly reply: string
 }
 
-/** What the two majorities that the user picks stand for. Links store the position in this list. */
+/** What the two majorities that the user picks stand for. Links store an index into this list. */
 export const MAJORITY_SUBJECTS = ['any', 'entry'] as const
 
 /** Asks the user to pick two majorities, and marks the servers that they share. It has no wrong answer. */
 export interface MajoritiesQuestion {
   readonly kind: 'majorities'
   readonly text: string
-  /** With `entry`, the first stores an entry and the second votes, and a run with these majorities is offered. */
+  /**
+   * With `entry`, the first majority stores an entry and the second elects a leader, and the user can then watch a
+   * run with these majorities. With `any`, they have no particular roles.
+   */
   readonly subject: (typeof MAJORITY_SUBJECTS)[number]
   readonly reply: string
 }
 
-/** A question or task that a step gives the user. `reply` is the feedback shown after the answer. */
+/** A question or task for the user. `right` is the correct answer, and `reply` is the feedback shown afterward. */
 export type Question =
   | GoalQuestion
   | DecisionQuestion
@@ -109,9 +117,8 @@ export type Question =
   | { readonly kind: 'winners'; readonly text: string; readonly reply: string }
   | { readonly kind: 'number'; readonly text: string; readonly right: number; readonly reply: string }
   /**
-   * Asks the user what an intervention would change. The runs with and without it are then shown side by
-   * side.
-   * `until` is the time at which the comparison ends.
+   * Asks the user what the action `act`, such as a crash, would change. The runs with and without it are then shown
+   * side by side. `until` is the time at which the comparison ends.
    */
   | {
       readonly kind: 'what if'
@@ -128,14 +135,16 @@ export type Question =
 export interface ScenarioStep extends StoredPosition {
   /** The explanation shown at this step, in the subset of Markdown that `parseMarkup` reads. */
   readonly text: string
+  /** What to highlight. */
   readonly targets: readonly HighlightTarget[]
+  /** The pictures to show. */
   readonly shows: readonly PictureId[]
   readonly question: Question | null
   /** Speaker notes. They are stored in files but not in share URLs. */
   readonly notes: string
 }
 
-/** Returns only those fields of a step that a scenario can hold. */
+/** Copies the fields of `ScenarioStep`, dropping any others that the object has, which a scenario cannot store. */
 export const pickScenarioStep = ({
   at,
   skip,
@@ -159,7 +168,7 @@ export const highlightServers = (...ids: readonly number[]): readonly HighlightT
   ids.map((id) => ({ kind: 'server', server: serverId(id) }))
 
 /** Builds the targets that highlight a log index on the given servers, or on all servers if none are given. */
-export const highlightEntry = (index: number, ...on: readonly number[]): readonly HighlightTarget[] =>
-  on.length === 0
+export const highlightEntry = (index: number, ...servers: readonly number[]): readonly HighlightTarget[] =>
+  servers.length === 0
     ? [{ kind: 'entry', server: null, index: logIndex(index) }]
-    : on.map((id) => ({ kind: 'entry', server: serverId(id), index: logIndex(index) }))
+    : servers.map((id) => ({ kind: 'entry', server: serverId(id), index: logIndex(index) }))

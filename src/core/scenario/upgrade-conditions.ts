@@ -1,9 +1,14 @@
-// Converts the conditions that were merged into others, for both scenarios and Markdown lessons.
+// Conditions are the statements about a run that a lesson uses for its goals and assertions. They are an object, each
+// field of which must hold. Older scenarios and Markdown lessons use fields that no longer exist, which are rewritten
+// here. For example, `{ termAtLeast: 3, splitVote: true }` becomes `{ terms: { atLeast: 3 }, now: ['split-vote'] }`.
 
 import { type ClusterSituation, RUN_OCCURRENCE_KINDS, type RunOccurrenceKind } from './conditions.ts'
 import { isJsonObject } from './encoding/codec.ts'
 
 type Conditions = Readonly<Record<string, unknown>>
+
+/** The result for a condition that was removed and has no replacement. */
+const REMOVED = null
 
 /**
  * Brings unvalidated `ClusterConditions` up to date. Whatever is malformed is left for validation to report.
@@ -12,40 +17,63 @@ type Conditions = Readonly<Record<string, unknown>>
 export function upgradeConditions(conditions: unknown): unknown {
   if (!isJsonObject(conditions)) return conditions
   const parts = Object.entries(conditions).flatMap(([name, value]) => upgradeCondition(name, value))
-  return parts.every(isJsonObject) ? requireAll(parts) : null
+  return parts.every(isJsonObject) ? mergeConditions(parts) : REMOVED
 }
 
-/** Returns conditions that must all hold, among which `null` stands for a removed one. */
+/** Converts one field. Returns the conditions that replace it, all of which must hold. Any of them may be `REMOVED`. */
 function upgradeCondition(name: string, value: unknown): unknown[] {
   if (Object.hasOwn(FORMER_CONDITIONS, name)) return [FORMER_CONDITIONS[name]?.(value)]
   if (name === 'not' && isJsonObject(value)) {
-    const not = upgradeConditions(value)
-    return [not && { not }]
+    const negated = upgradeConditions(value)
+    return negated === REMOVED ? [REMOVED] : [{ not: negated }]
   }
-  if (!Array.isArray(value)) return [{ [name]: value }]
-  if (name === 'happened' && !value.every((item) => RUN_OCCURRENCE_KINDS.includes(item?.kind))) return [null]
-  if (name !== 'all' && name !== 'any' && name !== 'inOrder') return [{ [name]: value }]
-  const parts = value.map(upgradeConditions)
-  return name === 'all' || parts.includes(null) ? parts : [{ [name]: parts }]
+
+  const unchanged = [{ [name]: value }]
+  if (!Array.isArray(value)) return unchanged
+  switch (name) {
+    case 'happened':
+      return value.every((item) => RUN_OCCURRENCE_KINDS.includes(item?.kind)) ? unchanged : [REMOVED]
+    case 'all':
+      // `all` no longer exists, so its parts are merged into the conditions around it.
+      return value.map(upgradeConditions)
+    case 'any':
+    case 'inOrder': {
+      const parts = value.map(upgradeConditions)
+      return parts.includes(REMOVED) ? [REMOVED] : [{ [name]: parts }]
+    }
+    default:
+      return unchanged
+  }
 }
 
-/** Merges conditions. If two now have the same name, the second goes under `not`, negated. */
-function requireAll(parts: readonly Conditions[]): Conditions {
-  const all = new Map<string, unknown>()
-  const excluded: unknown[] = []
+/**
+ * Merges conditions into one object that holds when all of them do. An object can have each field only once, so:
+ * - The lists of `now` and `happened` are concatenated.
+ * - Several `not` fields become one, because "not A and not B" is "not any of A, B".
+ * - Any other repeated field C joins those as a double negation, "not (not C)".
+ */
+function mergeConditions(parts: readonly Conditions[]): Conditions {
+  const merged = new Map<string, unknown>()
+  const mustNotHold: unknown[] = []
   for (const [name, value] of parts.flatMap(Object.entries)) {
-    const other = all.get(name)
-    if (name === 'not') excluded.push(value)
-    else if (other === undefined) all.set(name, Array.isArray(value) ? [...value] : value)
-    else if ((name === 'now' || name === 'happened') && Array.isArray(other)) other.push(...[value].flat())
-    else excluded.push({ not: { [name]: value } })
+    const existing = merged.get(name)
+    const canConcatenate = (name === 'now' || name === 'happened') && Array.isArray(existing)
+    if (name === 'not') mustNotHold.push(value)
+    // Copy a list, because a later part may append to it.
+    else if (existing === undefined) merged.set(name, Array.isArray(value) ? [...value] : value)
+    else if (canConcatenate) existing.push(...[value].flat())
+    else mustNotHold.push({ not: { [name]: value } })
   }
-  if (excluded.length > 0) all.set('not', excluded.length === 1 ? excluded[0] : { any: excluded })
-  return Object.fromEntries(all)
+  if (mustNotHold.length === 1) merged.set('not', mustNotHold[0])
+  else if (mustNotHold.length > 1) merged.set('not', { any: mustNotHold })
+  return Object.fromEntries(merged)
 }
 
+/** Returns the converter for a former boolean field: `true` becomes `conditions`, and `false` their negation. */
 const holdsIf = (conditions: Conditions) => (isTrue: unknown) => (isTrue ? conditions : { not: conditions })
+/** Returns the converter for a former boolean field that is now a situation under `now`. */
 const situation = (name: ClusterSituation) => holdsIf({ now: [name] })
+/** Builds the condition that something happened at any server. `count` may require a number of `times` or `servers`. */
 const happened = (kind: RunOccurrenceKind, count: Conditions = {}) => ({
   happened: [{ kind, server: null, ...count }],
 })
@@ -54,7 +82,7 @@ const happened = (kind: RunOccurrenceKind, count: Conditions = {}) => ({
 const FORMER_CONDITIONS: Readonly<Record<string, (value: unknown) => Conditions | null>> = {
   leader: (server) => ({ leaders: { atLeast: [server] } }),
   leadersAtOnce: (atLeast) => ({ leaders: { atLeast } }),
-  leadersInOneTerm: (count) => (count === 2 ? { violations: { atLeast: ['ElectionSafety'] } } : null),
+  leadersInOneTerm: (count) => (count === 2 ? { violations: { atLeast: ['ElectionSafety'] } } : REMOVED),
   violation: (property) => ({ violations: { atLeast: [property] } }),
   termAtLeast: (atLeast) => ({ terms: { atLeast } }),
   committedAtLeast: (atLeast) => ({ committed: { atLeast } }),
@@ -70,6 +98,6 @@ const FORMER_CONDITIONS: Readonly<Record<string, (value: unknown) => Conditions 
   writesAcknowledged: (times) => happened('write-acknowledged', times === 1 ? {} : { times }),
   allAnswered: (times) => ({ now: ['all-answered'], ...happened('answered', { times }) }),
   readReturned: (value) => ({ replies: { atLeast: [value] }, ...happened('read-answered') }),
-  termsAheadOfLeader: () => null,
-  untouchedLeaderDeposed: () => null,
+  termsAheadOfLeader: () => REMOVED,
+  untouchedLeaderDeposed: () => REMOVED,
 }

@@ -1,5 +1,6 @@
-// Converts the scenarios in older links, files and saved work. It is here, and not with the page's other conversions,
-// because the command line reads them too.
+// Converts a scenario (the document that defines a simulation) from an older link, file or save to the current format.
+// This happens before validation, so the input can be anything, and malformed parts are left for validation to report.
+// The page's other conversions are in services/compatibility. This one is in core because the command line needs it.
 
 import { dequal } from 'dequal'
 import { NO_BUGS } from '../bugs/bugs.ts'
@@ -8,7 +9,7 @@ import { isJsonObject } from './encoding/codec.ts'
 import { MAX_STEP_TEXT_LENGTH } from './step.ts'
 import { upgradeConditions } from './upgrade-conditions.ts'
 
-/** The settings of the bugs that were removed, with their numbers in links. Never reuse either. */
+/** The deliberate bugs that the app no longer has, by setting key, with their numbers in links. Never reuse either. */
 export const REMOVED_BUG_NUMBERS: Readonly<Record<string, number>> = {
   keepOldVotes: 43,
   ignoreElectedLeader: 159,
@@ -20,8 +21,11 @@ export const REMOVED_BUG_NUMBERS: Readonly<Record<string, number>> = {
 }
 
 /**
- * Brings an unvalidated scenario up to date: converts its steps, drops its fixed playback speed and the removed bugs
- * that are off, and turns off the bugs that it does not know. Returns the same object if there is nothing to do.
+ * Brings an unvalidated scenario up to date. Returns the same object if there is nothing to do.
+ * - Its steps, the pages that explain the run, are converted.
+ * - Its fixed playback speed, `view.slowdown`, is dropped.
+ * - The settings of removed bugs are dropped if they are off.
+ * - Bugs that it has no setting for are turned off.
  */
 export function upgradeScenario(scenario: unknown): unknown {
   if (!isJsonObject(scenario)) return scenario
@@ -29,12 +33,11 @@ export function upgradeScenario(scenario: unknown): unknown {
   const oldSteps = Array.isArray(steps) ? steps : []
   const newSteps = oldSteps.map(upgradeStep)
   const hasOldSteps = newSteps.some((step, i) => step !== oldSteps[i])
-  const isOld =
-    hasOldSteps ||
-    (isJsonObject(view) && 'slowdown' in view) ||
-    (isJsonObject(settings) && Object.keys(NO_BUGS).some((key) => !(key in settings))) ||
-    listSettings(scenario).some((some) => Object.keys(some).some(isRemovedBug))
-  if (!isOld || !isJsonObject(view) || !isJsonObject(settings) || !Array.isArray(script)) return scenario
+  const hasFixedSpeed = isJsonObject(view) && 'slowdown' in view
+  const lacksBugSettings = isJsonObject(settings) && Object.keys(NO_BUGS).some((key) => !(key in settings))
+  const isOld = hasOldSteps || hasFixedSpeed || lacksBugSettings || findRemovedBug(scenario) !== undefined
+  if (!isOld) return scenario
+  if (!isJsonObject(view) || !isJsonObject(settings) || !Array.isArray(script)) return scenario
   const { slowdown: _, ...currentView } = view
   return {
     ...scenario,
@@ -49,7 +52,10 @@ export function upgradeScenario(scenario: unknown): unknown {
   }
 }
 
-/** A task that can no longer be set becomes part of the step's text. Returns the same object if there is nothing to do. */
+/**
+ * Drops the removed picture `clients` from a step, and converts the conditions of its goal. A question that the app can
+ * no longer ask becomes part of the step's text. Returns the same object if there is nothing to do.
+ */
 function upgradeStep(step: unknown): unknown {
   if (!isJsonObject(step)) return step
   const { shows, question, text } = step
@@ -57,6 +63,7 @@ function upgradeStep(step: unknown): unknown {
     return upgradeStep({ ...step, shows: shows.filter((id) => id !== 'clients') })
   if (!isJsonObject(question)) return step
   const goal = upgradeConditions(question['goal'])
+  // The question kind `do` was removed. A goal is `null` if it needs a condition that was removed.
   if (question['kind'] === 'do' || goal === null)
     return {
       ...step,
@@ -68,7 +75,7 @@ function upgradeStep(step: unknown): unknown {
 
 /** Returns the error message for an upgraded scenario that turns on a removed bug, or `null` if it does not. */
 export function describeRemovedBug(scenario: unknown): string | null {
-  const name = listSettings(scenario).flatMap(Object.keys).find(isRemovedBug)
+  const name = findRemovedBug(scenario)
   if (name === undefined) return null
   return t(
     /* id: usesRemovedBug */ 'This scenario breaks a rule with “{name}”, which Whitewater no longer offers. You can introduce the same bug in Build Raft.',
@@ -76,8 +83,13 @@ export function describeRemovedBug(scenario: unknown): string | null {
   )
 }
 
+/** Returns the key of the first removed bug that the scenario has a setting for, whether it is on or off. */
+const findRemovedBug = (scenario: unknown): string | undefined =>
+  listSettings(scenario).flatMap(Object.keys).find(isRemovedBug)
+
 const isRemovedBug = (key: string): boolean => Object.hasOwn(REMOVED_BUG_NUMBERS, key)
 
+/** Drops the removed bugs that are off. Those that are on stay, so that `describeRemovedBug` can report them. */
 const dropUnusedBugs = (settings: object): object =>
   Object.fromEntries(Object.entries(settings).filter(([key, isOn]) => !isRemovedBug(key) || isOn))
 
