@@ -1,9 +1,12 @@
+// What the simulator reports when the user makes an *edit*, which overwrites a server's variable, log or timer, or a
+// message in flight. Captions and the event log are written from these reports, which are called *facts*.
+
 import type { LogIndex, Micros, NodeId, ServerId } from '../../base/ids.ts'
 import type { RemovedEntries } from '../../raft/model/log.ts'
 import type { MessageKind } from '../../raft/model/messages.ts'
 import type { EditableVariable, MessageField } from './edit.ts'
 
-/** Reports an edit. `isTolerated` is false if Raft's guarantees do not cover it. */
+/** Reports an edit. `isTolerated` is false if Raft's safety guarantees may no longer hold after it. */
 export type EditFact = { readonly isTolerated: boolean } & (
   | {
       readonly kind: 'VariableEdited'
@@ -11,7 +14,7 @@ export type EditFact = { readonly isTolerated: boolean } & (
       readonly name: EditableVariable
       /** The follower, if the variable is nextIndex or matchIndex. */
       readonly peer?: ServerId
-      /** `null` is a votedFor without a vote. */
+      /** The old value. Like the new `value`, it is `null` only for a votedFor that holds no vote. */
       readonly before: number | null
       readonly value: number | null
       /** Set if a change of term ended the server's leadership. */
@@ -26,6 +29,7 @@ export type EditFact = { readonly isTolerated: boolean } & (
       /** Whether commitIndex and the state machine went back to before `first`. */
       readonly isRolledBack: boolean
     })
+  /** The election timer was set to expire in `remaining` µs. */
   | { readonly kind: 'TimerEdited'; readonly server: ServerId; readonly remaining: Micros }
   /** For the field `entries`, `before` and `value` are numbers of entries. */
   | {
@@ -39,9 +43,9 @@ export type EditFact = { readonly isTolerated: boolean } & (
     }
 )
 
-/** Why an edit had no effect, apart from the reasons that it shares with other interventions. */
+/** Why an edit had no effect, apart from the reasons that it shares with other actions, such as crashes. */
 export type EditNoEffectReason =
-  /** The edit gives the value that is there already. */
+  /** The new value equals the old one. */
   | { readonly kind: 'SameValue' }
   /** A crashed server has only its persistent state. */
   | { readonly kind: 'NoVolatileState'; readonly server: ServerId }

@@ -1,4 +1,5 @@
-// Edits are the interventions that overwrite part of the state: a variable, a log, a timer or a message in flight.
+// Defines what the user can *edit*, that is, overwrite in the middle of a run to see how Raft reacts: a server's
+// variables, log and election timer, and the fields of a message in flight.
 
 import type { Term } from '../../base/ids.ts'
 import type { KeyValueCommand } from '../../raft/model/commands.ts'
@@ -33,7 +34,10 @@ export const MESSAGE_FIELDS = [
 ] as const
 export type MessageField = (typeof MESSAGE_FIELDS)[number]
 
-/** Returns a field's name in a message and on screen. It differs where saved scripts still use a former name. */
+/**
+ * Returns the name that a field has in a message object and on screen. Only one differs: saved scenarios use the name
+ * `lastVouchedIndex` for a reply's `lastNewEntryIndex`.
+ */
 export const getMessageProperty = (field: MessageField) =>
   field === 'lastVouchedIndex' ? 'lastNewEntryIndex' : field
 
@@ -67,8 +71,8 @@ export function readMessageField(message: Message, field: MessageField): number 
 }
 
 /**
- * A log entry as an edit gives it. Without `command`, it is the entry that some server has at that index and term.
- * If there is none, it keeps the command that was at that index, or else becomes a no-op.
+ * A log entry as an edit specifies it. If `command` is omitted, the edit copies the entry that some server has with the
+ * same index and term. If no server has one, the entry keeps the command that was at its index, or becomes a no-op.
  */
 export interface EditedEntry {
   readonly term: Term

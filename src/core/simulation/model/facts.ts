@@ -1,3 +1,10 @@
+// A *fact* is a structured record of something that happened in a run. Captions, the event log and the timeline are all
+// written from facts. Raft servers report their own (`ServerFact`). This file defines those of the simulator, and the
+// details that it adds to a server's facts.
+//
+// An *intervention* is an outside action, such as a crash, and an *edit* is an intervention that overwrites state.
+// A *site* is a group of servers that can fail together, such as a data center.
+
 import type { ClientId, LogIndex, Micros, NodeId, ServerId, Term } from '../../base/ids.ts'
 import type { ServerFact } from '../../bugs/bugs.ts'
 import type { ClientCommand, CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
@@ -18,6 +25,7 @@ export type SimulatorFact =
   | (RemovedEntries & {
       readonly kind: 'ServerCrashed'
       readonly server: ServerId
+      /** The index of the last entry on the server's disk. */
       readonly lastIndex: LogIndex
       readonly unwritten: number | null
       /**
@@ -34,6 +42,7 @@ export type SimulatorFact =
   | { readonly kind: 'MessagesReleased'; readonly server: ServerId; readonly count: number }
   | { readonly kind: 'ServerRestarted'; readonly server: ServerId; readonly lastIndex: LogIndex }
   | { readonly kind: 'ServerPaused'; readonly server: ServerId }
+  /** `waiting` is the number of messages that arrived during the pause. */
   | { readonly kind: 'ServerResumed'; readonly server: ServerId; readonly waiting: number }
   /** The network was split into `groups`, which together contain every server. */
   | { readonly kind: 'Partitioned'; readonly groups: readonly (readonly ServerId[])[] }
@@ -47,8 +56,8 @@ export type SimulatorFact =
   | MessageFact
   | ClientSideFact
   /**
-   * A command that was sent once will never take effect: no server has its entry any more, and the committed log
-   * rules that entry out. `index` and `term` identify the entry. The client is not told.
+   * A command that its client sent only once, without retries, will never take effect: no server has its entry any
+   * more, and the committed log rules that entry out. `index` and `term` identify the entry. The client does not know.
    */
   | {
       readonly kind: 'CommandLost'
@@ -61,8 +70,8 @@ export type SimulatorFact =
       readonly hasOtherAttempt?: true
     }
   /**
-   * A write has been committed again at `index`, because its request was repeated (§8). `copyCount` includes this entry.
-   * A session keeps it from being applied again (Thesis §6.3).
+   * A write has been committed again at `index`, because its request was repeated (§8). `copyCount` includes this
+   * entry. A session keeps the write from being applied again (Thesis §6.3).
    */
   | {
       readonly kind: 'CommandDuplicated'
@@ -96,7 +105,10 @@ export type SimulatorFact =
  * simulator emits only the individual facts.
  */
 export type CombinedFact =
-  /** `unwritten` lost entries that were on their way to disk, and `unsynced` lost changes in the page cache. */
+  /**
+   * Several servers crashed. Those in `unwritten` lost entries that were on their way to disk, and those in `unsynced`
+   * lost changes in the page cache.
+   */
   | {
       readonly kind: 'ServersCrashed'
       readonly servers: readonly ServerId[]
@@ -149,11 +161,12 @@ export type EnvironmentChangeFact =
   | { readonly kind: 'CacheFlushed'; readonly server: ServerId; readonly upTo: LogIndex }
   /** A new server starts, empty and outside the configuration. */
   | { readonly kind: 'ServerAdded'; readonly server: ServerId }
-  /** An operator made `voters` the whole configuration. They continue from the log of `server`, which lacks `lost`. */
+  /** An operator made `voters` the whole configuration. They continue from the log of `server`. */
   | {
       readonly kind: 'ConfigurationForced'
       readonly server: ServerId
       readonly voters: readonly ServerId[]
+      /** The committed entries that this log lacks, or `null` if it has them all. */
       readonly lost: MissingCommittedEntries | null
     }
   | { readonly kind: 'DiskChanged'; readonly server: ServerId; readonly latency: Micros | null }
@@ -182,6 +195,7 @@ export type SiteFact =
   | { readonly kind: 'SiteDisconnected'; readonly site: string }
   | { readonly kind: 'SiteReconnected'; readonly site: string }
   | { readonly kind: 'ClientPlaced'; readonly client: ClientId; readonly place: ClientPlace | null }
+
 /** The committed entries that a log lacks, which are all those from `first` through `last`. */
 export interface MissingCommittedEntries {
   readonly first: LogIndex
@@ -227,8 +241,10 @@ export type MessageFact = {
   readonly message: MessageKind
 } & (
   | { readonly kind: 'MessageLost'; readonly why: MessageLossReason }
+  /** The recipient is paused, so the message waits in its inbox. */
   | { readonly kind: 'MessageHeld' }
   | { readonly kind: 'MessageDelayed'; readonly by: Micros }
+  /** `byHand` is true if an intervention made the copy, and false if the network did so at random. */
   | { readonly kind: 'MessageDuplicated'; readonly byHand: boolean }
   /** The message arrives `by` µs sooner, or immediately if there is no `by`. */
   | { readonly kind: 'MessageExpedited'; readonly by?: Micros }
@@ -289,36 +305,42 @@ export interface FactAnnotations {
    */
   readonly staleMatchIndex?: LogIndex
   /**
-   * Set after an unsafe edit, when a matchIndex may be wrong, the terms in a log may be in any order, and entries with
-   * the same index and term may differ.
+   * Set if the run has had an edit that Raft does not tolerate, so the usual explanation of this fact may not apply.
+   * A matchIndex may be wrong, a log's terms may be out of order, and entries with the same index and term may differ.
    */
   readonly afterEdit?: true
   /**
-   * Set if a follower accepted a request but lacks the sender's entry at that index, or if another command may
-   * have been committed at `committedBefore`.
+   * Set if logs differ where Raft expects them to match: a follower accepted a request although it lacks the leader's
+   * entry at the checked index, or a different command may have been committed at index `committedBefore`.
    */
   readonly logsDiffer?: true
   /** The servers that acknowledged the log entry but have since lost it. Never empty. */
   readonly lostBy?: readonly ServerId[]
   /**
-   * Set along with `staleMatchIndex` or `lostBy` if the leader's matchIndex may simply be wrong, so that the follower
-   * need never have had the entry.
+   * Set along with `staleMatchIndex` or `lostBy` if the leader's matchIndex may simply be wrong. The follower may then
+   * never have had the entry, rather than have lost it.
    */
   readonly isMiscounted?: true
   /**
-   * Set if this leader is waiting to commit something that is committed already: the entry that it holds back, the
-   * entries before its no-op, or the previous membership change.
+   * Set if this leader is waiting to commit something that is in fact committed already: an entry from an earlier term
+   * (§5.4.2), the entries before its no-op, or the previous membership change.
    */
   readonly alreadyCommitted?: true
-  /** The last of the entries in a `Committed` fact that had been committed before, which this leader only learns now. */
+  /** In a `Committed` fact, the last of its entries that was committed already, though this leader did not know it. */
   readonly committedBefore?: LogIndex
-  /** If a `Committed` fact commits a command of the user's: all its new commands but the workload's. Never empty. */
+  /**
+   * In a `Committed` fact that includes a command from the user, the newly committed commands, apart from those of the
+   * automatic workload. Never empty.
+   */
   readonly commands?: readonly KeyValueCommand[]
-  /** Set if a follower appends entries that it had missed: the last of them, or only some. */
+  /** Set if a follower appends entries that it had missed. With `partial`, it still lacks some of them. */
   readonly catchUp?: 'partial' | 'complete'
-  /** The recipients for whom a retry or a repeated vote makes up for a dropped message. Only a record has it. Never empty. */
+  /**
+   * The recipients for whom a retry or a repeated vote makes up for a message that an intervention dropped. Never
+   * empty. It is added when the fact is recorded, so a direct observer of the simulation does not see it.
+   */
   readonly afterDrop?: readonly ServerId[]
-  /** Set if the first erased entry was on a majority without being committed (Figure 8). Only a record has it. */
+  /** Set if the first erased entry was on a majority without being committed (Figure 8). Also added when recorded. */
   readonly wasOnMajority?: true
   /** Set if the server that grants a vote may have forgotten an earlier vote in the same term. */
   readonly mayHaveVoted?: true

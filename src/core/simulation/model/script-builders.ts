@@ -1,5 +1,6 @@
-// Shorthand for writing scripts and initial states. Times are in milliseconds, and servers are numbered
-// from 1.
+// Shorthand for writing scenarios in code. A scenario's *script* is a timed list of *interventions*, which are outside
+// actions on the cluster: `scriptItemAtMs(500, crashServer(1))` crashes S1 after half a second.
+// Times are in milliseconds, and servers are numbered from 1.
 
 import { millis, type NodeId, type ServerId, serverId, term } from '../../base/ids.ts'
 import type { KeyValueCommand } from '../../raft/model/commands.ts'
@@ -8,24 +9,24 @@ import type { InitialServerState, Intervention, ScriptItem } from './script.ts'
 /** Builds a script item that applies an intervention `time` milliseconds into the run. */
 export const scriptItemAtMs = (time: number, act: Intervention): ScriptItem => ({
   at: millis(time),
-  skip: 0,
+  skip: 0, // Before any other event in the same microsecond.
   act,
 })
 
-type OnOneServer = Extract<Intervention, { kind: 'Crash' | 'Restart' | 'TimeOut' | 'Isolate' }>['kind']
+type SingleServerKind = Extract<Intervention, { kind: 'Crash' | 'Restart' | 'TimeOut' | 'Isolate' }>['kind']
 
-const on =
-  (kind: OnOneServer) =>
+const createBuilder =
+  (kind: SingleServerKind) =>
   (server: number): Intervention => ({ kind, server: serverId(server) })
 
 /** Builds an intervention that crashes a server. Its disk survives. */
-export const crashServer = on('Crash')
+export const crashServer = createBuilder('Crash')
 /** Builds an intervention that restarts a crashed server from its disk. */
-export const restartServer = on('Restart')
+export const restartServer = createBuilder('Restart')
 /** Builds an intervention that makes a server's election timer expire immediately. */
-export const expireElectionTimer = on('TimeOut')
+export const expireElectionTimer = createBuilder('TimeOut')
 /** Builds an intervention that cuts a server off from all other servers. */
-export const isolateServer = on('Isolate')
+export const isolateServer = createBuilder('Isolate')
 /** The intervention that restores all cut network links. */
 export const HEAL_NETWORK: Intervention = { kind: 'Heal' }
 
@@ -46,8 +47,8 @@ export const transferLeadershipTo = (server: number, to: number): Intervention =
 /** Builds an intervention that requests adding and removing the given servers (§6). */
 export const membershipChange = (add: readonly number[], remove: readonly number[]): Intervention => ({
   kind: 'ChangeMembers',
-  add: ids(add),
-  remove: ids(remove),
+  add: toServerIds(add),
+  remove: toServerIds(remove),
 })
 
 /** Builds an intervention that sets a server's clock rate. 1000 is normal speed, and 500 is half speed. */
@@ -73,7 +74,7 @@ export const delayNthMessage = (from: number, to: number, n: number, ms: number)
 /** Builds an intervention that splits the servers into groups. Unlisted servers form one more group. */
 export const partitionNetwork = (...groups: readonly (readonly number[])[]): Intervention => ({
   kind: 'Partition',
-  groups: groups.map(ids),
+  groups: groups.map(toServerIds),
 })
 
 /** Builds a key-value command that writes `value` to `key`. */
@@ -105,8 +106,11 @@ export const initialDiskState = (
   })),
 })
 
-/** Builds the command of an initial log entry of which only the index and term are given, as in the paper's figures. */
+/**
+ * Makes up a command for an initial log entry of which only the index and term are given, as in the paper's figures.
+ * The key cycles through x, y and z, and the value is the term.
+ */
 export const buildInitialCommand = (index: number, entryTerm: number): KeyValueCommand =>
   buildPutCommand('xyz'[(index - 1) % 3] as string, String(entryTerm))
 
-const ids = (servers: readonly number[]): ServerId[] => servers.map(serverId)
+const toServerIds = (servers: readonly number[]): ServerId[] => servers.map(serverId)

@@ -1,3 +1,10 @@
+// The inputs of a simulation: a seed, settings, the servers' initial state and a *script*. The script is a timed list
+// of *interventions*, which are outside actions on the cluster, such as a crash, a partition or a client command.
+//
+// Each kind of intervention is declared once, as a row of `INTERVENTION_SCHEMAS`, from which its type, its validation
+// and its encoding in links are derived. For example, `Crash: [1, { server: 'server' }]` has the tag 1 in links, and
+// the type `{ kind: 'Crash', server: ServerId }`.
+
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { KeyValueCommand } from '../../raft/model/commands.ts'
 import type { EditableVariable, EditedEntry, MessageField } from './edit.ts'
@@ -45,7 +52,7 @@ export interface InterventionFieldTypes {
   readonly settings: Partial<Settings>
   /** The network settings of one link, or `null` to restore the cluster-wide ones. */
   readonly linkSettings: NetworkLinkSettings | null
-  /** The name of a site. */
+  /** The name of a site, which is a group of servers that can fail together, such as a data center. */
   readonly site: string
   readonly sites: SiteLayout['sites']
   readonly siteLatency: Micros
@@ -116,7 +123,7 @@ export const INTERVENTION_SCHEMAS = {
   Isolate: [10, { server: 'server' }],
   /** Cuts one direction of one link. */
   Cut: [11, { from: 'server', to: 'server' }],
-  /** Restores one direction of one link. Everything else says "restore", but files and saved work store this name. */
+  /** Restores one direction of one link. The UI calls this "restore", but saved files store the name `Mend`. */
   Mend: [12, { from: 'server', to: 'server' }],
   /** Restores every cut link. */
   Heal: [13, {}],
@@ -149,10 +156,11 @@ export const INTERVENTION_SCHEMAS = {
   PlaceClient: [139, { client: 'client', place: 'clientPlace' }],
   ...EDIT_SCHEMAS,
 } as const satisfies Readonly<
-  Record<string, readonly [number: number, fields: Readonly<Record<string, keyof InterventionFieldTypes>>]>
+  Record<string, readonly [tag: number, fields: Readonly<Record<string, keyof InterventionFieldTypes>>]>
 >
 
 type Interventions = typeof INTERVENTION_SCHEMAS
+/** Replaces the type names in a schema's fields with the types that they name. */
 type FieldsOf<Fields> = {
   readonly [Name in keyof Fields]: InterventionFieldTypes[Fields[Name] & keyof InterventionFieldTypes]
 }
@@ -163,6 +171,7 @@ export type Intervention = {
     (Kind extends keyof OptionalFields ? OptionalFields[Kind] : unknown)
 }[keyof Interventions]
 
+/** The fields that some kinds of intervention may have in addition to those in their schema. */
 interface OptionalFields {
   readonly Command: CommandOptions
   /** `peer` is the follower whose nextIndex or matchIndex is set. */
@@ -189,11 +198,10 @@ export function listServersAddedBy(intervention: Intervention): readonly ServerI
   return intervention.kind === 'ChangeMembers' ? intervention.add : []
 }
 
-/**
- * An intervention and its scheduled time. `skip` is how many other events in the same microsecond run first.
- */
+/** An intervention and its scheduled time. */
 export interface ScriptItem {
   readonly at: Micros
+  /** How many other events in the same microsecond run first. */
   readonly skip: number
   readonly act: Intervention
 }
@@ -232,7 +240,7 @@ export const isInitialSettingsChange = (
 ): item is ScriptItem & { readonly act: { readonly kind: 'Change' } } =>
   item.at === 0 && item.act.kind === 'Change'
 
-/** Returns the settings that a script changes at time 0. The servers start with them, so even their first timers do. */
+/** Returns the settings that a script changes at time 0. They apply from the start, even to the first timers. */
 export const getInitialSettingsChanges = (script: readonly ScriptItem[]): Partial<Settings> =>
   Object.assign({}, ...script.filter(isInitialSettingsChange).map(({ act }) => act.settings))
 

@@ -1,3 +1,6 @@
+// The settings of a simulated cluster and their defaults. They combine the settings of the Raft protocol and the
+// switches for deliberate bugs with those defined here, for the network, the clients and the disks.
+
 import { type Micros, micros, millis } from '../../base/ids.ts'
 import { BUG_IDS, type BugSettings, NO_BUGS } from '../../bugs/bugs.ts'
 import { BASIC_RAFT_SETTINGS, type RaftSettings } from '../../raft/model/settings.ts'
@@ -6,7 +9,9 @@ import { BASIC_RAFT_SETTINGS, type RaftSettings } from '../../raft/model/setting
 export interface NetworkLinkSettings {
   readonly latencyMin: Micros
   readonly latencyMax: Micros
+  /** The probability that a message is lost. */
   readonly loss: number
+  /** The probability that a message is sent twice. */
   readonly duplicate: number
   /**
    * The probability that a message is delayed so that later ones overtake it. At 0, only duplicates arrive
@@ -16,7 +21,7 @@ export interface NetworkLinkSettings {
 }
 
 interface ClientSettings {
-  /** Commands per second sent by the workload client. 0 disables it. */
+  /** Commands per second from the client that sends random commands automatically. 0 disables it. */
   readonly clientRate: number
   /** How long a client waits for an answer before it tries another server. */
   readonly clientTimeout: Micros
@@ -67,12 +72,12 @@ export const BASIC_CLUSTER_SETTINGS: Settings = {
   flushDelay: millis(1000),
 }
 
-/** The settings that built-in scenarios and searches start from: basic Raft plus the leader's no-op entry (§8). */
+/** The settings that built-in scenarios and bug searches start from: basic Raft plus the leader's no-op entry (§8). */
 export const DEFAULT_SETTINGS: Settings = { ...BASIC_CLUSTER_SETTINGS, noOp: true }
 
 /**
- * The settings that go beyond basic Raft (§5), including the bug flags. To keep old links valid, the state
- * hash omits them while they have their default values.
+ * The settings that go beyond basic Raft (§5), including the bug flags. A shared link contains a hash of the run's
+ * state. That hash omits these settings while they have their basic values, so that adding one keeps old links valid.
  */
 export const RAFT_EXTENSION_SETTING_KEYS: readonly (keyof Settings)[] = [
   'noOp',

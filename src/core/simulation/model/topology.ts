@@ -1,4 +1,7 @@
-// Where servers and clients are in the network: sites, the latency between them, and the clients' places.
+// Where servers and clients are in the network. Servers can be grouped into *sites*, such as data centers, with a
+// latency between each pair of sites. A client can have a *place*, at a site or next to a server, which determines its
+// latencies and which servers it can reach during a partition. *Node* means a server or a client.
+
 import { type ClientId, clientId, isServer, type Micros, type NodeId, type ServerId } from '../../base/ids.ts'
 
 /** The maximum number of sites. */
@@ -83,12 +86,16 @@ export function isClientLinkCut(
   isCut: (from: NodeId, to: NodeId) => boolean,
 ): boolean {
   if (listSeparatingSites(topology, from, to).length > 0) return true
-  const client = isServer(from) ? to : from
+  const isToClient = isServer(from)
+  const neighbors = listServersNear(topology, isToClient ? to : from)
+  return neighbors.length > 0 && neighbors.every((id) => (isToClient ? isCut(from, id) : isCut(id, to)))
+}
+
+/** Returns the server that a client is next to, or the servers at its site. Empty if the client has no place. */
+function listServersNear(topology: Topology, client: NodeId): readonly ServerId[] {
   const endpoint = getLinkEndpoint(topology, client)
-  const neighbors = isServer(endpoint)
-    ? [endpoint]
-    : (topology.sites[findSiteIndex(topology, client)]?.servers ?? [])
-  return neighbors.length > 0 && neighbors.every((id) => (client === from ? isCut(id, to) : isCut(from, id)))
+  if (isServer(endpoint)) return [endpoint]
+  return topology.sites[findSiteIndex(topology, client)]?.servers ?? []
 }
 
 /**
@@ -98,14 +105,15 @@ export function isClientLinkCut(
 export function distributeServers(sites: readonly Site[], ids: readonly ServerId[]): readonly Site[] {
   const listed = sites.map(({ servers }) => servers.filter((id) => ids.includes(id)))
   const unlisted = ids.filter((id) => !listed.some((servers) => servers.includes(id)))
+  // First decide each site's final size, by growing the smallest site once per unlisted server. Then fill the sites.
   const sizes = listed.map(({ length }) => length)
   for (const _ of unlisted) {
     const smallest = Math.min(...sizes)
     sizes[sizes.indexOf(smallest)] = smallest + 1
   }
   return sites.map(({ name }, i) => {
-    const own = listed[i] ?? []
-    const added = unlisted.splice(0, (sizes[i] ?? 0) - own.length)
-    return { name, servers: [...own, ...added].sort((a, b) => a - b) }
+    const kept = listed[i] ?? []
+    const added = unlisted.splice(0, (sizes[i] ?? 0) - kept.length)
+    return { name, servers: [...kept, ...added].sort((a, b) => a - b) }
   })
 }
