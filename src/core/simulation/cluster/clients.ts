@@ -1,3 +1,8 @@
+// The simulated clients (§8). A client sends each command to the server that it believes is the leader, and retries
+// until it gets a result or its `clientPatience` runs out. It follows a redirect, backs off if no leader is ready, and
+// tries another server after a timeout. An *operation* tracks one command through these attempts.
+// A client reports what it does as *facts*, the records from which captions and the event log are written.
+
 import {
   type ClientId,
   clientId,
@@ -30,8 +35,8 @@ const MAX_OPEN_OPERATIONS = 10
 /** Number of finished operations that each client retains for display. */
 const MAX_FINISHED_OPERATIONS = 12
 /**
- * How many times a client may send a command to one server before it must try all the others. A second
- * attempt covers a lost message.
+ * How many times a client may send a command to one server before it must try all the others, which completes a
+ * *round*. The second attempt makes up for a lost message.
  */
 const MAX_ATTEMPTS_PER_ROUND = 2
 /**
@@ -42,6 +47,7 @@ const BUSY_LEADER_GRACE_TIMEOUTS = 4
 
 /** The state of one client command, from its first attempt to its result. Immutable. */
 export interface ClientOperation {
+  /** The command's number among those of its client, starting at 1. Retries keep it. */
   readonly serial: number
   readonly command: ClientCommand
   /** The ID of the client session in which the command is sent (Thesis §6.3), or `null` if it has none. */
@@ -49,8 +55,11 @@ export interface ClientOperation {
   /** The index of the event in which the command was issued. */
   readonly issuedIn: number
   readonly issuedAt: Micros
+  /** The number of times that the command has been sent. */
   readonly attempt: number
+  /** When the latest attempt was sent. */
   readonly sentAt: Micros
+  /** The recipient of the latest attempt. */
   readonly server: ServerId
   /**
    * The servers to which the client has sent this command, one per attempt. Cleared once it has tried them
@@ -72,7 +81,7 @@ export interface ClientOperation {
   readonly once?: true
   /** The entry that a leader appended for a command sent once. Only the simulator knows this, not the client. */
   readonly entry?: { readonly index: LogIndex; readonly term: Term }
-  /** The further entries that leaders appended for it, because the network duplicated its request. */
+  /** Any further entries that leaders appended for a command sent once, because the network duplicated its request. */
   readonly duplicateEntries?: readonly NonNullable<ClientOperation['entry']>[]
   /**
    * The index of the event in which a command sent once was lost: no server has its entry, and it can no longer be
@@ -96,18 +105,22 @@ export interface Client {
   leader: ServerId | null
   /** The client's session ID, which is the log index of the entry that opened it (Thesis §6.3), or `null`. */
   session: LogIndex | null
+  /** The serial number of the latest command, or 0 before the first. */
   lastSerial: number
+  /** The operations that have not finished, oldest first. */
   open: ClientOperation[]
   /** The most recent finished operations, oldest first. */
   done: ClientOperation[]
   /** When the client sends its next automatic random command, or `NEVER`. */
   nextAt: Micros
+  /** How many automatic commands have come due, including skipped ones. It selects the next random command. */
   tickCount: number
 }
 
 /** The environment of a simulated client: clock, settings, network and fact reporting. */
 export interface ClientContext {
   readonly now: Micros
+  /** The index of the current event. */
   readonly event: number
   readonly seed: number
   /** The number of servers. Their IDs start at 1. */
@@ -139,10 +152,11 @@ export function nextClientDeadline(client: Client): Micros {
 
 /** Starts, stops or reschedules the automatic workload after `clientRate` has changed. */
 export function rescheduleClientWorkload(client: Client, context: ClientContext): void {
-  const gap = commandInterval(context)
-  client.nextAt = gap === NEVER ? NEVER : (Math.min(client.nextAt, context.now + gap) as Micros)
+  const interval = commandInterval(context)
+  client.nextAt = interval === NEVER ? NEVER : (Math.min(client.nextAt, context.now + interval) as Micros)
 }
 
+/** Returns the time between automatic commands in µs, or `NEVER` if the workload is off. */
 const commandInterval = ({ settings }: ClientContext): Micros =>
   settings.clientRate > 0 ? (Math.max(1, Math.floor(1_000_000 / settings.clientRate)) as Micros) : NEVER
 
@@ -184,6 +198,7 @@ export function issueClientCommand(
   context.fact({ kind: 'ClientSent', client: client.id, command, server, attempt: 1 })
 }
 
+/** Issues an OpenSession command, unless the client is already waiting for the result of one. */
 function requestSession(client: Client, server: ServerId, context: ClientContext): void {
   const isRequested = client.open.some(({ command }) => command.kind === 'OpenSession')
   if (!isRequested) issueClientCommand(client, { command: { kind: 'OpenSession' }, server }, context)
@@ -214,13 +229,15 @@ function nextServer({ server, tried }: ClientOperation, leader: ServerId | null,
   return next
 }
 
+/** Sends the next attempt of an operation to `server`, and sets the time at which that attempt times out. */
 function transmit(client: Client, old: ClientOperation, server: ServerId, context: ClientContext): void {
   const { now, settings, event } = context
   const dueAt = (now + (old.once ? settings.clientPatience : settings.clientTimeout)) as Micros
   const attempt = old.attempt + 1
   const { serial, command, issuedIn, issuedAt } = old
-  const isFirst = old.attempt === 0 && needsSession(command, settings)
-  const session = isFirst ? client.session : old.session
+  // A command joins the client's session on its first attempt, and its retries stay in that session.
+  const joinsSession = old.attempt === 0 && needsSession(command, settings)
+  const session = joinsSession ? client.session : old.session
   const tried = [...old.tried, server]
   const isRoundComplete = tried.length >= context.servers && new Set(tried).size >= context.servers
   // The fields are listed explicitly because spreading `old` was the simulation's top hot spot.
@@ -239,6 +256,7 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
     dueAt,
     cause: event,
   }
+  // Only a command that is sent once has optional fields to carry over.
   replace(client, old, old.once ? { ...old, ...sent } : sent)
   context.send({
     kind: 'ClientRequest',
@@ -256,15 +274,20 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
 export function onClientReply(client: Client, reply: ClientReply, context: ClientContext): void {
   const { from: server, leader, result } = reply
   const operation = client.open.find((open) => open.serial === reply.serial)
-  if (operation === undefined) {
-    context.fact({ kind: 'ClientReplyIgnored', client: client.id, serial: reply.serial, server })
-  } else if (result !== null) finishAnswered(client, operation, reply, result, context)
-  else if (operation.server !== server || operation.state !== 'waiting') {
-    context.fact({ kind: 'ClientReplyIgnored', client: client.id, serial: reply.serial, server })
-  } else if (leader !== null && leader !== server) followRedirect(client, operation, server, leader, context)
+  if (operation === undefined) return ignoreReply(client, reply, context)
+  // A result counts whichever attempt it answers. A refusal counts only from the server that the client is waiting for.
+  if (result !== null) return finishAnswered(client, operation, reply, result, context)
+  const isAwaited = operation.server === server && operation.state === 'waiting'
+  if (!isAwaited) return ignoreReply(client, reply, context)
+  if (leader !== null && leader !== server) followRedirect(client, operation, server, leader, context)
   else backOff(client, operation, server, leader, context)
 }
 
+function ignoreReply(client: Client, { serial, from: server }: ClientReply, context: ClientContext): void {
+  context.fact({ kind: 'ClientReplyIgnored', client: client.id, serial, server })
+}
+
+/** Finishes an operation with its result, and reports whether the value in the result is known to be stale. */
 function finishAnswered(
   client: Client,
   operation: ClientOperation,
@@ -285,12 +308,12 @@ function finishAnswered(
   }
   finish(client, isFollower ? { ...answered, follower: server } : answered)
   const took = (context.now - issuedAt) as Micros
-  const evidence = isKeyValueCommand(command)
+  const staleEvidence = isKeyValueCommand(command)
     ? context.staleReads.onResult(command, result, issuedIn, context.event)
     : null
-  const stale = evidence !== null
+  const stale = staleEvidence !== null
   const fact = { kind: 'ClientAnswered', client: client.id, command, server, result, took, stale } as const
-  context.fact(evidence === 'EarlierRead' ? { ...fact, newerValueWasRead: true } : fact)
+  context.fact(staleEvidence === 'EarlierRead' ? { ...fact, newerValueWasRead: true } : fact)
   if (result.kind === 'Done' && isKeyValueCommand(command)) context.acknowledge(command.key, upTo)
   if (result.kind === 'SessionOpened' && session === null) onSessionOpened(client, result.session, context)
 }
@@ -344,12 +367,14 @@ function backOff(
   context: ClientContext,
 ): void {
   if (leader === null && client.leader === server) client.leader = null
-  if (leader === server) client.leader = server
+  const isBusyLeader = leader === server
+  if (isBusyLeader) client.leader = server
   const dueAt = (context.now + context.settings.clientBackoff) as Micros
+  // During the grace period, forget the earlier attempts, so that `nextServer` keeps choosing the busy leader.
   const graceEnd = operation.issuedAt + BUSY_LEADER_GRACE_TIMEOUTS * context.settings.clientTimeout
-  const tried = leader === server && context.now < graceEnd ? [] : operation.tried
+  const tried = isBusyLeader && context.now < graceEnd ? [] : operation.tried
   replace(client, operation, { ...operation, tried, state: 'backing off', dueAt, cause: context.event })
-  const kind = leader === server ? 'ClientToldToWait' : 'ClientToldNoLeader'
+  const kind = isBusyLeader ? 'ClientToldToWait' : 'ClientToldNoLeader'
   context.fact({ kind, client: client.id, command: operation.command, server })
 }
 
@@ -363,8 +388,9 @@ export function fireDueClientTimers(client: Client, context: ClientContext): voi
   client.tickCount++
   if (client.open.length >= MAX_OPEN_OPERATIONS) return
   const command = randomWorkloadCommand(client, context)
-  const isSpread = command.kind === 'Get' && context.settings.followerReads !== 'off'
-  const server = isSpread ? randomServer(client, client.lastSerial + 1, context) : null
+  // When followers may answer reads, spread the reads over all servers.
+  const goesToRandomServer = command.kind === 'Get' && context.settings.followerReads !== 'off'
+  const server = goesToRandomServer ? randomServer(client, client.lastSerial + 1, context) : null
   issueClientCommand(client, { command, server }, context)
 }
 
@@ -383,19 +409,20 @@ export function retryOrAbandonClientOperation(
   if (waited >= settings.clientPatience || (operation.once && operation.state === 'waiting')) {
     finish(client, { ...operation, state: 'given up', dueAt: now, cause: context.event })
     context.fact({ kind: 'ClientGaveUp', client: client.id, command, waited })
+    // The abandoned command may have been the OpenSession that other commands are waiting for.
     if (client.open.some(({ state }) => state === 'no session')) requestSession(client, server, context)
     return
   }
   if (operation.state === 'no session' && needsSession(command, settings)) {
-    // `clientPatience` may have changed since the deadline was set.
+    // Keep waiting for the session. Recompute the deadline, since `clientPatience` may have changed.
     const dueAt = (operation.issuedAt + settings.clientPatience) as Micros
     replace(client, operation, { ...operation, dueAt })
     return
   }
   if (operation.state === 'waiting') {
     if (client.leader === server) client.leader = null
-    const since = (now - operation.sentAt) as Micros
-    context.fact({ kind: 'ClientTimedOut', client: client.id, command, server, waited: since })
+    const sinceLastAttempt = (now - operation.sentAt) as Micros
+    context.fact({ kind: 'ClientTimedOut', client: client.id, command, server, waited: sinceLastAttempt })
   }
   const next = nextServer(operation, client.leader, context.servers)
   transmit(client, operation, next, context)
@@ -410,14 +437,15 @@ export function retryOrAbandonClientOperation(
 
 /** Returns a Put (80%) or a Get (20%) for one of three keys. */
 function randomWorkloadCommand(client: Client, { seed }: ClientContext): KeyValueCommand {
-  const chance = randomUint32(seed, RandomPurpose.ClientCommand, client.id, client.tickCount)
-  const key = 'xyz'[chance % 3] as string
-  if ((chance >>> 8) % 5 === 0) return { kind: 'Get', key }
-  return { kind: 'Put', key, value: String((chance >>> 16) % 10) }
+  // One random number decides the key, the kind of command and the value. The shifts keep the choices unrelated.
+  const bits = randomUint32(seed, RandomPurpose.ClientCommand, client.id, client.tickCount)
+  const key = 'xyz'[bits % 3] as string
+  if ((bits >>> 8) % 5 === 0) return { kind: 'Get', key }
+  return { kind: 'Put', key, value: String((bits >>> 16) % 10) }
 }
 
-function replace(client: Client, old: ClientOperation, by: ClientOperation): void {
-  client.open = client.open.map((operation) => (operation.serial === old.serial ? by : operation))
+function replace(client: Client, old: ClientOperation, updated: ClientOperation): void {
+  client.open = client.open.map((operation) => (operation.serial === old.serial ? updated : operation))
 }
 
 function finish(client: Client, operation: ClientOperation): void {

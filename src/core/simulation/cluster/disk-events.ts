@@ -1,3 +1,6 @@
+// What can happen to a simulated server's disk apart from ordinary writes: a stall, during which no write finishes,
+// and a flush of the page cache. `world.fact` reports each of these for captions and the event log.
+
 import { type Micros, NEVER } from '../../base/ids.ts'
 import { copyLog, lastIndex } from '../../raft/model/log.ts'
 import type { SimulationEventContext } from './event-context.ts'
@@ -25,7 +28,10 @@ export function endDiskStall(world: SimulationEventContext, host: Host): void {
   world.fact({ kind: 'DiskRecovered', server: host.id })
 }
 
-/** Writes the log in the page cache to disk. The server is not involved, since it believes this is done. */
+/**
+ * Writes the log in the page cache to disk. The cache is used only with the unsafe `replyBeforeFsync` setting. The
+ * server is not notified, because it already treats those entries as durable.
+ */
 export function flushPageCache(world: SimulationEventContext, host: Host): void {
   const { writing, disk } = host
   host.disk = { ...disk, log: copyLog(writing.cache?.log ?? disk.log) }

@@ -1,3 +1,9 @@
+// A host is the simulated machine that one Raft server runs on. It can crash or pause, and has its own disk and clock.
+//
+// The disk performs one write at a time. Messages that depend on a write are held until it finishes (Figure 2). With
+// the unsafe `replyBeforeFsync` setting, log entries go only to a page cache at first, which a crash erases.
+// A field named `cause` holds the index of an earlier simulation event, so that the UI can trace why things happened.
+
 import { type LogIndex, logIndex, type Micros, NEVER, type ServerId, type Term } from '../../base/ids.ts'
 import type { CompletedDiskWrite } from '../../raft/handle-input.ts'
 import type { ConfigurationWithLogIndex } from '../../raft/model/configuration.ts'
@@ -11,6 +17,7 @@ import {
   type Server,
   startServer,
 } from '../../raft/model/server.ts'
+import { NO_EVENT } from '../model/event-index.ts'
 import type { InitialServerState } from '../model/script.ts'
 import type { Settings } from '../model/settings.ts'
 import type { InFlightMessage } from './network.ts'
@@ -67,7 +74,7 @@ const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
   lastRequestInWrite: 0,
   heldMessages: [],
   latency,
-  cause: -1,
+  cause: NO_EVENT,
   cache: null,
   stall: null,
 })
@@ -82,13 +89,15 @@ export interface Host {
   server: Server
   /** The bootstrap configuration, used until the log or a snapshot contains one. */
   readonly bootstrapConfiguration: ConfigurationWithLogIndex
+  /** What is on the disk, and so survives a crash. */
   disk: PersistentState
+  /** The disk's work in progress. */
   writing: DiskWriteState
   /** The number of times that this host has lost persisted state. */
   diskFailureCount: number
   /** Whether this host has ever lost the end of a log that it treated as durable, but kept its term and vote. */
   hasLostLogTail: boolean
-  /** The number of edits that Raft does not tolerate, to this server or to messages on their way to it. */
+  /** How often the user has overwritten this server's state, or a message to it, in a way that Raft cannot tolerate. */
   unsafeEditCount: number
   /** Whether an operator has forced a configuration on this server. */
   wasConfigurationForced: boolean
@@ -100,7 +109,10 @@ export interface Host {
   clock: HostClock
   /** The number of random election timeouts drawn so far, across restarts. */
   timeoutDrawCount: number
-  /** The number of calls into a learner's program so far, across restarts. It stands for the program's hidden state. */
+  /**
+   * When the server runs a student's own implementation of Raft: the number of calls into that program so far, across
+   * restarts. The program's state cannot be copied, so this count locates the state in a journal of the calls.
+   */
   programCallCount: number
   /** The simulation time of the host's next timer or disk event, or `NEVER` if there is none. */
   wakeAt: Micros
@@ -108,7 +120,10 @@ export interface Host {
   electionCause: number
   /** For each node, the index of the event in which this server last sent it a message. */
   sendCauses: number[]
-  /** By server ID, a leader's term and last log index when it last failed to reach this host. Only narration uses it. */
+  /**
+   * The entries that this host has missed, indexed by the ID of the leader that failed to reach it: that leader's term
+   * and last log index at the latest failure. It serves to recognize a follower that is catching up, not to run Raft.
+   */
   missed: { readonly term: Term; readonly upTo: LogIndex }[]
 }
 
@@ -143,7 +158,7 @@ export function createHost(
     timeoutDrawCount: 0,
     programCallCount: 0,
     wakeAt: NEVER,
-    electionCause: -1,
+    electionCause: NO_EVENT,
     sendCauses: [],
     missed: [],
   }
@@ -166,8 +181,8 @@ export function scheduleNextHostEvent(host: Host, now: Micros): void {
 }
 
 /**
- * Returns when a stall ends, a write finishes or the page cache is flushed, or `NEVER`. Each of these waits for
- * the ones before it, and only a write needs the server to be running.
+ * Returns the time of the disk's next event, or `NEVER`. A stall must end before a write can finish, and a write must
+ * finish before the page cache is flushed. Pausing the server holds up only the write.
  */
 export function nextDiskEventTime({ writing, paused }: Host): Micros {
   if (writing.stall !== null) return writing.stall.until
@@ -175,23 +190,26 @@ export function nextDiskEventTime({ writing, paused }: Host): Micros {
   return writing.cache === null ? NEVER : writing.cache.flushAt
 }
 
-/** Returns the index of the event that led to the one that `nextDiskEventTime` announces. */
+/** Returns the index of the event that caused the disk's next event. The cases are those of `nextDiskEventTime`. */
 export function findCauseOfNextDiskEvent({ writing }: Host): number {
   const { stall, content, cache } = writing
-  return (stall ?? (content === null ? cache : null) ?? writing).cause
+  if (stall !== null) return stall.cause
+  if (content === null && cache !== null) return cache.cause
+  return writing.cause
 }
 
 /** Returns the log that the host has stored: the one in its page cache if there is one, else the one on disk. */
 export const getStoredLog = ({ writing: { cache }, disk }: Host): Log =>
   cache === null ? disk.log : cache.log
 
-/** Returns the index of the event that set the timer that is firing now, or -1 if it is unknown. */
+/** Returns the index of the event that set the timer that is firing now, or `NO_EVENT` if it is unknown. */
 export function findEventThatSetTimer(host: Host, now: Micros): number {
   const { server, clock } = host
-  const local = simulationTimeToHostClock(clock, now)
-  if (server.electionDue <= local) return host.electionCause
-  const due = server.peers.find((peer) => peer.heartbeatDue <= local || peer.retryDue <= local)
-  return due === undefined ? -1 : (host.sendCauses[due.id] ?? -1)
+  const localNow = simulationTimeToHostClock(clock, now)
+  if (server.electionDue <= localNow) return host.electionCause
+  // A heartbeat or retry timer is attributed to the last message that was sent to its peer.
+  const duePeer = server.peers.find((peer) => peer.heartbeatDue <= localNow || peer.retryDue <= localNow)
+  return duePeer === undefined ? NO_EVENT : (host.sendCauses[duePeer.id] ?? NO_EVENT)
 }
 
 /** Stops the machine and discards everything that has not reached its disk, including the page cache (§5.1). */
@@ -228,7 +246,10 @@ export function eraseHostLogTail(host: Host, first: LogIndex): void {
   reloadServer(host)
 }
 
-/** Copies edited state from the server to its disk at once, and to any write in progress, which would undo the edit. */
+/**
+ * Copies state that the user has edited from the server to its disk, at once. A write in progress is updated too,
+ * because it would otherwise undo the edit when it finishes.
+ */
 export function overwriteStoredState(host: Host, part: 'termAndVote' | 'all'): void {
   const { server, writing } = host
   const { currentTerm, votedFor } = server
@@ -257,6 +278,7 @@ export function copyHost(host: Host): Host {
  * Starts or queues a write of the server's persistent state. An idle disk with zero latency writes
  * synchronously. Everything that one event changes, such as a new term and a vote in it, goes into one write.
  * Returns false if `replyBeforeFsync` leaves the change in the page cache instead.
+ * @param cause The index of the current event.
  */
 export function persistServerState(
   host: Host,
@@ -281,8 +303,9 @@ export function persistServerState(
     return true
   }
   writing.requestedWriteCount++
-  if (writing.content !== null && writing.cause !== cause) return true
-  beginWrite(host, server, latency, now, cause)
+  // A write from an earlier event must finish first. A write from this event starts over, to include this change.
+  const mustWait = writing.content !== null && writing.cause !== cause
+  if (!mustWait) beginWrite(host, server, latency, now, cause)
   return true
 }
 
@@ -333,8 +356,9 @@ export function finishDiskWrite(
   const { writing, server } = host
   const { content, lastRequestInWrite, heldMessages } = writing
   if (content === null) return { released: [], written: null }
-  // A keyframe may still refer to what was being written.
+  // Copy the data, because `host.disk` is changed in place and a saved copy of this host may share `content`.
   host.disk = { ...content.disk, log: copyLog(content.disk.log) }
+  // The write has flushed the page cache, unless the cache has changed since the write began.
   if (writing.cache === content.cache) writing.cache = null
   writing.content = null
   writing.doneAt = NEVER
@@ -380,8 +404,11 @@ function requiresPersistence(message: Message): boolean {
   }
 }
 
+/** The rate of a clock that keeps correct time. Rates are in thousandths, so 500 is half speed. */
+const NORMAL_CLOCK_RATE = 1000
+
 /**
- * A server's own clock, which may run fast or slow. A rate of 1000 is normal speed.
+ * A server's own clock, which may run fast or slow.
  * `local` is the clock's reading and `global` is the simulation time, both taken when the rate was last set.
  */
 export interface HostClock {
@@ -391,19 +418,23 @@ export interface HostClock {
 }
 
 /** A server clock with no offset or drift, which always reads the simulation time. */
-export const DRIFT_FREE_HOST_CLOCK: HostClock = { local: 0 as Micros, global: 0 as Micros, rate: 1000 }
+export const DRIFT_FREE_HOST_CLOCK: HostClock = {
+  local: 0 as Micros,
+  global: 0 as Micros,
+  rate: NORMAL_CLOCK_RATE,
+}
 
 /** Converts a simulation time to the reading of a server's local clock. */
 export function simulationTimeToHostClock(clock: HostClock, now: Micros): Micros {
-  if (clock.rate === 1000) return (clock.local + now - clock.global) as Micros
-  return (clock.local + Math.floor(((now - clock.global) * clock.rate) / 1000)) as Micros
+  if (clock.rate === NORMAL_CLOCK_RATE) return (clock.local + now - clock.global) as Micros
+  return (clock.local + Math.floor(((now - clock.global) * clock.rate) / NORMAL_CLOCK_RATE)) as Micros
 }
 
 /** Converts a reading of a server's clock to simulation time, rounding up. `NEVER` stays `NEVER`. */
 export function hostClockToSimulationTime(clock: HostClock, local: Micros): Micros {
   if (local === NEVER) return NEVER
-  if (clock.rate === 1000) return (clock.global + local - clock.local) as Micros
-  return (clock.global + Math.ceil(((local - clock.local) * 1000) / clock.rate)) as Micros
+  if (clock.rate === NORMAL_CLOCK_RATE) return (clock.global + local - clock.local) as Micros
+  return (clock.global + Math.ceil(((local - clock.local) * NORMAL_CLOCK_RATE) / clock.rate)) as Micros
 }
 
 /** Returns a copy of a clock that runs at a new rate from now on. 1000 is normal speed. */

@@ -5,16 +5,20 @@ export const MESSAGE_PROGRESS_AT_ARRIVAL = 1_000_000
 /** The progress at which a cut link drops messages: halfway between sender and recipient. */
 export const MESSAGE_PROGRESS_AT_LINK_CUT = MESSAGE_PROGRESS_AT_ARRIVAL / 2
 
-/** A message's motion at its current speed: it had reached `legFrom` at `legAt`, and arrives at `arrivesAt`. */
+/** The current *leg* of a message's trip: a stretch at constant speed. Delaying a message starts a new leg. */
 interface MessageMotion {
+  /** When the leg began. */
   readonly legAt: Micros
+  /** The message's progress when the leg began. */
   readonly legFrom: number
   readonly arrivesAt: Micros
 }
 
-/** Returns how far a message has traveled at time `now`, from 0 (sender) to `MESSAGE_PROGRESS_AT_ARRIVAL` (recipient). */
+/** Returns a message's progress at time `now`, from 0 (sender) to `MESSAGE_PROGRESS_AT_ARRIVAL` (recipient). */
 export function messageProgressAt(flight: MessageMotion, now: Micros): number {
   const { legAt, legFrom, arrivesAt } = flight
   if (now >= arrivesAt) return MESSAGE_PROGRESS_AT_ARRIVAL
-  return legFrom + Math.floor(((MESSAGE_PROGRESS_AT_ARRIVAL - legFrom) * (now - legAt)) / (arrivesAt - legAt))
+  const legLength = MESSAGE_PROGRESS_AT_ARRIVAL - legFrom
+  const legDuration = arrivesAt - legAt
+  return legFrom + Math.floor((legLength * (now - legAt)) / legDuration)
 }

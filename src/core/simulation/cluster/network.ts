@@ -1,3 +1,9 @@
+// The simulated network. A *link* is one direction between two nodes, which are servers or clients.
+//
+// A message's latency, and whether it is lost or duplicated, are drawn when it is sent. Each draw depends on the seed,
+// the link and the message's number on that link, `n`, so traffic on one link never changes the draws of another.
+// A message also has a *progress* along its link, in millionths, so that the UI can draw it traveling or being lost.
+
 import type { Hasher } from '../../base/hash.ts'
 import { MinHeap, type ScheduledHeapItem } from '../../base/heap.ts'
 import type { Micros, NodeId } from '../../base/ids.ts'
@@ -24,6 +30,17 @@ import {
 const LINK_MATRIX_SIZE = 17
 const linkIndex = (from: number, to: number): number => from * LINK_MATRIX_SIZE + to
 
+/** A randomly lost message disappears somewhere in the middle half of its link. */
+const MIN_LOSS_PLACE = 250_000
+const MAX_LOSS_PLACE = 750_000
+/** The `lossPlace` of a message that is not randomly lost. State hashes depend on this value. */
+export const NO_LOSS_PLACE = 0
+
+/** A reordered message is delayed by up to this many times the link's highest latency. */
+const MAX_REORDER_LATENCIES = 3
+/** The latency of a copy that the user makes is the random draw numbered `n * COPY_DRAW_STRIDE + copy`. */
+const COPY_DRAW_STRIDE = 16
+
 /** The settings that a single link can override. State hashes depend on their order. */
 export const NETWORK_LINK_SETTING_KEYS = ['latencyMin', 'latencyMax', 'loss', 'duplicate', 'reorder'] as const
 
@@ -47,13 +64,16 @@ export class Network {
   private readonly sent: Uint32Array
   /** For each link, the arrival time of its latest in-order message, which the next one must not overtake. */
   private readonly lastArrival: Float64Array
+  /** For each link, 1 if it is cut and 0 if it works. */
   private readonly cuts: Uint8Array
   /**
    * Each link's own settings, or `null` to use the cluster's. Shared between copies of the network, so never
    * mutated.
    */
   private linkOverrides: readonly (NetworkLinkSettings | null)[]
+  /** The next tie-breaker for `inFlight`. Messages that are due at the same time keep the order of their scheduling. */
   private seq = 0
+  /** The next message's serial number. Unlike `seq`, a serial number stays the same when a message is redelivered. */
   private serial = 0
 
   /** Creates an empty network, or a copy of `from`. */
@@ -78,20 +98,22 @@ export class Network {
   hashInto(hash: Hasher): void {
     hash.number(this.seq).number(this.serial)
     for (let link = 0; link < this.sent.length; link++) {
-      const own = this.linkOverrides[link] ?? null
-      if (this.sent[link] === 0 && this.cuts[link] === 0 && own === null) continue
+      const override = this.linkOverrides[link] ?? null
+      const isUnused = this.sent[link] === 0 && this.cuts[link] === 0 && override === null
+      if (isUnused) continue
       hash
         .number(link)
         .number(this.sent[link] as number)
         .number(this.lastArrival[link] as number)
       hash.number(this.cuts[link] as number)
-      if (own !== null) for (const key of NETWORK_LINK_SETTING_KEYS) hash.number(own[key])
+      if (override !== null) for (const key of NETWORK_LINK_SETTING_KEYS) hash.number(override[key])
     }
   }
 
   /**
-   * Sends a message. The random draws for its latency, loss and duplication do not depend on other links'
-   * traffic.
+   * Sends a message, and draws its latency, loss and duplication. A duplicate is never randomly lost.
+   * @param base The cluster's settings, for links that have none of their own.
+   * @param cause The index of the current event.
    */
   send(message: Message, base: NetworkLinkSettings, now: Micros, cause: number): NetworkSendResult {
     const { from, to } = message
@@ -99,11 +121,11 @@ export class Network {
     const settings = this.effectiveSettings(from, to, base)
     const n = ((this.sent[link] as number) + 1) | 0
     this.sent[link] = n
-    const arrivesAt = this.arrival(link, n, settings, now)
+    const arrivesAt = this.drawArrivalTime(link, n, settings, now)
     const lost = randomChance(this.seed, RandomPurpose.Loss, link, n, settings.loss)
     const lossPlace = lost
-      ? randomIntBetween(this.seed, RandomPurpose.LossPlace, link, n, 250_000, 750_000)
-      : 0
+      ? randomIntBetween(this.seed, RandomPurpose.LossPlace, link, n, MIN_LOSS_PLACE, MAX_LOSS_PLACE)
+      : NO_LOSS_PLACE
     const copies = randomChance(this.seed, RandomPurpose.Duplicate, link, n, settings.duplicate) ? 1 : 0
     const flight = this.launch({ from, to, n, copy: 0 }, copies, message, now, cause, arrivesAt, lossPlace)
     if (copies === 0) return { flight, duplicate: null }
@@ -111,7 +133,15 @@ export class Network {
       this.latency(RandomPurpose.DuplicateLatency, link, n, settings)) as Micros
     return {
       flight,
-      duplicate: this.launch({ from, to, n, copy: 1 }, copies, message, now, cause, duplicateArrivesAt, 0),
+      duplicate: this.launch(
+        { from, to, n, copy: 1 },
+        copies,
+        message,
+        now,
+        cause,
+        duplicateArrivesAt,
+        NO_LOSS_PLACE,
+      ),
     }
   }
 
@@ -130,8 +160,8 @@ export class Network {
   }
 
   /**
-   * Cuts or restores each link between servers, as `isCut` decides. The clients' links follow from their
-   * places. Messages already in flight are affected too.
+   * Cuts or restores each link between servers, as `isCut` decides. A client's links follow from where the
+   * topology places it. Messages already in flight are affected too.
    */
   setCuts(isCut: (from: NodeId, to: NodeId) => boolean, servers: readonly NodeId[], now: Micros): void {
     for (const from of servers)
@@ -155,12 +185,14 @@ export class Network {
       }
   }
 
+  /** Gives a link its own settings, or removes them if `settings` is `null`. */
   setLink(from: NodeId, to: NodeId, settings: NetworkLinkSettings | null): void {
     this.linkOverrides = this.linkOverrides.map((old, link) =>
       link === linkIndex(from, to) ? settings : old,
     )
   }
 
+  /** Returns a link's own settings, or `null` if it has none. */
   settingsOf(from: NodeId, to: NodeId): NetworkLinkSettings | null {
     return this.linkOverrides[linkIndex(from, to)] ?? null
   }
@@ -172,9 +204,10 @@ export class Network {
   effectiveSettings(from: NodeId, to: NodeId, base: NetworkLinkSettings): NetworkLinkSettings {
     const { topology } = this
     if (topology === FLAT_TOPOLOGY) return this.linkOverrides[linkIndex(from, to)] ?? base
-    const own = this.settingsOf(getLinkEndpoint(topology, from), getLinkEndpoint(topology, to))
+    const override = this.settingsOf(getLinkEndpoint(topology, from), getLinkEndpoint(topology, to))
+    if (override !== null) return override
     const latency = getSiteLatency(topology, from, to)
-    if (own !== null || latency === null) return own ?? base
+    if (latency === null) return base
     const { latencyMin, latencyMax } = toLatencyRange(latency)
     return { latencyMin, latencyMax, loss: base.loss, duplicate: base.duplicate, reorder: base.reorder }
   }
@@ -192,7 +225,7 @@ export class Network {
    * A negative duration speeds it up, and must not move its arrival before `now`.
    */
   delay(flight: InFlightMessage, by: Micros, now: Micros): void {
-    const legFrom = Math.min(messageProgressAt(flight, now), MESSAGE_PROGRESS_AT_ARRIVAL - 1)
+    const legFrom = getStartOfNewLeg(flight, now)
     const arrivesAt = (flight.arrivesAt + by) as Micros
     const later = { ...flight, legAt: now, legFrom, arrivesAt }
     this.replace(
@@ -209,11 +242,11 @@ export class Network {
     const extraLatency = this.latency(
       RandomPurpose.DuplicateLatency,
       link,
-      n * 16 + copy,
+      n * COPY_DRAW_STRIDE + copy,
       this.effectiveSettings(flight.message.from, flight.message.to, base),
     )
     const arrivesAt = (Math.max(flight.arrivesAt, now) + extraLatency) as Micros
-    const legFrom = Math.min(messageProgressAt(flight, now), MESSAGE_PROGRESS_AT_ARRIVAL - 1)
+    const legFrom = getStartOfNewLeg(flight, now)
     const clone = { ...flight, name: { from, to, n, copy }, copies: copy, cause }
     const ready = {
       ...clone,
@@ -222,7 +255,7 @@ export class Network {
       legAt: now,
       legFrom,
       arrivesAt,
-      lossPlace: 0,
+      lossPlace: NO_LOSS_PLACE,
     }
     const scheduled = scheduleMessageArrivalOrLoss(ready, this.isCut(from, to), now)
     this.inFlight.rewrite((other) => withMessageDuplicateCount(other, scheduled))
@@ -230,6 +263,7 @@ export class Network {
     return scheduled
   }
 
+  /** Puts a new message in flight, and returns it. */
   private launch(
     name: MessageId,
     copies: number,
@@ -255,19 +289,21 @@ export class Network {
       lost: null,
     }
     const cut = this.isCut(name.from, name.to)
-    const ready = cut || lossPlace > 0 ? scheduleMessageArrivalOrLoss(flight, cut, now) : flight
+    const ready = cut || lossPlace !== NO_LOSS_PLACE ? scheduleMessageArrivalOrLoss(flight, cut, now) : flight
     this.inFlight.push(ready)
     return ready
   }
 
-  private arrival(link: number, n: number, settings: NetworkLinkSettings, now: Micros): Micros {
-    const arrives = now + this.latency(RandomPurpose.Latency, link, n, settings)
+  /** Draws the arrival time of a link's `n`th message. Unless it is reordered, it waits its turn on the link. */
+  private drawArrivalTime(link: number, n: number, settings: NetworkLinkSettings, now: Micros): Micros {
+    const earliest = now + this.latency(RandomPurpose.Latency, link, n, settings)
     if (randomChance(this.seed, RandomPurpose.Reorder, link, n, settings.reorder)) {
       const maxDelay = MAX_REORDER_LATENCIES * settings.latencyMax
-      return (arrives +
-        randomIntBetween(this.seed, RandomPurpose.ReorderDelay, link, n, maxDelay >> 2, maxDelay)) as Micros
+      const minDelay = maxDelay >> 2 // A quarter, rounded down.
+      const delay = randomIntBetween(this.seed, RandomPurpose.ReorderDelay, link, n, minDelay, maxDelay)
+      return (earliest + delay) as Micros
     }
-    const inOrder = Math.max(arrives, (this.lastArrival[link] as number) + 1)
+    const inOrder = Math.max(earliest, (this.lastArrival[link] as number) + 1)
     this.lastArrival[link] = inOrder
     return inOrder as Micros
   }
@@ -277,16 +313,14 @@ export class Network {
     return randomIntBetween(this.seed, purpose, link, n, low, Math.max(low, settings.latencyMax))
   }
 
-  /** Puts `by` in the place of a message in flight. */
-  replace(old: InFlightMessage, by: InFlightMessage): void {
-    this.inFlight.rewrite((flight) => (flight === old ? by : flight))
+  /** Replaces a message in flight with an updated version of it. */
+  replace(old: InFlightMessage, updated: InFlightMessage): void {
+    this.inFlight.rewrite((flight) => (flight === old ? updated : flight))
   }
 }
 
 /**
- * An immutable message in transit. It moves toward its recipient at a constant speed, which a delay can
- * change. `legAt` is when it began moving at its current speed, and `legFrom` is how far it had traveled by
- * then.
+ * An immutable message in transit. Its trip consists of *legs*, each at a constant speed: a delay starts a new leg.
  */
 export interface InFlightMessage extends ScheduledHeapItem {
   /** When the message arrives or is lost. */
@@ -300,14 +334,21 @@ export interface InFlightMessage extends ScheduledHeapItem {
   readonly serial: number
   /** The number of duplicates made so far, by the network or by interventions. */
   readonly copies: number
+  /** When the current leg began. */
   readonly legAt: Micros
+  /** The message's progress when the current leg began. */
   readonly legFrom: number
+  /** When the message reaches its recipient, unless it is lost before. */
   readonly arrivesAt: Micros
-  /** Where along the link the message is randomly lost, in millionths of the distance, or 0 if it is not. */
+  /** The progress at which the message is randomly lost, or `NO_LOSS_PLACE`. */
   readonly lossPlace: number
   /** Why the message is lost at time `at`, or `null` if it arrives. */
   readonly lost: 'Loss' | 'Cut' | null
 }
+
+/** Returns a message's progress, but short of the recipient, so that a new leg has a distance to cover. */
+const getStartOfNewLeg = (flight: InFlightMessage, now: Micros): number =>
+  Math.min(messageProgressAt(flight, now), MESSAGE_PROGRESS_AT_ARRIVAL - 1)
 
 /**
  * Returns when a message will reach a point ahead of it. `progress` is in millionths of the whole distance.
@@ -315,10 +356,10 @@ export interface InFlightMessage extends ScheduledHeapItem {
 export function timeWhenMessageReachesProgress(flight: InFlightMessage, progress: number): Micros {
   const { legAt, legFrom, arrivesAt } = flight
   if (progress >= MESSAGE_PROGRESS_AT_ARRIVAL) return arrivesAt
-  const share = Math.floor(
+  const timeIntoLeg = Math.floor(
     ((arrivesAt - legAt) * (progress - legFrom)) / (MESSAGE_PROGRESS_AT_ARRIVAL - legFrom),
   )
-  return (legAt + share) as Micros
+  return (legAt + timeIntoLeg) as Micros
 }
 
 /**
@@ -334,9 +375,10 @@ export function scheduleMessageArrivalOrLoss(
     cut && messageProgressAt(flight, now) < MESSAGE_PROGRESS_AT_LINK_CUT
       ? timeWhenMessageReachesProgress(flight, MESSAGE_PROGRESS_AT_LINK_CUT)
       : Infinity
-  const loss = flight.lossPlace > 0 ? timeWhenMessageReachesProgress(flight, flight.lossPlace) : Infinity
-  if (cutAt < loss) return withNextEvent(flight, cutAt as Micros, 'Cut')
-  if (loss < Infinity) return withNextEvent(flight, loss as Micros, 'Loss')
+  const randomLossAt =
+    flight.lossPlace === NO_LOSS_PLACE ? Infinity : timeWhenMessageReachesProgress(flight, flight.lossPlace)
+  if (cutAt < randomLossAt) return withNextEvent(flight, cutAt as Micros, 'Cut')
+  if (randomLossAt < Infinity) return withNextEvent(flight, randomLossAt as Micros, 'Loss')
   return withNextEvent(flight, flight.arrivesAt, null)
 }
 
@@ -360,9 +402,6 @@ const hasMessageId = (flight: InFlightMessage, name: MessageId): boolean =>
   flight.name.to === name.to &&
   flight.name.n === name.n &&
   flight.name.copy === name.copy
-
-/** A reordered message is delayed by up to this many times the link's highest latency. */
-const MAX_REORDER_LATENCIES = 3
 
 /** Returns the longest time that a message can take on a link, in µs. */
 export const getLongestLatency = ({ latencyMin, latencyMax, reorder }: NetworkLinkSettings): number =>

@@ -1,5 +1,12 @@
-// Recognizes stale reads from what the clients see. Log indexes cannot tell: after an acknowledged entry is
-// lost, another takes its index, and a server that is behind may still have the right value.
+// Recognizes stale reads, using only what the clients send and receive. For example, x=1 is acknowledged, then x=2 is
+// sent and acknowledged, and a read that is sent after that returns 1.
+//
+// For each value of each key, the detector tracks when the value's writes had taken effect, and when the value was
+// known to have been replaced. A read is stale if its value had been replaced before the read was sent, and no pending
+// write could have brought the value back. All times are event indexes.
+//
+// Comparing log indexes would not work: after an acknowledged entry is lost, another takes its index, and a server that
+// is behind may still have the right value.
 
 import { type CommandResult, isKeyValueCommand, type KeyValueCommand } from '../../raft/model/commands.ts'
 import type { InitialServerState } from '../model/script.ts'
@@ -7,19 +14,27 @@ import type { InitialServerState } from '../model/script.ts'
 /** What showed, before a read was sent, that the value it returned had been replaced. */
 export type StaleReadEvidence = 'AcknowledgedWrite' | 'EarlierRead'
 
-/** What the clients know about one value of one key. Times are event indexes. */
+/** A time before the run's first event. */
+const BEFORE_START = -1
+/** The time of something that has not happened. It is later than every event. */
+const NOT_YET = Infinity
+
+/**
+ * What the clients know about one value of one key. A value that the key is not yet known to have had, because none of
+ * its writes is known to have taken effect, has `BEFORE_START` for all of its times.
+ */
 interface KnownValue {
   /** The value, or `null` for an absent key. */
   readonly value: string | null
   /** How many writes of this value may still take effect. An abandoned write always may. */
   pending: number
-  /** The time by which the other writes of this value had taken effect. */
+  /** The time by which the writes of this value that are no longer pending had taken effect. */
   settledAt: number
   /** The time of the last read that showed that all writes of this value so far had taken effect. */
   readAt: number
-  /** When a write of another value, sent after `settledAt`, was first acknowledged. */
+  /** When a write of another value, sent after `settledAt`, was first acknowledged, or `NOT_YET`. */
   overwrittenAt: number
-  /** When a read, sent after `settledAt`, first returned another value. */
+  /** When a read, sent after `settledAt`, first returned another value, or `NOT_YET`. */
   outdatedAt: number
 }
 
@@ -62,9 +77,9 @@ export class StaleReadDetector {
     if (command.kind === 'Get' || command.kind === 'Increment') return
     const value = valueWrittenBy(command)
     const values = this.valuesOf(command.key)
-    const known = values.find((other) => other.value === value)
+    const known = values.find((candidate) => candidate.value === value)
     if (known !== undefined) known.pending++
-    else values.push({ value, pending: 1, settledAt: -1, readAt: -1, overwrittenAt: -1, outdatedAt: -1 })
+    else values.push(createPendingValue(value))
   }
 
   /**
@@ -87,16 +102,17 @@ export class StaleReadDetector {
     return evidence
   }
 
+  /** Returns the tracked values of a key. Every key starts out absent. */
   private valuesOf(key: string): KnownValue[] {
-    const found = this.keys.get(key)
-    if (found !== undefined) return found
+    const tracked = this.keys.get(key)
+    if (tracked !== undefined) return tracked
     const absent = {
       value: null,
       pending: 0,
-      settledAt: -1,
-      readAt: -1,
-      overwrittenAt: Infinity,
-      outdatedAt: Infinity,
+      settledAt: BEFORE_START,
+      readAt: BEFORE_START,
+      overwrittenAt: NOT_YET,
+      outdatedAt: NOT_YET,
     }
     const values: KnownValue[] = [absent]
     this.keys.set(key, values)
@@ -104,25 +120,39 @@ export class StaleReadDetector {
   }
 }
 
+/** Creates the record of a value whose first write has just been issued. */
+const createPendingValue = (value: string | null): KnownValue => ({
+  value,
+  pending: 1,
+  settledAt: BEFORE_START,
+  readAt: BEFORE_START,
+  overwrittenAt: BEFORE_START,
+  outdatedAt: BEFORE_START,
+})
+
 const valueWrittenBy = (command: Exclude<KeyValueCommand, { kind: 'Get' | 'Increment' }>): string | null =>
   command.kind === 'Delete' ? null : command.value
 
+/** Returns what shows that a read, issued in event `sent`, should not have returned this value, or `null`. */
 function findEvidence(
   { pending, overwrittenAt, outdatedAt }: KnownValue,
   sent: number,
 ): StaleReadEvidence | null {
-  // A value whose only writes have failed is impossible rather than old.
-  if (pending > 0 || overwrittenAt < 0) return null
+  // A pending write may have made the value current again.
+  if (pending > 0) return null
+  // If every write of the value has failed, the key never had it. Such a read is wrong, but not stale.
+  if (overwrittenAt === BEFORE_START) return null
   if (overwrittenAt < sent) return 'AcknowledgedWrite'
   return outdatedAt < sent ? 'EarlierRead' : null
 }
 
+/** Records a read that was not stale. It shows that other values that settled before it was sent have been replaced. */
 function recordRead(values: readonly KnownValue[], read: KnownValue, sent: number, now: number): void {
   for (const known of values)
     if (known !== read && known.settledAt < sent && known.outdatedAt > now) known.outdatedAt = now
   // If the earlier writes of this value had been replaced, the read must have seen the only pending one.
-  const hasOneSource = read.pending === 1 && Math.min(read.overwrittenAt, read.outdatedAt) < sent
-  if (!hasOneSource) return
+  const sawPendingWrite = read.pending === 1 && Math.min(read.overwrittenAt, read.outdatedAt) < sent
+  if (!sawPendingWrite) return
   read.pending = 0
   read.readAt = now
   settle(read, now)
@@ -151,6 +181,6 @@ function recordWrite(
 /** Records that a write of this value has taken effect by `now`, and may be the latest. */
 function settle(known: KnownValue, now: number): void {
   known.settledAt = now
-  known.overwrittenAt = Infinity
-  known.outdatedAt = Infinity
+  known.overwrittenAt = NOT_YET
+  known.outdatedAt = NOT_YET
 }

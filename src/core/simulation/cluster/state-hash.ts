@@ -1,4 +1,11 @@
+// Hashes the state of a simulation. A shared link contains such a hash, so that whoever opens the link can verify that
+// the replay matches the original run.
+//
+// The hash of an existing run must therefore never change. That explains the special cases here: a feature is hashed
+// only while it is in use, and a renamed field is hashed under its former name.
+
 import { Hasher } from '../../base/hash.ts'
+import { NEVER } from '../../base/ids.ts'
 import type { Log } from '../../raft/model/log.ts'
 import { BASIC_CLUSTER_SETTINGS, RAFT_EXTENSION_SETTING_KEYS } from '../model/settings.ts'
 import { FLAT_TOPOLOGY } from '../model/topology.ts'
@@ -12,10 +19,10 @@ const ITEMS_PER_YIELD = 500
 
 /** Returns a 32-bit hash of the simulation state, used to verify that a replay matches the original run. */
 export function hashWorldState(world: WorldState): number {
-  const steps = hashWorldStateIncrementally(world)
+  const hashing = hashWorldStateIncrementally(world)
   for (;;) {
-    const step = steps.next()
-    if (step.done) return step.value
+    const progress = hashing.next()
+    if (progress.done) return progress.value
   }
 }
 
@@ -61,7 +68,8 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
   const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
   const { configurations, currentTerm, durableTerm, quorumDue, batchDue, byTransfer, isLeaseDisabled } =
     server
-  const extensions: readonly (readonly [unknown, boolean])[] = [
+  // A row's position is hashed along with its value, so never reorder or remove rows.
+  const extensions: readonly (readonly [value: unknown, isUsed: boolean])[] = [
     [snapshot?.lastIncludedIndex, snapshot !== null],
     [[...sessions], sessions.size > 0],
     [[transfer, isLeaseDisabled, byTransfer], transfer !== null || isLeaseDisabled || byTransfer],
@@ -70,13 +78,13 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
     [[incoming?.snapshot.lastIncludedIndex, incoming?.received], incoming !== null],
     [[durableIndex, durableTerm], durableIndex !== log.length || durableTerm !== currentTerm],
     [configurations, configurations.length > 1],
-    [[quorumDue, batchDue], quorumDue !== Infinity || batchDue !== Infinity],
-    [compactDue, compactDue !== Infinity],
+    [[quorumDue, batchDue], quorumDue !== NEVER || batchDue !== NEVER],
+    [compactDue, compactDue !== NEVER],
     [
       [writing.doneAt, writing.requestedWriteCount, writing.latency, disk.log.length],
       writing.requestedWriteCount > 0 || writing.latency !== null,
     ],
-    [null, false], // Unused. A row's position is hashed, so it keeps the place.
+    [null, false], // A placeholder that keeps the later rows in their positions.
     [[writing.cache?.flushAt, disk.log.length], writing.cache !== null],
     [writing.stall?.until, writing.stall !== null],
     [server.followerReads, server.followerReads.length > 0],
@@ -97,7 +105,7 @@ function* hashLog(hash: Hasher, log: Log): Generator<void> {
 }
 
 function* hashMessages(hash: Hasher, flights: readonly InFlightMessage[]): Generator<void> {
-  // `copies` affects only the ID of the next duplicate, and hashes in existing URLs do not include it.
+  // Leave out `copies`: it affects only the ID of the next duplicate, and hashes in existing URLs do not include it.
   for (const [i, { copies, ...flight }] of flights.entries()) {
     hashValue(hash, flight)
     if (i % ITEMS_PER_YIELD === 0) yield
@@ -131,8 +139,8 @@ function hashValue(hash: Hasher, value: unknown): void {
 }
 
 /**
- * The names under which renamed fields are hashed, to keep hashes in older URLs valid. Both names must sort into the same
- * place among the object's keys.
+ * The names under which renamed fields are hashed, to keep hashes in older URLs valid. Both names must sort into the
+ * same place among the object's keys.
  */
 const FORMER_FIELD_NAMES: ReadonlyMap<string, string> = new Map([
   ['lastNewEntryIndex', 'lastVouchedIndex'],
@@ -166,7 +174,8 @@ const UNHASHED_DEFAULTS: ReadonlyMap<string, unknown> = new Map<string, unknown>
 ])
 
 function isExcludedFromHash(key: string, value: unknown): boolean {
-  if (DERIVED_FIELDS.has(key) || (key === 'inFlight' && Array.isArray(value) && value.length === 0))
-    return true
+  if (DERIVED_FIELDS.has(key)) return true
+  // The default of `inFlight` is an empty array, which `UNHASHED_DEFAULTS` cannot match by identity.
+  if (key === 'inFlight' && Array.isArray(value) && value.length === 0) return true
   return UNHASHED_DEFAULTS.has(key) && UNHASHED_DEFAULTS.get(key) === value
 }

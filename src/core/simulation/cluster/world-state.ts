@@ -1,3 +1,6 @@
+// The state of a simulation (`World`) as it is saved for seeking, and two things that are computed from it: whether the
+// run has exceeded a size limit, and which entries of a log are committed.
+
 import { type LogIndex, logIndex, type Micros, type Term } from '../../base/ids.ts'
 import { type Log, termAt } from '../../raft/model/log.ts'
 import type { Fact } from '../model/facts.ts'
@@ -10,26 +13,35 @@ import { copyHost } from './host.ts'
 import type { Network } from './network.ts'
 import type { StaleReadDetector } from './stale-reads.ts'
 
-/** A snapshot of a `World` from which the run can resume deterministically. `World` documents the fields. */
+/** A snapshot of a `World` from which the run can resume deterministically. */
 export interface WorldState {
   readonly now: Micros
+  /** The number of events so far. */
   readonly eventCount: number
+  /** How many of those events happened at exactly `now`. */
   readonly eventCountNow: number
+  /** The highest index that is committed, whichever server knows it. */
   readonly committed: LogIndex
   /**
    * The first committed entry of each term, in log order. Kept here because compaction removes entries from
    * the logs.
    */
   readonly committedTerms: readonly { readonly index: LogIndex; readonly term: Term }[]
+  /** How many of the scenario's scripted actions, such as crashes and commands, have been executed. */
   readonly scriptDone: number
+  /** The number of log entries that leaders have appended. */
   readonly entryCount: number
+  /** The number of terms that have begun, not counting the skipped ones. */
   readonly termCount: number
+  /** The number of terms that were skipped, by starting in a high term or by setting a term by hand. */
   readonly skippedTermCount: number
   readonly settings: Settings
   readonly hosts: readonly Host[]
   readonly clients: readonly Client[]
   readonly network: Network
+  /** When and why the run stopped permanently, or `null` if it can continue. */
   readonly halted: RunHalt | null
+  /** For each key, the log index of the last write acknowledged to a client. */
   readonly acked: ReadonlyMap<string, LogIndex>
   readonly staleReads: StaleReadDetector
 }
@@ -84,6 +96,7 @@ export function lastCommittedIndexIn(
   log: Log,
   run: Pick<WorldState, 'committed' | 'committedTerms'>,
 ): LogIndex {
+  // Walk back past any entries that differ from the committed ones at the same indexes.
   let index = logIndex(Math.min(run.committed, log.length))
   while (index > log.base && termAt(log, index) !== committedTermAt(run, index)) index = logIndex(index - 1)
   return index
