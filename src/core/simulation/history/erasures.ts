@@ -1,4 +1,5 @@
-// A follower cannot know that the entry it erases was on a majority, as in Figure 8 (d). The recorder can.
+// Detects the situation of Figure 8 (d): a follower erases an entry that was stored on a majority of the servers, yet
+// was never committed. The follower cannot know this, so the simulator adds it to the follower's report (a *fact*).
 
 import type { ServerId } from '../../base/ids.ts'
 import { hasQuorum } from '../../raft/model/configuration.ts'
@@ -11,28 +12,36 @@ import type { World } from '../world.ts'
 import type { FactRecord } from './records.ts'
 
 /**
- * Adds `wasOnMajority` to an erasure in the world's current event if it applies. Only the first erased entry is
- * checked, because a log that has a later one also has the first (§5.3).
+ * Returns the fact with `wasOnMajority` set if the erased entry was on a majority, and otherwise unchanged. Only the
+ * first erased entry is checked, because a log that has a later one also has the first (§5.3).
+ * @param fact An erasure in the world's current event.
+ * @param earlierRecords The facts that were recorded before it.
  */
 export function noteErasedMajority(
   fact: FactOfKind<'EntriesErased'>,
-  earlier: readonly FactRecord[],
+  earlierRecords: readonly FactRecord[],
   world: World,
 ): Fact {
+  // `mine` is the follower's term at index `first`. `theirs` is the leader's, or `null` if it sent no such entry.
   const { first: index, mine: term } = fact
   const isCommitted =
     index <= world.committed && world.committedTerms.findLast((first) => first.index <= index)?.term === term
   if (fact.theirs === null || isCommitted || hasUnsafeEdit(world)) return fact
-  const hasEntry = (id: ServerId) => {
+  const hadEntry = (id: ServerId) => {
     const log = world.hostOf(id)?.server.log
     return id === fact.server || (log !== undefined && findTermAt(log, index) === term)
   }
-  // Once the first follower has erased the entry, only its record may be left to show the majority.
+  // After one follower has erased the entry, the remaining copies may be a minority. An earlier record of the same
+  // entry's erasure then shows that there was a majority.
+  const leader = (world.hostOf(fact.leader) as Host).server
   const wasOnMajority =
-    hasQuorum(currentConfiguration((world.hostOf(fact.leader) as Host).server), hasEntry) ||
-    earlier.some(
-      ({ fact: other }) =>
-        other.kind === 'EntriesErased' && other.wasOnMajority && other.first === index && other.mine === term,
+    hasQuorum(currentConfiguration(leader), hadEntry) ||
+    earlierRecords.some(
+      ({ fact: earlier }) =>
+        earlier.kind === 'EntriesErased' &&
+        earlier.wasOnMajority &&
+        earlier.first === index &&
+        earlier.mine === term,
     )
   return wasOnMajority ? { ...fact, wasOnMajority } : fact
 }

@@ -1,3 +1,10 @@
+// Makes a simulation seekable and editable, for the seek bar and for actions that the user inserts into the past.
+//
+// A run is deterministic, so going back means restoring a saved state (a *keyframe*) and replaying from there. Each
+// event is checked for safety the first time that it runs. Near the seek position, the run's messages and *facts*
+// (reports of what happened) are recorded for display. The *script* is the run's timed list of *interventions*, which
+// are outside actions such as crashes. An *event count* names the position after that many events.
+
 import type { Micros, ServerId } from '../../base/ids.ts'
 import type { ServerInput } from '../../raft/handle-input.ts'
 import {
@@ -10,6 +17,7 @@ import type { SimulationEventTrigger, SimulationObserver } from '../cluster/even
 import type { Host } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import { DEFAULT_RUN_LIMITS } from '../cluster/world-state.ts'
+import { NO_EVENT } from '../model/event-index.ts'
 import type { MessageLossReason } from '../model/facts.ts'
 import { type Fact, isNewCommit } from '../model/facts.ts'
 import type { ScriptItem, SimulationConfig } from '../model/script.ts'
@@ -42,7 +50,18 @@ export interface SimulationHistoryMemoryLimits {
 const MAX_RECORDED_SEEK_MICROS = 60_000_000
 /** How many events a forward search simulates past its start, or past the last intervention if that is later. */
 export const SEARCH_AHEAD_EVENTS = 20_000
-const never = () => false
+
+// Distances around a position that is to be recorded. Each is a number of events: the `records` limit divided by this.
+/** The recording must reach this far past the position. */
+const REQUIRED_LOOKAHEAD_DIVISOR = 10
+/** Once started, recording continues this far past the position, so that playback does not need more right away. */
+const TARGET_LOOKAHEAD_DIVISOR = 5
+/** The recording must begin this far before the position, unless it begins at the start of the run. */
+const REQUIRED_LOOKBACK_DIVISOR = 80
+/** A new recording begins this far before the position. An existing one is extended if it ends no earlier than that. */
+const LEAD_IN_DIVISOR = 2
+
+const neverYield = () => false
 
 /** The minimum shape of a safety checker's non-fatal finding, such as a double vote. */
 export interface NonFatalFindingBase {
@@ -60,7 +79,9 @@ export interface SimulationChecker<Verdict, Note extends NonFatalFindingBase = N
   readonly notes?: readonly Note[]
   /** Set to end the run after the last event, for a reason other than a violation. */
   readonly endsRun?: boolean
+  /** Checks the event that has just run. Returns the violation, or `null` if there is none. */
   afterEvent(world: World): Verdict | null
+  /** Returns the checker's state, in a form that only `restore` needs to understand. */
   checkpoint(): unknown
   restore(checkpoint: unknown, world: World): void
 }
@@ -69,6 +90,7 @@ export interface SimulationChecker<Verdict, Note extends NonFatalFindingBase = N
  * When and why a run ended. `fact` is set if the simulation halted, and `verdict` if a safety check failed.
  */
 export interface SimulationEndInfo<Verdict> {
+  /** The index of the last event, or `NO_EVENT` if the initial state was already unsafe. */
   readonly event: number
   readonly at: Micros
   readonly fact: Fact | null
@@ -84,10 +106,11 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 {
   /** The simulated cluster, as of the position last sought. */
   world: World
-  /** The number of events simulated so far. */
+  /** The number of events simulated so far. Seeking back does not lower it. */
   count = 0
   /** The time of the latest event simulated so far. */
   knownTo: Micros
+  /** How the run ends, or `null` if the events simulated so far have not ended it. */
   end: SimulationEndInfo<Verdict> | null = null
   /** The safety checker's non-fatal findings so far, such as double votes, in event order. */
   notes: readonly Note[] = []
@@ -100,9 +123,13 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   private readonly checker: SimulationChecker<Verdict, Note>
   /** What the servers run in place of the built-in Raft, if anything. */
   readonly raft: RaftImplementation | undefined
+  /** The facts of the current event. */
   private facts: Fact[] = []
+  /** The inputs that servers have handled in the current event. */
   private inputs: HandledInput[] = []
+  /** The Raft rules that have been evaluated for the current input. */
   private evaluations: RuleEvaluation[] = []
+  /** Whether the current event is being added to `recording`. */
   private isRecording = true
   /** Whether a long seek is in progress, during which messages and facts are not recorded. */
   private isFastForwarding = false
@@ -126,8 +153,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     this.recording = new RunRecorder(this.world, [], budget.records)
     const { initialViolation } = this.checker
     if (initialViolation !== null)
-      this.end = { event: -1, at: this.world.now, fact: null, verdict: initialViolation }
-    this.keyframes.add(this.keyframe(true))
+      this.end = { event: NO_EVENT, at: this.world.now, fact: null, verdict: initialViolation }
+    this.keyframes.add(this.createCheckedKeyframe())
   }
 
   /** The last event before the seek position, or `null` at the start of the run. */
@@ -149,10 +176,11 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Seeks to a position, or to the end of the run if that comes first, simulating new events as needed.
    * Returns false if `shouldYield` interrupted the seek; call again to continue.
    */
-  goTo(position: RunPosition, shouldYield = never): boolean {
+  goTo(position: RunPosition, shouldYield = neverYield): boolean {
     const keyframe = this.keyframes.lastUpTo(position)
-    if (hasRunAnyEventAfter(this.world, position) || keyframe.state.eventCount > this.world.eventCount)
-      this.restore(keyframe)
+    const isPastTarget = hasRunAnyEventAfter(this.world, position)
+    const isKeyframeCloser = keyframe.state.eventCount > this.world.eventCount
+    if (isPastTarget || isKeyframeCloser) this.restore(keyframe)
     this.isFastForwarding = this.isLongSeek(position)
     return this.run(() => hasRunAllEventsBefore(this.world, position), shouldYield)
   }
@@ -164,34 +192,44 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   }
 
   /**
-   * Returns the index of the last event of the given kind before a position, or -1 if there is none. The
+   * Returns the index of the last event of the given kind before a position, or `NO_EVENT` if there is none. The
    * event that has just run at that position is skipped. Changes the seek position.
    */
   findPreviousEvent(kind: SeekableEventKind | RuleId, eventCount: number): number {
     this.seek(Math.max(0, eventCount - 1))
-    return this.latestEvents.last[kind] ?? -1
+    return this.latestEvents.last[kind] ?? NO_EVENT
   }
 
   /**
    * Searches forward from an event count for an event of the given kind. The search covers the history simulated
    * so far, the whole script and `SEARCH_AHEAD_EVENTS`, however slow the computer is. Changes the seek position.
-   * Returns the event's index, -1 if it found none, or `'later'` if `shouldYield` interrupted it; call again to
+   * Returns the event's index, `NO_EVENT` if it found none, or `'later'` if `shouldYield` interrupted it; call again to
    * continue.
    */
-  findNextEvent(kind: SeekableEventKind | RuleId, eventCount: number, shouldYield = never): number | 'later' {
-    const lastIn = ({ last }: LastEventsByKind) => last[kind] ?? -1
-    const isFound = () => lastIn(this.latestEvents) >= eventCount
-    // Skip to the last keyframe that precedes any such landmark, or resume an interrupted search.
-    const { state } = this.keyframes.lastFirstPass(({ latestEvents }) => lastIn(latestEvents) < eventCount)
-    this.seek(Math.max(eventCount, state.eventCount, isFound() ? 0 : this.world.eventCount))
+  findNextEvent(
+    kind: SeekableEventKind | RuleId,
+    eventCount: number,
+    shouldYield = neverYield,
+  ): number | 'later' {
+    const lastMatchIn = ({ last }: LastEventsByKind) => last[kind] ?? NO_EVENT
+    const isFound = () => lastMatchIn(this.latestEvents) >= eventCount
+    // Skip the events that are known not to match: those up to the last keyframe before any match, and those up to the
+    // seek position if they include no match. The latter resumes an interrupted search.
+    const { state } = this.keyframes.lastFirstPass(
+      ({ latestEvents }) => lastMatchIn(latestEvents) < eventCount,
+    )
+    const alreadySearched = isFound() ? 0 : this.world.eventCount
+    this.seek(Math.max(eventCount, state.eventCount, alreadySearched))
     const isExhausted = () => {
       const { world, count, interventionEvents } = this
       if (world.scriptDone < world.setup.script.length) return false
+      // No intervention can follow the end of the script.
+      if (kind === 'act') return true
       const start = Math.max(eventCount, interventionEvents.at(-1) ?? 0)
-      return kind === 'act' || world.eventCount >= Math.max(count, start + SEARCH_AHEAD_EVENTS)
+      return world.eventCount >= Math.max(count, start + SEARCH_AHEAD_EVENTS)
     }
     if (!this.run(() => isFound() || isExhausted(), shouldYield)) return 'later'
-    return isFound() ? lastIn(this.latestEvents) : -1
+    return isFound() ? lastMatchIn(this.latestEvents) : NO_EVENT
   }
 
   /**
@@ -199,22 +237,23 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * broken, and returns that rule. Returns `null`, and stays in place, if there is no such event.
    */
   rewindToFirstRuleEffect(rules: readonly RuleId[], from: number): RuleId | null {
-    const findHit = () => rules.find((rule) => (this.latestEvents.last[rule] ?? -1) >= from) ?? null
+    const findHit = () => rules.find((rule) => (this.latestEvents.last[rule] ?? NO_EVENT) >= from) ?? null
     if (findHit() === null) return null
+    // If only one event has run since `from`, that event is the first, and there is no need to go back.
     if (this.world.eventCount > from + 1) this.seek(from)
-    this.run(() => findHit() !== null, never)
+    this.run(() => findHit() !== null, neverYield)
     return findHit()
   }
 
   /**
    * Finds the event that made a condition true, searching backward from a position at which it holds. Returns
-   * the event's index, or -1 if the condition held from the start. Changes the seek position.
+   * the event's index, or `NO_EVENT` if the condition held from the start. Changes the seek position.
    */
   findEventThatMadeTrue(eventCount: number, predicate: (hosts: readonly Host[]) => boolean): number {
     const before = this.keyframes.last(
       ({ state }) => state.eventCount <= eventCount && !predicate(state.hosts),
     )
-    if (before === null) return -1
+    if (before === null) return NO_EVENT
     // The condition can change several times before the next keyframe, and the last change counts.
     const end = Math.min(eventCount, this.keyframes.firstAfter(before)?.state.eventCount ?? eventCount)
     let lastFalse = this.seek(before.state.eventCount)
@@ -226,32 +265,32 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   /** Whether the messages and facts shortly before and after the given event count are already recorded. */
   isRecordedAround(eventCount: number): boolean {
-    return this.isNearRecord(eventCount) && this.isRecordedThrough(eventCount, this.budget.records / 10)
+    const lookahead = this.budget.records / REQUIRED_LOOKAHEAD_DIVISOR
+    return this.canExtendRecordingTo(eventCount) && this.isRecordedThrough(eventCount, lookahead)
   }
 
   /**
    * Replays the events around position `eventCount` to record their messages and facts. Returns false if
    * `shouldYield` interrupted the replay. Changes the seek position.
    */
-  record(eventCount: number, shouldYield = never): boolean {
+  record(eventCount: number, shouldYield = neverYield): boolean {
     if (this.isRecordedAround(eventCount)) return true
-    if (this.world.eventCount === eventCount) this.keyframes.pin('displayed', this.keyframe(false))
+    if (this.world.eventCount === eventCount) this.keyframes.pin('displayed', this.createKeyframe())
     const isDone = this.recordAround(eventCount, shouldYield)
-    if (!isDone) this.keyframes.pin('recorder', this.keyframe(false))
+    if (!isDone) this.keyframes.pin('recorder', this.createKeyframe())
     return isDone
   }
 
   private recordAround(eventCount: number, shouldYield: () => boolean): boolean {
     const { records } = this.budget
-    if (!this.isNearRecord(eventCount)) {
-      const start = Math.max(0, Math.floor(eventCount - records / 2))
+    if (!this.canExtendRecordingTo(eventCount)) {
+      const start = Math.max(0, Math.floor(eventCount - records / LEAD_IN_DIVISOR))
       if (!this.goTo({ kind: 'events', eventCount: start }, shouldYield)) return false
       this.startRecording()
     }
     this.seek(this.recording.end)
     this.isFastForwarding = false
-    // Record further ahead than required, so that playback does not need more right away.
-    return this.run(() => this.isRecordedThrough(eventCount, records / 5), shouldYield)
+    return this.run(() => this.isRecordedThrough(eventCount, records / TARGET_LOOKAHEAD_DIVISOR), shouldYield)
   }
 
   /**
@@ -271,8 +310,13 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     this.interventionEvents.length = state.scriptDone
     this.notes = this.notes.filter(({ event }) => event < state.eventCount)
     if (this.end !== null && this.end.event >= state.eventCount) this.end = null
-    if (this.recording.end <= state.eventCount) return
-    if (this.recording.completeFromEvent <= state.eventCount) this.recording.rewindTo(this.world)
+    this.discardRecordsAfterSeekPosition()
+  }
+
+  private discardRecordsAfterSeekPosition(): void {
+    const { recording, world } = this
+    if (recording.end <= world.eventCount) return
+    if (recording.completeFromEvent <= world.eventCount) recording.rewindTo(world)
     else this.startRecording()
   }
 
@@ -283,19 +327,21 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     this.inputs = []
     this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts, inputs: this.inputs }
     this.latestEvents.variablesBefore = copyVariablesBeforeEvent(this.world.hosts, what)
+    // A recording has no gaps, so only the event right after its end can be added.
     this.isRecording = event === this.recording.end && !this.isFastForwarding
     if (what.kind !== 'Act') return
-    this.markLandmarks('notable', 'act')
-    if (event === this.count) this.interventionEvents.push(event)
+    this.markCurrentEventAs('notable', 'act')
+    const isNew = event === this.count
+    if (isNew) this.interventionEvents.push(event)
   }
 
   fact(fact: Fact): void {
     this.facts.push(fact)
     const { lastEvent } = this.latestEvents
     if (lastEvent === null) return
-    if (factImportance(fact) === 'notable') this.markLandmarks('notable')
-    if (fact.kind === 'BecameLeader') this.markLandmarks('election')
-    if (isNewCommit(fact)) this.markLandmarks('commit')
+    if (factImportance(fact) === 'notable') this.markCurrentEventAs('notable')
+    if (fact.kind === 'BecameLeader') this.markCurrentEventAs('election')
+    if (isNewCommit(fact)) this.markCurrentEventAs('commit')
     if (this.isRecording) this.recording.fact(fact, lastEvent, this.world)
   }
 
@@ -341,21 +387,26 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Whether the given event count is close enough to the recorded range of events to extend it instead of
    * starting over.
    */
-  private isNearRecord(eventCount: number): boolean {
+  private canExtendRecordingTo(eventCount: number): boolean {
     const { records } = this.budget
     const { completeFromEvent, end } = this.recording
-    return (
-      eventCount <= end + records / 2 &&
-      (completeFromEvent === 0 || eventCount >= completeFromEvent + records / 80)
-    )
+    const endsCloseEnough = eventCount <= end + records / LEAD_IN_DIVISOR
+    const beginsEarlyEnough =
+      completeFromEvent === 0 || eventCount >= completeFromEvent + records / REQUIRED_LOOKBACK_DIVISOR
+    return endsCloseEnough && beginsEarlyEnough
   }
 
-  private isRecordedThrough(eventCount: number, after: number): boolean {
+  /**
+   * Whether the recording reaches `lookahead` events past `eventCount`, or the last event simulated so far. A nearly
+   * full recording only has to pass `eventCount`, because recording more would evict its oldest records.
+   */
+  private isRecordedThrough(eventCount: number, lookahead: number): boolean {
     const { end, isFull } = this.recording
-    return end >= Math.min(this.count, eventCount + after) || (isFull && end > eventCount)
+    return end >= Math.min(this.count, eventCount + lookahead) || (isFull && end > eventCount)
   }
 
-  private markLandmarks(...kinds: readonly SeekableEventKind[]): void {
+  /** Remembers the current event as the latest of each given kind, so that playback can jump to it. */
+  private markCurrentEventAs(...kinds: readonly SeekableEventKind[]): void {
     const { latestEvents } = this
     for (const kind of kinds) latestEvents.last[kind] = this.world.event
     latestEvents.notable = latestEvents.lastEvent
@@ -366,6 +417,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     return this.end !== null && this.world.eventCount > this.end.event
   }
 
+  /** Executes one event, checks it if it is new, and saves a keyframe if one is due. False if no event is left. */
   private advance(): boolean {
     const { world, recording } = this
     if (this.hasEnded() || !world.advance()) return false
@@ -376,7 +428,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
       this.knownTo = world.now
       this.checkLastEvent()
     }
-    if (this.keyframes.isDue(world, isNew)) this.keyframes.add(this.keyframe(isNew))
+    if (this.keyframes.isDue(world, isNew))
+      this.keyframes.add(isNew ? this.createCheckedKeyframe() : this.createKeyframe())
     return true
   }
 
@@ -389,8 +442,12 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
       this.end = { event, at, fact: halted?.fact ?? null, verdict }
   }
 
-  private keyframe(isNew: boolean): Keyframe {
-    const checker = isNew ? { checkpoint: this.checker.checkpoint() } : null
+  /** Saves the current state along with the safety checker's. Use it only at the latest event simulated so far. */
+  private createCheckedKeyframe(): Keyframe {
+    return this.createKeyframe({ checkpoint: this.checker.checkpoint() })
+  }
+
+  private createKeyframe(checker: Keyframe['checker'] = null): Keyframe {
     return { state: this.world.snapshot(), latestEvents: copyLastEventsByKind(this.latestEvents), checker }
   }
 
@@ -415,13 +472,15 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   /** Returns the last saved state (keyframe) that stays valid if the script is replaced with `script`. */
   private lastCommonKeyframe(script: readonly ScriptItem[]): Keyframe {
     const old = this.world.setup.script
-    let same = 0
-    while (same < old.length && same < script.length && isSameScriptItem(old[same], script[same])) same++
-    const next = script[same]
+    const maxShared = Math.min(old.length, script.length)
+    let sharedCount = 0
+    while (sharedCount < maxShared && isSameScriptItem(old[sharedCount], script[sharedCount])) sharedCount++
+    // A valid keyframe has executed only shared items, and has not passed the new script's first differing item.
+    const next = script[sharedCount]
     const divergence = next === undefined ? null : toRunPosition(next)
     return this.keyframes.lastFirstPass(
       ({ state }) =>
-        state.scriptDone <= same && (divergence === null || !hasRunAnyEventAfter(state, divergence)),
+        state.scriptDone <= sharedCount && (divergence === null || !hasRunAnyEventAfter(state, divergence)),
     )
   }
 }

@@ -1,3 +1,6 @@
+// Keyframes make seeking fast. As in a video, each is a complete saved state: to reach a position in a run, the
+// simulator restores the nearest earlier keyframe and replays the events from there.
+
 import { countLeadingMatches } from '../../base/count-while.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { WorldState } from '../cluster/world-state.ts'
@@ -10,11 +13,10 @@ const MIN_EVENTS_BETWEEN_KEYFRAMES = 256
  * Limits the cost of saving keyframes: the average number of in-flight messages that they may copy per event.
  */
 const MAX_COPIED_MESSAGES_PER_EVENT = 16
-/**
- * The approximate memory limit for a run's keyframes. Keyframes saved while replaying have a separate
- * limit of one third of this.
- */
+/** The approximate memory limit for the keyframes that are saved on the first pass through a run. */
 export const KEYFRAME_BUDGET_BYTES = 5_000_000
+/** Keyframes that are saved while replaying have a separate limit: that of the first pass, divided by this. */
+const REPLAY_BUDGET_DIVISOR = 3
 
 /** A saved simulation state from which the run can be replayed. */
 export interface Keyframe {
@@ -46,36 +48,38 @@ interface SizedKeyframe extends Keyframe {
 export class KeyframeStore {
   private firstPass: SizedKeyframe[] = []
   private replayed: SizedKeyframe[] = []
-  private readonly bookmarks = new Map<PinnedKeyframeName, Keyframe>()
+  private readonly pinned = new Map<PinnedKeyframeName, Keyframe>()
   private firstPassBytes = 0
   private replayedBytes = 0
   /** The event count of the most recently added or restored keyframe. */
-  private latest = 0
+  private latestEventCount = 0
   private readonly maxBytes: number
 
   constructor(maxBytes: number) {
     this.maxBytes = maxBytes
   }
 
-  /** Whether enough events have passed to add another keyframe. `isNew` is false during a replay. */
-  isDue(world: World, isNew: boolean): boolean {
-    const since = world.eventCount - this.latest
-    if (
-      since < MIN_EVENTS_BETWEEN_KEYFRAMES ||
-      since * MAX_COPIED_MESSAGES_PER_EVENT < world.countUndeliveredMessages()
-    )
-      return false
-    const capacity = (this.firstPass.length * this.maxBytes) / this.firstPassBytes
-    return !isNew || since >= world.eventCount / capacity
+  /** Whether enough events have passed to add another keyframe. `isFirstPass` is false during a replay. */
+  isDue(world: World, isFirstPass: boolean): boolean {
+    const eventsSinceLatest = world.eventCount - this.latestEventCount
+    if (eventsSinceLatest < MIN_EVENTS_BETWEEN_KEYFRAMES) return false
+    if (eventsSinceLatest * MAX_COPIED_MESSAGES_PER_EVENT < world.countUndeliveredMessages()) return false
+    if (!isFirstPass) return true
+    // Spread as many keyframes as the budget holds, at their average size so far, evenly over the run.
+    const affordableCount = (this.firstPass.length * this.maxBytes) / this.firstPassBytes
+    return eventsSinceLatest >= world.eventCount / affordableCount
   }
 
+  /** Stores a keyframe, and evicts others if that exceeds the memory budget. */
   add(keyframe: Keyframe): void {
-    const sized = { ...keyframe, bytes: estimateBytes(keyframe.state, this.latest) }
-    this.latest = keyframe.state.eventCount
-    if (keyframe.checker === null) {
+    const sized = { ...keyframe, bytes: estimateBytes(keyframe.state, this.latestEventCount) }
+    this.latestEventCount = keyframe.state.eventCount
+    const isFromReplay = keyframe.checker === null
+    if (isFromReplay) {
       this.replayed.push(sized)
       this.replayedBytes += sized.bytes
-      while (this.replayedBytes > this.maxBytes / 3) this.replayedBytes -= this.replayed.shift()?.bytes ?? 0
+      while (this.replayedBytes > this.maxBytes / REPLAY_BUDGET_DIVISOR)
+        this.replayedBytes -= this.replayed.shift()?.bytes ?? 0
     } else {
       this.firstPass.push(sized)
       this.firstPassBytes += sized.bytes
@@ -85,26 +89,27 @@ export class KeyframeStore {
 
   /** Stores a keyframe where it cannot be evicted, replacing any earlier one of the same name. */
   pin(name: PinnedKeyframeName, keyframe: Keyframe): void {
-    this.bookmarks.set(name, keyframe)
+    this.pinned.set(name, keyframe)
   }
 
-  /** Returns the latest keyframe at or before a position. */
+  /** Returns the latest keyframe at or before a position. `isDue` counts from that keyframe afterward. */
   lastUpTo(position: RunPosition): Keyframe {
-    const isUpTo = ({ state }: Keyframe) => !hasRunAnyEventAfter(state, position)
-    let last = this.lastFirstPass(isUpTo)
-    for (const others of [this.replayed, this.bookmarks.values()])
-      for (const keyframe of others)
-        if (keyframe.state.eventCount > last.state.eventCount && isUpTo(keyframe)) last = keyframe
-    this.latest = last.state.eventCount
+    const isAtOrBefore = ({ state }: Keyframe) => !hasRunAnyEventAfter(state, position)
+    let last = this.lastFirstPass(isAtOrBefore)
+    for (const keyframes of [this.replayed, this.pinned.values()])
+      for (const keyframe of keyframes)
+        if (keyframe.state.eventCount > last.state.eventCount && isAtOrBefore(keyframe)) last = keyframe
+    this.latestEventCount = last.state.eventCount
     return last
   }
 
   /**
-   * Returns the last keyframe that matches a predicate, or else the initial one. Uses binary search, and
-   * ignores keyframes saved during replays.
+   * Returns the last keyframe that matches a predicate, or else the initial one. Ignores keyframes saved during
+   * replays. Uses binary search, so all matching keyframes must come before the others.
    */
   lastFirstPass(predicate: (keyframe: Keyframe) => boolean): Keyframe {
-    return this.firstPass[Math.max(1, countLeadingMatches(this.firstPass, predicate)) - 1] as Keyframe
+    const lastMatch = countLeadingMatches(this.firstPass, predicate) - 1
+    return this.firstPass[Math.max(0, lastMatch)] as Keyframe
   }
 
   /**
@@ -120,20 +125,21 @@ export class KeyframeStore {
     return this.firstPass.find(({ state }) => state.eventCount > eventCount) ?? null
   }
 
+  /** Discards the keyframes that are later than the given one, and all pinned keyframes. */
   discardAfter({ state: { eventCount } }: Keyframe): void {
     this.keep((keyframe) => keyframe.state.eventCount <= eventCount)
     this.replayed = this.replayed.filter(({ state }) => state.eventCount <= eventCount)
     this.replayedBytes = totalBytes(this.replayed)
-    this.bookmarks.clear()
+    this.pinned.clear()
   }
 
   /** Halves the number of keyframes to free memory. Keeps the initial one and those saved during replays. */
   private thin(): void {
-    const spacing = (2 * this.latest) / this.firstPass.length
-    let last = -Infinity
+    const spacing = (2 * this.latestEventCount) / this.firstPass.length
+    let lastKeptAt = -Infinity
     this.keep(({ state: { eventCount } }) => {
-      if (eventCount - last < spacing) return false
-      last = eventCount
+      if (eventCount - lastKeptAt < spacing) return false
+      lastKeptAt = eventCount
       return true
     })
   }
@@ -147,20 +153,36 @@ export class KeyframeStore {
 const totalBytes = (keyframes: readonly SizedKeyframe[]): number =>
   keyframes.reduce((all, { bytes }) => all + bytes, 0)
 
-/**
- * Estimates how many bytes a keyframe adds, not counting logs and messages that it shares with earlier ones.
- * `before` is the event count of the previous keyframe.
- */
-function estimateBytes({ hosts, network, acked, staleReads }: WorldState, before: number): number {
-  const isNew = ({ cause }: InFlightMessage) => cause >= before
+/** Rough sizes of the parts of a keyframe, in bytes. */
+const BYTES_PER = {
+  keyframe: 6000,
+  host: 1000,
+  peer: 250,
+  session: 200,
+  logEntry: 100,
+  mapEntry: 60,
+  /** A value that the stale read detector tracks. */
+  trackedValue: 120,
+  message: 500,
+  reference: 8,
+} as const
+
+/** Estimates how many bytes a keyframe adds, not counting logs and messages that it shares with earlier ones. */
+function estimateBytes(
+  { hosts, network, acked, staleReads }: WorldState,
+  previousKeyframeEventCount: number,
+): number {
+  const isNew = ({ cause }: InFlightMessage) => cause >= previousKeyframeEventCount
   const flights = [...network.inFlight.all(), ...hosts.flatMap(({ inbox }) => inbox)]
-  let bytes =
-    6000 + 60 * acked.size + 120 * staleReads.size + 8 * flights.length + 500 * flights.filter(isNew).length
+  let bytes = BYTES_PER.keyframe + BYTES_PER.mapEntry * acked.size + BYTES_PER.trackedValue * staleReads.size
+  bytes += BYTES_PER.reference * flights.length + BYTES_PER.message * flights.filter(isNew).length
   for (const { server } of hosts) {
     const { log, store, sessions, peers } = server
-    bytes += 1000 + 250 * peers.length + 60 * store.size
-    for (const { answers } of sessions.values()) bytes += 200 + 60 * answers.size
-    if (log.base > 0) bytes += 100 * (log.length - log.base) + 60 * store.size
+    bytes += BYTES_PER.host + BYTES_PER.peer * peers.length + BYTES_PER.mapEntry * store.size
+    for (const { answers } of sessions.values())
+      bytes += BYTES_PER.session + BYTES_PER.mapEntry * answers.size
+    // Count a compacted log as unshared, along with its snapshot's copy of the store.
+    if (log.base > 0) bytes += BYTES_PER.logEntry * (log.length - log.base) + BYTES_PER.mapEntry * store.size
   }
   return bytes
 }

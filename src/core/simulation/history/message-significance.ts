@@ -1,21 +1,31 @@
-// What a message will mean to its recipient. Only the simulator knows this, and playback paces itself by it.
+// Predicts what a message will mean to its recipient, by looking at the recipient's state when the message is sent.
+// A message is *significant* if it brings new information, unlike a routine heartbeat. Playback slows down while a
+// significant message is in flight. A *repair* brings a follower's log back in line with the leader's (§5.3).
 
 import { logIndex } from '../../base/ids.ts'
-import { lastIndex, lastTerm, termAt } from '../../raft/model/log.ts'
-import { indexOfLastNewEntry } from '../../raft/model/messages.ts'
+import { type Log, lastIndex, lastTerm, termAt } from '../../raft/model/log.ts'
+import { type AppendEntries, indexOfLastNewEntry } from '../../raft/model/messages.ts'
 import { isInFirstReadRound } from '../../raft/model/read-round.ts'
+import type { Server } from '../../raft/model/server.ts'
+import type { Host } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { World } from '../world.ts'
 import { type MessageRecord, toMessageRecord } from './records.ts'
 
-/** Summarizes a message that is being sent, including whether it is news and how much it has to repair. */
+/** How much more an entry that a follower must erase adds to `repairSize` than an entry that it lacks. */
+const ERASED_ENTRY_WEIGHT = 2
+
+/** Summarizes a message that is being sent, including whether it is significant and how much it has to repair. */
 export function recordMessage(flight: InFlightMessage, world: World): MessageRecord {
   const record = toMessageRecord(flight, isSignificant(flight, world))
   const repairSize = measureRepair(flight, world)
+  if (repairSize > 0) Object.assign(record, { repairSize })
   const { message } = flight
-  const entries = message.kind === 'AppendEntries' &&
-    message.entries.length > 0 && { first: message.prevLogIndex + 1, last: indexOfLastNewEntry(message) }
-  return Object.assign(record, repairSize > 0 && { repairSize }, entries && { entries })
+  if (message.kind === 'AppendEntries' && message.entries.length > 0)
+    Object.assign(record, {
+      entries: { first: message.prevLogIndex + 1, last: indexOfLastNewEntry(message) },
+    })
+  return record
 }
 
 /**
@@ -26,32 +36,40 @@ function isSignificant(flight: InFlightMessage, world: World): boolean {
   const { message, lost } = flight
   const { hosts, network } = world
   if (confirmsRead(flight, world)) return true
-  if (message.kind === 'AppendEntriesReply')
-    return lost !== 'Cut' && (!message.success || message.lastNewEntryIndex > message.prevLogIndex)
+  if (message.kind === 'AppendEntriesReply') {
+    const acknowledgesEntries = message.lastNewEntryIndex > message.prevLogIndex
+    return lost !== 'Cut' && (!message.success || acknowledgesEntries)
+  }
   if (message.kind !== 'AppendEntries' && message.kind !== 'InstallSnapshot') return true
-  const host = hosts[message.to - 1]
-  if (host === undefined || !host.up || host.paused || lost === 'Cut') return false
-  const { log, currentTerm, leaderId, commitIndex } = host.server
+
+  const recipient = hosts[message.to - 1]
+  if (recipient === undefined || !recipient.up || recipient.paused || lost === 'Cut') return false
+  // A leader that gets no replies keeps resending entries that the follower already has.
   const isReplyCut = network.isCut(message.to, message.from)
-  if (isReplyCut && log.length === hosts[message.from - 1]?.server.log.length) return false
-  return (
-    message.kind === 'InstallSnapshot' ||
-    message.entries.length > 0 ||
-    message.term !== currentTerm ||
-    message.from !== leaderId ||
-    message.prevLogIndex > lastIndex(log) ||
-    (message.prevLogIndex === lastIndex(log) && message.prevLogTerm !== lastTerm(log)) ||
-    Math.min(message.leaderCommit, message.prevLogIndex) > commitIndex
-  )
+  if (isReplyCut && recipient.server.log.length === hosts[message.from - 1]?.server.log.length) return false
+  if (message.kind === 'InstallSnapshot' || message.entries.length > 0) return true
+  return isHeartbeatSignificant(message, recipient.server)
+}
+
+function isHeartbeatSignificant(heartbeat: AppendEntries, recipient: Server): boolean {
+  const { term, from, prevLogIndex, prevLogTerm, leaderCommit } = heartbeat
+  const { log, currentTerm, leaderId, commitIndex } = recipient
+  const isFromOtherLeader = term !== currentTerm || from !== leaderId
+  if (isFromOtherLeader) return true
+  const revealsLogMismatch =
+    prevLogIndex > lastIndex(log) || (prevLogIndex === lastIndex(log) && prevLogTerm !== lastTerm(log))
+  const advancesCommitIndex = Math.min(leaderCommit, prevLogIndex) > commitIndex
+  return revealsLogMismatch || advancesCommitIndex
 }
 
 /**
  * Whether a message belongs to the heartbeat round that a read is waiting for (Thesis §6.4). Only the first round
- * counts, so that a leader that gets no replies does not slow playback down for good.
+ * counts, so that a leader that gets no replies does not slow playback down forever.
  */
 function confirmsRead({ message }: InFlightMessage, { hosts }: World): boolean {
   if (message.kind !== 'AppendEntries' && message.kind !== 'AppendEntriesReply') return false
-  const leader = hosts[(message.kind === 'AppendEntries' ? message.from : message.to) - 1]?.server
+  const leaderId = message.kind === 'AppendEntries' ? message.from : message.to
+  const leader = hosts[leaderId - 1]?.server
   if (leader === undefined) return false
   return leader.reads.some((read) => isInFirstReadRound(read, message.rpcId, leader.peers.length))
 }
@@ -62,21 +80,41 @@ function confirmsRead({ message }: InFlightMessage, { hosts }: World): boolean {
  */
 function measureRepair({ message }: InFlightMessage, { hosts }: World): number {
   if (message.kind !== 'AppendEntries') return 0
-  const [sender, recipient] = [hosts[message.from - 1], hosts[message.to - 1]]
+  const sender = hosts[message.from - 1]
+  const recipient = hosts[message.to - 1]
   if (sender === undefined || !recipient?.up || recipient.paused) return 0
   if (message.term < recipient.server.currentTerm) return 0
-  const [leader, follower] = [sender.server.log, recipient.server.log]
-  const { prevLogIndex, entries, term } = message
-  const compacted = Math.max(leader.base, follower.base)
-  let common = Math.min(prevLogIndex + entries.length, leader.length, follower.length)
-  while (common > compacted && termAt(leader, logIndex(common)) !== termAt(follower, logIndex(common)))
-    common--
-  const firstNew = entries[common - prevLogIndex]
-  const missed = recipient.missed[message.from]
+  const leaderLog = sender.server.log
+  const followerLog = recipient.server.log
+  const lastMatch = findLastMatchingIndex(leaderLog, followerLog, indexOfLastNewEntry(message))
+  if (!isRepair(message, recipient, lastMatch)) return 0
+  const erasedCount = followerLog.length - lastMatch
+  const lackingCount = leaderLog.length - lastMatch
+  return ERASED_ENTRY_WEIGHT * erasedCount + lackingCount
+}
+
+/** Returns the last index, up to `limit`, at which two logs agree. Compacted entries count as equal. */
+function findLastMatchingIndex(a: Log, b: Log, limit: number): number {
+  const lastCompacted = Math.max(a.base, b.base)
+  let index = Math.min(limit, a.length, b.length)
+  while (index > lastCompacted && termAt(a, logIndex(index)) !== termAt(b, logIndex(index))) index--
+  return index
+}
+
+/** Whether a request is more than ordinary replication. The follower's log matches the leader's up to `lastMatch`. */
+function isRepair(
+  { from, term, prevLogIndex, entries }: AppendEntries,
+  follower: Host,
+  lastMatch: number,
+): boolean {
+  const failsConsistencyCheck = lastMatch < prevLogIndex
+  if (failsConsistencyCheck) return true
+  const firstNew = entries[lastMatch - prevLogIndex]
+  if (firstNew === undefined) return false
+  const replacesEntry = firstNew.index <= follower.server.log.length
+  // The follower has missed an entry if it is from an earlier term, or if this leader has failed to deliver it before.
+  const missed = follower.missed[from]
   const missedUpTo = missed?.term === term ? missed.upTo : 0
-  const isRepair =
-    common < prevLogIndex ||
-    (firstNew !== undefined &&
-      (firstNew.term < term || firstNew.index <= Math.max(follower.length, missedUpTo)))
-  return isRepair ? 2 * (follower.length - common) + leader.length - common : 0
+  const wasMissed = firstNew.term < term || firstNew.index <= missedUpTo
+  return replacesEntry || wasMissed
 }

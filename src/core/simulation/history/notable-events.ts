@@ -1,3 +1,7 @@
+// Decides which of a run's events deserve the user's attention, and tracks the latest event of each kind that playback
+// can jump to. An event, such as a message's arrival, produces *facts*: records of what happened, such as a granted
+// vote. Each fact has an importance, and an event is notable if one of its facts is, or if it is an outside action.
+
 import { isServer, type Micros, type ServerId } from '../../base/ids.ts'
 import type { ServerInput } from '../../raft/handle-input.ts'
 import type { RuleEvaluation, RuleId } from '../../raft/model/rules.ts'
@@ -58,6 +62,7 @@ const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'ClientNeedsSession',
 ])
 
+/** The kinds of `Fact` that are too routine to record. */
 const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteRetried',
   'HeartbeatsSent',
@@ -72,17 +77,20 @@ const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 
 /** Classifies a fact as `notable`, `minor` or `quiet` (routine), which determines where it is shown. */
 export function factImportance(fact: Fact): FactImportance {
-  if (MINOR.has(fact.kind) || 'afterDrop' in fact) return 'minor'
+  // A retry is normally quiet, but the event log shows one that makes up for a message that the user dropped.
+  const isRetryAfterDrop = 'afterDrop' in fact
+  if (MINOR.has(fact.kind) || isRetryAfterDrop) return 'minor'
   if (QUIET.has(fact.kind)) return 'quiet'
   switch (fact.kind) {
     case 'VoteGranted':
       return fact.again ? 'quiet' : 'notable'
     case 'VoteReplyIgnored':
+      // A surplus vote arrives after the election has been won.
       return fact.isSurplus ? 'minor' : 'quiet'
     case 'TermAdopted':
       return fact.role === 'leader' || fact.role === 'candidate' ? 'notable' : 'minor'
     case 'AppendReplyIgnored':
-      // Without this line in the event log, a rejection would seem to have had no answer.
+      // Log why the leader ignores a rejection. Otherwise, the event log would show the rejection and no reaction.
       return fact.why === 'AlreadyBackedUp' || fact.why === 'KnownToMatch' ? 'minor' : 'quiet'
     case 'EntriesAppended':
       return fact.catchUp === 'complete' ? 'notable' : 'minor'
@@ -99,13 +107,16 @@ export function factImportance(fact: Fact): FactImportance {
   }
 }
 
-/** A transfer is notable when it starts, and not for each further chunk or retry. */
+/** A snapshot transfer is notable when it starts, and not for each further chunk or retry. */
 function snapshotChunkImportance({ why }: FactOfKind<'SnapshotSent'>): FactImportance {
   if (why === 'Unanswered') return 'quiet'
   return why === 'NextChunk' || why === 'ChunkMissing' ? 'minor' : 'notable'
 }
 
-/** A lasting fault loses every heartbeat, so its losses are routine. A message that the user drops is not. */
+/**
+ * A cut link or a crashed server loses every heartbeat, so those losses are quiet. An occasional loss is minor, and a
+ * message that the user has dropped is notable.
+ */
 function messageLossImportance({ why, from, to }: FactOfKind<'MessageLost'>): FactImportance {
   switch (why) {
     case 'Dropped':
@@ -122,13 +133,14 @@ function messageLossImportance({ why, from, to }: FactOfKind<'MessageLost'>): Fa
 }
 
 /**
- * A kind of event that playback can jump to: any notable event, an election win, a commit or an intervention.
+ * A kind of event that playback can jump to: any notable event, an election win, a commit or an intervention
+ * (`act`), which is an outside action such as a crash.
  */
 export type SeekableEventKind = 'notable' | 'election' | 'commit' | 'act'
 
 /**
  * One simulation event, with its index, time, trigger and facts. `cause` is the index of the event that led
- * to it, or -1.
+ * to it, or `NO_EVENT`.
  */
 export interface ExecutedEvent {
   readonly event: number
@@ -136,7 +148,7 @@ export interface ExecutedEvent {
   readonly cause: number
   readonly what: SimulationEventTrigger
   readonly facts: readonly Fact[]
-  /** The inputs that servers handled. Most events have one or none, but a resumed server handles its whole queue. */
+  /** The inputs that servers handled. Most events have one or none, but a change of settings has one per server. */
   readonly inputs: readonly HandledInput[]
 }
 

@@ -26,7 +26,10 @@ export interface StoredPosition {
   readonly skip: number | null
 }
 
-/** A stored position whose events have been counted. An intervention needs one, to take its place among them. */
+/**
+ * A stored position whose `skip` is a number. A scripted action, such as a crash, needs such a position, which fixes
+ * its order among the events of the same microsecond.
+ */
 export interface ExactPosition extends StoredPosition {
   readonly skip: number
 }
@@ -39,7 +42,7 @@ export const afterEventsAt = (at: Micros): StoredPosition => ({ at, skip: null }
 
 /**
  * Returns the position that a simulation has reached.
- * @param at A later time that it has waited until, without running another event. By default, that of its last event.
+ * @param at The current time, if time has passed since the simulation's last event. Defaults to the time of that event.
  */
 export function getWorldPosition(
   world: Pick<WorldState, 'now' | 'eventCountNow'>,
@@ -74,13 +77,17 @@ export function hasRunAnyEventAfter(
 /** Whether the world has executed every event before `position`. */
 export function hasRunAllEventsBefore(world: World, position: RunPosition): boolean {
   if (position.kind === 'events') return world.eventCount >= position.eventCount
-  const next = world.nextAt()
+  const nextEventAt = world.nextAt()
   const { at, eventCountAtTime } = position
-  if (next !== at) return next > at
-  return eventCountAtTime !== undefined && (world.now === at ? world.eventCountNow : 0) >= eventCountAtTime
+  if (nextEventAt !== at) return nextEventAt > at
+  // The next event is at exactly `at`. Without a limit, all such events come before the position.
+  if (eventCountAtTime === undefined) return false
+  const alreadyRunAtTime = world.now === at ? world.eventCountNow : 0
+  return alreadyRunAtTime >= eventCountAtTime
 }
 
 /** Runs the simulation up to a time. `eventCountAtTime` limits how many of the events at exactly that time run. */
 export function advanceWorldTo(world: World, at: Micros, eventCountAtTime?: number): void {
-  while (!hasRunAllEventsBefore(world, { kind: 'time', at, eventCountAtTime }) && world.advance());
+  const target: RunPosition = { kind: 'time', at, eventCountAtTime }
+  while (!hasRunAllEventsBefore(world, target)) if (!world.advance()) return
 }

@@ -1,5 +1,10 @@
+// Builds the records from which the timeline, the event log and the captions are drawn. The simulation's history calls
+// the recorder as events run. A *fact* is a report of something that happened in an event. An *intervention* is an
+// outside action, such as cutting a link, and can change what happens to a message that is already recorded.
+
 import { dequal } from 'dequal'
 import { NEVER } from '../../base/ids.ts'
+import type { Host } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import { findSides, type Sides } from '../cluster/partition.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
@@ -23,8 +28,8 @@ export class RunRecorder extends RunRecords {
   /** The index of the next event to record. */
   end: number
   /** The latest status of each server, indexed by ID. */
-  private latest: (ServerStatusChange | undefined)[] = []
-  /** The sides of the partition after the last recorded event. */
+  private latestStatuses: (ServerStatusChange | undefined)[] = []
+  /** The groups into which the network was partitioned after the last recorded event. */
   private sides: Sides
   /**
    * Serial numbers of messages whose outcome changed after they were recorded. The consumer clears this set.
@@ -44,7 +49,7 @@ export class RunRecorder extends RunRecords {
     this.recordStatusChanges(world)
   }
 
-  /** Records a fact of the current event, with what the earlier records add to it, unless it is routine. */
+  /** Records a fact of the current event unless it is routine. First adds the details that need earlier records. */
   fact(reported: Fact, { event, at, cause, what }: ExecutedEvent, world: World): void {
     const fact =
       reported.kind === 'EntriesErased'
@@ -55,26 +60,28 @@ export class RunRecorder extends RunRecords {
     this.facts.push(what.kind === 'Act' ? this.noteChangeOfSides(record, world) : record)
   }
 
-  /** Adds `sidesBefore` to the record of an intervention that has changed the sides. */
+  /** Adds `sidesBefore` to the record of an intervention that has begun, changed or ended a partition. */
   private noteChangeOfSides(record: FactRecord, world: World): FactRecord {
     const sidesBefore = this.sides
     this.sides = findWorldSides(world)
     return dequal(this.sides, sidesBefore) ? record : { ...record, sidesBefore }
   }
 
+  /** Records a message that has just been sent, with the outcome that is planned for it. */
   sent(flight: InFlightMessage, world: World): void {
     this.messages.push(recordMessage(flight, world))
   }
 
+  /** Records a message's actual outcome. `lost` is `null` if it was delivered. */
   ended(flight: InFlightMessage, lost: MessageLossReason | null, { now }: World): void {
-    this.change(flight, buildMessageOutcome(flight, now, lost))
+    this.updateOutcome(flight, buildMessageOutcome(flight, now, lost))
   }
 
   /** Refreshes the outcomes of all undelivered messages after an intervention. */
   redirected(world: World): void {
     for (const flight of listUndeliveredMessages(world)) {
-      this.change(flight, plannedMessageOutcome(flight))
-      this.changeTone(flight)
+      this.updateOutcome(flight, plannedMessageOutcome(flight))
+      this.updateTone(flight)
     }
   }
 
@@ -90,21 +97,24 @@ export class RunRecorder extends RunRecords {
     this.end = world.eventCount
     this.truncateFrom(this.end)
     this.sides = findWorldSides(world)
-    this.latest = []
-    for (const status of this.statusChanges) this.latest[status.server] = status
+    this.latestStatuses = []
+    for (const status of this.statusChanges) this.latestStatuses[status.server] = status
     this.redirected(world)
   }
 
-  private change({ serial }: InFlightMessage, end: MessageOutcome): void {
+  private updateOutcome({ serial }: InFlightMessage, outcome: MessageOutcome): void {
     const index = this.indexOfMessage(serial)
     const old = this.messages[index]
-    if (old === undefined || hasSameEnd(old, end)) return
-    this.messages[index] = { ...old, ...end }
+    if (old === undefined || isSameOutcome(old, outcome)) return
+    this.messages[index] = { ...old, ...outcome }
     this.changed.add(serial)
   }
 
-  /** An edit can turn a refusal into an acceptance, or a heartbeat into a request with entries. */
-  private changeTone(flight: InFlightMessage): void {
+  /**
+   * Updates a message's display category. By editing a message in flight, the user can turn a refusal into an
+   * acceptance, or a heartbeat into a request with entries.
+   */
+  private updateTone(flight: InFlightMessage): void {
     const index = this.indexOfMessage(flight.serial)
     const old = this.messages[index]
     const { tone, routine } = toMessageRecord(flight)
@@ -113,18 +123,24 @@ export class RunRecorder extends RunRecords {
     this.changed.add(flight.serial)
   }
 
+  /** Records each server whose role, term or process state differs from its latest record. */
   private recordStatusChanges({ hosts, now: at, event }: World): void {
     for (const host of hosts) {
-      const state = host.up ? (host.paused ? 'paused' : 'up') : 'down'
+      const state = getProcessState(host)
       const { role, currentTerm: term, id: server, votedFor, electionDue } = host.server
-      const old = this.latest[server]
+      const old = this.latestStatuses[server]
       if (old !== undefined && old.role === role && old.term === term && old.state === state) continue
       const resetsTimer = host.electionCause === event && electionDue !== NEVER
       const status: ServerStatusChange = { event, at, server, role, term, state, votedFor, resetsTimer }
       this.statusChanges.push(status)
-      this.latest[server] = status
+      this.latestStatuses[server] = status
     }
   }
+}
+
+function getProcessState({ up, paused }: Host): ServerStatusChange['state'] {
+  if (!up) return 'down'
+  return paused ? 'paused' : 'up'
 }
 
 const findWorldSides = (world: World): Sides =>
@@ -136,5 +152,5 @@ function listUndeliveredMessages({ network, hosts }: World): InFlightMessage[] {
   return flights.sort((a, b) => a.serial - b.serial)
 }
 
-const hasSameEnd = (a: MessageOutcome, b: MessageOutcome): boolean =>
+const isSameOutcome = (a: MessageOutcome, b: MessageOutcome): boolean =>
   a.endsAt === b.endsAt && a.lost === b.lost && a.place === b.place

@@ -1,3 +1,7 @@
+// The records of a run from which the timeline, the event log and the captions are drawn: its messages, its servers'
+// changes of status, and its *facts*, which are reports of what happened. A run can be too long to keep all of them, so
+// the oldest are evicted. An *intervention* is an outside action, such as a crash or a dropped message.
+
 import { countLeadingMatches } from '../../base/count-while.ts'
 import type { Micros, NodeId, ServerId } from '../../base/ids.ts'
 import type { Message, MessageKind } from '../../raft/model/messages.ts'
@@ -12,6 +16,8 @@ import type { Fact, MessageLossReason } from '../model/facts.ts'
  * this size when it grows to twice as long.
  */
 export const MIN_RETAINED_RUN_RECORDS = 20_000
+/** A list counts as full at this multiple of its retained size, shortly before it is trimmed. */
+const NEARLY_FULL_FACTOR = 1.8
 /** The ratio of retained message records to retained server status changes, which are much rarer. */
 const MESSAGES_PER_STATUS_CHANGE = 8
 
@@ -36,9 +42,10 @@ export class RunRecords {
 
   /** Whether the records are close to the size that triggers eviction. */
   get isFull(): boolean {
-    return Math.max(this.messages.length, this.facts.length) >= 1.8 * this.minRetained
+    return Math.max(this.messages.length, this.facts.length) >= NEARLY_FULL_FACTOR * this.minRetained
   }
 
+  /** Returns the record of the message with this serial number, or `undefined` if it is not in the window. */
   message(serial: number): MessageRecord | undefined {
     return this.messages[this.indexOfMessage(serial)]
   }
@@ -46,12 +53,13 @@ export class RunRecords {
   /** Returns the index of a message in `messages`, or -1 if it is not there. */
   protected indexOfMessage(serial: number): number {
     const { messages } = this
-    // Fast path: serial numbers are usually consecutive.
-    const last = messages.length - 1
-    const index = last - ((messages[last]?.serial ?? 0) - serial)
-    if (messages[index]?.serial === serial) return index
-    const found = countLeadingMatches(messages, (record) => record.serial < serial)
-    return messages[found]?.serial === serial ? found : -1
+    // Fast path: serial numbers are usually consecutive, so count back from the last message.
+    const lastIndex = messages.length - 1
+    const lastSerial = messages[lastIndex]?.serial ?? 0
+    const guess = lastIndex - (lastSerial - serial)
+    if (messages[guess]?.serial === serial) return guess
+    const index = countLeadingMatches(messages, (record) => record.serial < serial)
+    return messages[index]?.serial === serial ? index : -1
   }
 
   /** Whether `evictOldest` would remove messages or facts. */
@@ -61,9 +69,9 @@ export class RunRecords {
 
   /** Removes the records of `event` and all later events. */
   protected truncateFrom(event: number): void {
-    const isLeft = (record: { readonly event: number }) => record.event < event
+    const isKept = (record: { readonly event: number }) => record.event < event
     for (const list of [this.messages, this.facts, this.statusChanges])
-      list.length = countLeadingMatches<{ readonly event: number }>(list, isLeft)
+      list.length = countLeadingMatches<{ readonly event: number }>(list, isKept)
   }
 
   /** Trims each list that has outgrown its limit. */
@@ -82,9 +90,11 @@ export class RunRecords {
   /** Trims a list to `minRetained` items once it reaches twice that size. Returns the removed items. */
   private evictFrom<T extends { readonly event: number }>(list: T[], minRetained: number): readonly T[] {
     if (list.length < 2 * minRetained) return NONE
-    const first = list.splice(0, list.length - minRetained)
-    this.completeFromEvent = Math.max(this.completeFromEvent, (first.at(-1)?.event ?? -1) + 1)
-    return first
+    const removed = list.splice(0, list.length - minRetained)
+    const lastRemoved = removed.at(-1)
+    if (lastRemoved !== undefined)
+      this.completeFromEvent = Math.max(this.completeFromEvent, lastRemoved.event + 1)
+    return removed
   }
 }
 
@@ -98,17 +108,21 @@ export interface MessageRecord extends MessageOutcome {
   readonly to: NodeId
   /** The message's sequence number among those from the same sender to the same recipient. */
   readonly n: number
+  /** 0 for the message itself, then 1, 2 … for its duplicates. */
   readonly copy: number
   readonly kind: MessageKind
   /** The display category of the message. */
   readonly tone: 'plain' | 'heartbeat' | 'accepted' | 'refused'
   /** Whether this is a heartbeat or a successful reply to one. */
   readonly routine: boolean
-  /** How long the message was due to take when it was sent, in µs. Set only if it tells its recipient something new. */
+  /**
+   * How long the message was due to take when it was sent, in µs. Set only if the message is *significant*: it brings
+   * its recipient new information, so playback slows down for it.
+   */
   readonly significantTransitTime?: number
   /**
-   * Set for an AppendEntries whose running recipient needed repair when it was sent: the number of entries that the
-   * recipient lacked, plus twice the number that it had to erase.
+   * Set for an AppendEntries that repairs the log of a running follower (§5.3): the number of entries that the follower
+   * lacked when the message was sent, plus twice the number that it had to erase.
    */
   readonly repairSize?: number
   /** The indexes of the entries that a simulated AppendEntries was sent with, if any. */
@@ -152,20 +166,20 @@ export interface ServerStatusChange {
 
 /**
  * Something that happened in a run, with the index and time of its event. `cause` is the index of the event
- * that led to it, or -1.
+ * that led to it, or `NO_EVENT`.
  */
 export interface FactRecord {
   readonly event: number
   readonly at: Micros
   readonly cause: number
   readonly fact: Fact
-  /** Set if the fact began, changed or ended a partition: the sides that the network had until then. */
+  /** Set if the fact began, changed or ended a partition: the groups that the network was split into until then. */
   readonly sidesBefore?: Sides
 }
 
 /**
  * Summarizes an in-flight message for the timeline, with its currently scheduled outcome.
- * @param isSignificant Whether it tells its recipient something new. By default, all but routine messages do.
+ * @param isSignificant Whether it brings its recipient new information. By default, all but routine messages do.
  */
 export function toMessageRecord(flight: InFlightMessage, isSignificant?: boolean): MessageRecord {
   const { message, name, serial, sentAt, cause: event } = flight

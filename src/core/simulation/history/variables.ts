@@ -1,4 +1,5 @@
-// Copies of a server's Figure 2 variables, and the differences between two copies.
+// Finds out which of the servers' Figure 2 variables and stored values an event has changed, so that the UI can show
+// the old values. The variables are copied before each event, and compared with the current ones on request.
 
 import { isServer, type LogIndex, type ServerId } from '../../base/ids.ts'
 import type { Server } from '../../raft/model/server.ts'
@@ -38,6 +39,7 @@ export function copyVariablesBeforeEvent(
   hosts: readonly Host[],
   trigger: SimulationEventTrigger,
 ): readonly ServerVariables[] {
+  // An outside action, such as a change of settings, can affect any server. Other events affect at most one.
   if (trigger.kind === 'Act') return hosts.map(copyVariables)
   if (trigger.kind === 'Loss' || trigger.kind === 'Client') return NONE
   const id = trigger.kind === 'Arrival' ? trigger.flight.message.to : trigger.server
@@ -86,15 +88,16 @@ function copyVariables({ id, server, up }: Host): ServerVariables {
   }
 }
 
+/** The latest copy of each key-value store, and the lastApplied at which it was made. */
 const storeCopies = new WeakMap<
   Server['store'],
   { readonly lastApplied: LogIndex; readonly copy: ReadonlyMap<string, string> }
 >()
 
-/** A store changes only when lastApplied advances, so most events can reuse the previous copy. */
+/** Copies a server's store. It changes only when lastApplied advances, so most events can reuse the previous copy. */
 function copyStore({ store, lastApplied }: Server): ReadonlyMap<string, string> {
-  const known = storeCopies.get(store)
-  if (known?.lastApplied === lastApplied) return known.copy
+  const cached = storeCopies.get(store)
+  if (cached?.lastApplied === lastApplied) return cached.copy
   const copy = new Map(store)
   storeCopies.set(store, { lastApplied, copy })
   return copy
