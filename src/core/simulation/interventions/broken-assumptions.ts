@@ -1,5 +1,8 @@
-// Which facts report that a run has left Raft's model. An intervention whose traits do not say `assumptions: 'kept'`
-// emits one of them whenever it breaks an assumption, so that a later violation can be blamed on it.
+// Raft is safe only under certain assumptions, such as that disks keep their data. The user can break them, by erasing
+// a disk, forcing a configuration or overwriting a server's state. This file recognizes those actions, so that a later
+// safety violation can be blamed on them rather than on Raft.
+//
+// Every action that breaks an assumption must report it in a *fact* (a record of what happened) that is listed here.
 
 import type { Host } from '../cluster/host.ts'
 import type { EditFact } from '../model/edit-facts.ts'
@@ -12,6 +15,7 @@ import {
 
 /** Returns the assumption that a fact reports as broken, or `null` if it reports none. */
 export function findBrokenAssumption(fact: Fact): BrokenAssumption | null {
+  // Some edits of a server's state are harmless, and a crash loses data only if it erases unsynced log entries.
   if ('isTolerated' in fact && fact.isTolerated) return null
   if (fact.kind === 'ServerCrashed') return isLogTailLoss(fact) ? 'DataLoss' : null
   const table: Partial<Record<Fact['kind'], BrokenAssumption | null>> = BROKEN_ASSUMPTIONS
@@ -25,6 +29,7 @@ export function findAssumptionBrokenSoFar(hosts: readonly Host[]): BrokenAssumpt
   return hosts.some((host) => host.diskFailureCount > 0 || host.hasLostLogTail) ? 'DataLoss' : null
 }
 
+/** The assumption that each kind of fact breaks. Harmless kinds are listed too, so that a new kind must be added. */
 const BROKEN_ASSUMPTIONS: Readonly<
   Record<(EnvironmentChangeFact | EditFact)['kind'], BrokenAssumption | null>
 > = {
@@ -41,7 +46,7 @@ const BROKEN_ASSUMPTIONS: Readonly<
   ServerAdded: null,
   DiskChanged: null,
   ClockChanged: null,
-  // A server reports a bug itself, when it acts on it.
+  // A setting can turn on a deliberate bug, but the server reports that itself, when the bug takes effect.
   SettingsChanged: null,
   LinkChanged: null,
 }

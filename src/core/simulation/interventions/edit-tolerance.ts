@@ -1,6 +1,9 @@
-// Decides whether Raft tolerates an edit. It does if the result is a state that delays, lost messages or a server's
-// ordinary behavior could also have produced, as far as safety is concerned. Where the current state cannot show
-// that, the answer is no.
+// The user can *edit* a run: overwrite a server's variable or log, or a field of a message in flight. This file decides
+// whether Raft tolerates an edit, meaning that its safety guarantees still hold afterward.
+//
+// An edit is tolerated if, as far as safety is concerned, delays, lost messages or a server's ordinary behavior could
+// have had the same result. For example, turning a granted vote into a refusal is like losing the reply. When the
+// current state is not enough to show this, the edit counts as unsafe.
 
 import type { LogIndex, ServerId } from '../../base/ids.ts'
 import { entriesBetween, type Log, type LogEntry, termAt } from '../../raft/model/log.ts'
@@ -11,7 +14,7 @@ import type { Host } from '../cluster/host.ts'
 import { lastCommittedIndexIn } from '../cluster/world-state.ts'
 import type { MessageField } from '../model/edit.ts'
 
-/** Whether the leader of the latest term could have told the server that its entry at `index` is committed. */
+/** Whether a server may raise its commitIndex to `index`: that entry is committed, and no server has a later term. */
 export const mayLearnCommit = (
   world: SimulationEventContext,
   { log, currentTerm }: Server,
@@ -34,8 +37,9 @@ export function couldAcknowledge(
 }
 
 /**
- * Whether the leader of a follower's term could have replaced the follower's log from index `first` on with `entries`:
- * it erases what it lacks, and appends its own entries (§5.3). Call it before the log changes.
+ * Whether ordinary replication could have replaced a follower's log from index `first` on with `entries`. The leader of
+ * the follower's term would erase entries that are not in its own log, and append its own (§5.3). Call this before the
+ * follower's log changes.
  */
 export function couldReplicate(
   world: SimulationEventContext,
@@ -45,14 +49,20 @@ export function couldReplicate(
 ): boolean {
   const leader = findLeader(world, currentTerm)
   if (role !== 'follower' || leader === undefined || first <= leader.log.base) return false
-  return (
-    !matchesAt(log, leader.log, first) &&
-    (entries.length === 0 || matchesAt(log, leader.log, first - 1)) &&
-    entries.every((entry) => entriesBetween(leader.log, entry.index, entry.index)[0] === entry)
-  )
+  const erasesLeadersEntry = matchesAt(log, leader.log, first)
+  if (erasesLeadersEntry) return false
+  if (entries.length === 0) return true
+  const passesConsistencyCheck = matchesAt(log, leader.log, first - 1)
+  const isLeadersEntry = (entry: LogEntry) =>
+    entriesBetween(leader.log, entry.index, entry.index)[0] === entry
+  return passesConsistencyCheck && entries.every(isLeadersEntry)
 }
 
-/** Whether Raft tolerates a message in flight whose `field` was changed. `isLower` is also true for `false`. */
+/**
+ * Whether Raft tolerates a change to one field of a message in flight.
+ * @param message The message after the change.
+ * @param isLower Whether a number was lowered, or `true` was changed to `false`.
+ */
 export function isMessageEditTolerated(
   world: SimulationEventContext,
   message: PeerMessage,
@@ -62,13 +72,16 @@ export function isMessageEditTolerated(
   // A pre-vote only decides whether an election starts, and one may start at any time.
   if (message.kind === 'PreVote' || message.kind === 'PreVoteReply') return true
   if (field === 'term') {
-    // A reply counts only in its request's term, and a message from an earlier term is rejected (§5.1).
+    // Changing the term is safe if the recipient will then not act on the contents. A reply counts only if it has its
+    // request's term, and any message is rejected if its term is earlier than the recipient's (§5.1).
     if ('requestTerm' in message) return message.term !== message.requestTerm
     return isLower && message.term < (world.hostOf(message.to)?.disk.currentTerm ?? 0)
   }
   if (message.kind === 'AppendEntries') return isRequestEditTolerated(world, message, field, isLower)
   // Withholding a vote or an acknowledgment, or understating a log, is no worse than losing the message.
-  if (isLower || message.kind !== 'AppendEntriesReply') return isLower
+  if (isLower) return true
+  // A raised value is safe only in a reply to AppendEntries that still refuses, or whose acknowledgment is true.
+  if (message.kind !== 'AppendEntriesReply') return false
   const leader = findLeader(world, message.requestTerm)
   return (
     !message.success ||
@@ -86,9 +99,12 @@ function isRequestEditTolerated(
   const leader = findLeader(world, term)
   if (leader?.id !== from) return false
   if (field === 'leaderCommit') return leaderCommit <= leader.commitIndex
-  // Moving entries to other indexes makes up new ones.
+  // Changing prevLogIndex moves the request's entries to other indexes, which invents entries that the leader lacks.
   if (field === 'prevLogIndex' && entries.length > 0) return false
-  // The consistency check must not pass for a log that differs from the leader's. Only it has entries of its term.
+  // The consistency check must pass only for a log that matches the leader's up to prevLogIndex. That is so if:
+  // - prevLogTerm is at least the leader's term, since a follower can have such an entry only from this leader;
+  // - prevLogTerm is the true term of the leader's entry; or
+  // - the follower's log matches the leader's there anyway.
   return (
     prevLogTerm >= term ||
     prevLogTerm === termIn(leader.log, prevLogIndex) ||
@@ -99,8 +115,10 @@ function isRequestEditTolerated(
 const findLeader = ({ hosts }: SimulationEventContext, term: number): Server | undefined =>
   hosts.find(({ server }) => server.role === 'leader' && server.currentTerm === term)?.server
 
+/** Returns the term of a log's entry at `index`, or `null` if the log does not know it. */
 const termIn = (log: Log, index: number): number | null =>
   index >= log.base && index <= log.length ? termAt(log, index as LogIndex) : null
 
+/** Whether two logs both have an entry at `index`, with the same term. */
 const matchesAt = (log: Log, other: Log, index: number): boolean =>
   termIn(log, index) !== null && termIn(log, index) === termIn(other, index)

@@ -1,4 +1,6 @@
-// Applies edits, and reports for each whether Raft tolerates it.
+// Applies *edits*, with which the user overwrites a server's variable, log or timer, or a message in flight. Related
+// state is adjusted to match: a new term also clears the vote, for example. Each edit is reported in a *fact*, a record
+// for the event log, which says whether Raft *tolerates* the edit: whether its safety guarantees still hold.
 
 import { unreachable } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, serverId, term } from '../../base/ids.ts'
@@ -23,7 +25,7 @@ import {
 } from '../../raft/model/server.ts'
 import { applyEntry, lastSnapshotIndex, listStoredConfigurations } from '../../raft/model/state-machine.ts'
 import type { SimulationEventContext } from '../cluster/event-context.ts'
-import { type Host, overwriteStoredState, simulationTimeToHostClock } from '../cluster/host.ts'
+import { type Host, isHostRunning, overwriteStoredState, simulationTimeToHostClock } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import { type EditedEntry, getMessageProperty, readMessageField } from '../model/edit.ts'
 import type { EditFact } from '../model/edit-facts.ts'
@@ -35,7 +37,7 @@ type EditOfKind<Kind extends Edit['kind']> = Extract<Edit, { kind: Kind }>
 
 /** Applies an edit and reports it. If it cannot be made or changes nothing, emits a NothingToDo fact instead. */
 export function executeEdit(world: SimulationEventContext, edit: Edit): void {
-  const why = findEditObstacle(edit, {
+  const obstacle = findEditObstacle(edit, {
     servers: world.hosts.map(({ server, up }) => ({
       ...server,
       state: up ? 'up' : 'down',
@@ -43,25 +45,29 @@ export function executeEdit(world: SimulationEventContext, edit: Edit): void {
     })),
     findMessage: (name) => world.network.find(name)?.message,
   })
-  if (why !== null) return world.fact({ kind: 'NothingToDo', why })
-  const host = world.hosts[('server' in edit ? edit.server : edit.message.to) - 1] as Host
+  if (obstacle !== null) return world.fact({ kind: 'NothingToDo', why: obstacle })
+  const affectedServer = 'server' in edit ? edit.server : edit.message.to
+  const host = world.hosts[affectedServer - 1] as Host
   const fact = applyEdit(world, host, edit)
   if (fact === null) return world.fact({ kind: 'NothingToDo', why: { kind: 'SameValue' } })
   if (!fact.isTolerated) host.unsafeEditCount++
   world.fact(fact)
   world.afterEdit(host)
-  // The rules for committing and applying hold at any time (Figure 2), so the server acts on them in the next event.
-  const { role, commitIndex, lastApplied, log } = host.server
-  const mayCommit =
-    role === 'leader' && commitIndex < log.length && (!fact.isTolerated || isMatchRaised(fact))
-  const isRunning = host.up && !host.paused
-  if (isRunning && 'server' in edit && (mayCommit || lastApplied < commitIndex)) host.wakeAt = world.now
+  // The rules for committing and applying hold at any time (Figure 2), so wake the server at once to act on them.
+  if ('server' in edit && isHostRunning(host) && mayCommitOrApply(host.server, fact)) host.wakeAt = world.now
+}
+
+/** Whether an edit may have left a server with entries to commit or to apply. */
+function mayCommitOrApply({ role, commitIndex, lastApplied, log }: Server, fact: EditFact): boolean {
+  if (lastApplied < commitIndex) return true
+  const isLeaderWithUncommittedEntries = role === 'leader' && commitIndex < log.length
+  return isLeaderWithUncommittedEntries && (!fact.isTolerated || isMatchRaised(fact))
 }
 
 const isMatchRaised = (fact: EditFact): boolean =>
   fact.kind === 'VariableEdited' && fact.name === 'matchIndex' && Number(fact.value) > Number(fact.before)
 
-/** Returns `null` if the edit changes nothing. */
+/** Makes an edit and returns the fact that reports it, or `null` if the edit changes nothing. */
 function applyEdit(world: SimulationEventContext, host: Host, edit: Edit): EditFact | null {
   switch (edit.kind) {
     case 'SetVariable':
@@ -86,38 +92,42 @@ function editVariable(
 ): EditFact | null {
   const { server } = host
   const { name, value } = edit
+  // `peer` is used only for nextIndex and matchIndex, and `findEditObstacle` has checked that it then exists.
   const peer = (edit.peer && findPeer(server, edit.peer)) as RaftPeerState
   const before = name === 'nextIndex' || name === 'matchIndex' ? peer[name] : server[name]
   if (value === before) return null
-  const deposed = name === 'currentTerm' && server.role === 'leader' && { wasLeader: true as const }
+  const deposesLeader = name === 'currentTerm' && server.role === 'leader'
   const report = (isTolerated: boolean): EditFact => ({
     kind: 'VariableEdited',
     ...edit,
     before,
-    ...deposed,
+    ...(deposesLeader && { wasLeader: true as const }),
     isTolerated,
   })
   const index = logIndex(value ?? 0)
   switch (name) {
     case 'currentTerm': {
-      const isHigher = index > server.currentTerm
-      enterTerm(world, host, index)
+      const newTerm = value ?? 0
+      const isHigher = newTerm > server.currentTerm
+      enterTerm(world, host, newTerm)
       return report(isHigher)
     }
     case 'votedFor':
       server.votedFor = value === null ? null : serverId(value)
       overwriteStoredState(host, 'termAndVote')
-      // An earlier edit may have erased a vote in this term.
+      // Only a term's first vote is safe. After an unsafe edit, `null` may hide a vote that the edit erased.
       return report(before === null && host.unsafeEditCount === 0)
     case 'commitIndex': {
       const isTolerated = index > server.commitIndex && mayLearnCommit(world, server, index)
       server.commitIndex = index
-      if ((server.incoming?.snapshot.lastIncludedIndex ?? Infinity) <= index) server.incoming = null
+      // Abandon a partly received snapshot that covers only entries that are now committed.
+      if (server.incoming !== null && server.incoming.snapshot.lastIncludedIndex <= index)
+        server.incoming = null
       return report(isTolerated)
     }
     case 'lastApplied':
       server.lastApplied = index
-      // Copies of a store are cached by its identity and lastApplied.
+      // The history caches its copy of a store by the map's identity and lastApplied. A new map invalidates that copy.
       server.store = new Map(server.store)
       return report(false)
     case 'nextIndex':
@@ -133,7 +143,7 @@ function editVariable(
   }
 }
 
-/** A role and a vote belong to a term, so the server enters the new one as a follower that has not voted (§5.1). */
+/** Sets a server's term. Roles and votes last for one term, so it becomes a follower that has not voted (§5.1). */
 function enterTerm(world: SimulationEventContext, host: Host, value: number): void {
   const { server } = host
   world.skipToTerm(term(value))
@@ -149,17 +159,17 @@ function editLog(world: SimulationEventContext, host: Host, edit: EditOfKind<'Se
   const { log } = server
   const old = entriesBetween(log, edit.from, lastIndex(log))
   const entries = resolveEntries(world, edit.entries, edit.from, old)
-  const kept = countSharedEntries(old, entries)
-  if (kept === old.length && kept === entries.length) return null
-  const first = logIndex(edit.from + kept)
-  const isTolerated = couldReplicate(world, server, first, entries.slice(kept))
+  const keptCount = countSharedEntries(old, entries)
+  if (keptCount === old.length && keptCount === entries.length) return null
+  const first = logIndex(edit.from + keptCount)
+  const isTolerated = couldReplicate(world, server, first, entries.slice(keptCount))
   const removed = reportRemovedEntries(
     sampleEntriesFrom(log, first).filter((entry) => !entries.includes(entry)),
   )
   if (first <= log.length) truncateLogFrom(log, first)
-  // A new array tells the checker that entries may have changed although the length has not.
+  // Switch to a new array, from which the safety checker sees that entries may have changed even if the length has not.
   log.buffer = log.buffer.slice(0, log.length - log.base)
-  for (const entry of entries.slice(kept)) appendToLog(log, entry)
+  for (const entry of entries.slice(keptCount)) appendToLog(log, entry)
   const last = lastIndex(log)
   server.logVersion++
   server.durableIndex = last
@@ -190,7 +200,10 @@ function rollBackTo(server: Server, index: LogIndex): void {
     applyEntry(server, entry)
 }
 
-/** A server uses the latest configuration in its log (§6), which an edit may have added or removed. */
+/**
+ * Makes a server use the latest configuration in its log (§6), which an edit may have added or removed. Starts the
+ * timers that it then lacks: heartbeats to new peers, or the election timer.
+ */
 function adoptStoredConfiguration(world: SimulationEventContext, host: Host): void {
   const { server } = host
   const context = world.forServer(host)
@@ -201,7 +214,11 @@ function adoptStoredConfiguration(world: SimulationEventContext, host: Host): vo
   } else if (host.up && server.electionDue === NEVER) resetElectionTimer(server, context)
 }
 
-/** Turns edited entries into log entries from index `first` on. `replaced` are those that were there. */
+/**
+ * Turns the entries that an edit lists into log entries, from index `first` on. `replaced` are the entries that were
+ * there. An existing entry with the same index and term, and the same command if the edit gives one, is reused.
+ * Otherwise, a new entry gets the edit's command, or else the replaced entry's, or else a no-op.
+ */
 function resolveEntries(
   { hosts }: SimulationEventContext,
   edited: readonly EditedEntry[],
@@ -211,17 +228,19 @@ function resolveEntries(
   return edited.map(({ term, command }, i) => {
     const index = logIndex(first + i)
     const old = replaced[i]
-    const others = hosts.flatMap(({ server }) => entriesBetween(server.log, index, index))
-    const existing = [...(old ? [old] : []), ...others].find(
+    const inAnyLog = hosts.flatMap(({ server }) => entriesBetween(server.log, index, index))
+    const candidates = old ? [old, ...inAnyLog] : inAnyLog
+    const existing = candidates.find(
       (entry) => entry.term === term && (command === undefined || isSamePayload(entry.command, command)),
     )
     return existing ?? { index, term, command: command ?? old?.command ?? { kind: 'NoOp' }, request: null }
   })
 }
 
+/** Counts the entries at the start of `entries` that are the same objects as in `old`. */
 function countSharedEntries(old: readonly LogEntry[], entries: readonly LogEntry[]): number {
-  const different = entries.findIndex((entry, i) => entry !== old[i])
-  return different < 0 ? entries.length : different
+  const firstDifference = entries.findIndex((entry, i) => entry !== old[i])
+  return firstDifference < 0 ? entries.length : firstDifference
 }
 
 function editTimer(world: SimulationEventContext, host: Host, remaining: Micros): EditFact {
@@ -229,7 +248,8 @@ function editTimer(world: SimulationEventContext, host: Host, remaining: Micros)
   const { reads, electionTimeoutMin } = world.settings
   server.electionDue = simulationTimeToHostClock(clock, (world.now + remaining) as Micros)
   host.electionCause = world.event
-  // Only a lease depends on timing: it assumes that followers wait for the shortest timeout (Thesis §6.4.1).
+  // Safety depends on timing only with lease reads. They assume that a follower waits at least the shortest election
+  // timeout after it last heard from the leader (Thesis §6.4.1).
   const isTolerated = reads !== 'lease' || server.electionDue >= server.heardAt + electionTimeoutMin
   return { kind: 'TimerEdited', server: server.id, remaining, isTolerated }
 }
@@ -262,8 +282,9 @@ function withConsistentFields(message: Message): Message {
     return { ...message, entries }
   }
   if (message.kind !== 'AppendEntriesReply') return message
-  const oneBack = { conflictTerm: null, conflictIndex: logIndex(Math.max(1, message.prevLogIndex)) }
-  return { ...message, conflict: message.success ? null : (message.conflict ?? oneBack) }
+  // A rejection needs a conflict hint. If the reply has none, make the leader back up by one entry.
+  const backUpOneEntry = { conflictTerm: null, conflictIndex: logIndex(Math.max(1, message.prevLogIndex)) }
+  return { ...message, conflict: message.success ? null : (message.conflict ?? backUpOneEntry) }
 }
 
 function editMessageEntries(
@@ -274,7 +295,7 @@ function editMessageEntries(
   const request = flight.message as AppendEntries
   const { from, to, kind: message, entries: old } = request
   const entries = resolveEntries(world, edit.entries, logIndex(request.prevLogIndex + 1), old)
-  // A leader may send fewer entries at a time.
+  // Only removing entries from the end is safe, because a leader may send fewer entries at a time.
   const isTolerated = countSharedEntries(old, entries) === entries.length
   if (isTolerated && entries.length === old.length) return null
   replaceMessage(world, flight, { ...request, entries })

@@ -1,3 +1,6 @@
+// Disaster recovery: after a cluster has permanently lost its quorum, an operator declares the surviving servers to be
+// the whole cluster. This bypasses Raft's membership changes (§6), so it can lose committed entries.
+
 import { type LogIndex, logIndex, type ServerId, term } from '../../base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '../../raft/model/commands.ts'
 import { entryAt, type Log, lastTerm } from '../../raft/model/log.ts'
@@ -7,9 +10,8 @@ import { committedTermAt, lastCommittedIndexIn } from '../cluster/world-state.ts
 import type { InterventionNoEffectReason, MissingCommittedEntries } from '../model/facts.ts'
 
 /**
- * Makes the survivors the whole configuration, as an operator would after losing a quorum for good. They
- * continue from the most up-to-date log among them, whose server starts an election at once. Has no effect
- * unless all of them are running.
+ * Makes the survivors the whole configuration. They continue from the most up-to-date log among them, whose server
+ * starts an election at once. Has no effect unless all of them are running.
  */
 export function executeForcedConfiguration(
   world: SimulationEventContext,
@@ -41,6 +43,7 @@ function findUnavailableSurvivor(
   return null
 }
 
+/** The servers, and the simulator's own record of what has been committed and acknowledged to clients. */
 type CommitHistory = Pick<SimulationEventContext, 'hosts' | 'committed' | 'committedTerms' | 'acked'>
 
 /** What a forced reconfiguration would do. */
@@ -59,24 +62,27 @@ export function previewForcedConfiguration(
   const { id: source, log } = world.hosts
     .filter(({ id }) => survivors.includes(id))
     .map(({ server }) => server)
-    .reduce((best, other) =>
-      (lastTerm(other.log) - lastTerm(best.log) || other.log.length - best.log.length) > 0 ? other : best,
-    )
+    .reduce((best, server) => (isMoreUpToDate(server.log, best.log) ? server : best))
   return { source, lost: findMissingCommittedEntries(world, log) }
 }
+
+/** Compares two logs by their last terms, and then by their lengths (§5.4.1). */
+const isMoreUpToDate = (a: Log, b: Log): boolean =>
+  lastTerm(a) === lastTerm(b) ? a.length > b.length : lastTerm(a) > lastTerm(b)
 
 function findMissingCommittedEntries(world: CommitHistory, log: Log): MissingCommittedEntries | null {
   const { committed: last, acked } = world
   // By Log Matching (§5.3), a log that has a committed entry also has all the earlier ones.
-  const kept = lastCommittedIndexIn(log, world)
-  if (kept === last) return null
+  const lastKept = lastCommittedIndexIn(log, world)
+  if (lastKept === last) return null
   const writes = [...acked]
-    .filter(([, index]) => index > kept)
+    .filter(([, index]) => index > lastKept)
     .sort(([, a], [, b]) => a - b)
     .map(([key, index]) => ({ index, key, command: findCommittedCommand(world, index) }))
-  return { first: logIndex(kept + 1), last, writes }
+  return { first: logIndex(lastKept + 1), last, writes }
 }
 
+/** Returns the key-value command that was committed at `index`, or `null` if no server's log still has it. */
 function findCommittedCommand(world: CommitHistory, index: LogIndex): KeyValueCommand | null {
   for (const { server } of world.hosts) {
     if (index <= server.log.base || index > server.log.length) continue

@@ -1,5 +1,7 @@
-// What the rest of the app needs to know about each kind of intervention. The tables here are exhaustive, so a new
-// kind or field type does not compile until it has been classified.
+// An *intervention* is an outside action on the cluster, such as a crash or a client command, and a run's *script* is
+// a timed list of them. This file classifies interventions for the rest of the app: what each kind can do, whether a
+// script has broken Raft's assumptions, and how to renumber the servers in an intervention.
+// The tables are exhaustive, so a new kind or field type does not compile until it has been classified.
 
 import { isServer, type ServerId, serverId } from '../../base/ids.ts'
 import { SAFETY_BUG_IDS } from '../../bugs/bugs.ts'
@@ -12,7 +14,7 @@ import {
 } from '../model/script.ts'
 import type { Settings } from '../model/settings.ts'
 
-/** A harmful or notable change that an intervention can make. *Why?* searches the script by these. */
+/** A harmful or notable change that an intervention can make. The *Why?* feature uses these to find likely causes. */
 export type InterventionEffect =
   | 'crash'
   | 'restart'
@@ -124,8 +126,12 @@ export function hasBrokenRaftAssumptions({
   if (hasHadUnsafeSetting({ setup, scriptDone })) return true
   return setup.script.slice(0, scriptDone).some(({ act }) => {
     const { assumptions } = INTERVENTION_TRAITS[act.kind]
-    if (assumptions === 'kept' || 'settings' in act) return false
-    return assumptions === 'broken' || hosts === undefined || hasUnsafeEdit({ hosts })
+    if (assumptions === 'kept') return false
+    // Changes of settings were checked above.
+    if ('settings' in act) return false
+    if (assumptions === 'broken') return true
+    // What remains is an edit, which overwrites part of the state.
+    return hosts === undefined || hasUnsafeEdit({ hosts })
   })
 }
 
@@ -154,7 +160,7 @@ export function listSettingsSoFar({ setup, scriptDone }: RunProgress): Settings[
   return all
 }
 
-/** Whether the run so far has had an edit that Raft does not tolerate. */
+/** Whether the user has overwritten any state so far in a way that Raft does not tolerate. */
 export const hasUnsafeEdit = ({ hosts }: { readonly hosts: readonly Host[] }): boolean =>
   hosts.some(({ unsafeEditCount }) => unsafeEditCount > 0)
 
@@ -162,7 +168,8 @@ const hasUnsafeSetting = (settings: Settings): boolean =>
   SAFETY_BUG_IDS.some((rule) => settings[rule]) ||
   settings.replyBeforeFsync ||
   settings.membership === 'jump' ||
-  // Joint consensus is safe without this rule, because every election needs a majority of the old members.
+  // A single-server change is safe only after the leader has committed an entry of its own term. Joint consensus does
+  // not need that rule, because every election needs a majority of the old members.
   (settings.membership === 'single' && !settings.changeAfterOwnEntry)
 
 /** Gives a server's new ID, or `null` if the server is removed. */
@@ -174,7 +181,8 @@ type Rename = (id: ServerId) => ServerId | null
  */
 export function renameServers(act: Intervention, rename: Rename): Intervention | null {
   const renamed: Record<string, unknown> = { ...act }
-  for (const [field, type] of Object.entries(INTERVENTION_SCHEMAS[act.kind][1])) {
+  const [, fieldTypes] = INTERVENTION_SCHEMAS[act.kind]
+  for (const [field, type] of Object.entries(fieldTypes)) {
     const renameField = FIELD_RENAMERS[type]
     if (renameField === null || renamed[field] === undefined) continue
     renamed[field] = renameField(renamed[field] as never, rename)
@@ -182,10 +190,11 @@ export function renameServers(act: Intervention, rename: Rename): Intervention |
   }
   const result = renamed as Intervention
   if (result.kind === 'SetVariable') return renameInVariable(result, rename)
-  return result.kind === 'ChangeMembers' && result.add.length + result.remove.length === 0 ? null : result
+  const isEmptyChange = result.kind === 'ChangeMembers' && result.add.length + result.remove.length === 0
+  return isEmptyChange ? null : result
 }
 
-/** Renames the follower that a variable belongs to, or the server that it holds. */
+/** Renames the candidate in an edit of votedFor, or the follower in an edit of nextIndex or matchIndex. */
 function renameInVariable(
   act: Extract<Intervention, { kind: 'SetVariable' }>,
   rename: Rename,
@@ -199,10 +208,11 @@ function renameInVariable(
 
 const renameOne = (id: ServerId, rename: Rename) => rename(id) ?? undefined
 
-/** A list that was in ascending order stays so. */
+/** Renames a list of servers, leaving out the removed ones. A list that was in ascending order is sorted again. */
 function renameAll(ids: readonly ServerId[], rename: Rename): ServerId[] {
   const renamed = ids.flatMap((id) => rename(id) ?? [])
-  return ids.every((id, i) => id > (ids[i - 1] ?? 0)) ? renamed.sort((a, b) => a - b) : renamed
+  const wasAscending = ids.every((id, i) => id > (ids[i - 1] ?? 0))
+  return wasAscending ? renamed.sort((a, b) => a - b) : renamed
 }
 
 /**

@@ -1,9 +1,14 @@
+// Carries out *interventions*: the outside actions that the user or a scenario's script applies to the cluster, such as
+// a crash, a partition or a client command. Each reports what it did as a *fact* (`world.fact`), from which captions
+// and the event log are written. Actions on servers, links and messages are implemented here, in that order.
+
 import { unreachable } from '../../base/assert.ts'
 import {
   isServer,
   logIndex,
   MAX_MESSAGE_COPIES,
   type Micros,
+  NEVER,
   type NodeId,
   type ServerId,
 } from '../../base/ids.ts'
@@ -33,7 +38,12 @@ import {
   scheduleNextHostEvent,
   withClockRate,
 } from '../cluster/host.ts'
-import { type InFlightMessage, type Network, withMessageDuplicateCount } from '../cluster/network.ts'
+import {
+  type InFlightMessage,
+  type Network,
+  NO_LOSS_PLACE,
+  withMessageDuplicateCount,
+} from '../cluster/network.ts'
 import type { InterventionNoEffectReason } from '../model/facts.ts'
 import {
   type Edit,
@@ -150,7 +160,8 @@ export function executeIntervention(world: SimulationEventContext, intervention:
 /** Updates the settings and notifies every server that is up, including paused ones. */
 function changeSettings(world: SimulationEventContext, settings: Partial<Settings>): void {
   const was = world.settings
-  // Of several changes at time 0, the last one has applied from the start.
+  // The run started with all of the script's changes at time 0 already applied. Apply them again on top, so that an
+  // earlier change at time 0 does not briefly undo a later one.
   world.settings = {
     ...was,
     ...settings,
@@ -162,6 +173,7 @@ function changeSettings(world: SimulationEventContext, settings: Partial<Setting
   for (const host of world.hosts) if (host.up) world.run(host, { kind: 'SettingsChanged', was })
 }
 
+/** An intervention on one server's process, disk, clock or timers. */
 type ServerIntervention = Exclude<
   Extract<Intervention, { readonly server: ServerId }>,
   { kind: 'Isolate' | 'Command' | 'MoveServer' | 'AddLearner' | 'PromoteLearner' } | Edit
@@ -211,6 +223,7 @@ function executeOnServer(world: SimulationEventContext, host: Host, intervention
 /** Returns why the intervention cannot apply to the host, or `null` if it can. */
 function findNoEffectReason(intervention: ServerIntervention, host: Host): InterventionNoEffectReason | null {
   const { id: server, up, paused } = host
+  // These apply to a host in any state.
   if (
     intervention.kind === 'SetClock' ||
     intervention.kind === 'SetDisk' ||
@@ -230,8 +243,10 @@ function findNoEffectReason(intervention: ServerIntervention, host: Host): Inter
   )
     return { kind: 'NotLeader', server }
   if (intervention.kind === 'Retry') {
-    const waits = host.server.peers.some((peer) => peer.id === intervention.peer && peer.retryDue < Infinity)
-    if (!waits || host.server.role === 'follower')
+    const isAwaitingReply = host.server.peers.some(
+      (peer) => peer.id === intervention.peer && peer.retryDue !== NEVER,
+    )
+    if (!isAwaitingReply || host.server.role === 'follower')
       return { kind: 'NothingUnanswered', server, peer: intervention.peer }
   }
   return null
@@ -240,7 +255,7 @@ function findNoEffectReason(intervention: ServerIntervention, host: Host): Inter
 /** Restarts a server after erasing some persistent state, which breaks Raft's assumption of stable storage. */
 function restartWithout(world: SimulationEventContext, host: Host, loses: 'vote' | 'disk'): void {
   const { id: server } = host
-  if (host.up) crashServer(world, host, true)
+  if (host.up) crashServer(world, host, 'withDiskFault')
   const removed = loses === 'disk' ? sampleEntriesUpTo(host.disk.log, lastIndex(host.disk.log)) : []
   eraseHostStorage(host, loses)
   world.fact({ kind: 'StorageLost', server, what: loses, ...reportRemovedEntries(removed) })
@@ -253,7 +268,7 @@ function restartWithoutTail(world: SimulationEventContext, host: Host, count: nu
   const last = lastIndex(disk.log)
   const first = logIndex(Math.max(last - count, lastSnapshotIndex(disk)) + 1)
   if (first > last) return reportNoEffect(world, { kind: 'NoEntriesOnDisk', server })
-  if (host.up) crashServer(world, host, true)
+  if (host.up) crashServer(world, host, 'withDiskFault')
   const removed = sampleEntriesFrom(disk.log, first)
   eraseHostLogTail(host, first)
   world.fact({ kind: 'LogTailLost', server, first, last, removed })
@@ -266,11 +281,13 @@ function restartServer(world: SimulationEventContext, host: Host): void {
   world.run(host, { kind: 'Restarted' })
 }
 
-function crashServer(world: SimulationEventContext, host: Host, diskFails = false): void {
+/** Crashes a server and reports what it has lost. With `withDiskFault`, the caller erases stored data next. */
+function crashServer(world: SimulationEventContext, host: Host, mode?: 'withDiskFault'): void {
   const unsynced = host.writing.cache !== null
-  const willForget = isBugEffectActive(world.settings, 'volatileVote')
-  const diskIncomplete = diskFails || willForget || unsynced || host.writing.content !== null
-  const waiting = host.inbox
+  const forgetsVote = isBugEffectActive(world.settings, 'volatileVote')
+  const wasWriting = host.writing.content !== null
+  const diskIncomplete = mode === 'withDiskFault' || forgetsVote || unsynced || wasWriting
+  const queuedMessages = host.inbox
   const logInMemory = copyLog(host.server.log)
   const wasLeader = host.server.role === 'leader'
   crashHost(host)
@@ -287,7 +304,7 @@ function crashServer(world: SimulationEventContext, host: Host, diskFails = fals
     ...reportRemovedEntries(sampleEntriesFrom(logInMemory, logIndex(lastOnDisk + 1))),
     ...(wasLeader && { wasLeader }),
   })
-  for (const flight of waiting) world.lose(flight, 'ServerCrashed')
+  for (const flight of queuedMessages) world.lose(flight, 'ServerCrashed')
 }
 
 /** Unpauses a server. It first handles its queued messages, in order, and then its expired timers. */
@@ -313,10 +330,10 @@ function executeOnLinks(world: SimulationEventContext, intervention: LinkInterve
   switch (intervention.kind) {
     case 'Partition': {
       setCuts((from, to) => groupOf(intervention.groups, from) !== groupOf(intervention.groups, to))
-      const rest = world.ids().filter((id) => groupOf(intervention.groups, id) === -1)
+      const unlisted = world.ids().filter((id) => groupOf(intervention.groups, id) === UNLISTED_GROUP)
       return world.fact({
         kind: 'Partitioned',
-        groups: rest.length > 0 ? [...intervention.groups, rest] : intervention.groups,
+        groups: unlisted.length > 0 ? [...intervention.groups, unlisted] : intervention.groups,
       })
     }
     case 'Isolate':
@@ -336,7 +353,10 @@ function executeOnLinks(world: SimulationEventContext, intervention: LinkInterve
   }
 }
 
-/** A site counts as disconnected only while all of its links are cut, so restoring any of them ends that. */
+/**
+ * Stops marking sites (data centers) as disconnected when an intervention may restore one of their links. `Mend`
+ * affects the sites at the ends of its link, while `Heal` and `Partition` set every link anew.
+ */
 function endSiteDisconnections(network: Network, intervention: LinkIntervention): void {
   const { topology } = network
   if (topology.disconnected.length === 0 || intervention.kind === 'Cut' || intervention.kind === 'Isolate')
@@ -351,7 +371,10 @@ function endSiteDisconnections(network: Network, intervention: LinkIntervention)
   }
 }
 
-/** Returns the index of the server's group. Unlisted servers get -1 and so form one additional group. */
+/** The group of the servers that a partition does not list. It is what `findIndex` returns for no match. */
+const UNLISTED_GROUP = -1
+
+/** Returns the index of the server's group, or `UNLISTED_GROUP`. */
 const groupOf = (groups: readonly (readonly ServerId[])[], server: NodeId): number =>
   groups.findIndex((group) => isServer(server) && group.includes(server))
 
@@ -399,7 +422,7 @@ function deliverNow(world: SimulationEventContext, flight: InFlightMessage): voi
   const { from, to, kind: message } = flight.message
   world.network.remove(flight)
   world.fact({ kind: 'MessageExpedited', from, to, message })
-  world.arrive({ ...flight, at: world.now, arrivesAt: world.now, lossPlace: 0, lost: null })
+  world.arrive({ ...flight, at: world.now, arrivesAt: world.now, lossPlace: NO_LOSS_PLACE, lost: null })
   // If the recipient is paused, the message is now in its inbox and its record needs the new arrival time.
   world.observer?.redirected?.()
 }

@@ -1,5 +1,9 @@
+// Carries out the user's actions (*interventions*) on sites. A *site* is a group of servers that are close together and
+// can fail together, such as a data center. A client's *place* is at a site or next to a server, and determines its
+// latencies and which servers it can reach. `world.fact` reports each action for captions and the event log.
+
 import { unreachable } from '../../base/assert.ts'
-import type { ClientId, ServerId } from '../../base/ids.ts'
+import type { ClientId, Micros, NodeId, ServerId } from '../../base/ids.ts'
 import type { SimulationEventContext } from '../cluster/event-context.ts'
 import type { InterventionNoEffectReason } from '../model/facts.ts'
 import { type Intervention, listReferencedSites } from '../model/script.ts'
@@ -41,22 +45,26 @@ export function executeSiteIntervention(
       return moveServer(world, intervention.server, site)
     case 'SetSiteLatency': {
       const { other, latency } = intervention
-      const [a, b] = [indexOf(site), indexOf(other)]
-      const latencies = topology.latencies.map((row, i) =>
-        row.map((old, j) => ((i === a && j === b) || (i === b && j === a) ? latency : old)),
-      )
-      changeTopology(world, { latencies })
+      changeTopology(world, {
+        latencies: withLatency(topology.latencies, indexOf(site), indexOf(other), latency),
+      })
       world.fact({ kind: 'SiteLatencyChanged', site, other, latency })
       return null
     }
-    case 'CrashSite':
+    case 'CrashSite': {
+      const atSite = (topology.sites[indexOf(site)] as Site).servers
+      const servers = atSite.filter((id) => world.hostOf(id)?.up === true)
+      if (servers.length === 0) return { kind: 'SiteDown', site }
+      world.fact({ kind: 'SiteCrashed', site, servers })
+      for (const server of servers) executeOnServer({ kind: 'Crash', server })
+      return null
+    }
     case 'RestartSite': {
-      const isCrash = intervention.kind === 'CrashSite'
-      const all = (topology.sites[indexOf(site)] as Site).servers
-      const servers = all.filter((id) => world.hostOf(id)?.up === isCrash)
-      if (servers.length === 0) return { kind: isCrash ? 'SiteDown' : 'SiteUp', site }
-      world.fact({ kind: isCrash ? 'SiteCrashed' : 'SiteRestarted', site, servers })
-      for (const server of servers) executeOnServer({ kind: isCrash ? 'Crash' : 'Restart', server })
+      const atSite = (topology.sites[indexOf(site)] as Site).servers
+      const servers = atSite.filter((id) => world.hostOf(id)?.up === false)
+      if (servers.length === 0) return { kind: 'SiteUp', site }
+      world.fact({ kind: 'SiteRestarted', site, servers })
+      for (const server of servers) executeOnServer({ kind: 'Restart', server })
       return null
     }
     case 'DisconnectSite':
@@ -74,6 +82,21 @@ export function executeSiteIntervention(
   }
 }
 
+/** Returns a copy of the symmetric latency matrix, with a new latency between the sites at two indexes. */
+function withLatency(
+  latencies: SiteLayout['latencies'],
+  first: number,
+  second: number,
+  latency: Micros,
+): SiteLayout['latencies'] {
+  return latencies.map((row, from) =>
+    row.map((old, to) => {
+      const isThisPair = (from === first && to === second) || (from === second && to === first)
+      return isThisPair ? latency : old
+    }),
+  )
+}
+
 /** Puts a server that was just created at the smallest site, if there are sites. */
 export function placeNewServer(world: SimulationEventContext, server: ServerId): void {
   const { sites } = world.network.topology
@@ -83,7 +106,7 @@ export function placeNewServer(world: SimulationEventContext, server: ServerId):
   world.fact({ kind: 'ServerPlaced', server, site: (sites[findSiteIndex(topology, server)] as Site).name })
 }
 
-/** Replaces the sites, all connected. A client at a site that no longer exists loses its place. */
+/** Replaces the sites with new ones, all connected. A client at a site that no longer exists loses its place. */
 function setSites(world: SimulationEventContext, layout: SiteLayout): null {
   const sites = distributeServers(layout.sites, world.ids())
   changeTopology(world, { sites, latencies: layout.latencies, disconnected: [] })
@@ -122,17 +145,21 @@ function placeClient(
   return null
 }
 
-/** Changes the topology. Cuts the links that a disconnected site now separates, and restores those it no longer does. */
+/**
+ * Changes the topology, and updates the links to match. A link is cut if it now crosses the border of a disconnected
+ * site, and restored if it did so only before. All other links stay as they are.
+ */
 function changeTopology(world: SimulationEventContext, changes: Partial<Topology>): void {
   const { network } = world
   const before = network.topology
   network.topology = { ...before, ...changes }
-  network.setCuts(
-    (from, to) =>
-      listSeparatingSites(network.topology, from, to).length > 0 ||
-      (network.isCut(from, to) && listSeparatingSites(before, from, to).length === 0),
-    world.ids(),
-    world.now,
-  )
+  const isCut = (from: NodeId, to: NodeId) => {
+    const isSeparated = listSeparatingSites(network.topology, from, to).length > 0
+    if (isSeparated) return true
+    if (!network.isCut(from, to)) return false
+    const wasSeparated = listSeparatingSites(before, from, to).length > 0
+    return !wasSeparated
+  }
+  network.setCuts(isCut, world.ids(), world.now)
   world.observer?.redirected?.()
 }
