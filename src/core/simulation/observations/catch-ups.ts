@@ -1,4 +1,5 @@
-// To a follower, catching up is like any other replication. The simulator knows which entries it had missed.
+// Recognizes when a follower is catching up on entries that it missed, for example while it was down, so that captions
+// can say so. The follower cannot tell this from ordinary replication, but the simulator sees which messages failed.
 
 import { type LogIndex, logIndex } from '../../base/ids.ts'
 import { findTermAt, lastIndex } from '../../raft/model/log.ts'
@@ -6,14 +7,17 @@ import type { Server } from '../../raft/model/server.ts'
 import type { Host } from '../cluster/host.ts'
 import type { FactAnnotations, FactOfKind } from '../model/facts.ts'
 
-/** Notes that a server has failed to reach a host. If it is a leader, the host has missed its entries so far. */
+/**
+ * Call when a server's messages cannot reach `host`. If that server is a leader, records that the host has missed the
+ * leader's entries up to its current last index.
+ */
 export function noteMissedEntries(host: Host, { id, role, currentTerm, log }: Server): void {
   if (role === 'leader') host.missed[id] = { term: currentTerm, upTo: lastIndex(log) }
 }
 
 /**
- * Says whether a follower has just appended entries that it had missed, and whether any are left. Returns `null` for
- * ordinary replication. An entry from an earlier term counts as missed, because its own leader did not deliver it.
+ * Examines the entries `first` through `last` that a follower has just appended. If it had missed them, returns whether
+ * it has now caught up completely or partly. Returns `null` for ordinary replication.
  */
 export function noteCatchUp(
   { first, last }: FactOfKind<'EntriesAppended'>,
@@ -21,11 +25,15 @@ export function noteCatchUp(
   leader: Server,
 ): FactAnnotations | null {
   const missed = missedByLeader[leader.id]
+  // The follower missed an entry if it is from an earlier term, whose own leader did not deliver it, or if the current
+  // leader already had the entry when it last failed to reach the follower.
   const wasMissed = ({ log }: Server, index: LogIndex): boolean => {
     const term = findTermAt(log, index)
-    return term !== null && (term < follower.currentTerm || (term === missed?.term && index <= missed.upTo))
+    if (term === null) return false
+    return term < follower.currentTerm || (term === missed?.term && index <= missed.upTo)
   }
   if (!wasMissed(follower, first)) return null
-  const hasMore = last < leader.log.base || wasMissed(leader, logIndex(last + 1))
-  return { catchUp: hasMore ? 'partial' : 'complete' }
+  const isNextEntryCompacted = last < leader.log.base
+  const isStillBehind = isNextEntryCompacted || wasMissed(leader, logIndex(last + 1))
+  return { catchUp: isStillBehind ? 'partial' : 'complete' }
 }

@@ -1,4 +1,5 @@
-// A leader appends a repeated request like any other (§8). The simulator knows that it is the same command.
+// Recognizes a write that is committed more than once because its request was repeated (§8), so that captions can
+// point it out. A leader appends a repeated request like any other, so only the simulator notices.
 
 import { logIndex } from '../../base/ids.ts'
 import { isKeyValueWrite, isSamePayload, type RequestId } from '../../raft/model/commands.ts'
@@ -11,7 +12,10 @@ import type { FactOfKind } from '../model/facts.ts'
 /** How many entries back to look for an earlier copy of a command. */
 const MAX_LOOKBACK = 100
 
-/** Lists the writes that a leader has just committed for a second time. Call it before `world.committed` is updated. */
+/**
+ * Returns a report for each write that a leader has just committed and that repeats an earlier entry. Call it before
+ * `world.committed` is raised to the leader's commitIndex, because it examines the entries between the two.
+ */
 export function listDuplicates(
   { log, commitIndex }: Server,
   world: SimulationEventContext,
@@ -43,8 +47,10 @@ const listEqualEntriesBefore = ({ index, command }: LogEntry, log: Log): LogEntr
   )
 
 /**
- * Whether a request repeats an earlier one with an equal command. The client's own retry has the same serial number.
- * The user's has a new one, and follows a Put that was sent once and had no reply by then.
+ * Whether a request repeats an earlier one from the same client with an equal command. There are two ways:
+ * - The client or the network repeated the request, so the serial number is the same.
+ * - The user retried by hand, which takes a new serial number. This counts if the original was a Put that the client
+ *   does not resend by itself (`once`), it had no result when the retry was issued, and the retry has no session.
  */
 function isRepeatOf(earlier: RequestId, later: RequestId, { open, done }: Client): boolean {
   if (earlier.serial === later.serial) return true
@@ -52,5 +58,6 @@ function isRepeatOf(earlier: RequestId, later: RequestId, { open, done }: Client
     .filter(({ serial }) => serial === earlier.serial || serial === later.serial)
     .sort((a, b) => a.serial - b.serial)
   if (!original?.once || original.command.kind !== 'Put' || retry?.session !== null) return false
+  // Once an operation has a result, its `cause` is the index of the event in which the result arrived.
   return original.result === null || original.cause > retry.issuedIn
 }

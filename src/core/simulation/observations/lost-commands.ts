@@ -1,5 +1,7 @@
-// A client that gets no reply cannot tell whether its command took effect. The simulator can, so it follows the
-// entry of each command that was sent only once, and reports when that command is lost for good.
+// A client that gets no reply cannot tell whether its command took effect, but the simulator can. For each command that
+// is *sent once*, meaning that the client does not resend it after a timeout, this file follows the log entries that
+// hold the command, and reports when it is permanently lost: its entries are ruled out by the committed log, no server
+// has them any more, and no leader can append the command again.
 
 import { dequal } from 'dequal'
 import type { LogIndex } from '../../base/ids.ts'
@@ -10,8 +12,9 @@ import type { SimulationEventContext } from '../cluster/event-context.ts'
 import { committedTermAt } from '../cluster/world-state.ts'
 
 /**
- * Updates `entry` and `lostIn` of the unanswered commands that were sent once, and emits a `CommandLost` fact for
- * each new loss. Call it after every event. It affects neither the servers nor what the client does.
+ * For each unanswered command that was sent once, records its log entry (`entry`) and the event in which it was lost
+ * (`lostIn`), and reports a new loss as `CommandLost`. Call it after every event. It affects neither the servers nor
+ * what the client does.
  */
 export function trackCommandsSentOnce(world: SimulationEventContext): void {
   const client = world.client(MANUAL_CLIENT_ID)
@@ -21,11 +24,12 @@ export function trackCommandsSentOnce(world: SimulationEventContext): void {
         operations[i] = track(world, operation)
 }
 
+/** Returns the operation, updated with any new log entry, and marked as lost if it has just been lost. */
 function track(world: SimulationEventContext, before: ClientOperation): ClientOperation {
   const operation = recordNewEntry(world, before)
   const { entry, duplicateEntries = [], serial, command } = operation
   if (entry === undefined) return operation
-  const isGone = (id: EntryId) => isOverruled(world, id) && !hasCopy(world, id.index, serial)
+  const isGone = (id: EntryId) => isRuledOut(world, id) && !hasCopy(world, id.index, serial)
   if (!isGone(entry) || !duplicateEntries.every(isGone) || canBeAppendedAgain(world, operation))
     return operation
   world.fact({
@@ -39,6 +43,7 @@ function track(world: SimulationEventContext, before: ClientOperation): ClientOp
   return { ...operation, lostIn: world.event }
 }
 
+/** Whether the user has also sent an equal command that is not lost. */
 function hasOtherAttempt(world: SimulationEventContext, { serial, command }: ClientOperation): boolean {
   const { open, done } = world.client(MANUAL_CLIENT_ID)
   return [...open, ...done].some(
@@ -46,16 +51,20 @@ function hasOtherAttempt(world: SimulationEventContext, { serial, command }: Cli
   )
 }
 
-/** Adds the entry that a leader has just appended for the command, if any. */
+/** Returns the operation with the entry that a leader has just appended for its command, if there is one. */
 function recordNewEntry({ hosts }: SimulationEventContext, operation: ClientOperation): ClientOperation {
   const { entry, duplicateEntries = [], serial } = operation
   for (const { server } of hosts) {
-    const last = server.role === 'leader' && findEntry(server.log, lastIndex(server.log), serial)
-    if (!last) continue
-    const id = { index: last.index, term: last.term }
+    if (server.role !== 'leader') continue
+    // This runs after every event, so it looks only at the end of the leader's log.
+    const appended = findEntry(server.log, lastIndex(server.log), serial)
+    if (appended === undefined) continue
+    const id = { index: appended.index, term: appended.term }
     if (entry === undefined) return { ...operation, entry: id }
-    if (![entry, ...duplicateEntries].some(({ index, term }) => index === id.index && term === id.term))
-      return { ...operation, duplicateEntries: [...duplicateEntries, id] }
+    const isKnown = [entry, ...duplicateEntries].some(
+      ({ index, term }) => index === id.index && term === id.term,
+    )
+    if (!isKnown) return { ...operation, duplicateEntries: [...duplicateEntries, id] }
   }
   return operation
 }
@@ -65,24 +74,24 @@ function recordNewEntry({ hosts }: SimulationEventContext, operation: ClientOper
  * refused, in which case the client sends it again.
  */
 function canBeAppendedAgain({ network, hosts }: SimulationEventContext, operation: ClientOperation): boolean {
-  const isAboutCommand = ({ message }: { readonly message: Message }) =>
+  const isRequestOrReply = ({ message }: { readonly message: Message }) =>
     ((message.kind === 'ClientRequest' && message.from === MANUAL_CLIENT_ID) ||
       (message.kind === 'ClientReply' && message.to === MANUAL_CLIENT_ID)) &&
     message.serial === operation.serial
   return (
     operation.state === 'backing off' ||
-    network.inFlight.all().some(isAboutCommand) ||
+    network.inFlight.all().some(isRequestOrReply) ||
     hosts.some(
-      ({ inbox, writing }) => inbox.some(isAboutCommand) || writing.heldMessages.some(isAboutCommand),
+      ({ inbox, writing }) => inbox.some(isRequestOrReply) || writing.heldMessages.some(isRequestOrReply),
     )
   )
 }
 
 /**
- * Whether the committed log rules an entry out: it has another entry at that index, or has reached a later term
- * before it. Every future leader has the committed log (§5.4.3), so none can have the entry.
+ * Whether the committed log rules an entry out, by having another entry at its index, or an entry of a later term at an
+ * earlier index. Every future leader has the committed log (§5.4.3), so no future leader can have the entry.
  */
-function isOverruled(world: SimulationEventContext, entry: EntryId): boolean {
+function isRuledOut(world: SimulationEventContext, entry: EntryId): boolean {
   const term = committedTermAt(world, entry.index)
   return world.committed >= entry.index ? term !== entry.term : term > entry.term
 }
@@ -91,6 +100,7 @@ function isOverruled(world: SimulationEventContext, entry: EntryId): boolean {
 const hasCopy = ({ hosts }: SimulationEventContext, index: LogIndex, serial: number): boolean =>
   hosts.some(({ server, disk }) => [server.log, disk.log].some((log) => findEntry(log, index, serial)))
 
+/** Finds the entry for the user's command with this serial number, at index `from` or later. */
 const findEntry = (log: Log, from: LogIndex, serial: number): LogEntry | undefined =>
   entriesBetween(log, from, lastIndex(log)).find(
     ({ request }) => request?.client === MANUAL_CLIENT_ID && request.serial === serial,

@@ -1,4 +1,5 @@
-// A candidate sees only its own votes, so no server learns that an election is tied. The simulator does.
+// Recognizes a split vote (§5.2), so that a caption can explain why an election has no winner. No server can know this,
+// because a candidate sees only its own votes, but the simulator sees every server's votedFor.
 
 import { isVoter } from '../../raft/model/configuration.ts'
 import { lastTerm } from '../../raft/model/log.ts'
@@ -8,34 +9,40 @@ import { type Host, isHostRunning } from '../cluster/host.ts'
 import type { FactOfKind } from '../model/facts.ts'
 
 /**
- * Returns the split vote (§5.2) that a vote has just completed, or `null`. A vote is split once everyone within the
- * candidates' reach has decided, and their votes would have made a majority but give none of the candidates one.
+ * Call after a server's term or vote has changed. Returns a report if that has completed a split vote, or else `null`.
+ * A vote is split once every server that the candidates can reach has decided, and the candidates together have a
+ * majority of the votes, but none has a majority alone. Elections during joint consensus are not examined.
  * The tallies list every member that ran in the term, even one that is now down or out of reach.
- * Elections during joint consensus are not examined.
  */
 export function findSplitVote(voter: Server, world: SimulationEventContext): FactOfKind<'VoteSplit'> | null {
   const term = voter.currentTerm
   const { voters, next } = currentConfiguration(voter)
+  const isJointConsensus = next !== null
+  if (isJointConsensus) return null
   const members = world.hosts.filter(({ id }) => voters.includes(id))
-  const inTerm = members.filter(({ server }) => server.currentTerm === term)
-  const entrants = inTerm.filter(({ id, server }) => server.votedFor === id && !isRemoved(server, inTerm))
+  const membersInTerm = members.filter(({ server }) => server.currentTerm === term)
+  // Entrants are the servers that ran in this term. Candidates are the entrants that still run and can reach the voter.
+  const entrants = membersInTerm.filter(
+    ({ id, server }) => server.votedFor === id && !isRemoved(server, membersInTerm),
+  )
   const candidates = entrants.filter(
     (host) => host.server.role === 'candidate' && isInReach(host, voter, world),
   )
-  if (next !== null || candidates.length < 2 || !candidates.some(({ id }) => id === voter.votedFor))
-    return null
+  if (candidates.length < 2 || !candidates.some(({ id }) => id === voter.votedFor)) return null
 
-  const isOpen = candidates.some(({ server: candidate }) =>
+  const hasUnknownVotes = candidates.some(({ server: candidate }) =>
     members.some((host) => isInReach(host, candidate, world) && isVoteUnknown(host.server, candidate)),
   )
-  const countVotes = ({ id }: Host) => inTerm.filter(({ server }) => server.votedFor === id).length
+  const countVotes = ({ id }: Host) => membersInTerm.filter(({ server }) => server.votedFor === id).length
   const tallies = entrants.map((host) => ({ candidate: host.id, votes: countVotes(host) }))
   const needed = Math.floor(voters.length / 2) + 1
-  const votesInReach = candidates.reduce((sum, host) => sum + countVotes(host), 0)
-  const isSplit = !isOpen && votesInReach >= needed && tallies.every(({ votes }) => votes < needed)
+  const votesForCandidates = candidates.reduce((sum, host) => sum + countVotes(host), 0)
+  const isSplit =
+    !hasUnknownVotes && votesForCandidates >= needed && tallies.every(({ votes }) => votes < needed)
   return isSplit ? { kind: 'VoteSplit', term, tallies, needed } : null
 }
 
+/** Whether a host is running and can exchange messages with a server in both directions. */
 const isInReach = (host: Host, { id }: Server, { network }: SimulationEventContext): boolean =>
   isHostRunning(host) && !network.isCut(host.id, id) && !network.isCut(id, host.id)
 
@@ -46,7 +53,10 @@ function isVoteUnknown({ currentTerm, votedFor, log }: Server, candidate: Server
   return compareLogs(candidate.log, log) >= 0
 }
 
-/** Whether the most up-to-date log among `hosts` leaves a candidate out. A removed server may never learn of it (§6). */
+/**
+ * Whether a candidate has been removed from the cluster, according to the most up-to-date log among `hosts`. Its own
+ * log is not enough, because a removed server may never learn of its removal (§6).
+ */
 function isRemoved(candidate: Server, hosts: readonly Host[]): boolean {
   const newest = hosts.reduce(
     (best, { server }) => (compareLogs(server.log, best.log) > 0 ? server : best),
