@@ -1,3 +1,10 @@
+// The environment in which a Raft server runs inside the simulator. It passes on the server's messages and disk writes,
+// and its *facts*: reports of what it did, from which captions and the event log are written.
+//
+// A server reports only what it believes. Most of this file compares a fact with the true state of the cluster, and
+// adds *annotations* such as "the follower has since lost this entry". Each `note…` function returns the annotations
+// for one such check, or `null` if there is nothing to add.
+
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../base/random.ts'
 import { isBugEffectActive, type ServerFact } from '../bugs/bugs.ts'
@@ -33,18 +40,22 @@ export class SimulatedRaftContext implements ContextWithBugs {
       send: (message) => world.send(message),
       persist: (server) => {
         const host = world.hosts[server.id - 1] as Host
-        if (persistServerState(host, server, world.settings, world.now, world.event)) return
-        const unsynced = { term: server.currentTerm, lastIndex: lastIndex(server.log), isSynced: false }
+        const isSynced = persistServerState(host, server, world.settings, world.now, world.event)
+        if (isSynced) return
+        // The change is only in the page cache. Report that the setting has broken Figure 2's rule on persistence.
+        const unsynced = { term: server.currentTerm, lastIndex: lastIndex(server.log), isSynced }
         this.rules?.report('server.persist', true, unsynced, 'replyBeforeFsync')
       },
       fact: (fact: ServerFact) => world.observer?.fact?.(annotateFact(fact, world)),
     }
   }
 
+  /** Whether the user has overwritten any state in a way that Raft does not tolerate. */
   get wasStateEdited(): boolean {
     return hasUnsafeEdit(this.world)
   }
 
+  /** Points this context at the server that is about to handle an input, and sets `now` from that server's clock. */
   forHost(host: Host, rules?: RuleReporter): this {
     this.rules = rules
     this.host = host
@@ -53,16 +64,17 @@ export class SimulatedRaftContext implements ContextWithBugs {
     return this
   }
 
+  /** Draws the current server's next random election timeout (§5.2). */
   electionTimeout(): Micros {
     const { electionTimeoutMin: low, electionTimeoutMax: high } = this.settings
     const host = this.host as Host
-    const n = host.timeoutDrawCount++
+    const drawNumber = host.timeoutDrawCount++
     const { seed } = this.world
     return randomIntBetween(
       seed,
       RandomPurpose.ElectionTimeout,
       host.id,
-      n,
+      drawNumber,
       low,
       Math.max(low, high),
     ) as Micros
@@ -79,14 +91,14 @@ function annotateFact(fact: ServerFact, world: SimulationEventContext): Fact {
   if (host === undefined) return fact
   const heldFor = heldRecipients(fact, host, world)
   const notes = compareWithCluster(fact, host, world)
-  const annotations =
-    TRUSTS_LOGS.includes(fact.kind) && hasUnsafeEdit(world) ? ({ ...notes, afterEdit: true } as const) : notes
+  const isAfterUnsafeEdit = FACTS_THAT_TRUST_LOGS.includes(fact.kind) && hasUnsafeEdit(world)
+  const annotations = isAfterUnsafeEdit ? ({ ...notes, afterEdit: true } as const) : notes
   if (heldFor.length > 0) return { ...fact, ...annotations, heldFor }
   return annotations === null ? fact : { ...fact, ...annotations }
 }
 
 /** The facts whose usual explanation assumes that logs, messages and matchIndex came about by the rules. */
-const TRUSTS_LOGS: readonly ServerFact['kind'][] = [
+const FACTS_THAT_TRUST_LOGS: readonly ServerFact['kind'][] = [
   'NoOpAppended',
   'HeartbeatAccepted',
   'EntriesKnown',
@@ -114,6 +126,7 @@ function heldRecipients(
     case 'BecameCandidate':
       return server.peers.map(({ id }) => id)
     case 'VoteRetried':
+      // A candidate's RequestVote waits for the disk, but a PreVote does not.
       return server.role === 'candidate' ? [fact.to] : NOBODY
     case 'VoteGranted':
     case 'VoteRefused':
@@ -124,7 +137,8 @@ function heldRecipients(
     case 'EntriesSent':
       return settings.parallelWrite ? NOBODY : [fact.to]
     case 'HeartbeatsSent': {
-      // Only heartbeats that carry entries wait. This round has used the leader's most recent RPC ids.
+      // Only heartbeats that carry entries wait for the disk. To tell this round's from older held messages, use their
+      // RPC IDs: the round has taken the leader's last `count` IDs.
       const count = fact.to.length
       return writing.heldMessages.slice(-count).flatMap(({ message }) => {
         if (message.kind !== 'AppendEntries' || message.term !== server.currentTerm) return []
@@ -152,6 +166,7 @@ function compareWithCluster(
       return fact.why === 'KnownToMatch' ? noteStaleMatchIndex(server, fact.follower, world) : null
     case 'NextBackedUp': {
       const stale = noteStaleMatchIndex(server, fact.follower, world)
+      // Mention the stale matchIndex only if nextIndex has backed up to the entry right after it.
       return stale?.staleMatchIndex === fact.to - 1 ? stale : null
     }
     case 'HeartbeatAccepted':
@@ -163,7 +178,7 @@ function compareWithCluster(
     case 'EntriesAppended':
       return noteCatchUp(fact, host, (world.hostOf(fact.leader) as Host).server)
     case 'Committed':
-      return addUserCommands(correctCommit(fact, host, world), fact, server)
+      return addUserCommands(noteCommitDetails(fact, host, world), fact, server)
     case 'CommitHeld':
       return (
         noteAlreadyCommitted(server, fact.index, world) ??
@@ -172,15 +187,17 @@ function compareWithCluster(
     case 'NoOpAppended':
       return noteAlreadyCommitted(server, logIndex(fact.index - 1), world)
     case 'ChangeHeld': {
+      // The leader is waiting for the previous membership change, whose final configuration may be committed already.
       const latest = server.configurations.at(-1)
-      const isFinal = fact.why === 'AnotherChange' && latest?.configuration.next === null
-      return isFinal ? noteAlreadyCommitted(server, latest.index, world) : null
+      const awaitsFinalConfiguration = fact.why === 'AnotherChange' && latest?.configuration.next === null
+      return awaitsFinalConfiguration ? noteAlreadyCommitted(server, latest.index, world) : null
     }
     default:
       return null
   }
 }
 
+/** Notes that a voter may have forgotten an earlier vote in this term, due to a disk failure, an edit or a bug. */
 function noteForgottenVote(
   { diskFailureCount, unsafeEditCount }: Host,
   world: SimulationEventContext,
@@ -204,8 +221,11 @@ function noteDifferingLogs(
   return null
 }
 
-/** Notes the counted copies that no longer exist, and the entries that had been committed before. */
-function correctCommit(
+/**
+ * Checks a leader's report of a commit. Notes the servers that it counted although they lack the entry, and which of
+ * the entries had been committed before.
+ */
+function noteCommitDetails(
   fact: FactOfKind<'Committed'>,
   { server, diskFailureCount }: Host,
   world: SimulationEventContext,
@@ -213,13 +233,15 @@ function correctCommit(
   const lost = noteLostCopies(server, fact.storedOn, fact.last, world)
   const committedBefore = logIndex(Math.min(fact.last, lastCommittedIndexIn(server.log, world)))
   if (committedBefore < fact.first) return lost
-  // A server that has lost its disk can lead a term again, and reuse the index of a committed entry.
+  // An equal index and term may not mean an equal command. A server that has lost its disk can lead the same term
+  // again, and put another command at the index of a committed entry.
   const isAmbiguous =
     (diskFailureCount > 0 && termAt(server.log, committedBefore) === server.currentTerm) ||
     world.hosts.some((other) => hasOtherCommand(other.server.log, server.log, committedBefore))
   return { ...lost, committedBefore, ...(isAmbiguous && { logsDiffer: true }) }
 }
 
+/** If the user sent any of the newly committed commands, adds all of them to `notes`, except the automatic ones. */
 function addUserCommands(
   notes: FactAnnotations | null,
   { first, last }: FactOfKind<'Committed'>,
@@ -234,12 +256,14 @@ function addUserCommands(
   return commands.length === 0 ? notes : { ...notes, commands }
 }
 
+/** Notes that the server's entry at `index` is committed, whether or not the server knows it. */
 const noteAlreadyCommitted = (
   { log }: Server,
   index: LogIndex,
   world: SimulationEventContext,
 ): FactAnnotations | null => (index <= lastCommittedIndexIn(log, world) ? { alreadyCommitted: true } : null)
 
+/** Lists the followers that a leader believes to have its entry at `index`. */
 const listCountedFollowers = ({ peers }: Server, index: LogIndex): ServerId[] =>
   peers.filter(({ matchIndex }) => matchIndex >= index).map(({ id }) => id)
 
@@ -262,6 +286,7 @@ function noteStaleMatchIndex(
   return { staleMatchIndex: peer.matchIndex, ...noteMiscount(leader, [id], world) }
 }
 
+/** Notes which of the servers that a leader has counted as having its entry at `index` do not have it. */
 function noteLostCopies(
   leader: Server,
   counted: readonly ServerId[],
@@ -273,8 +298,9 @@ function noteLostCopies(
 }
 
 /**
- * Marks counted entries as missing rather than lost, unless the leader counts correctly and every follower had a way
- * to lose them: a faulty disk, or a later leader.
+ * Given followers that lack an entry that the leader has counted, notes that they may never have had it. That is so if
+ * a bug or an edit may have falsified matchIndex, or if a follower has had no way to lose an entry, which takes a disk
+ * fault or a later leader.
  */
 function noteMiscount(
   leader: Server,
@@ -299,9 +325,10 @@ function lacksEntry({ log }: Server, leader: Server, index: LogIndex): boolean {
   return termAt(log, index) !== termAt(leader.log, index) || hasOtherCommand(log, leader.log, index)
 }
 
-/** Whether two logs have entries of the same term but with different commands at `index`, against Log Matching (§5.3). */
+/** Whether two logs violate Log Matching (§5.3) at `index`: the entries have the same term but different commands. */
 function hasOtherCommand(a: Log, b: Log, index: LogIndex): boolean {
   if (index <= Math.max(a.base, b.base) || index > Math.min(a.length, b.length)) return false
-  const [own, other] = [entryAt(a, index), entryAt(b, index)]
-  return own.term === other.term && !isSamePayload(own.command, other.command)
+  const entryOfA = entryAt(a, index)
+  const entryOfB = entryAt(b, index)
+  return entryOfA.term === entryOfB.term && !isSamePayload(entryOfA.command, entryOfB.command)
 }

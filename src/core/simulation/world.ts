@@ -1,3 +1,10 @@
+// The event loop of the simulator. A `World` holds the network, the clients and the *hosts*, which are the machines
+// that the Raft servers run on. It jumps from one event to the next: a message arrives, a timer fires, a disk write
+// ends or an intervention happens. An *intervention* is an outside action, such as a crash, from the scenario's timed
+// list of them, the *script*. An *edit* is an intervention that overwrites state.
+//
+// The world keeps no history. It reports what happens to its observer, as structured records called *facts*.
+
 import { AssertionFailedError } from '../base/assert.ts'
 import {
   type ClientId,
@@ -55,6 +62,7 @@ import { findAssumptionBrokenSoFar } from './interventions/broken-assumptions.ts
 import { hasBrokenRaftAssumptions } from './interventions/intervention-traits.ts'
 import { executeIntervention } from './interventions/interventions.ts'
 import { placeNewServer } from './interventions/site-interventions.ts'
+import { NO_EVENT } from './model/event-index.ts'
 import type { Fact, MessageLossReason } from './model/facts.ts'
 import { getInitialSettingsChanges, type ScriptItem, type SimulationConfig } from './model/script.ts'
 import type { Settings } from './model/settings.ts'
@@ -67,7 +75,7 @@ import { SimulatedRaftContext } from './server-context.ts'
 /** The number of undelivered messages above which the run halts, so that a flood cannot exhaust memory. */
 const MAX_IN_FLIGHT_MESSAGES = 20_000
 
-/** An implementation of Raft, which handles one input. The built-in one, `handleInputWithBugs`, does not see the host. */
+/** An implementation of Raft: it has a server handle one input. The built-in `handleInputWithBugs` ignores `host`. */
 export type RaftImplementation = (
   server: Server,
   input: ServerInput,
@@ -91,13 +99,14 @@ export class World {
   hosts: Host[]
   clients: Client[]
   network: Network
+  /** When and why the run stopped permanently, or `null` if it can continue. */
   halted: RunHalt | null = null
   /** For each key, the log index of the last write acknowledged to a client. */
   acked = new Map<string, LogIndex>()
   staleReads: StaleReadDetector
   /** The highest commitIndex that any server has ever had. Only the loss of committed entries lowers it. */
   committed = logIndex(0)
-  /** The first committed entry of each term. Shared with keyframes, so never mutated. */
+  /** The first committed entry of each term. Shared with snapshots of the world, so never mutated. */
   committedTerms: WorldState['committedTerms'] = []
   /** The number of script items executed so far. */
   scriptDone = 0
@@ -105,11 +114,12 @@ export class World {
   entryCount = 0
   /** The number of terms that have begun in this run. */
   termCount = 0
-  /** The number of terms that the initial state and edits have jumped over. They do not count toward the limit. */
+  /** The number of terms that the initial state and edits have jumped over. `termCount` leaves them out. */
   skippedTermCount: number
   readonly seed: number
   private readonly handleInput: RaftImplementation
   private readonly limits: RunLimits
+  /** Whether the script has a command that the client does not resend. Only such commands are checked for loss. */
   private readonly hasCommandsSentOnce: boolean
   private readonly serverContext: SimulatedRaftContext
   private readonly clientContext: ClientContext & {
@@ -134,8 +144,8 @@ export class World {
     this.seed = setup.seed
     this.network = new Network(setup.seed)
     const ids = Array.from({ length: setup.servers }, (_, i) => serverId(i + 1))
-    const first = initialConfiguration(ids)
-    this.hosts = ids.map((id) => createHost(id, first, setup.initial?.[id - 1] ?? null))
+    const configuration = initialConfiguration(ids)
+    this.hosts = ids.map((id) => createHost(id, configuration, setup.initial?.[id - 1] ?? null))
     this.clients = [createClient(MANUAL_CLIENT_ID), createClient(WORKLOAD_CLIENT_ID)]
     this.staleReads = StaleReadDetector.create(setup.initial)
     this.serverContext = new SimulatedRaftContext(this)
@@ -158,18 +168,18 @@ export class World {
   nextAt(): Micros {
     if (this.halted !== null) return NEVER
     const item = this.setup.script[this.scriptDone]
-    const due = this.dueWithoutScript()
+    const due = this.nextUnscriptedEventTime()
     return item !== undefined && item.at < due ? (Math.max(item.at, this.now) as Micros) : due
   }
 
   /** Executes the next event. False if there is none, or if the run has stopped. */
   advance(): boolean {
     if (this.halted !== null) return false
-    const due = this.dueWithoutScript()
+    const due = this.nextUnscriptedEventTime()
     const item = this.setup.script[this.scriptDone]
     if (item !== undefined && this.isInterventionDue(item, due)) this.intervene(item)
     else if (due === NEVER) return false
-    else this.onDue(due)
+    else this.runUnscriptedEvent(due)
     if (this.hasCommandsSentOnce) trackCommandsSentOnce(this)
     if (this.countUndeliveredMessages() > MAX_IN_FLIGHT_MESSAGES)
       this.halt({ kind: 'TooManyMessages', most: MAX_IN_FLIGHT_MESSAGES })
@@ -185,7 +195,7 @@ export class World {
     return count
   }
 
-  /** The index of the current event, or -1 before the first one. */
+  /** The index of the current event, or `NO_EVENT` (-1) before the first one. */
   get event(): number {
     return this.eventCount - 1
   }
@@ -201,6 +211,7 @@ export class World {
     while (this.hosts.length < id) {
       const server = serverId(this.hosts.length + 1)
       const host = createHost(server, { index: logIndex(0), configuration: NO_CONFIGURATION }, null)
+      // The new server has missed every entry that a leader has so far.
       for (const other of this.hosts) noteMissedEntries(host, other.server)
       this.hosts.push(host)
       this.fact({ kind: 'ServerAdded', server })
@@ -213,6 +224,7 @@ export class World {
     return id === WORKLOAD_CLIENT_ID ? (this.clients[1] as Client) : (this.clients[0] as Client)
   }
 
+  /** Returns the context in which a client can act during the current event. One object is reused for all calls. */
   forClient(): ClientContext {
     this.clientContext.now = this.now
     this.clientContext.event = this.event
@@ -227,7 +239,7 @@ export class World {
     return this.serverContext.forHost(host)
   }
 
-  /** Notes that an edit introduces a term, so that the ones before it do not count as terms that have begun. */
+  /** Call when an edit sets a term, so that the terms that it skips do not count toward the run's limit on terms. */
   skipToTerm(term: Term): void {
     this.skippedTermCount = Math.max(this.skippedTermCount, term - this.termCount)
   }
@@ -238,6 +250,7 @@ export class World {
     scheduleNextHostEvent(host, this.now)
   }
 
+  /** Reports a fact to the observer, if there is one. */
   fact(fact: Fact): void {
     this.observer?.fact?.(fact)
   }
@@ -266,6 +279,7 @@ export class World {
    */
   run(host: Host, input: ServerInput): void {
     const { server } = host
+    // These are the values from before the input, to detect what it changes.
     const { electionDue, log, role, currentTerm, votedFor } = server
     const { length } = log
     try {
@@ -276,6 +290,8 @@ export class World {
         host,
       )
     } catch (error) {
+      // A failed assertion is normally a bug in this program. Once the user has broken Raft's assumptions, it is an
+      // expected consequence, so turn it into a violation, which halts the run with an explanation.
       if (!(error instanceof AssertionFailedError) || !hasBrokenRaftAssumptions(this)) throw error
       throw new InvariantViolationError(server, { kind: 'Contradiction', assumed: error.assumed })
     }
@@ -293,7 +309,7 @@ export class World {
 
   private reportSplitVote(voter: Server): void {
     const fact = this.observer?.fact && findSplitVote(voter, this)
-    // With a bug or a lost vote, a candidate may win all the same.
+    // Do not report the split if Raft's assumptions are broken: with a bug or a lost vote, a candidate may still win.
     if (fact && !hasBrokenRaftAssumptions(this)) this.fact(fact)
   }
 
@@ -305,13 +321,16 @@ export class World {
   private forgetLostCommits({ log, currentTerm }: Server): void {
     if (!this.hosts.some(({ hasLostLogTail, unsafeEditCount }) => hasLostLogTail || unsafeEditCount > 0))
       return
-    // A leader that was elected late need not have what a later term has committed.
-    if ((this.committedTerms.at(-1)?.term ?? 0) >= currentTerm) return
-    const kept = lastCommittedIndexIn(log, this)
-    this.committed = kept
-    this.committedTerms = this.committedTerms.filter(({ index }) => index <= kept)
+    // If delayed votes elect a leader after an entry of its term or a later one was committed, the leader may lack
+    // committed entries without any having been lost.
+    const lastCommittedTerm = this.committedTerms.at(-1)?.term ?? 0
+    if (lastCommittedTerm >= currentTerm) return
+    const lastKept = lastCommittedIndexIn(log, this)
+    this.committed = lastKept
+    this.committedTerms = this.committedTerms.filter(({ index }) => index <= lastKept)
   }
 
+  /** Raises `committed` to a server's commitIndex, and notes the first committed entry of each new term. */
   private recordCommit({ log, commitIndex }: Server): void {
     for (const { index, term } of entriesBetween(log, logIndex(this.committed + 1), commitIndex))
       if (term !== this.committedTerms.at(-1)?.term)
@@ -340,6 +359,7 @@ export class World {
     this.run(host, { kind: 'Message', message })
   }
 
+  /** Reports the loss of a message that has been taken out of the network. */
   lose(flight: InFlightMessage, why: MessageLossReason): void {
     const { from, to, kind } = flight.message
     this.noteUndelivered(flight.message)
@@ -347,6 +367,7 @@ export class World {
     this.fact({ kind: 'MessageLost', from, to, message: kind, why })
   }
 
+  /** Remembers that a follower has missed a leader's message, so that its later catching up can be recognized. */
   private noteUndelivered({ kind, from, to }: Message): void {
     if (kind === 'AppendEntries' || kind === 'InstallSnapshot')
       noteMissedEntries(this.hosts[to - 1] as Host, (this.hosts[from - 1] as Host).server)
@@ -374,7 +395,7 @@ export class World {
   }
 
   /** Returns the time of the next event that is not an intervention. */
-  private dueWithoutScript(): Micros {
+  private nextUnscriptedEventTime(): Micros {
     let due = this.network.inFlight.peek()?.at ?? NEVER
     for (const host of this.hosts) if (host.wakeAt < due) due = host.wakeAt
     for (const client of this.clients) {
@@ -388,30 +409,34 @@ export class World {
   private isInterventionDue(item: ScriptItem, due: Micros): boolean {
     if (item.at < due) return true
     if (item.at > due) return false
-    return (this.now === due ? this.eventCountNow : 0) >= item.skip
+    // Both are at the same time. `skip` says how many events at that time run before the intervention.
+    const alreadyRunAtTime = this.now === due ? this.eventCountNow : 0
+    return alreadyRunAtTime >= item.skip
   }
 
-  private begin(at: Micros): void {
+  /** Moves the clock to a new event, and counts the event. */
+  private beginEvent(at: Micros): void {
     this.eventCountNow = at === this.now ? this.eventCountNow + 1 : 1
     this.now = at
     this.eventCount++
   }
 
   private intervene(item: ScriptItem): void {
-    this.begin(Math.max(item.at, this.now) as Micros)
+    this.beginEvent(Math.max(item.at, this.now) as Micros)
     this.scriptDone++
-    this.observer?.event?.(this.event, this.now, -1, { kind: 'Act', item })
+    this.observer?.event?.(this.event, this.now, NO_EVENT, { kind: 'Act', item })
     this.haltOnViolation(() => executeIntervention(this, item.act))
   }
 
-  private onDue(due: Micros): void {
-    this.begin(due)
+  /** Executes one event that is due at time `due`: a message's if there is one, else a host's, else a client's. */
+  private runUnscriptedEvent(due: Micros): void {
+    this.beginEvent(due)
     const flight = this.network.inFlight.peek()
-    if (flight !== undefined && flight.at === due) this.onMessageDue(flight)
-    else if (!this.onTimer(due)) this.onClient(due)
+    if (flight !== undefined && flight.at === due) this.runMessageEvent(flight)
+    else if (!this.tryRunHostEvent(due)) this.runClientEvent(due)
   }
 
-  private onMessageDue(flight: InFlightMessage): void {
+  private runMessageEvent(flight: InFlightMessage): void {
     this.network.inFlight.pop()
     const { cause } = flight
     if (flight.lost !== null) {
@@ -423,10 +448,11 @@ export class World {
     this.haltOnViolation(() => this.arrive(flight))
   }
 
-  private onTimer(due: Micros): boolean {
+  /** Executes the disk or timer event of the first host that has one due. Returns false if none has. */
+  private tryRunHostEvent(due: Micros): boolean {
     for (const host of this.hosts) {
       if (host.wakeAt !== due) continue
-      if (nextDiskEventTime(host) <= this.now) this.onDisk(host)
+      if (nextDiskEventTime(host) <= this.now) this.runDiskEvent(host)
       else {
         const trigger = { kind: 'Timer', server: host.id } as const
         this.observer?.event?.(this.event, this.now, findEventThatSetTimer(host, this.now), trigger)
@@ -441,7 +467,7 @@ export class World {
    * Ends a stall, flushes the page cache or completes a write. A completed write releases the messages that
    * were waiting for it and tells the server what is now durable.
    */
-  private onDisk(host: Host): void {
+  private runDiskEvent(host: Host): void {
     const { stall, content } = host.writing
     this.observer?.event?.(this.event, this.now, findCauseOfNextDiskEvent(host), {
       kind: 'Disk',
@@ -455,10 +481,10 @@ export class World {
     if (written !== null) this.haltOnViolation(() => this.run(host, { kind: 'Written', ...written }))
   }
 
-  private onClient(due: Micros): void {
+  private runClientEvent(due: Micros): void {
     for (const client of this.clients) {
       if (nextClientDeadline(client) !== due) continue
-      const cause = client.open.find((operation) => operation.dueAt === due)?.cause ?? -1
+      const cause = client.open.find((operation) => operation.dueAt === due)?.cause ?? NO_EVENT
       this.observer?.event?.(this.event, this.now, cause, { kind: 'Client', client: client.id })
       fireDueClientTimers(client, this.forClient())
       return
