@@ -9,6 +9,7 @@ import { listMembers } from '#core/raft/model/configuration.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
+import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
@@ -21,7 +22,6 @@ import {
   runningLeaders,
 } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
-import { NO_EVENT } from './no-event.ts'
 import type { TimeoutCause } from './timeout-causes.ts'
 import { explainTimeout } from './timeouts.ts'
 

@@ -8,9 +8,9 @@ import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { Fact, MessageLossReason } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
-import { NO_EVENT } from './no-event.ts'
 import type { MessageProblem, TimeoutCause } from './timeout-causes.ts'
 
 interface ReplayObserver {

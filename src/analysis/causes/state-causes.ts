@@ -9,11 +9,11 @@ import { entriesBetween, firstIndex, type Log, termAt } from '#core/raft/model/l
 import type { Server } from '#core/raft/model/server.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
 import { isLogBehind } from '../queries/world.ts'
 import { findEditsReadBy } from './edit-causes.ts'
-import { NO_EVENT } from './no-event.ts'
 import { hostOf } from './replay-logs.ts'
 import {
   explainMissingEntry,

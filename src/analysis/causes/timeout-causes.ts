@@ -6,9 +6,9 @@ import { dequal } from 'dequal'
 import type { Micros, NodeId, ServerId, Term } from '#core/base/ids.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import { canHaveEffect, type InterventionEffect } from '#core/simulation/interventions/intervention-traits.ts'
+import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
-import { NO_EVENT } from './no-event.ts'
 
 /** Why messages from one server to another did not arrive, or did not arrive in time. */
 export type MessageProblem =

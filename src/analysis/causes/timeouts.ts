@@ -12,8 +12,8 @@ import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import { DRIFT_FREE_HOST_CLOCK } from '#core/simulation/cluster/host.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
+import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { World } from '#core/simulation/world.ts'
-import { NO_EVENT } from './no-event.ts'
 import {
   hostOf,
   isHeartbeat,

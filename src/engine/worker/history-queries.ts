@@ -7,6 +7,7 @@ import { logHasEntry } from '#analysis/queries/world.ts'
 import type { LogIndex, ServerId } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import { termAt } from '#core/raft/model/log.ts'
+import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 
 /**
  * Lists the events that led to a violation at the given event index, or none if there is no violation. Either
@@ -30,9 +31,6 @@ export function findViolationCauses(history: SafetyCheckedSimulationHistory, eve
     violation: null,
   })
 }
-
-/** The event index with which a search of the history reports that it found nothing. */
-export const NO_EVENT = -1
 
 /**
  * Returns the index of the event that gave a server a log entry, or the snapshot that ends with that entry.

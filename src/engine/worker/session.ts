@@ -21,6 +21,7 @@ import { hashWorldStateIncrementally } from '#core/simulation/cluster/state-hash
 import type { SimulationHistoryMemoryLimits } from '#core/simulation/history/history.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import { previewForcedConfiguration } from '#core/simulation/interventions/forced-configuration.ts'
+import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import { getInitialSettingsChanges } from '#core/simulation/model/script.ts'
 import type {
   Frame,
@@ -29,7 +30,7 @@ import type {
   WorkerResponseMap,
 } from '../protocol/protocol.ts'
 import { buildFrame } from './frame.ts'
-import { findEventThatAddedLogEntry, findViolationCauses, NO_EVENT } from './history-queries.ts'
+import { findEventThatAddedLogEntry, findViolationCauses } from './history-queries.ts'
 import { RunRecordsBatcher } from './record-sync.ts'
 
 /** The real time spent on a request before a partial result is returned. */

@@ -13,7 +13,7 @@ const DEFAULT_SERVER_COUNT = 3
 
 /** Builds the scenario of a bug's demonstration, with the bug switched on. It opens at time 0. */
 export function buildDemonstrationScenario({ label, unsafeSettings, demonstration }: Bug): Scenario {
-  const { initial, servers, settings, steps: timedActions } = demonstration
+  const { initial, servers, settings, script: timedActions } = demonstration
   return buildScenario({
     name: label,
     seed: 1,

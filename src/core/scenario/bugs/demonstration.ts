@@ -23,7 +23,7 @@ export interface Demonstration {
   /** The term, vote and log that each server starts with. By default, the disks are empty. */
   readonly initial?: readonly InitialServerState[]
   /** The interventions, grouped by their time in milliseconds. */
-  readonly steps: readonly (readonly [ms: number, ...interventions: Intervention[]])[]
+  readonly script: readonly (readonly [ms: number, ...interventions: Intervention[]])[]
   readonly outcome: DemonstrationOutcome
 }
 

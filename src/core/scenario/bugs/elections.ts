@@ -24,13 +24,13 @@ import { type Demonstration, disconnect, put } from './demonstration.ts'
 
 /** S1 and S2 start an election for the same term at the same time, and both win. */
 const TWO_CANDIDATES: Demonstration = {
-  steps: [[1, timeOut(1), timeOut(2)]],
+  script: [[1, timeOut(1), timeOut(2)]],
   outcome: { kind: 'violation', property: 'ElectionSafety', atMs: 21 },
 }
 
 /** S1 and S3 cannot reach each other. S2 votes for S1, restarts, and is then asked by S3 in the same term. */
 const RESTART_BETWEEN_VOTES: Demonstration = {
-  steps: [
+  script: [
     [1, ...disconnect(1, 3), timeOut(1)],
     [25, crashServer(2)],
     [35, restartServer(2)],
@@ -40,7 +40,7 @@ const RESTART_BETWEEN_VOTES: Demonstration = {
 }
 
 /** S2 wins term 2 while S1 is cut off. Afterward, S1 can reach only S3. */
-const S1_IS_DEPOSED: Demonstration['steps'] = [
+const S1_IS_DEPOSED: Demonstration['script'] = [
   [1, timeOut(1)],
   [40, isolateServer(1), timeOut(2)],
   [75, HEAL_NETWORK, ...disconnect(1, 2)],
@@ -59,7 +59,7 @@ export const ELECTION_BUG_TEXT = {
     ),
     // S3 misses a committed entry, and is then the first to time out.
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [45, isolateServer(3), put(1, 'x', '1')],
         [90, crashServer(1), HEAL_NETWORK],
@@ -105,7 +105,7 @@ export const ELECTION_BUG_TEXT = {
     // S3 has two uncommitted entries from term 1. While it is away, S1 commits one entry in term 2.
     demonstration: {
       initial: [initialDiskState(1, 3, ''), initialDiskState(1, 3, ''), initialDiskState(1, 3, '11')],
-      steps: [
+      script: [
         [1, isolateServer(3), timeOut(1)],
         [45, put(1, 'x', '2')],
         [90, crashServer(1), HEAL_NETWORK],
@@ -127,7 +127,7 @@ export const ELECTION_BUG_TEXT = {
     ),
     // S2's vote for S1 in term 1 is still in flight when S2 wins term 2. S1 then runs in term 2, and counts that vote.
     demonstration: {
-      steps: [
+      script: [
         [1, cutLink(1, 3), timeOut(1)],
         [12, delay(2, 1, 1, 50)],
         [20, cutLink(1, 2), timeOut(2), dropNthMessage(2, 1, 2)],
@@ -149,7 +149,7 @@ export const ELECTION_BUG_TEXT = {
     // S2 votes for S1, times out just before S1's first heartbeat and yields to S1. Then S3's vote request arrives.
     demonstration: {
       settings: { preVote: true },
-      steps: [
+      script: [
         [1, ...disconnect(1, 3), timeOut(1), timeOut(3)],
         [22, delay(3, 2, 2, 30)],
         [45, timeOut(2)],
@@ -165,7 +165,7 @@ export const ELECTION_BUG_TEXT = {
     ),
     // S2 votes for S1 and forgets that vote on S1's first heartbeat. Then S3's vote request arrives.
     demonstration: {
-      steps: [
+      script: [
         [1, ...disconnect(1, 3), timeOut(1), timeOut(3)],
         [2, delay(3, 2, 1, 30)],
       ],
@@ -184,7 +184,7 @@ export const ELECTION_BUG_TEXT = {
     // Only S2 can win, but S3's clock runs at double speed, so S3 times out first, again and again.
     demonstration: {
       initial: [initialDiskState(1, 1, '11'), initialDiskState(1, 1, '11'), initialDiskState(1, 1, '1')],
-      steps: [[0, crashServer(1), setClockRate(3, 2000)]],
+      script: [[0, crashServer(1), setClockRate(3, 2000)]],
       outcome: { kind: 'stall', missing: 'BecameLeader', fromMs: 0, atMs: 1000 },
     },
   },
@@ -200,7 +200,7 @@ export const ELECTION_BUG_TEXT = {
     // S2 is already in term 2, and gives that term's vote to S1's request from term 1. S3 needed that vote.
     demonstration: {
       initial: [initialDiskState(0, null, ''), initialDiskState(2, null, ''), initialDiskState(1, null, '')],
-      steps: [
+      script: [
         [1, timeOut(1)],
         [5, crashServer(1), timeOut(3)],
       ],
@@ -227,7 +227,7 @@ export const ELECTION_BUG_TEXT = {
     warning: t('Elections can stall. To see this, leave only a bare majority of the servers running.'),
     // Two of three servers are up, but each can get only the other's vote.
     demonstration: {
-      steps: [[1, crashServer(3), timeOut(1)]],
+      script: [[1, crashServer(3), timeOut(1)]],
       outcome: { kind: 'stall', missing: 'BecameLeader', fromMs: 0, atMs: 1000 },
     },
   },
@@ -241,7 +241,7 @@ export const ELECTION_BUG_TEXT = {
       'Election Safety can be violated. To see this, let two servers start an election at the same time.',
     ),
     // S3 is down, so the two candidates have only each other's votes.
-    demonstration: { ...TWO_CANDIDATES, steps: [[1, crashServer(3), timeOut(1), timeOut(2)]] },
+    demonstration: { ...TWO_CANDIDATES, script: [[1, crashServer(3), timeOut(1), timeOut(2)]] },
   },
   retryInSameTerm: {
     label: t('Retry an election in the same term'),
@@ -253,7 +253,7 @@ export const ELECTION_BUG_TEXT = {
       'Elections can stall. To see this, turn off PreVote and let all servers start an election at the same time.',
     ),
     demonstration: {
-      steps: [[1, timeOut(1), timeOut(2), timeOut(3)]],
+      script: [[1, timeOut(1), timeOut(2), timeOut(3)]],
       outcome: { kind: 'stall', missing: 'BecameLeader', fromMs: 0, atMs: 700 },
     },
   },
@@ -265,7 +265,7 @@ export const ELECTION_BUG_TEXT = {
     ),
     warning: t('Followers start no elections on their own. To see this, crash the leader.'),
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [50, crashServer(1)],
       ],
@@ -283,7 +283,7 @@ export const ELECTION_BUG_TEXT = {
     ),
     // S3's reply to S1's next heartbeat carries term 2.
     demonstration: {
-      steps: S1_IS_DEPOSED,
+      script: S1_IS_DEPOSED,
       outcome: { kind: 'violation', property: 'ElectionSafety', atMs: 91 },
     },
   },
@@ -295,7 +295,7 @@ export const ELECTION_BUG_TEXT = {
     ),
     // The client's command is stuck in S1's log until the client times out.
     demonstration: {
-      steps: [...S1_IS_DEPOSED, [145, put(1, 'x', '1')]],
+      script: [...S1_IS_DEPOSED, [145, put(1, 'x', '1')]],
       outcome: { kind: 'stall', missing: 'Committed', fromMs: 145, atMs: 390 },
     },
   },

@@ -29,7 +29,7 @@ import { type Demonstration, disconnect, get, put, staleReadAt } from './demonst
  */
 const electS2DuringLease = (...beforeElection: Intervention[]): Demonstration => ({
   settings: { reads: 'lease', noOp: true },
-  steps: [
+  script: [
     [151, timeOut(1)],
     [200, ...disconnect(1, 2)],
     [345, isolateServer(1), ...beforeElection, timeOut(2)],
@@ -40,7 +40,7 @@ const electS2DuringLease = (...beforeElection: Intervention[]): Demonstration =>
 })
 
 /** S1 starts a transfer to S2, and its TimeoutNow is delayed by `ms`. (It follows a RequestVote and the no-op.) */
-const delayTransfer = (ms: number): Demonstration['steps'] => [
+const delayTransfer = (ms: number): Demonstration['script'] => [
   [151, timeOut(1)],
   [200, transfer(1, 2)],
   [207, delay(1, 2, 3, ms)],
@@ -60,7 +60,7 @@ export const EXTENSION_BUG_TEXT = {
     // S1 crashes before any follower has learned that the write is committed.
     demonstration: {
       settings: { reads: 'readIndex' },
-      steps: [
+      script: [
         [1, timeOut(1)],
         [50, put(1, 'x', '1')],
         [91, crashServer(1), timeOut(2)],
@@ -81,7 +81,7 @@ export const EXTENSION_BUG_TEXT = {
     // S1 last heard from a majority at 141 ms, which is less than a heartbeat interval before the read.
     demonstration: {
       settings: { reads: 'readIndex', noOp: true, heartbeatInterval: millis(100) },
-      steps: [
+      script: [
         [1, timeOut(1)],
         [142, isolateServer(1), timeOut(2)],
         [160, put(2, 'x', '1')],
@@ -102,7 +102,7 @@ export const EXTENSION_BUG_TEXT = {
     // S3 replies to S1's last heartbeat at 231 ms, but the reply takes 110 ms.
     demonstration: {
       settings: { reads: 'lease', noOp: true },
-      steps: [
+      script: [
         [151, timeOut(1)],
         [235, delay(3, 1, 3, 100)],
         [245, cutLink(1, 2), cutLink(1, 3), cutLink(2, 1)],
@@ -123,7 +123,7 @@ export const EXTENSION_BUG_TEXT = {
     // With its lease, S1 sends the readIndex at once, before S3 has learned that the write is committed.
     demonstration: {
       settings: { reads: 'lease', followerReads: 'readIndex', heartbeatInterval: millis(100) },
-      steps: [
+      script: [
         [151, timeOut(1)],
         [180, put(1, 'x', '1')],
         [221, get(3, 'x')],
@@ -152,7 +152,7 @@ export const EXTENSION_BUG_TEXT = {
     // Only the links toward S1 are cut, so its heartbeats still arrive.
     demonstration: {
       settings: { checkQuorum: true },
-      steps: [
+      script: [
         [1, timeOut(1)],
         [50, cutLink(2, 1), cutLink(3, 1)],
       ],
@@ -168,7 +168,7 @@ export const EXTENSION_BUG_TEXT = {
     // S2 elects S1 and crashes. S3, whose clock is slow, starts its election for term 1 just after S1 steps down.
     demonstration: {
       settings: { checkQuorum: true },
-      steps: [
+      script: [
         [1, setClockRate(3, 250), ...disconnect(1, 3), timeOut(1)],
         [15, crashServer(2)],
         [330, HEAL_NETWORK, timeOut(3)],
@@ -199,7 +199,7 @@ export const EXTENSION_BUG_TEXT = {
     // TimeoutNow arrives at 510 ms, just after S1 has abandoned the transfer.
     demonstration: {
       settings: { reads: 'lease', noOp: true },
-      steps: [...delayTransfer(300), [511, isolateServer(1)], [530, put(2, 'x', '1')], [571, get(1, 'x')]],
+      script: [...delayTransfer(300), [511, isolateServer(1)], [530, put(2, 'x', '1')], [571, get(1, 'x')]],
       outcome: staleReadAt(591),
     },
   },
@@ -215,7 +215,7 @@ export const EXTENSION_BUG_TEXT = {
     // S1 gives up on S2 and hands over to S3. S2 receives the old TimeoutNow at 610 ms.
     demonstration: {
       settings: { reads: 'lease', noOp: true },
-      steps: [
+      script: [
         ...delayTransfer(400),
         [510, transfer(1, 3)],
         [611, isolateServer(3)],
@@ -230,7 +230,7 @@ export const EXTENSION_BUG_TEXT = {
     requirement: t('Abort a leadership transfer after an election timeout'),
     about: t('If the target does not take over, the leader keeps waiting and rejects every command.'),
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [50, crashServer(2), transfer(1, 2), put(1, 'x', '1')],
       ],

@@ -26,7 +26,7 @@ import { type Demonstration, get, put } from './demonstration.ts'
 /** S1 needs S2 for a majority, and S2 lacks the entry that S1 was elected with. */
 const FOLLOWER_IS_BEHIND = {
   initial: [initialDiskState(1, 1, '1'), initialDiskState(1, 1, ''), initialDiskState(1, 1, '1')],
-  steps: [
+  script: [
     [1, crashServer(3), timeOut(1)],
     [40, put(1, 'x', '2')],
   ],
@@ -34,7 +34,7 @@ const FOLLOWER_IS_BEHIND = {
 } satisfies Demonstration
 
 /** S1 is cut off and appends x←1. S2 becomes the leader, and appends x←2 at the same index. */
-const RIVAL_WRITES: Demonstration['steps'] = [
+const RIVAL_WRITES: Demonstration['script'] = [
   [1, timeOut(1)],
   [35, isolateServer(1), put(1, 'x', '1'), timeOut(2)],
   [60, put(2, 'x', '2')],
@@ -54,7 +54,7 @@ export const REPLICATION_BUG_TEXT = {
     // S1 commits x←1 on only two of five servers. S3 is then elected without that entry.
     demonstration: {
       servers: 5,
-      steps: [
+      script: [
         [1, timeOut(1)],
         [35, partitionNetwork([1, 2]), put(1, 'x', '1')],
         [80, timeOut(3)],
@@ -71,7 +71,7 @@ export const REPLICATION_BUG_TEXT = {
     // Every server stores entry 2, from S1's own term, but S1 does not look past entry 1.
     demonstration: {
       initial: [initialDiskState(1, 1, '1'), initialDiskState(1, 1, '1'), initialDiskState(1, 1, '1')],
-      steps: [
+      script: [
         [1, timeOut(1)],
         [45, put(1, 'x', '2')],
       ],
@@ -90,7 +90,7 @@ export const REPLICATION_BUG_TEXT = {
     // Figure 8 on three servers: S1 copies its entry from term 1 to S2, but S3, with an entry from term 2, is elected.
     demonstration: {
       initial: [initialDiskState(2, null, '1'), initialDiskState(2, 3, ''), initialDiskState(2, 3, '2')],
-      steps: [
+      script: [
         [1, timeOut(1)],
         [15, isolateServer(3)],
         [65, crashServer(1), HEAL_NETWORK, timeOut(3)],
@@ -109,7 +109,7 @@ export const REPLICATION_BUG_TEXT = {
     ),
     // S1's first heartbeat reaches S2 after the entry that followed it has been committed.
     demonstration: {
-      steps: [
+      script: [
         [1, crashServer(3), timeOut(1)],
         [22, delay(1, 2, 2, 50)],
         [40, put(1, 'x', '1')],
@@ -130,7 +130,7 @@ export const REPLICATION_BUG_TEXT = {
     // S3's first entry differs from S1's, but S3 appends S1's second entry after it.
     demonstration: {
       initial: [initialDiskState(2, 1, '2'), initialDiskState(2, 1, '2'), initialDiskState(1, 3, '1')],
-      steps: [
+      script: [
         [1, timeOut(1)],
         [40, put(1, 'x', '3')],
       ],
@@ -147,7 +147,7 @@ export const REPLICATION_BUG_TEXT = {
       'Servers apply entries that can still be lost. To see this, send a command to a leader that is cut off.',
     ),
     demonstration: {
-      steps: RIVAL_WRITES,
+      script: RIVAL_WRITES,
       outcome: { kind: 'violation', property: 'StateMachineSafety', atMs: 70 },
     },
   },
@@ -162,7 +162,7 @@ export const REPLICATION_BUG_TEXT = {
     demonstration: {
       settings: { pipeline: 1 },
       initial: [initialDiskState(1, 3, ''), initialDiskState(1, 3, ''), initialDiskState(1, 3, '1')],
-      steps: [
+      script: [
         [1, timeOut(1)],
         [40, put(1, 'x', '2')],
         [55, dropNthMessage(1, 3, 3)],
@@ -178,7 +178,7 @@ export const REPLICATION_BUG_TEXT = {
     ),
     // S1 commits x←1, but S2 is elected before it has learned of the commit.
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [40, put(1, 'x', '1')],
         [75, timeOut(2)],
@@ -196,7 +196,7 @@ export const REPLICATION_BUG_TEXT = {
     // entry at that index.
     demonstration: {
       initial: [initialDiskState(2, null, '11'), initialDiskState(2, 3, ''), initialDiskState(2, 3, '2')],
-      steps: [
+      script: [
         [1, timeOut(1)],
         [25, dropNthMessage(1, 3, 2)],
         [55, delay(2, 1, 3, 99), crashServer(2), timeOut(3)],
@@ -215,7 +215,7 @@ export const REPLICATION_BUG_TEXT = {
     ),
     // S2 commits x←2 on S3, and then the deposed S1 overwrites that entry in S3's log.
     demonstration: {
-      steps: [...RIVAL_WRITES, [92, crashServer(2), HEAL_NETWORK], [120, timeOut(3)]],
+      script: [...RIVAL_WRITES, [92, crashServer(2), HEAL_NETWORK], [120, timeOut(3)]],
       outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 140 },
     },
   },
@@ -227,7 +227,7 @@ export const REPLICATION_BUG_TEXT = {
     ),
     // S2's acknowledgment is lost, so the next heartbeat carries x←1 again.
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [40, put(1, 'x', '1')],
         [65, dropNthMessage(2, 1, 3)],
@@ -244,7 +244,7 @@ export const REPLICATION_BUG_TEXT = {
     ),
     // The acknowledgment of entry 1 arrives after S1 has appended entry 2, which never leaves S1.
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [40, put(1, 'x', '1')],
         [55, put(1, 'x', '2')],
@@ -262,7 +262,7 @@ export const REPLICATION_BUG_TEXT = {
     ),
     // S2's reply to the first heartbeat arrives after its acknowledgment of entry 1, so S1 sends that entry again.
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [35, delay(2, 1, 2, 40), put(1, 'x', '1')],
       ],
@@ -277,7 +277,7 @@ export const REPLICATION_BUG_TEXT = {
     ),
     // S1 acknowledges x←1 while it is cut off. A later read from the new leader, S2, misses that write.
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [35, isolateServer(1), put(1, 'x', '1')],
         [60, timeOut(2)],
@@ -311,7 +311,7 @@ export const REPLICATION_BUG_TEXT = {
     // S2 lacks only entry 3, but rejects two requests for it. S1 backs up twice, and also resends entry 2.
     demonstration: {
       initial: [initialDiskState(1, 1, '111'), initialDiskState(1, 1, '11'), initialDiskState(1, 1, '111')],
-      steps: [
+      script: [
         [1, timeOut(1)],
         [25, { kind: 'Duplicate', message: { from: 1, to: 2, n: 2, copy: 0 } }],
         [70, put(1, 'x', '2')],
@@ -326,7 +326,7 @@ export const REPLICATION_BUG_TEXT = {
       'A leader announces its election, but sends no heartbeats while it is idle. Its followers time out and start needless elections.',
     ),
     demonstration: {
-      steps: [[1, timeOut(1)]],
+      script: [[1, timeOut(1)]],
       outcome: { kind: 'disruption', fromMs: 31, atMs: 331 },
     },
   },
@@ -338,7 +338,7 @@ export const REPLICATION_BUG_TEXT = {
     ),
     // S3 is down, and S1's only vote request to S2 is lost.
     demonstration: {
-      steps: [
+      script: [
         [1, crashServer(3), timeOut(1)],
         [5, dropNthMessage(1, 2, 1)],
       ],
@@ -352,7 +352,7 @@ export const REPLICATION_BUG_TEXT = {
       'A leader does not send a new entry right away. It goes out with the next heartbeat at the latest, so commands only take longer.',
     ),
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [40, put(1, 'x', '1')],
       ],
@@ -366,7 +366,7 @@ export const REPLICATION_BUG_TEXT = {
       'A server that is not the leader ignores client requests. The client times out and tries another server, so commands only take longer.',
     ),
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [40, put(3, 'x', '1')],
       ],

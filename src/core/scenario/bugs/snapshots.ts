@@ -24,7 +24,7 @@ import type { BugText } from './bug.ts'
 import { type Demonstration, put } from './demonstration.ts'
 
 /** S3 misses two writes. S1 compacts them, and at 100 ms it finds that S3 needs its snapshot. */
-const S3_FALLS_BEHIND: Demonstration['steps'] = [
+const S3_FALLS_BEHIND: Demonstration['script'] = [
   [1, timeOut(1)],
   [40, isolateServer(3), put(1, 'x', '1'), put(1, 'y', '1')],
   [90, HEAL_NETWORK],
@@ -33,7 +33,7 @@ const S3_FALLS_BEHIND: Demonstration['steps'] = [
 /** S3 falls behind and then S2 crashes, so the next write cannot be committed until S3 has caught up. */
 const S3_IS_NEEDED: Demonstration = {
   settings: { snapshotAt: 2 },
-  steps: [...S3_FALLS_BEHIND, [130, crashServer(2), put(1, 'z', '1')]],
+  script: [...S3_FALLS_BEHIND, [130, crashServer(2), put(1, 'z', '1')]],
   outcome: { kind: 'stall', missing: 'Committed', fromMs: 130, atMs: 600 },
 }
 
@@ -51,7 +51,7 @@ export const SNAPSHOT_BUG_TEXT = {
     // S2's log is empty after its snapshot, so S3's empty log looks just as up-to-date.
     demonstration: {
       settings: { snapshotAt: 1 },
-      steps: [
+      script: [
         [1, timeOut(1)],
         [40, isolateServer(3), put(1, 'x', '1')],
         [120, crashServer(1), HEAL_NETWORK, timeOut(3)],
@@ -71,7 +71,7 @@ export const SNAPSHOT_BUG_TEXT = {
     // S1's first snapshot is delayed, and reaches S3 after S3 has caught up and committed a later write.
     demonstration: {
       settings: { snapshotAt: 2 },
-      steps: [...S3_FALLS_BEHIND, [105, delay(1, 3, 5, 200)], [180, put(1, 'z', '1')]],
+      script: [...S3_FALLS_BEHIND, [105, delay(1, 3, 5, 200)], [180, put(1, 'z', '1')]],
       outcome: { kind: 'violation', property: 'CommitRises', atMs: 311 },
     },
   },
@@ -87,7 +87,7 @@ export const SNAPSHOT_BUG_TEXT = {
     // S2 restarts from its snapshot, and no longer knows the session of the second write.
     demonstration: {
       settings: { snapshotAt: 2, sessions: true },
-      steps: [
+      script: [
         [1, timeOut(1)],
         [30, put(1, 'x', '1')],
         [160, crashServer(2), restartServer(2), put(1, 'y', '1')],
@@ -123,7 +123,7 @@ export const SNAPSHOT_BUG_TEXT = {
     // The first chunk, of 36 bytes, holds the snapshot's header and x, but not y.
     demonstration: {
       settings: { snapshotAt: 2, snapshotChunk: 36 },
-      steps: S3_FALLS_BEHIND,
+      script: S3_FALLS_BEHIND,
       outcome: { kind: 'violation', property: 'StoreFollowsLog', atMs: 111 },
     },
   },
@@ -140,7 +140,7 @@ export const SNAPSHOT_BUG_TEXT = {
     // snapshot arrives, and then discards entry 2.
     demonstration: {
       settings: { snapshotAt: 1 },
-      steps: [
+      script: [
         [1, timeOut(1)],
         [40, put(1, 'x', '1')],
         [55, put(1, 'y', '1')],
@@ -168,7 +168,7 @@ export const SNAPSHOT_BUG_TEXT = {
         initialDiskState(2, null, '2'),
         initialDiskState(2, null, '111'),
       ],
-      steps: [
+      script: [
         [1, timeOut(1), isolateServer(3)],
         [30, put(1, 'y', '1')],
         [70, HEAL_NETWORK],
@@ -187,7 +187,7 @@ export const SNAPSHOT_BUG_TEXT = {
     ),
     demonstration: {
       settings: { snapshotAt: 2 },
-      steps: S3_FALLS_BEHIND,
+      script: S3_FALLS_BEHIND,
       outcome: { kind: 'violation', property: 'StoreFollowsLog', atMs: 111 },
     },
   },

@@ -38,7 +38,7 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     // S1 commits with a majority of the new members, while S2 wins with a majority of the old ones.
     demonstration: {
       settings: { catchUp: false },
-      steps: [
+      script: [
         [1, timeOut(1)],
         [30, put(1, 'x', '1')],
         [80, membershipChange([4, 5], [2, 3]), partitionNetwork([1, 4, 5], [2, 3])],
@@ -63,7 +63,7 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     // S1 removes S4, and S2 removes S3. Then S1 and S3 are a majority, and so are S2 and S4.
     demonstration: {
       servers: 4,
-      steps: [
+      script: [
         [1, timeOut(1)],
         [30, put(1, 'x', '1')],
         [80, isolateServer(1), membershipChange([], [4])],
@@ -89,7 +89,7 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     safeSettings: { reads: 'log' },
     // S1 is cut off and still believes that it leads, so it answers a read without the write that S2 has committed.
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [50, isolateServer(1), timeOut(2)],
         [80, put(2, 'x', '1')],
@@ -113,7 +113,7 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     safeSettings: { followerReads: 'readIndex' },
     // S2 stores the write, but has not yet heard that it is committed.
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [50, put(1, 'x', '1')],
         [91, get(2, 'x')],
@@ -139,7 +139,7 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     // S1's clock runs at a quarter of the normal rate, so its lease of 150 ms lasts for 600 ms.
     demonstration: {
       settings: { noOp: true },
-      steps: [
+      script: [
         [151, timeOut(1)],
         [220, setClockRate(1, 250), isolateServer(1)],
         [480, put(2, 'x', '1')],
@@ -163,7 +163,7 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     safeSettings: { replyBeforeFsync: false },
     // A write is committed, and every server loses power before it has flushed the entry.
     demonstration: {
-      steps: [
+      script: [
         [1, timeOut(1)],
         [30, put(1, 'x', '1')],
         [80, crashServer(1), crashServer(2), crashServer(3)],
@@ -188,7 +188,7 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     // The first write is there to open a session when the same script runs with sessions on.
     demonstration: {
       settings: { clientTimeout: millis(100) },
-      steps: [
+      script: [
         [1, timeOut(1)],
         [30, put(1, 'x', '1')],
         [120, put(1, 'y', '1')],
