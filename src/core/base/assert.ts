@@ -1,5 +1,6 @@
 /** Signals a programming error: an internal assertion was false. */
 export class AssertionFailedError extends Error {
+  /** The condition that was expected to hold, in words. */
   readonly assumed: string
 
   constructor(assumed: string) {
@@ -10,6 +11,7 @@ export class AssertionFailedError extends Error {
 
 /**
  * Checks an internal invariant. Do not use it to validate user input.
+ * @param assumed The condition in words, for the error message, such as `'the operation is open'`.
  * @throws AssertionFailedError if the condition is false.
  */
 export function assert(condition: boolean, assumed: string): asserts condition {

@@ -1,6 +1,8 @@
-// Owns the server names and the numbering that text and pictures use. They are module state, because `formatNodeName`
-// and `displayIndex` have hundreds of callers. A view chooses them with `DisplayFormatScope`, and other code with
-// `withDisplayFormat`.
+// Holds the current display format: the server names and the numbering of indexes and terms that text and pictures
+// use. For example, a user's own Raft program may call its servers n0 and n1, and count log entries from 0.
+//
+// The format is module state rather than an argument, because its readers (`formatNodeName` and `displayIndex`) have
+// hundreds of callers. A React view sets it with `DisplayFormatScope`, and other code with `withDisplayFormat`.
 
 /** How a cluster's servers, indexes and terms are written. It never affects a run. */
 export interface DisplayFormat {
@@ -22,7 +24,10 @@ export const PAPER_NUMBERING: Numbering = { firstIndex: 1, firstCommitIndex: 1, 
 
 const PAPER_FORMAT: DisplayFormat = { serverNames: [], numbering: PAPER_NUMBERING }
 
-/** Oldest first. They can be released in any order, as when an export outlasts the page that started it. */
+/**
+ * The formats that have been activated and not yet released, oldest first. This is not a stack: formats can be released
+ * in any order, as when an export outlasts the page that started it.
+ */
 let activeFormats: readonly DisplayFormat[] = []
 
 /** Returns the most recently activated format that has not been released, or else the paper's. */

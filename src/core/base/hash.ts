@@ -1,15 +1,26 @@
-/** Computes an incremental, non-cryptographic 32-bit hash (word-wise FNV-1a with extra bit mixing). */
+const FNV_OFFSET_BASIS = 0x811c9dc5
+const FNV_PRIME = 0x01000193
+/** The words that are hashed for `null` and `Infinity`: "null" and "inf" in ASCII. */
+const NULL_WORD = 0x6e756c6c
+const INFINITY_WORD = 0x696e66
+
+/**
+ * Computes an incremental, non-cryptographic 32-bit hash: FNV-1a on 32-bit words instead of bytes, with extra bit
+ * mixing. Calls can be chained: `new Hasher().number(3).string('x').value()`.
+ */
 export class Hasher {
-  private h = 0x811c9dc5
+  private state = FNV_OFFSET_BASIS
 
   /** Adds an integer of up to 53 bits. `null` and `Infinity` are hashed as distinct values. */
   number(value: number | null): this {
-    if (value === null) return this.word(0x6e756c6c)
-    if (value === Infinity) return this.word(0x696e66)
+    if (value === null) return this.word(NULL_WORD)
+    if (value === Infinity) return this.word(INFINITY_WORD)
+    // Add the low 32 bits, and then the high ones.
     this.word(value | 0)
-    return this.word(Math.trunc(value / 4294967296) | 0)
+    return this.word(Math.trunc(value / 2 ** 32) | 0)
   }
 
+  /** Adds a string. Its length comes first, so that 'ab', 'c' and 'a', 'bc' are different inputs. */
   string(value: string): this {
     this.word(value.length)
     for (let i = 0; i < value.length; i++) this.word(value.charCodeAt(i))
@@ -22,16 +33,17 @@ export class Hasher {
 
   /** Returns the hash of everything added so far, as an unsigned 32-bit integer. */
   value(): number {
-    let h = this.h
-    h ^= h >>> 16
-    h = Math.imul(h, 0x7feb352d)
-    h ^= h >>> 15
-    return h >>> 0
+    // Mix once more, so that the last word affects both the high and the low bits.
+    let hash = this.state
+    hash ^= hash >>> 16
+    hash = Math.imul(hash, 0x7feb352d)
+    hash ^= hash >>> 15
+    return hash >>> 0
   }
 
   private word(value: number): this {
-    this.h = Math.imul(this.h ^ value, 0x01000193)
-    this.h ^= this.h >>> 13
+    this.state = Math.imul(this.state ^ value, FNV_PRIME)
+    this.state ^= this.state >>> 13
     return this
   }
 }

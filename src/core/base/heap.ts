@@ -4,10 +4,14 @@ export interface ScheduledHeapItem {
   readonly seq: number
 }
 
-/** A binary min-heap that yields the earliest item first. Sequence numbers break ties. */
+/**
+ * A binary min-heap that yields the earliest item first. Sequence numbers break ties. The tree is stored in an array,
+ * where the children of position i are at 2i + 1 and 2i + 2.
+ */
 export class MinHeap<T extends ScheduledHeapItem> {
   private items: T[]
 
+  /** @param items Must already be in heap order. The heap takes ownership of the array. */
   constructor(items: T[] = []) {
     this.items = items
   }
@@ -16,6 +20,7 @@ export class MinHeap<T extends ScheduledHeapItem> {
     return this.items.length
   }
 
+  /** Returns the earliest item without removing it, or `undefined` if the heap is empty. */
   peek(): T | undefined {
     return this.items[0]
   }
@@ -24,16 +29,18 @@ export class MinHeap<T extends ScheduledHeapItem> {
     const items = this.items
     let i = items.length
     items.push(item)
+    // Sift up: move each later ancestor down one level, and put the item in the gap.
     while (i > 0) {
       const parent = (i - 1) >> 1
-      const above = items[parent] as T
-      if (!isEarlier(item, above)) break
-      items[i] = above
+      const parentItem = items[parent] as T
+      if (!isEarlier(item, parentItem)) break
+      items[i] = parentItem
       i = parent
     }
     items[i] = item
   }
 
+  /** Removes and returns the earliest item, or returns `undefined` if the heap is empty. */
   pop(): T | undefined {
     const items = this.items
     const top = items[0]
@@ -46,8 +53,8 @@ export class MinHeap<T extends ScheduledHeapItem> {
   /** Returns the `count` earliest items in order, without removing them. */
   first(count: number): T[] {
     if (count >= this.items.length) return this.items.slice().sort((a, b) => (isEarlier(a, b) ? -1 : 1))
-    const rest = this.copy()
-    return Array.from({ length: count }, () => rest.pop() as T)
+    const remaining = this.copy()
+    return Array.from({ length: count }, () => remaining.pop() as T)
   }
 
   /** Returns all items in unspecified order. */
@@ -80,9 +87,9 @@ export class MinHeap<T extends ScheduledHeapItem> {
       if (child >= size) break
       const right = child + 1
       if (right < size && isEarlier(items[right] as T, items[child] as T)) child = right
-      const below = items[child] as T
-      if (!isEarlier(below, item)) break
-      items[i] = below
+      const childItem = items[child] as T
+      if (!isEarlier(childItem, item)) break
+      items[i] = childItem
       i = child
     }
     items[i] = item

@@ -1,3 +1,6 @@
+// The kinds of number that the simulator uses (terms, log indexes, node IDs and times), each with a type of its own,
+// and the names under which nodes are displayed. A node is a server or a client.
+
 import { getDisplayFormat } from './display-format.ts'
 
 /**
@@ -48,7 +51,8 @@ export const MAX_SERVER_NAME_LENGTH = 5
 
 /** Returns a node's display name: `S3`, `C1`, or its name in the current `DisplayFormat`. */
 export function formatNodeName(id: NodeId): string {
-  return (isServer(id) ? getDisplayFormat().serverNames[id - 1] : undefined) ?? formatDefaultNodeName(id)
+  const customName = isServer(id) ? getDisplayFormat().serverNames[id - 1] : undefined
+  return customName ?? formatDefaultNodeName(id)
 }
 
 /** Returns `S3` or `C1`, even for a server that has a custom name. */

@@ -1,5 +1,6 @@
-// Indexes and terms always count from 1 in the code, as in the paper. A traced program may count differently, so
-// every view that the trace page shows prints them through these functions. Never compute with their results.
+// Converts log indexes and terms to the numbers that are displayed. In the code, both always count from 1, as in the
+// paper. The trace page shows the recorded run of a user's own Raft program, which may count from 0 instead, so every
+// view on that page prints indexes and terms through these functions. Never compute with their results.
 
 import { getDisplayFormat } from './display-format.ts'
 

@@ -10,12 +10,14 @@ export const RandomPurpose = {
   ElectionTimeout: 1,
   Latency: 2,
   Loss: 3,
+  /** How far along its path a lost message disappears. */
   LossPlace: 4,
   Duplicate: 5,
   DuplicateLatency: 6,
   Reorder: 7,
   ReorderDelay: 8,
   ClientCommand: 9,
+  /** Picks a random server for a client to contact. */
   ClientChoice: 10,
   ClientLatency: 11,
   /** Choices made by the counterexample search, outside the simulation itself. */
@@ -36,11 +38,12 @@ export type RandomPurpose = (typeof RandomPurpose)[keyof typeof RandomPurpose]
  * @param n The position in that sequence. An integer below 2³².
  */
 export function randomUint32(seed: number, purpose: RandomPurpose, stream: number, n: number): number {
-  let h = seed | 0
-  h = scramble(h ^ Math.imul(purpose, 0x9e3779b1))
-  h = scramble(h ^ Math.imul(stream + 0x7f4a7c15, 0x85ebca6b))
-  h = scramble(h ^ Math.imul(n + 0x165667b1, 0xc2b2ae35))
-  return h >>> 0
+  // Hash the arguments in turn. The multipliers are large odd constants, which spread small integers over all 32 bits.
+  let hash = seed | 0
+  hash = scramble(hash ^ Math.imul(purpose, 0x9e3779b1))
+  hash = scramble(hash ^ Math.imul(stream + 0x7f4a7c15, 0x85ebca6b))
+  hash = scramble(hash ^ Math.imul(n + 0x165667b1, 0xc2b2ae35))
+  return hash >>> 0
 }
 
 /**
@@ -107,11 +110,11 @@ export class RandomSequence {
 
 /** A bijective 32-bit mixer in which every input bit affects every output bit. */
 function scramble(value: number): number {
-  let h = value
-  h ^= h >>> 16
-  h = Math.imul(h, 0x7feb352d)
-  h ^= h >>> 15
-  h = Math.imul(h, 0x846ca68b)
-  h ^= h >>> 16
-  return h
+  let hash = value
+  hash ^= hash >>> 16
+  hash = Math.imul(hash, 0x7feb352d)
+  hash ^= hash >>> 15
+  hash = Math.imul(hash, 0x846ca68b)
+  hash ^= hash >>> 16
+  return hash
 }

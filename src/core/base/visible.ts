@@ -1,3 +1,6 @@
+// Makes untrusted text safe to display. Unicode has characters that draw nothing or that reorder the text around them
+// (bidirectional controls), with which one text can pass for another.
+
 /** Control characters, lone surrogates, line separators and bidirectional controls. */
 const CONTROLS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu
 /**

@@ -1,9 +1,9 @@
-// Messages are written in English in the source code, in ICU MessageFormat syntax, and are also the keys of the
-// translated catalogs. See docs/translating.md.
+// Translates the app's text into the user's language. Messages are written in English in the source code, in ICU
+// MessageFormat syntax. A catalog holds one language's translations, keyed by the English. See docs/translating.md.
 //
-// The page and each worker activate a catalog before they evaluate any other module, and the language cannot change
-// without a reload. A chunk that is loaded later waits for its own translations. Module-level constants may therefore
-// call `t`.
+// Module-level constants may call `t`, for three reasons. The page and each worker activate a catalog before they
+// evaluate any other module. A lazily loaded chunk of code waits for its own translations. And the language cannot
+// change without a reload.
 
 import { IntlMessageFormat } from 'intl-messageformat'
 
@@ -13,7 +13,7 @@ export interface Catalog {
   readonly locale: string
   /**
    * Translations by the key that `messageKey` returns. Messages that are missing are shown in English. The page adds
-   * those of each chunk that it loads.
+   * more translations with each chunk of code that it loads.
    */
   readonly messages: Readonly<Record<string, string>>
 }
@@ -30,6 +30,7 @@ export type RichMessageValues<Part> = Readonly<
 >
 
 let catalog = SOURCE_CATALOG
+/** The parsed translations of the active catalog, by English message. Filled on first use. */
 const formatters = new Map<string, IntlMessageFormat>()
 
 /** Sets the language of all messages that are formatted from now on. */
@@ -38,14 +39,14 @@ export function activateCatalog(next: Catalog): void {
   formatters.clear()
 }
 
-/** Returns the result of `read`, during which `other` is the active catalog. `read` must be synchronous. */
-export function withCatalog<Result>(other: Catalog, read: () => Result): Result {
-  const active = catalog
-  activateCatalog(other)
+/** Calls `callback` with `temporary` as the active catalog, and returns its result. `callback` must be synchronous. */
+export function withCatalog<Result>(temporary: Catalog, callback: () => Result): Result {
+  const previous = catalog
+  activateCatalog(temporary)
   try {
-    return read()
+    return callback()
   } finally {
-    activateCatalog(active)
+    activateCatalog(previous)
   }
 }
 
@@ -96,8 +97,8 @@ export function tParts<Part>(message: string, values: RichMessageValues<Part>): 
 }
 
 /**
- * Adds a message to the catalogs, but returns it in English. Use it for text that is also stored or compared, and
- * pass the result to `t` when it is shown.
+ * Marks a message for extraction into the catalogs, but returns it in English. Use it for text that is also stored or
+ * compared, and pass the result to `t` when it is shown.
  */
 export const msg = <Message extends string>(message: Message): Message => message
 
@@ -105,5 +106,6 @@ export const msg = <Message extends string>(message: Message): Message => messag
 export const messageKey = (message: string, context = ''): string =>
   context === '' ? message : `${context}\u0004${message}`
 
+/** Returns the active catalog's translation for `key`, or `fallback` if that is missing or empty. */
 const lookUp = (key: string, fallback: string): string =>
   (Object.hasOwn(catalog.messages, key) && catalog.messages[key]) || fallback
