@@ -1,5 +1,8 @@
-// The core describes what it does on the assumption that every procedure is correct. Where a bug makes that description
-// false, the bug amends the fact, so that the captions stay true.
+// Keeps captions true while a deliberate bug is turned on.
+//
+// The Raft core records what it does as facts, such as `VoteGranted`, and captions are written from them. The core
+// assumes that the algorithm is correct, so a bug can make a fact misleading. The bug then amends the fact: it adds or
+// changes fields, for example to say that a vote was granted only because a check was skipped.
 
 import type { LogIndex } from '../base/ids.ts'
 import type { ReadMethod } from '../raft/model/client-facts.ts'
@@ -11,48 +14,62 @@ import type { Role, Server } from '../raft/model/server.ts'
 export type VotingBugId =
   'voteTwice' | 'voteWithoutComparing' | 'compareLengthOnly' | 'ignoreSnapshotBoundary'
 
-/** Why a server refused a vote. `LogShorter`: `compareLengthOnly` refused a more up-to-date log that is shorter. */
+/**
+ * Why a server refused a vote. `LogShorter` comes from the bug `compareLengthOnly`: the candidate's log is more
+ * up-to-date than the voter's, but shorter.
+ */
 export type AmendedRefusalReason = VoteRefusalReason | ({ readonly kind: 'LogShorter' } & ComparedLogs)
 
-/**
- * How a server served a read that may be stale: a leader without asking anyone (`local`), or a follower without a
- * readIndex (`stale`) or before it had applied that entry (`early`).
- */
+/** How a server served a read that may be stale. */
 export type UnsafeReadMethod =
+  /** A leader answered without confirming that it still leads. */
   | { readonly kind: 'local' }
+  /** A follower answered without asking the leader for a readIndex. */
   | { readonly kind: 'stale' }
+  /** A follower answered before it had applied the entry at `readIndex`. */
   | { readonly kind: 'early'; readonly readIndex: LogIndex }
 
 /** For each kind of fact, the fields that a bug can add or widen. */
 interface Amendments {
   BecameCandidate: {
-    /** `FewPreVotes`: a minority won it the pre-vote. `StaleTransfer`: it obeyed a TimeoutNow from an older term. */
+    /**
+     * `FewPreVotes`: the server won the pre-vote with only a minority. `StaleTransfer`: the server obeyed a TimeoutNow
+     * from an older term.
+     */
     why: CandidacyReason | 'FewPreVotes' | 'StaleTransfer'
-    /** The term is that of the previous election. */
+    /** The candidate did not increment its term. */
     keepsTerm?: true
   }
-  /** `role` is the one that the server gave up, or `null` for a leader that did not. */
+  /** `role` is the role that the server gave up, or `null` if a leader adopted the term and went on leading. */
   TermAdopted: { role: Role | null }
   /** `broke` lists the bugs that the vote depended on. */
   VoteGranted: { broke?: readonly VotingBugId[] }
   PreVoteGranted: { broke?: readonly VotingBugId[] }
   VoteRefused: { why: AmendedRefusalReason }
   PreVoteRefused: { why: AmendedRefusalReason }
-  /** The follower erased the entries after those in the request, or appended those a second time. */
+  /**
+   * The follower already had the request's entries. `erasedRest`: it deleted all entries after them. `appendedAgain`:
+   * it appended them a second time.
+   */
   EntriesKnown: { erasedRest?: true; appendedAgain?: true }
+  /** `onMinority`: the leader committed an entry that no majority stores. */
   Committed: { onMinority?: true }
+  /** The leader held back an entry from an earlier term (§5.4.2). `Minority`: no majority stores the entry. */
   CommitHeld: { storedBy?: 'Majorities' | 'Minority' }
-  /** Some of the entries may differ from the leader's. */
+  /** `isUnverified`: the follower committed entries that may differ from the leader's. */
   CommitLearned: { isUnverified?: true }
   /** The server did not load all of the snapshot's state. */
   SnapshotInstalled: { partial?: true }
+  /** `laterTerm`: the ignored reply had a higher term, which the server should have adopted. */
   SnapshotReplyIgnored: { laterTerm?: true }
+  /** `Minority`: the leader will accept a minority's confirmation that it still leads. */
   ReadStarted: { askedOf?: 'Majorities' | 'Minority' }
   ReadAnswered: { way: ReadMethod | UnsafeReadMethod }
   /** The leader skipped the confirmation of its leadership. */
   ReadIndexGranted: { unconfirmed?: true }
 }
 
+/** Replaces the fields of a fact with those that `Amendments` has for its kind, if any. */
 type Amend<Fact extends RaftFact> = Fact extends { kind: keyof Amendments }
   ? Omit<Fact, keyof Amendments[Fact['kind']]> & Readonly<Amendments[Fact['kind']]>
   : Fact
@@ -62,23 +79,23 @@ export type AmendedFact = Amend<RaftFact>
 
 /**
  * Returns a fact as it is, or a corrected copy.
- * @param isReported Whether the bug has been triggered while handling the current input.
+ * @param isBugTriggered Whether the bug has been triggered while handling the current input.
  */
-export type FactAmender = (fact: AmendedFact, isReported: boolean, server: Server) => AmendedFact
+export type FactAmender = (fact: AmendedFact, isBugTriggered: boolean, server: Server) => AmendedFact
 
-/** Returns an amender that sets `fields` on the facts of one kind that follow the bug. */
+/** Returns an amender that sets `fields` on the facts of one kind, once the bug has been triggered by the input. */
 export function afterBug<Kind extends keyof Amendments>(
   kind: Kind,
   fields: Partial<Amendments[Kind]>,
 ): FactAmender {
   const changes: object = fields
-  return (fact, isReported) => (isReported && fact.kind === kind ? { ...fact, ...changes } : fact)
+  return (fact, isBugTriggered) => (isBugTriggered && fact.kind === kind ? { ...fact, ...changes } : fact)
 }
 
-/** Returns an amender that names a bug in the vote or pre-vote that it made the server grant. */
+/** Returns an amender that adds `bug` to the `broke` list of a vote or pre-vote that the bug let through. */
 export const blameGrantOn =
   (bug: VotingBugId): FactAmender =>
-  (fact, isReported) =>
-    isReported && (fact.kind === 'VoteGranted' || fact.kind === 'PreVoteGranted')
-      ? { ...fact, broke: [bug, ...(fact.broke ?? [])] }
-      : fact
+  (fact, isBugTriggered) => {
+    const isGrant = fact.kind === 'VoteGranted' || fact.kind === 'PreVoteGranted'
+    return isBugTriggered && isGrant ? { ...fact, broke: [bug, ...(fact.broke ?? [])] } : fact
+  }

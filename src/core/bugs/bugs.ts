@@ -1,5 +1,6 @@
-// What the page needs to know about the bugs at startup. It must not import the definitions of the bugs,
-// which would bring the whole algorithm with them.
+// Lists the deliberate bugs that a user can turn on to see why Raft needs each of its rules, with the few traits of
+// each that the page needs at startup. What each bug does is in `definitions.ts`. This file must not import that one,
+// which would pull the whole algorithm into the startup bundle.
 
 import type { ServerId } from '../base/ids.ts'
 import { majoritySize } from '../raft/model/configuration.ts'
@@ -11,7 +12,7 @@ export type BugHarm = 'safety' | 'progress' | 'none'
 
 /**
  * A departure from Raft that code outside the algorithm has to allow for, so that its captions, pictures and forecasts
- * stay true. Such code asks for the effect, and not for a particular bug.
+ * stay true. Such code calls `isBugEffectActive` instead of naming bugs, because several bugs can have one effect.
  */
 export type BugEffect =
   /** A server may vote for a candidate whose log is less up-to-date than its own (§5.4.1). */
@@ -44,13 +45,13 @@ export type BugEffect =
   | 'overlooksSnapshot'
 
 interface BugTraits {
-  /** Identifies its setting in links. Never change or reuse one. */
+  /** Identifies the bug's setting in shared links. Never change or reuse a number. */
   readonly number: number
   readonly harm: BugHarm
   readonly effects: readonly BugEffect[]
 }
 
-/** The traits of every bug. The list is closed: for any other bug, change the solution in Build Raft. */
+/** The traits of every bug. To try a bug that is not listed, edit the solution of the Build Raft exercise. */
 export const BUG_TRAITS = {
   voteWithoutComparing: { number: 31, harm: 'safety', effects: ['votesForOutdatedLog'] },
   voteTwice: { number: 32, harm: 'safety', effects: ['ignoresVotedFor'] },
@@ -124,7 +125,7 @@ export type BugIdWithHarm<Harm extends BugHarm> = {
   [Id in BugId]: (typeof BUG_TRAITS)[Id]['harm'] extends Harm ? Id : never
 }[BugId]
 
-/** The ID of every bug, in display order. If two replace the same procedure, the earlier one acts first. */
+/** The ID of every bug, in display order. If two bugs replace the same function, the earlier one acts first. */
 export const BUG_IDS = Object.keys(BUG_TRAITS) as readonly BugId[]
 
 /** The bugs that can violate safety. Any other leaves Raft's guarantees intact. */
@@ -136,9 +137,9 @@ export type BugSettings = Readonly<Record<BugId, boolean>>
 /** Correct Raft. */
 export const NO_BUGS = Object.fromEntries(BUG_IDS.map((id) => [id, false])) as BugSettings
 
-/** Whether a bug has an effect. */
+/** Whether `effect` is among the effects of a bug. */
 export const hasBugEffect = (id: BugId, effect: BugEffect): boolean =>
-  BUG_TRAITS[id].effects.some((own) => own === effect)
+  BUG_TRAITS[id].effects.some((listed) => listed === effect)
 
 const BUG_IDS_BY_EFFECT = new Map<BugEffect, readonly BugId[]>(
   BUG_IDS.flatMap((id) => BUG_TRAITS[id].effects).map((effect) => [
@@ -147,14 +148,15 @@ const BUG_IDS_BY_EFFECT = new Map<BugEffect, readonly BugId[]>(
   ]),
 )
 
-/** Whether the settings turn on any bug that has an effect. */
+/** Whether the settings turn on any bug that has the given effect. */
 export const isBugEffectActive = (settings: Partial<BugSettings>, effect: BugEffect): boolean =>
   BUG_IDS_BY_EFFECT.get(effect)?.some((id) => settings[id]) ?? false
 
-/** Reports that a bug changed a server's behavior. The facts that follow it describe the effect. */
+/** A record that a bug changed a server's behavior. The records (facts) that follow it say what the server did. */
 export interface BugTriggeredFact {
   readonly kind: 'BugTriggered'
   readonly server: ServerId
+  /** The section of the paper or thesis that the bug violates. */
   readonly rule: PaperSection
   readonly bug: BugId
 }
@@ -162,6 +164,7 @@ export interface BugTriggeredFact {
 /** Anything that a server can report, with or without bugs. */
 export type ServerFact = AmendedFact | BugTriggeredFact
 
+/** Turns the type `'voteTwice'` into `'vote-twice'`, one character at a time. */
 type KebabCase<Text extends string> = Text extends `${infer First}${infer Rest}`
   ? `${First extends Lowercase<First> ? First : `-${Lowercase<First>}`}${KebabCase<Rest>}`
   : Text
@@ -174,8 +177,10 @@ export const formatBugName = (id: BugId) =>
   id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`) as BugNameOf<BugId>
 
 /** Returns how many of `voters` the servers take for a quorum: a majority, unless a bug makes it one fewer. */
-export const quorumSize = (voters: readonly ServerId[], settings: Partial<BugSettings>): number =>
-  Math.max(1, majoritySize(voters) - (isBugEffectActive(settings, 'shrinksQuorum') ? 1 : 0))
+export function quorumSize(voters: readonly ServerId[], settings: Partial<BugSettings>): number {
+  const shortfall = isBugEffectActive(settings, 'shrinksQuorum') ? 1 : 0
+  return Math.max(1, majoritySize(voters) - shortfall)
+}
 
 /** Returns which of currentTerm and votedFor survive a restart: both (Figure 2), unless a bug makes one volatile. */
 export function listPersistentVariables(settings: Partial<BugSettings>): ('currentTerm' | 'votedFor')[] {

@@ -1,3 +1,5 @@
+// Collects the deliberate bugs that a user can turn on. Each is a patch that replaces some functions of the Raft core.
+
 import type { BugId, BugIdWithHarm } from './bugs.ts'
 import { ELECTION_BUGS } from './elections.ts'
 import { EXTENSION_BUGS } from './extensions.ts'
@@ -6,6 +8,7 @@ import type { BugPatch } from './patch.ts'
 import { REPLICATION_BUGS } from './replication.ts'
 import { SNAPSHOT_BUGS } from './snapshots.ts'
 
+/** Makes the compiler check that every bug that harms safety lists the properties that it `violates`. */
 type SafetyBugPatches = Record<BugIdWithHarm<'safety'>, Required<Pick<BugPatch, 'violates'>>>
 
 /** What each bug does, and which rules that breaks. */

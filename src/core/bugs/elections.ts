@@ -1,3 +1,10 @@
+// Deliberate election bugs that a user can turn on, to see what goes wrong without one of Raft's rules.
+//
+// A bug's `override` replaces functions of the Raft core, and receives the originals as `correct`. Whenever the bug
+// departs from Raft, it marks a rule as broken in the Algorithm panel: `report.breaksLast` marks the rule that was just
+// evaluated, and `report.breaksNext` one that is about to be. Both return `true`. `amendFact` corrects the records from
+// which captions are written. `BugPatch` describes the other fields.
+
 import { NEVER, term } from '../base/ids.ts'
 import { postponeElection, resetElectionTimer } from '../raft/election/election-timer.ts'
 import { isLogUpToDate } from '../raft/election/request-vote.ts'
@@ -9,6 +16,7 @@ import { type BugPatch, clearVote, LOST_ENTRY, MIXED_LOG, SECOND_VOTE } from './
 
 /** Bugs with terms, votes and election timers (§5.1, §5.2, §5.4.1). */
 export const ELECTION_BUGS = {
+  // A server grants its vote even if the candidate's log is less up-to-date than its own.
   voteWithoutComparing: {
     section: '§5.4.1',
     rules: ['requestVote.upToDate'],
@@ -20,16 +28,18 @@ export const ELECTION_BUGS = {
     amendFact: blameGrantOn('voteWithoutComparing'),
   },
 
+  // A server grants its vote even if it has voted for another candidate in this term.
   voteTwice: {
     section: '§5.2',
     rules: ['requestVote.votedFor'],
     violates: SECOND_VOTE,
     override: (correct, report) => ({
       hasVotedForAnother(server, request, context) {
+        // Try the check without reporting it. If the server has not voted for another, repeat it with reports.
         const silent = report.silence(context)
         if (!correct.hasVotedForAnother(server, request, silent))
           return correct.hasVotedForAnother(server, request, context)
-        // Skipping the check is a bug only if the candidate then passes the next one.
+        // Report the bug only if it leads to a second vote, which also takes an up-to-date log.
         if (context.procedures.isLogUpToDate(server, request, silent)) {
           votedForChecked(server, request, true, context)
           report.breaksLast(context)
@@ -40,6 +50,7 @@ export const ELECTION_BUGS = {
     amendFact: blameGrantOn('voteTwice'),
   },
 
+  // currentTerm is not persisted, so a server restarts in term 0.
   forgetTerm: {
     section: '§5.1',
     rules: ['server.restart'],
@@ -58,6 +69,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // votedFor is not persisted, so a restarted server can vote again in the same term.
   forgetVote: {
     section: 'Fig. 2',
     rules: ['server.restart'],
@@ -73,6 +85,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A voter compares only the lengths of the two logs, and ignores the terms of their last entries.
   compareLengthOnly: {
     section: '§5.4.1',
     rules: ['requestVote.upToDate'],
@@ -84,24 +97,26 @@ export const ELECTION_BUGS = {
         return isAsLong
       },
     }),
-    amendFact: (fact, isReported, server) =>
-      isReported &&
-      (fact.kind === 'VoteRefused' || fact.kind === 'PreVoteRefused') &&
-      fact.why.kind === 'LogBehind'
-        ? { ...fact, why: { ...fact.why, kind: 'LogShorter' } }
-        : blameGrantOn('compareLengthOnly')(fact, isReported, server),
+    amendFact(fact, isBugTriggered, server) {
+      const isRefusal = fact.kind === 'VoteRefused' || fact.kind === 'PreVoteRefused'
+      if (isBugTriggered && isRefusal && fact.why.kind === 'LogBehind')
+        return { ...fact, why: { ...fact.why, kind: 'LogShorter' } }
+      return blameGrantOn('compareLengthOnly')(fact, isBugTriggered, server)
+    },
   },
 
+  // A candidate counts a vote that was granted to it in an earlier term.
   countLateVotes: {
     section: '§5.2',
     rules: ['server.staleReply'],
     violates: ['ElectionSafety', ...LOST_ENTRY],
     override: (correct, report) => ({
       findReasonToIgnoreVote(server, reply, context) {
-        const isLate = reply.voteGranted && reply.requestTerm < server.currentTerm
+        const isLateVote = reply.voteGranted && reply.requestTerm < server.currentTerm
         const vote = findPeer(server, reply.from)?.vote
-        const isWelcome = server.role === 'candidate' && vote !== undefined && vote !== 'granted'
-        if (!isLate || !isWelcome) return correct.findReasonToIgnoreVote(server, reply, context)
+        const needsThisVote = server.role === 'candidate' && vote !== undefined && vote !== 'granted'
+        if (!isLateVote || !needsThisVote) return correct.findReasonToIgnoreVote(server, reply, context)
+        // Report the rule about stale replies, as the correct procedure would, and mark it as broken.
         staleReply(server, reply, context)
         report.breaksLast(context)
         return null
@@ -109,6 +124,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A candidate that yields to the leader of its own term clears votedFor, although the term has not changed.
   clearVoteOnStepDown: {
     section: '§5.2',
     rules: ['candidate.yield'],
@@ -124,6 +140,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A server clears votedFor on every AppendEntries of its current term, and not only when the term rises.
   clearVoteOnAppend: {
     section: '§5.2',
     rules: ['server.higherTerm'],
@@ -139,6 +156,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A server resets its election timer even when it refuses a vote.
   resetTimerOnRefusal: {
     section: '§5.2',
     rules: ['follower.resetTimer'],
@@ -152,6 +170,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A server considers a vote request from an earlier term, instead of refusing it.
   voteInOldTerm: {
     section: '§5.1',
     rules: ['requestVote.term'],
@@ -166,6 +185,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A server grants a vote without setting votedFor.
   skipRecordingVote: {
     section: '§5.2',
     rules: ['requestVote.grant'],
@@ -177,6 +197,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A candidate does not vote for itself.
   skipOwnVote: {
     section: '§5.2',
     rules: ['candidate.start'],
@@ -188,6 +209,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A candidate counts its own vote but leaves votedFor empty, so it can also vote for a rival.
   skipRecordingOwnVote: {
     section: '§5.2',
     rules: ['candidate.start'],
@@ -201,6 +223,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A candidate whose election times out starts the next one without incrementing its term.
   retryInSameTerm: {
     section: '§5.2',
     rules: ['candidate.start', 'candidate.timeout'],
@@ -213,6 +236,7 @@ export const ELECTION_BUGS = {
     amendFact: afterBug('BecameCandidate', { keepsTerm: true }),
   },
 
+  // A follower whose election timer runs out restarts the timer instead of becoming a candidate.
   ignoreElectionTimeout: {
     section: '§5.2',
     rules: ['follower.timeout'],
@@ -226,6 +250,7 @@ export const ELECTION_BUGS = {
     }),
   },
 
+  // A leader that sees a higher term adopts it, but does not step down.
   leadInHigherTerm: {
     section: '§5.1',
     rules: ['server.higherTerm'],
@@ -239,13 +264,14 @@ export const ELECTION_BUGS = {
     amendFact: afterBug('TermAdopted', { role: null }),
   },
 
+  // A server adopts a higher term only from requests, and not from replies.
   ignoreTermsInReplies: {
     section: '§5.1',
     rules: ['server.higherTerm'],
     override: (correct, report) => ({
       adoptHigherTerm(server, message, context) {
-        const isOverlooked = message.kind.endsWith('Reply') && message.term > server.currentTerm
-        if (!isOverlooked) return correct.adoptHigherTerm(server, message, context)
+        const isReplyWithHigherTerm = message.kind.endsWith('Reply') && message.term > server.currentTerm
+        if (!isReplyWithHigherTerm) return correct.adoptHigherTerm(server, message, context)
         termsCompared(server, message, true, context)
         report.breaksLast(context)
       },

@@ -1,3 +1,10 @@
+// Deliberate bugs in the extensions of Raft that Ongaro's thesis describes. A user can turn each one on.
+//
+// A bug's `override` replaces functions of the Raft core, and receives the originals as `correct`. Whenever the bug
+// departs from Raft, `report.breaksLast` marks the rule that was reported last as broken in the Algorithm panel. A bug
+// that bypasses the correct function first reports that rule itself, through `context.rules`. `amendFact` corrects the
+// records (facts) from which captions are written. `BugPatch` describes the other fields.
+
 import type { Micros, ServerId } from '../base/ids.ts'
 import { answerRead, sendReadResult } from '../raft/clients/reads.ts'
 import { scheduleQuorumCheck } from '../raft/election/check-quorum.ts'
@@ -12,6 +19,7 @@ import { type BugPatch, clearVote, SECOND_VOTE } from './patch.ts'
 
 /** Bugs with reads (Thesis §6.4), CheckQuorum (Thesis §6.2) and leadership transfer (Thesis §3.10). */
 export const EXTENSION_BUGS = {
+  // A new leader serves reads before it has committed an entry of its own term, so its commitIndex may be behind.
   readBeforeOwnEntry: {
     section: 'Thesis §6.4',
     rules: ['read.ownEntry'],
@@ -25,6 +33,7 @@ export const EXTENSION_BUGS = {
     }),
   },
 
+  // A leader confirms a read with heartbeat replies that arrived before the read did, instead of asking again.
   reuseHeartbeatRound: {
     section: 'Thesis §6.4',
     rules: ['read.start'],
@@ -33,17 +42,22 @@ export const EXTENSION_BUGS = {
     override: (correct, report) => ({
       confirmLeadership(server, read, context) {
         const { reads, heartbeatInterval } = context.settings
-        const isAlone = hasQuorum(currentConfiguration(server), (id) => id === server.id)
-        if (reads === 'lease' || isAlone || !hasMajorityReplied(server, heartbeatInterval, context))
+        const isMajorityByItself = hasQuorum(currentConfiguration(server), (id) => id === server.id)
+        if (
+          reads === 'lease' ||
+          isMajorityByItself ||
+          !hasMajorityReplied(server, heartbeatInterval, context)
+        )
           return correct.confirmLeadership(server, read, context)
         context.rules?.report('read.start', true, { readIndex: server.commitIndex })
         report.breaksLast(context)
-        answerRead(server, read, unsafely({ kind: 'local' }), context)
+        answerRead(server, read, asReadMethod({ kind: 'local' }), context)
       },
     }),
     amendFact: afterBug('ReadIndexGranted', { unconfirmed: true }),
   },
 
+  // A leader counts its lease from when the replies arrived, instead of from when it sent the requests.
   startLeaseOnReply: {
     section: 'Thesis §6.4.1',
     rules: ['read.lease'],
@@ -52,19 +66,17 @@ export const EXTENSION_BUGS = {
     override: (correct, report) => ({
       answerUnderLease(server, read, context) {
         if (correct.answerUnderLease(server, read, context)) return true
-        if (
-          server.isLeaseDisabled ||
-          !hasMajorityReplied(server, context.settings.electionTimeoutMin, context)
-        )
-          return false
+        if (server.isLeaseDisabled) return false
+        if (!hasMajorityReplied(server, context.settings.electionTimeoutMin, context)) return false
         report.breaksLast(context)
-        answerRead(server, read, unsafely({ kind: 'local' }), context)
+        answerRead(server, read, asReadMethod({ kind: 'local' }), context)
         return true
       },
     }),
     amendFact: afterBug('ReadIndexGranted', { unconfirmed: true }),
   },
 
+  // A follower answers a read as soon as it learns the readIndex, without waiting until it has applied that entry.
   readBeforeApplying: {
     section: 'Thesis §6.4',
     rules: ['read.followerAnswer'],
@@ -77,11 +89,12 @@ export const EXTENSION_BUGS = {
         context.rules?.report('read.followerAnswer', true, { readIndex, lastApplied })
         report.breaksLast(context)
         server.followerReads = server.followerReads.filter((other) => other !== read)
-        sendReadResult(server, read, unsafely({ kind: 'early', readIndex }), context)
+        sendReadResult(server, read, asReadMethod({ kind: 'early', readIndex }), context)
       },
     }),
   },
 
+  // A restarted server does not assume that it has just heard from a leader, so it may vote during that leader's lease.
   forgetLeaseOnRestart: {
     section: 'Thesis §6.4.1',
     rules: ['server.restart'],
@@ -92,11 +105,13 @@ export const EXTENSION_BUGS = {
         const { heardAt } = server
         correct.onRestart(server, context)
         if (context.settings.reads === 'lease') report.breaksLast(context)
+        // With leases, the correct restart sets `heardAt` (the last contact with a leader) to now. Undo that.
         server.heardAt = heardAt
       },
     }),
   },
 
+  // A leader that has lost contact with a majority does not step down.
   leadWithoutQuorum: {
     section: 'Thesis §6.2',
     rules: ['checkQuorum.stepDown'],
@@ -108,6 +123,7 @@ export const EXTENSION_BUGS = {
     }),
   },
 
+  // A leader that steps down for lack of a quorum clears votedFor, although the term has not changed.
   clearVoteOnLostQuorum: {
     section: 'Thesis §6.2',
     rules: ['checkQuorum.stepDown'],
@@ -123,6 +139,7 @@ export const EXTENSION_BUGS = {
     }),
   },
 
+  // A server considers a vote request even though it has recently heard from a leader, whose lease may be valid.
   voteDespiteLeader: {
     section: 'Thesis §4.2.3',
     rules: ['checkQuorum.disregard'],
@@ -136,6 +153,7 @@ export const EXTENSION_BUGS = {
     }),
   },
 
+  // A leader goes on serving reads under its lease after it has begun to transfer its leadership.
   keepLeaseDuringTransfer: {
     section: 'Thesis §6.4.1',
     rules: ['transfer.start'],
@@ -149,6 +167,7 @@ export const EXTENSION_BUGS = {
     }),
   },
 
+  // A server starts an election on a TimeoutNow from an earlier term.
   obeyStaleTimeoutNow: {
     section: 'Thesis §3.10',
     rules: ['transfer.elect'],
@@ -157,8 +176,9 @@ export const EXTENSION_BUGS = {
     override: (correct, report) => ({
       onTimeoutNow(server, message, context) {
         const { role, currentTerm } = server
-        const canStand = role !== 'leader' && findReasonNotToStartElection(server) === null
-        if (message.term >= currentTerm || !canStand) return correct.onTimeoutNow(server, message, context)
+        const canStartElection = role !== 'leader' && findReasonNotToStartElection(server) === null
+        if (message.term >= currentTerm || !canStartElection)
+          return correct.onTimeoutNow(server, message, context)
         context.rules?.report('transfer.elect', true, { term: message.term, currentTerm, refusal: null })
         report.breaksLast(context)
         startElection(server, 'Transfer', context)
@@ -167,6 +187,7 @@ export const EXTENSION_BUGS = {
     amendFact: afterBug('BecameCandidate', { why: 'StaleTransfer' }),
   },
 
+  // A leader never gives up on a leadership transfer that does not complete.
   neverAbortTransfer: {
     section: 'Thesis §3.10',
     rules: ['transfer.abort'],
@@ -183,8 +204,11 @@ export const EXTENSION_BUGS = {
   },
 } satisfies Record<string, BugPatch>
 
-/** Passes a method that correct Raft lacks to the core, which only copies it into the read's fact. */
-export function unsafely(method: UnsafeReadMethod): ReadMethod {
+/**
+ * Casts an unsafe way of serving a read to the core's type, which lists only the safe ones. The cast is harmless,
+ * because the core only copies the value into the fact that records the read.
+ */
+export function asReadMethod(method: UnsafeReadMethod): ReadMethod {
   return method as never
 }
 
@@ -192,7 +216,7 @@ export function unsafely(method: UnsafeReadMethod): ReadMethod {
 function hasMajorityReplied(server: Server, duration: Micros, { now }: RaftContext): boolean {
   const hasReplied = (id: ServerId): boolean => {
     const peer = findPeer(server, id)
-    // `heardAt` is initialized when a peer joins, so it alone does not show a reply.
+    // `heardAt` is initialized when a peer joins, so also check that the peer has answered an RPC in this term.
     return peer !== undefined && peer.ackedRpc > 0 && now - peer.heardAt < duration
   }
   return hasQuorum(currentConfiguration(server), (id) => id === server.id || hasReplied(id))

@@ -1,3 +1,10 @@
+// Runs the Raft core with the deliberate bugs that the user has turned on.
+//
+// The core calls its decisions and actions through a table of functions, called procedures. Each bug or unsafe setting
+// is a patch that replaces some of them. This file builds the patched table, and intercepts the core's two descriptions
+// of its work so that the patches can correct them: facts (the records from which captions are written) and rule
+// reports (the evaluations of Figure 2's rules that the Algorithm panel shows).
+
 import { handleInput, type ServerInput } from '../raft/handle-input.ts'
 import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
 import type { RuleId, RuleReporter } from '../raft/model/rules.ts'
@@ -12,7 +19,7 @@ import { UNSAFE_SETTING_PATCHES } from './unsafe-settings.ts'
 
 /** The environment of a server whose settings may turn on bugs. */
 export interface ContextWithBugs extends RaftContext {
-  /** Never change this object: the table of procedures is cached by it. */
+  /** Never change this object: it is the key under which the table of procedures is cached. */
   readonly settings: RaftSettings & BugSettings
   readonly out: RaftEffects & { fact(fact: ServerFact): void }
 }
@@ -33,30 +40,34 @@ function handleInputWithPatches(
   { procedures, patches }: Algorithm,
   context: ContextWithBugs,
 ): void {
-  const transition = new Transition(server, patches, context)
+  const tracker = new BugTracker(server, patches, context)
   const patched: PatchedContext = {
     now: context.now,
     settings: context.settings,
     wasStateEdited: context.wasStateEdited ?? false,
     electionTimeout: () => context.electionTimeout(),
     procedures,
-    out: { ...context.out, fact: (fact) => transition.emit(fact) },
-    rules: context.rules && transition,
-    transition,
+    out: { ...context.out, fact: (fact) => tracker.emit(fact) },
+    // Intercept the rule reports only if the caller collects them.
+    rules: context.rules && tracker,
+    tracker,
   }
   try {
     handleInput(server, input, patched)
   } finally {
-    transition.flushReports()
+    tracker.flushReports()
   }
 }
 
-/** Returns the procedures that servers with these settings take. */
+/** Returns the procedures that servers with these settings use. */
 export const getProcedures = (settings: ContextWithBugs['settings']): RaftProcedures =>
   algorithmFor(settings).procedures
 
 /** A patch, with the key of the setting that turns it on. */
-type NamedPatch = readonly [key: string, patch: Patch]
+interface NamedPatch {
+  readonly key: string
+  readonly patch: Patch
+}
 
 /** The patches that some settings turn on, and the procedures that result. */
 interface Algorithm {
@@ -64,6 +75,7 @@ interface Algorithm {
   readonly procedures: RaftProcedures
 }
 
+/** A cache, keyed by the identity of the settings object. */
 const algorithms = new WeakMap<object, Algorithm>()
 
 function algorithmFor(settings: ContextWithBugs['settings']): Algorithm {
@@ -76,42 +88,58 @@ function algorithmFor(settings: ContextWithBugs['settings']): Algorithm {
 }
 
 function composeAlgorithm(settings: ContextWithBugs['settings']): Algorithm {
-  const patches = [
-    ...UNSAFE_SETTING_PATCHES.filter(({ isOn }) => isOn(settings)).map(
-      (patch): NamedPatch => [patch.key, patch],
-    ),
-    ...BUG_IDS.filter((id) => settings[id]).map((id): NamedPatch => [id, BUG_DEFINITIONS[id]]),
+  const unsafeSettings = UNSAFE_SETTING_PATCHES.filter(({ isOn }) => isOn(settings))
+  const bugIds = BUG_IDS.filter((id) => settings[id])
+  const patches: NamedPatch[] = [
+    ...unsafeSettings.map((patch) => ({ key: patch.key, patch })),
+    ...bugIds.map((id) => ({ key: id, patch: BUG_DEFINITIONS[id] })),
   ]
+  // Each patch wraps the procedures so far. Applying them in reverse makes the first patch the outermost.
   let procedures: RaftProcedures = CORRECT_PROCEDURES
-  for (const [key, { override }] of patches.toReversed())
-    procedures = { ...procedures, ...override(procedures, createReporter(key)) }
+  for (const { key, patch } of patches.toReversed())
+    procedures = { ...procedures, ...patch.override(procedures, createReporter(key)) }
   return { procedures, patches }
 }
 
-/** The context that the core hands back to a replaced procedure. `transition` is `null` while reports are silenced. */
+/** The context that the core hands back to a replaced procedure. `tracker` is `null` while reports are silenced. */
 interface PatchedContext extends RaftContext {
-  readonly transition: Transition | null
+  readonly tracker: BugTracker | null
 }
 
+/** Creates the `report` object of the patch `key`. It serves every input, so it finds the tracker in the context. */
 const createReporter = (key: string): BugReporter => ({
   breaksLast(context) {
-    ;(context as PatchedContext).transition?.breakLast(key)
+    getTracker(context)?.breakLast(key)
     return true
   },
   breaksNext(rule, context, values) {
-    ;(context as PatchedContext).transition?.breakNext(key, rule, values)
+    getTracker(context)?.breakNext(key, rule, values)
     return true
   },
-  silence: (context): PatchedContext => ({ ...context, rules: undefined, transition: null }),
+  silence: (context): PatchedContext => ({ ...context, rules: undefined, tracker: null }),
 })
 
-type Report = Parameters<RuleReporter['report']>
+const getTracker = (context: RaftContext): BugTracker | null => (context as PatchedContext).tracker
 
-/** The bugs that are triggered while a server handles one input. It holds the rule reports back, to mark them. */
-class Transition implements RuleReporter {
-  private readonly triggered = new Set<string>()
+/** The arguments of one rule report: the rule, whether it took effect, its values, and the patch that broke it. */
+type Report = Parameters<RuleReporter['report']>
+/** Where a `Report` holds the key of the patch that broke the rule. */
+const BROKEN_BY = 3
+
+/** A patch's request to mark the next report of a rule as broken, and to replace some of that report's values. */
+interface PendingMark {
+  readonly key: string
+  readonly values: object | undefined
+}
+
+/**
+ * Tracks the patches that are triggered while a server handles one input. It buffers the rule reports until the input
+ * has been handled, because a patch may mark a rule as broken after the core has reported it.
+ */
+class BugTracker implements RuleReporter {
+  private readonly triggeredKeys = new Set<string>()
   private readonly reports: Report[] = []
-  private readonly marks = new Map<RuleId, { readonly key: string; readonly values: object | undefined }>()
+  private readonly pendingMarks = new Map<RuleId, PendingMark>()
   private readonly server: Server
   private readonly patches: readonly NamedPatch[]
   private readonly context: ContextWithBugs
@@ -122,37 +150,41 @@ class Transition implements RuleReporter {
     this.context = context
   }
 
+  /** Lets each patch correct a fact, and passes the result on. */
   emit(fact: AmendedFact): void {
     let amended = fact
-    for (const [key, { amendFact }] of this.patches)
-      amended = amendFact?.(amended, this.triggered.has(key), this.server) ?? amended
+    for (const { key, patch } of this.patches)
+      amended = patch.amendFact?.(amended, this.triggeredKeys.has(key), this.server) ?? amended
     this.context.out.fact(amended)
   }
 
   report(...[rule, tookEffect, values]: Report): void {
-    const mark = this.marks.get(rule)
-    this.marks.delete(rule)
+    const mark = this.pendingMarks.get(rule)
+    this.pendingMarks.delete(rule)
     this.reports.push([rule, tookEffect, { ...values, ...mark?.values }, mark?.key])
   }
 
   breakLast(key: string): void {
-    this.recordBug(key)
+    this.recordTrigger(key)
     const last = this.reports.at(-1)
-    if (last !== undefined) last[3] = key
+    if (last !== undefined) last[BROKEN_BY] = key
   }
 
   breakNext(key: string, rule: RuleId, values: object | undefined): void {
-    this.recordBug(key)
-    this.marks.set(rule, { key, values: { ...values, ...this.marks.get(rule)?.values } })
+    this.recordTrigger(key)
+    this.pendingMarks.set(rule, { key, values: { ...values, ...this.pendingMarks.get(rule)?.values } })
   }
 
   flushReports(): void {
     for (const report of this.reports) this.context.rules?.report(...report)
   }
 
-  /** An unsafe setting is a mode that the user chose, so unlike a bug, it has no fact. */
-  private recordBug(key: string): void {
-    this.triggered.add(key)
+  /**
+   * Records that a patch has been triggered, and emits a `BugTriggered` fact if the patch is a bug. An unsafe setting
+   * gets no such fact, because it is a mode that the user chose.
+   */
+  private recordTrigger(key: string): void {
+    this.triggeredKeys.add(key)
     if (!(key in BUG_DEFINITIONS)) return
     const bug = key as BugId
     this.context.out.fact({

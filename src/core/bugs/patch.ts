@@ -1,3 +1,9 @@
+// Defines how a deliberate bug is written. The Raft core calls its decisions and actions through a table of functions,
+// called procedures, and a patch replaces some of them.
+//
+// The core also describes its work in two ways, which a patch has to keep true. It reports each rule of Figure 2 (or of
+// an extension) that it evaluates, for the Algorithm panel. And it emits facts: records from which captions are made.
+
 import type { RaftContext } from '../raft/model/effects.ts'
 import type { PaperSection } from '../raft/model/paper-section.ts'
 import type { RuleId, RuleValues } from '../raft/model/rules.ts'
@@ -8,8 +14,9 @@ import type { FactAmender } from './amended-facts.ts'
 /** A change to the algorithm. */
 export interface Patch {
   /**
-   * Returns the procedures to use in place of the correct ones. A procedure must call `report` whenever it acts differently.
-   * @param correct The procedures that it replaces, which other patches may have replaced before.
+   * Returns the procedures to use in place of the correct ones.
+   * @param correct The procedures without this patch. Other patches may already have replaced some of them.
+   * @param report Must be called whenever a replacement acts differently from the correct procedure.
    */
   readonly override: (correct: RaftProcedures, report: BugReporter) => Partial<RaftProcedures>
   /** Corrects the facts in which the core would describe correct behavior. */
@@ -18,28 +25,28 @@ export interface Patch {
 
 /** The patch that a bug applies, and what that breaks. */
 export interface BugPatch extends Patch {
-  /** The section that it violates. */
+  /** The section of the paper or thesis that the bug violates. */
   readonly section: PaperSection
   /** The rules of the Algorithm panel that it breaks. */
   readonly rules: readonly RuleId[]
   /** Other rules whose outcome it can change. */
   readonly alsoAffects?: readonly RuleId[]
-  /** The feature without which it does no harm: reads by ReadIndex or lease, one kind of them, or snapshots. */
+  /** The feature that must be in use for the bug to do harm. `reads` means either ReadIndex or lease reads. */
   readonly needs?: 'reads' | 'lease' | 'followerReads' | 'snapshots'
-  /** If it harms safety, the violations that can be blamed on it directly, rather than by way of another. */
+  /** The safety properties that the bug can violate directly, rather than as a result of another violation. */
   readonly violates?: readonly ViolatedProperty[]
 }
 
 /**
  * Records that the bug is triggered now: emits a `BugTriggered` fact, and marks one evaluation of a rule as broken.
- * The methods that do so return `true`, so that a call can end a condition.
+ * `breaksLast` and `breaksNext` return `true`, so that a bug can write `passesCheck || report.breaksLast(context)`.
  */
 export interface BugReporter {
   /** Marks the rule that was reported last, for a bug that overrules a correct decision. */
   breaksLast(context: RaftContext): true
   /**
-   * Marks the next report of `rule`, for a bug that comes before it.
-   * @param values Replaces some of the values that it reports.
+   * Marks the next report of `rule`, for a bug that acts before the core reports that rule.
+   * @param values Replaces some of the values in that report.
    */
   breaksNext<Id extends RuleId>(rule: Id, context: RaftContext, values?: Partial<RuleValues[Id]>): true
   /** Returns a context in which neither rules nor bugs are reported, to try out a decision. */
@@ -55,11 +62,11 @@ type ViolatedProperty =
   | 'StoreFollowsLog'
   | 'Linearizability'
 
-/** What follows from voting twice in a term. */
+/** The properties that can be violated by voting twice in a term. */
 export const SECOND_VOTE = ['OneVote', 'ElectionSafety'] as const
-/** What follows from losing a committed entry. */
+/** The properties that can be violated by losing a committed entry. */
 export const LOST_ENTRY = ['CommittedStays', 'LeaderCompleteness', 'StateMachineSafety'] as const
-/** What follows from a log that joins parts of two histories. */
+/** The properties that can be violated by joining, in one log, parts of two histories. */
 export const MIXED_LOG = ['LogMatching', 'LogTermsRise'] as const
 
 /** Clears a server's vote and persists that, as several bugs do. */

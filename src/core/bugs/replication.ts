@@ -1,3 +1,11 @@
+// Deliberate replication bugs that a user can turn on, to see what goes wrong without one of Raft's rules.
+//
+// A bug's `override` replaces functions of the Raft core, and receives the originals as `correct`. Whenever the bug
+// departs from Raft, it marks a rule as broken in the Algorithm panel: `report.breaksLast` marks the rule that was just
+// reported, and `report.breaksNext` one that is about to be. Both return `true`. A bug that bypasses the correct
+// function reports the rule itself, through `context.rules` or a helper from `raft/reports`. `amendFact` corrects the
+// records from which captions are written. `BugPatch` describes the other fields.
+
 import { logIndex, type Micros, NEVER } from '../base/ids.ts'
 import type { RaftContext } from '../raft/model/effects.ts'
 import { appendToLog, lastIndex, termAt } from '../raft/model/log.ts'
@@ -14,6 +22,7 @@ import { type BugPatch, type BugReporter, LOST_ENTRY, MIXED_LOG } from './patch.
 
 /** Bugs with AppendEntries, commitment and clients' commands (§5.3, §5.4.2). */
 export const REPLICATION_BUGS = {
+  // A leader commits entries one by one and stops at the first from an earlier term, so it never gets past that entry.
   stopCommitAtOldTerm: {
     section: '§5.4.2',
     rules: ['leader.ownTerm'],
@@ -21,8 +30,10 @@ export const REPLICATION_BUGS = {
       commit(server, n, context) {
         const { log, commitIndex, currentTerm } = server
         const index = logIndex(commitIndex + 1)
-        const stops = !isFromCurrentTerm(server, index, context) && isFromCurrentTerm(server, n, context)
-        if (!stops) return correct.commit(server, n, context)
+        const isBlockedByOldEntry =
+          !isFromCurrentTerm(server, index, context) && isFromCurrentTerm(server, n, context)
+        if (!isBlockedByOldEntry) return correct.commit(server, n, context)
+        // Report the bug only once for each index that is held back.
         if (n === server.lastReportedHeldIndex) return
         server.lastReportedHeldIndex = n
         context.rules?.report('leader.ownTerm', true, { index, entryTerm: termAt(log, index), currentTerm })
@@ -31,6 +42,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A leader commits an entry from an earlier term by counting its replicas (Figure 8).
   commitOldTerms: {
     section: '§5.4.2',
     rules: ['leader.ownTerm'],
@@ -41,24 +53,26 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A follower deletes everything after a request's last entry, even if nothing conflicts.
   truncateAlways: {
     section: '§5.3',
     rules: ['appendEntries.truncate'],
     violates: ['IndexOrder', 'CommitRises', ...LOST_ENTRY],
     override: (correct, report) => ({
       deleteConflictingEntries(server, request, context) {
-        // A snapshot cannot be taken apart again.
-        const last = Math.max(indexOfLastNewEntry(request), lastSnapshotIndex(server))
-        if (last >= lastIndex(server.log) || !hasAllEntries(server, request))
+        // The entries that a snapshot covers cannot be deleted.
+        const lastKept = Math.max(indexOfLastNewEntry(request), lastSnapshotIndex(server))
+        if (lastKept >= lastIndex(server.log) || !hasAllEntries(server, request))
           return correct.deleteConflictingEntries(server, request, context)
         report.breaksNext('appendEntries.truncate', context)
-        deleteEntriesFrom(server, request, logIndex(last + 1), context)
+        deleteEntriesFrom(server, request, logIndex(lastKept + 1), context)
         context.out.persist(server)
       },
     }),
     amendFact: afterBug('EntriesKnown', { erasedRest: true }),
   },
 
+  // A follower accepts entries even if its entry at prevLogIndex has a different term.
   skipConsistencyCheck: {
     section: '§5.3',
     rules: ['appendEntries.prevLog'],
@@ -66,11 +80,12 @@ export const REPLICATION_BUGS = {
     override: (correct, report) => ({
       containsPreviousEntry: (server, request, context) =>
         correct.containsPreviousEntry(server, request, context) ||
-        // A log cannot have a gap.
+        // Still reject a request that starts past the end of the log, because a log cannot have a gap.
         (request.prevLogIndex <= lastIndex(server.log) && report.breaksLast(context)),
     }),
   },
 
+  // A server applies every entry in its log, without waiting for it to be committed.
   applyUncommitted: {
     section: '§5.3',
     rules: ['server.apply'],
@@ -86,24 +101,26 @@ export const REPLICATION_BUGS = {
     }),
   },
 
-  // The follower takes leaderCommit for a statement about its own log, however little of that the request has matched.
+  // A follower commits its own log up to leaderCommit, including entries that the request has not shown to match.
   commitPastLastNewEntry: {
     section: '§5.3',
     rules: ['appendEntries.commit'],
     violates: ['StateMachineSafety', 'CommittedStays', 'LeaderCompleteness'],
     override: (correct, report) => ({
       followLeaderCommit(server, request, context) {
-        if (!commitsUnverified(server, request, indexOfLastNewEntry(request), report, context))
+        if (!tryCommitUnverified(server, request, indexOfLastNewEntry(request), report, context))
           correct.followLeaderCommit(server, request, context)
       },
       rejectInconsistentRequest(server, request, context) {
         correct.rejectInconsistentRequest(server, request, context)
-        commitsUnverified(server, request, 0, report, context)
+        // A rejected request shows no entry to match, so the verified part of the log ends at index 0.
+        tryCommitUnverified(server, request, 0, report, context)
       },
     }),
     amendFact: afterBug('CommitLearned', { isUnverified: true }),
   },
 
+  // A follower sets commitIndex to min(leaderCommit, index of last new entry) even if leaderCommit is not higher.
   lowerCommitIndex: {
     section: 'Fig. 2',
     rules: ['appendEntries.commit'],
@@ -111,19 +128,19 @@ export const REPLICATION_BUGS = {
     override: (correct, report) => ({
       followLeaderCommit(server, request, context) {
         const { leaderCommit } = request
-        // A snapshot cannot be taken apart again.
-        const to = logIndex(
-          Math.max(Math.min(leaderCommit, indexOfLastNewEntry(request)), lastSnapshotIndex(server)),
-        )
-        if (to >= server.commitIndex || leaderCommit > server.commitIndex)
+        const requestedIndex = Math.min(leaderCommit, indexOfLastNewEntry(request))
+        // The entries that a snapshot covers stay committed.
+        const newCommitIndex = logIndex(Math.max(requestedIndex, lastSnapshotIndex(server)))
+        if (newCommitIndex >= server.commitIndex || leaderCommit > server.commitIndex)
           return correct.followLeaderCommit(server, request, context)
         report.breaksNext('appendEntries.commit', context)
-        leaderCommitChecked(server, request, to, context)
-        server.commitIndex = to
+        leaderCommitChecked(server, request, newCommitIndex, context)
+        server.commitIndex = newCommitIndex
       },
     }),
   },
 
+  // A leader counts a successful reply to an AppendEntries that it sent in an earlier term.
   acceptStaleReplies: {
     section: '§5.1',
     rules: ['server.staleReply'],
@@ -132,10 +149,11 @@ export const REPLICATION_BUGS = {
       findReasonToIgnoreAppendReply(server, reply, context) {
         const { success, term, requestTerm, lastNewEntryIndex: index } = reply
         const peer = findPeer(server, reply.from)
-        const isLate = success && requestTerm < server.currentTerm && term <= server.currentTerm
-        // No matchIndex can stand for an index past the end of the log.
-        const isNew = peer !== undefined && index > peer.matchIndex && index <= lastIndex(server.log)
-        if (server.role !== 'leader' || !isLate || !isNew)
+        const isLateSuccess = success && requestTerm < server.currentTerm && term <= server.currentTerm
+        // An index past the end of the leader's log is still ignored, because matchIndex must refer to an entry.
+        const raisesMatchIndex =
+          peer !== undefined && index > peer.matchIndex && index <= lastIndex(server.log)
+        if (server.role !== 'leader' || !isLateSuccess || !raisesMatchIndex)
           return correct.findReasonToIgnoreAppendReply(server, reply, context)
         staleReply(server, reply, context)
         report.breaksLast(context)
@@ -144,6 +162,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A follower accepts AppendEntries from the leader of an earlier term.
   acceptStaleLeader: {
     section: '§5.1',
     rules: ['appendEntries.term'],
@@ -158,6 +177,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A follower appends the entries of a repeated request again, at the end of its log.
   appendDuplicates: {
     section: '§5.3',
     rules: ['appendEntries.append'],
@@ -166,10 +186,10 @@ export const REPLICATION_BUGS = {
       appendNewEntries(server, request, context) {
         const { entries } = request
         const { log } = server
-        // A copy of a configuration entry would also change the membership.
-        const isCopied =
+        // Never copy a configuration entry, because the copy would also change the membership.
+        const canCopyEntries =
           entries.length > 0 && entries.every(({ command }) => command.kind !== 'Configuration')
-        if (!isCopied || !hasAllEntries(server, request))
+        if (!canCopyEntries || !hasAllEntries(server, request))
           return correct.appendNewEntries(server, request, context)
         const appended = { first: logIndex(log.length + 1), last: logIndex(log.length + entries.length) }
         report.breaksNext('appendEntries.append', context, { appended })
@@ -181,6 +201,7 @@ export const REPLICATION_BUGS = {
     amendFact: afterBug('EntriesKnown', { appendedAgain: true }),
   },
 
+  // On a successful reply, a leader sets matchIndex to its own last index instead of the last index that it sent.
   matchOwnLastIndex: {
     section: '§5.3',
     rules: ['leader.success'],
@@ -196,6 +217,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A leader lets a delayed reply lower a follower's matchIndex.
   lowerMatchIndex: {
     section: 'Fig. 2',
     rules: ['leader.success'],
@@ -215,13 +237,14 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A leader answers a client's put as soon as it has appended the entry.
   replyBeforeCommit: {
     section: '§5.3',
     rules: ['leader.append'],
     violates: ['Linearizability'],
     override: (correct, report) => ({
       appendCommand(server, request, payload, context) {
-        // The result of any other command is not known until it is applied.
+        // Only a put is answered early. The result of any other command is not known until it is applied.
         if (payload.kind !== 'Put') return correct.appendCommand(server, request, payload, context)
         report.breaksNext('leader.append', context)
         correct.appendCommand(server, request, payload, context)
@@ -241,6 +264,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A new leader initializes every matchIndex to its own last index instead of 0.
   assumeLogsMatch: {
     section: '§5.3',
     rules: ['leader.initialize'],
@@ -254,12 +278,14 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A leader does not decrement nextIndex after a rejection.
   neverBackUp: {
     section: '§5.3',
     rules: ['leader.backUp'],
     override: (correct, report) => ({
       onAppendRejected(server, follower, reply, context) {
-        // A leader that is pipelining first returns to its matchIndex, as it does after a timeout.
+        // The bug applies only while the leader probes for the last matching entry. A leader that is pipelining
+        // entries handles the rejection correctly.
         if (follower.mode !== 'probe') return correct.onAppendRejected(server, follower, reply, context)
         const { id: peer, nextIndex: to } = follower
         context.rules?.report('leader.backUp', true, { peer, rejectedIndex: reply.prevLogIndex, to })
@@ -269,14 +295,16 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A leader decrements nextIndex again on the rejection of a request that it has already backed up from.
   backUpOnStaleRejection: {
     section: '§5.3',
     rules: ['server.staleReply'],
     override: (correct, report) => ({
       ignoreAppendReply(server, reply, why, context) {
         const peer = findPeer(server, reply.from)
-        // As after any rejection, nextIndex stays above matchIndex.
-        if (why !== 'AlreadyBackedUp' || peer === undefined || peer.nextIndex - 1 <= peer.matchIndex)
+        // As after any rejection, nextIndex must stay above matchIndex.
+        const canBackUp = peer !== undefined && peer.nextIndex - 1 > peer.matchIndex
+        if (why !== 'AlreadyBackedUp' || !canBackUp)
           return correct.ignoreAppendReply(server, reply, why, context)
         staleReply(server, reply, context)
         report.breaksLast(context)
@@ -284,11 +312,13 @@ export const REPLICATION_BUGS = {
         clearInFlightRpcs(peer)
         peer.nextIndex = backUp.to
         peer.sendReason = 'AfterRefusal'
+        // Record the new nextIndex for the captions, but without reporting a second rule.
         backedUp(server, peer, { ...reply, conflict: null }, backUp, report.silence(context))
       },
     }),
   },
 
+  // A leader sends no periodic heartbeats.
   skipHeartbeats: {
     section: '§5.2',
     rules: ['leader.heartbeat'],
@@ -304,6 +334,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A server does not resend an RPC that gets no reply.
   neverRetry: {
     section: '§5.1',
     rules: ['server.retry'],
@@ -316,6 +347,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A leader does not send a new command at once, so it may wait until the next heartbeat.
   waitForHeartbeat: {
     section: '§5.3',
     rules: ['leader.send'],
@@ -328,6 +360,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
+  // A server that is not the leader ignores a client's request, instead of pointing the client to the leader.
   neverRedirect: {
     section: '§8',
     rules: ['follower.redirect'],
@@ -348,18 +381,18 @@ function hasAllEntries({ log }: Server, { entries }: AppendEntries): boolean {
 }
 
 /**
- * Follows leaderCommit as far as the server's own log goes, if that is past `verified`, the last index at which the
- * request has shown the logs to match. Returns whether it did.
+ * Follows leaderCommit as far as the server's own log goes, if that is past `verifiedIndex`, the last index at which
+ * the request has shown the logs to match. Returns whether commitIndex was advanced.
  */
-function commitsUnverified(
+function tryCommitUnverified(
   server: Server,
   request: AppendEntries,
-  verified: number,
+  verifiedIndex: number,
   report: BugReporter,
   context: RaftContext,
 ): boolean {
   const index = logIndex(Math.min(request.leaderCommit, lastIndex(server.log)))
-  if (index <= Math.max(verified, server.commitIndex)) return false
+  if (index <= Math.max(verifiedIndex, server.commitIndex)) return false
   report.breaksNext('appendEntries.commit', context)
   leaderCommitChecked(server, request, index, context)
   setCommitIndex(server, index)

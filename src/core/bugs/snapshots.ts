@@ -1,3 +1,10 @@
+// Deliberate snapshot bugs that a user can turn on, to see what goes wrong without one of Raft's rules.
+//
+// A bug's `override` replaces functions of the Raft core, and receives the originals as `correct`. Whenever the bug
+// departs from Raft, it marks a rule as broken in the Algorithm panel: `report.breaksLast` marks the rule that was just
+// reported, and `report.breaksNext` one that is about to be. Both return `true`. `amendFact` corrects the records from
+// which captions are written. `BugPatch` describes the other fields.
+
 import { type LogIndex, NEVER } from '../base/ids.ts'
 import { compactLogTo, findTermAt, lastIndex } from '../raft/model/log.ts'
 import { type ClientSession, lastSnapshotIndex, snapshotBytes } from '../raft/model/state-machine.ts'
@@ -10,6 +17,7 @@ import { type BugPatch, LOST_ENTRY, MIXED_LOG } from './patch.ts'
 
 /** Bugs with snapshots (§7; Figure 13). */
 export const SNAPSHOT_BUGS = {
+  // A voter with no entries after its snapshot treats its log as empty, so every candidate seems up-to-date.
   ignoreSnapshotBoundary: {
     section: '§7',
     rules: ['requestVote.upToDate'],
@@ -18,12 +26,12 @@ export const SNAPSHOT_BUGS = {
     override: (correct, report) => ({
       isLogUpToDate: (server, request, context) =>
         correct.isLogUpToDate(server, request, context) ||
-        // With no entry after its snapshot, the server takes its log for empty.
         (lastIndex(server.log) === server.log.base && report.breaksLast(context)),
     }),
     amendFact: blameGrantOn('ignoreSnapshotBoundary'),
   },
 
+  // A follower installs a snapshot that it should ignore as obsolete, which can roll its state back.
   acceptStaleSnapshot: {
     section: '§7',
     rules: ['installSnapshot.stale'],
@@ -37,6 +45,7 @@ export const SNAPSHOT_BUGS = {
     }),
   },
 
+  // A snapshot leaves out the client sessions, which detect duplicate commands.
   snapshotWithoutSessions: {
     section: 'Thesis §6.3',
     rules: ['snapshot.take'],
@@ -52,6 +61,7 @@ export const SNAPSHOT_BUGS = {
     }),
   },
 
+  // A leader sends only heartbeats to a follower that needs compacted entries, and never the snapshot.
   neverSendSnapshot: {
     section: '§7',
     rules: ['snapshot.send'],
@@ -71,6 +81,7 @@ export const SNAPSHOT_BUGS = {
     }),
   },
 
+  // A leader does not advance a follower's nextIndex once the follower has installed the snapshot.
   keepNextIndexAfterSnapshot: {
     section: '§7',
     rules: ['snapshot.resume'],
@@ -84,6 +95,7 @@ export const SNAPSHOT_BUGS = {
     }),
   },
 
+  // A follower installs a snapshot without waiting for its remaining chunks.
   installPartialSnapshot: {
     section: '§7',
     rules: ['installSnapshot.chunk'],
@@ -92,17 +104,18 @@ export const SNAPSHOT_BUGS = {
     override: (_, report) => ({
       awaitMoreChunks(server, request, context) {
         report.breaksLast(context)
-        // The bytes that have arrived hold the keys that fit, and none of the sessions that follow them.
+        // Simulate a truncated file: keep the keys that fit in the bytes received, and none of the sessions.
         const sessions = new Map<LogIndex, ClientSession>()
         const pairs = [...request.snapshot.store]
-        const received = server.incoming?.received ?? 0
-        while (pairs.length > 0 && snapshotBytes(new Map(pairs), sessions) > received) pairs.pop()
+        const receivedBytes = server.incoming?.received ?? 0
+        while (pairs.length > 0 && snapshotBytes(new Map(pairs), sessions) > receivedBytes) pairs.pop()
         installSnapshot(server, request, { ...request.snapshot, store: new Map(pairs), sessions }, context)
       },
     }),
     amendFact: afterBug('SnapshotInstalled', { partial: true }),
   },
 
+  // A follower discards its whole log even if it has the snapshot's last entry, and so loses the entries after it.
   discardLogOnSnapshot: {
     section: '§7',
     rules: ['installSnapshot.keepLog'],
@@ -119,6 +132,7 @@ export const SNAPSHOT_BUGS = {
     }),
   },
 
+  // A follower keeps the entries after a snapshot even though its log conflicts with the snapshot's last entry.
   keepLogOnSnapshot: {
     section: '§7',
     rules: ['installSnapshot.discardLog'],
@@ -128,7 +142,8 @@ export const SNAPSHOT_BUGS = {
       discardLog(server, snapshot, context) {
         const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot
         const { log } = server
-        const hasConflictingTail = index < lastIndex(log) && (findTermAt(log, index) ?? term) !== term
+        const termInLog = findTermAt(log, index)
+        const hasConflictingTail = index < lastIndex(log) && termInLog !== null && termInLog !== term
         if (!hasConflictingTail) return correct.discardLog(server, snapshot, context)
         discardingLog(server, context)
         report.breaksLast(context)
@@ -137,6 +152,7 @@ export const SNAPSHOT_BUGS = {
     }),
   },
 
+  // A follower installs a snapshot, but keeps its old key-value store instead of loading the snapshot's.
   keepStateOnSnapshot: {
     section: '§7',
     rules: ['installSnapshot.load'],
