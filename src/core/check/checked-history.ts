@@ -1,4 +1,5 @@
-// Apart from the queries on a checked history, so that the page can use those without loading the simulator.
+// Creates a simulation history (a run that can be rewound) with the safety checkers attached. The functions that query
+// such a history are kept out of this file, so that the page can import them without loading the simulator.
 
 import { SimulationHistory, type SimulationHistoryMemoryLimits } from '../simulation/history/history.ts'
 import type { SimulationConfig } from '../simulation/model/script.ts'
@@ -8,8 +9,12 @@ import { RunChecker } from './run-checker.ts'
 /** A simulation history whose events are checked for safety violations as they are computed. */
 export type SafetyCheckedSimulationHistory = SimulationHistory<SafetyViolation, NonFatalCheckerFinding>
 
-/** Starts a run that is checked after every event, and ends at the first fatal violation. */
+/**
+ * Starts a run that is checked after every event, and ends at the first fatal violation.
+ * @param memoryLimits Overrides the default limits on how much the history keeps in memory.
+ */
 export const createSafetyCheckedHistory = (
   setup: SimulationConfig,
-  budget?: SimulationHistoryMemoryLimits,
-): SafetyCheckedSimulationHistory => new SimulationHistory(setup, (world) => new RunChecker(world), budget)
+  memoryLimits?: SimulationHistoryMemoryLimits,
+): SafetyCheckedSimulationHistory =>
+  new SimulationHistory(setup, (world) => new RunChecker(world), memoryLimits)

@@ -1,3 +1,7 @@
+// The safety checker's own copy of the one log that all servers must agree on. The first server to commit or apply an
+// entry at an index defines that index, and every other server is compared with it. When a run is rewound, `restore`
+// rolls this log back to a checkpoint.
+
 import type { ClientId, LogIndex, ServerId, Term } from '../base/ids.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '../raft/model/commands.ts'
 import type { Configuration } from '../raft/model/configuration.ts'
@@ -22,7 +26,7 @@ export interface CommitRecord {
 export interface CommittedEntryRecord {
   readonly entry: LogEntry
   readonly server: ServerId
-  /** The index of the event in which it did so. */
+  /** The index of the simulation event in which that server did so. */
   readonly event: number
   /**
    * Which server committed the entry and in which term, or `null` if it was applied without being committed.
@@ -30,10 +34,16 @@ export interface CommittedEntryRecord {
   committed: CommitRecord | null
 }
 
+/** An undo record: the value that `record.committed` had before it was replaced. */
+interface CommitChange {
+  readonly record: CommittedEntryRecord
+  readonly previous: CommitRecord | null
+}
+
 /** The saved state of a `CommittedLog`, for rolling back with `restore`. */
 export interface CommittedLogCheckpoint {
-  readonly slotCount: number
-  readonly committed: number
+  readonly recordCount: number
+  readonly lastCommitted: number
   readonly changeCount: number
 }
 
@@ -43,64 +53,66 @@ export interface CommittedLogCheckpoint {
  */
 export class CommittedLog {
   readonly store = new ReferenceKeyValueStore()
-  /** The committed or applied entries, in log order. An imported trace may leave gaps. */
-  private readonly slots: (CommittedEntryRecord | undefined)[] = []
-  private readonly applications = new AppliedCommands()
+  /** The committed or applied entries, in log order. */
+  private readonly records: (CommittedEntryRecord | undefined)[] = []
+  private readonly appliedCommands = new AppliedCommands()
   /** The indexes of the configuration entries. */
-  private readonly configurations: number[] = []
+  private readonly configurationIndexes: number[] = []
   private lastCommitted = 0
   /** The previous values that `commit` replaced, kept so that the checker can roll back. */
-  private readonly changes: { readonly slot: CommittedEntryRecord; readonly was: CommitRecord | null }[] = []
+  private readonly changes: CommitChange[] = []
 
   /** The highest index that any server has committed. */
   get committed(): number {
     return this.lastCommitted
   }
 
-  /** Returns the slot at a log index, or `undefined` if nothing has been committed or applied there. */
+  /** Returns the record at a log index, or `undefined` if nothing has been committed or applied there. */
   at(index: number): CommittedEntryRecord | undefined {
-    return this.slots[index - 1]
+    return this.records[index - 1]
   }
 
   /**
-   * Records an entry and applies it. If it repeats a client's write, returns the original's index; otherwise
-   * `null`.
+   * Records an entry and applies it to `store`. If that executes a client's write for a second time, returns the index
+   * at which it was first applied. Otherwise, returns `null`.
    */
-  add(slot: CommittedEntryRecord): LogIndex | null {
-    const { entry } = slot
-    this.slots[entry.index - 1] = slot
-    if (slot.committed !== null) this.lastCommitted = Math.max(this.lastCommitted, entry.index)
-    if (entry.command.kind === 'Configuration') this.configurations.push(entry.index)
-    return this.store.apply(entry) ? this.applications.add(entry) : null
+  add(record: CommittedEntryRecord): LogIndex | null {
+    const { entry } = record
+    this.records[entry.index - 1] = record
+    if (record.committed !== null) this.lastCommitted = Math.max(this.lastCommitted, entry.index)
+    if (entry.command.kind === 'Configuration') this.configurationIndexes.push(entry.index)
+    const isExecuted = this.store.apply(entry)
+    return isExecuted ? this.appliedCommands.add(entry) : null
   }
 
   /** Returns the earlier index at which this entry's command was applied, or `null`. */
   findEarlierApplication(entry: LogEntry): LogIndex | null {
-    const first = this.applications.firstOf(entry)
+    const first = this.appliedCommands.firstOf(entry)
     return first === null || first >= entry.index ? null : first
   }
 
-  /** Lists the writes to `key` that were applied again in event `since` or later, in log order. */
-  listRepeatedWrites(key: string, since: number): RepeatedWrite[] {
-    return this.slots.flatMap((slot) => {
-      if (slot === undefined || slot.event < since) return []
-      const { index, command, request } = slot.entry
-      if (request?.session !== null || !isKeyValueCommand(command) || command.key !== key) return []
-      const first = this.findEarlierApplication(slot.entry)
+  /** Lists the writes to `key` without a session that were applied again in `sinceEvent` or later, in log order. */
+  listRepeatedWrites(key: string, sinceEvent: number): RepeatedWrite[] {
+    return this.records.flatMap((record) => {
+      if (record === undefined || record.event < sinceEvent) return []
+      const { index, command, request } = record.entry
+      if (request === null || request.session !== null) return []
+      if (!isKeyValueCommand(command) || command.key !== key) return []
+      const first = this.findEarlierApplication(record.entry)
       return first === null ? [] : { client: request.client, serial: request.serial, command, first, index }
     })
   }
 
   /** Returns the index of the last configuration entry at or before `index`, or 0 if there is none. */
   lastConfigurationUpTo(index: number): number {
-    return this.configurations.findLast((other) => other <= index) ?? 0
+    return this.configurationIndexes.findLast((other) => other <= index) ?? 0
   }
 
   /** Records which server committed an entry and in which term, replacing any previous record. */
-  commit(slot: CommittedEntryRecord, commitment: CommitRecord): void {
-    this.changes.push({ slot, was: slot.committed })
-    slot.committed = commitment
-    this.lastCommitted = Math.max(this.lastCommitted, slot.entry.index)
+  commit(record: CommittedEntryRecord, commitment: CommitRecord): void {
+    this.changes.push({ record, previous: record.committed })
+    record.committed = commitment
+    this.lastCommitted = Math.max(this.lastCommitted, record.entry.index)
   }
 
   /** Returns the highest log index committed before the given term, or 0 if there is none. */
@@ -111,18 +123,23 @@ export class CommittedLog {
   }
 
   checkpoint(): CommittedLogCheckpoint {
-    return { slotCount: this.slots.length, committed: this.lastCommitted, changeCount: this.changes.length }
+    return {
+      recordCount: this.records.length,
+      lastCommitted: this.lastCommitted,
+      changeCount: this.changes.length,
+    }
   }
 
   restore(checkpoint: CommittedLogCheckpoint): void {
-    for (const { slot, was } of this.changes.splice(checkpoint.changeCount).reverse()) slot.committed = was
-    this.lastCommitted = checkpoint.committed
-    while (this.slots.length > checkpoint.slotCount) {
-      const entry = this.slots.pop()?.entry
+    const undoneChanges = this.changes.splice(checkpoint.changeCount)
+    for (const { record, previous } of undoneChanges.reverse()) record.committed = previous
+    this.lastCommitted = checkpoint.lastCommitted
+    while (this.records.length > checkpoint.recordCount) {
+      const entry = this.records.pop()?.entry
       if (entry === undefined) continue
       this.store.undo(entry)
-      this.applications.undo(entry)
-      if (entry.command.kind === 'Configuration') this.configurations.pop()
+      this.appliedCommands.undo(entry)
+      if (entry.command.kind === 'Configuration') this.configurationIndexes.pop()
     }
   }
 }
@@ -135,20 +152,21 @@ export function isCommittedBeforeTerm(committed: CommitRecord | null, term: Term
 /** Tracks the log index at which each client write was first applied, to detect duplicates (§8). */
 class AppliedCommands {
   /** The log index at which each write was first applied, keyed by client and then by serial number. */
-  private readonly first = new Map<ClientId, Map<number, LogIndex>>()
+  private readonly firstIndexes = new Map<ClientId, Map<number, LogIndex>>()
 
   /** Records an applied entry. Returns the index at which its command was applied before, or `null`. */
   add(entry: LogEntry): LogIndex | null {
     const { request, index } = entry
     if (request === null || !isKeyValueWrite(entry.command)) return null
-    const ofClient = this.forClient(request.client)
-    const before = ofClient.get(request.serial)
-    if (before === undefined) ofClient.set(request.serial, index)
-    return before ?? null
+    const indexBySerial = this.forClient(request.client)
+    const earlierIndex = indexBySerial.get(request.serial)
+    if (earlierIndex === undefined) indexBySerial.set(request.serial, index)
+    return earlierIndex ?? null
   }
 
+  /** Returns the index at which the entry's client request was first applied, or `null` if it has not been. */
   firstOf({ request }: LogEntry): LogIndex | null {
-    return request === null ? null : (this.first.get(request.client)?.get(request.serial) ?? null)
+    return request === null ? null : (this.firstIndexes.get(request.client)?.get(request.serial) ?? null)
   }
 
   undo(entry: LogEntry): void {
@@ -158,10 +176,10 @@ class AppliedCommands {
   }
 
   private forClient(client: ClientId): Map<number, LogIndex> {
-    const found = this.first.get(client)
-    if (found !== undefined) return found
-    const fresh = new Map<number, LogIndex>()
-    this.first.set(client, fresh)
-    return fresh
+    const existing = this.firstIndexes.get(client)
+    if (existing !== undefined) return existing
+    const created = new Map<number, LogIndex>()
+    this.firstIndexes.set(client, created)
+    return created
   }
 }

@@ -1,11 +1,18 @@
+// Part of the safety checker, which runs after every event of a simulation. It reports `CommittedStays` if a server
+// commits an entry that is not on a majority of disks, or if a committed entry later ceases to be.
+//
+// A host is a simulated machine: a server with its disk. A configuration is identified by the log index of its entry,
+// and index 0 stands for the cluster's initial configuration.
+
 import type { ServerId } from '../base/ids.ts'
-import type { LogEntry } from '../raft/model/log.ts'
+import type { Log, LogEntry } from '../raft/model/log.ts'
 import type { Server } from '../raft/model/server.ts'
 import { getStoredLog, type Host } from '../simulation/cluster/host.ts'
 import type { CommittedLog, VoterSets } from './committed-log.ts'
 import {
   countUnchangedLogEntries,
   findEntryIn,
+  type LogSlice,
   logSliceHasEntry,
   type ObservedServerState,
 } from './observed-state.ts'
@@ -17,16 +24,16 @@ import type { ViolationReporter } from './properties.ts'
  */
 export class CommitDurabilityChecker {
   /** The voters against which the most recent commit was checked for a majority. */
-  counted: VoterSets
+  lastCommitVoters: VoterSets
   readonly losses = new DiskLossHistory()
   private readonly committedLog: CommittedLog
   private readonly initialMembers: VoterSets
   private readonly report: ViolationReporter
 
-  constructor(committedLog: CommittedLog, first: VoterSets, report: ViolationReporter) {
+  constructor(committedLog: CommittedLog, initialMembers: VoterSets, report: ViolationReporter) {
     this.committedLog = committedLog
-    this.initialMembers = first
-    this.counted = first
+    this.initialMembers = initialMembers
+    this.lastCommitVoters = initialMembers
     this.report = report
   }
 
@@ -34,57 +41,59 @@ export class CommitDurabilityChecker {
    * Checks that the entries that a server has just committed are on a majority of disks. One event can both
    * commit and change membership, so a majority of any configuration in effect during the event is enough.
    * @param configurations The indexes of the configuration entries in the server's log.
-   * @param before The index of the configuration in effect before the event.
+   * @param previousConfiguration The index of the configuration in effect before the event.
    */
   checkCommitted(
     { id, log, commitIndex }: Server,
     configurations: readonly number[],
-    before: number,
+    previousConfiguration: number,
     hosts: readonly Host[],
   ): void {
     const last = Math.min(log.length, commitIndex)
     if (last <= this.committedLog.committed) return
     if (last <= log.base) {
-      this.counted = this.membersAt(log, last)
+      // The newly committed entries are already compacted, so there is no entry to look for.
+      this.lastCommitVoters = this.membersAt(log, last)
       return
     }
-    const entry = log.buffer[last - 1 - log.base] as LogEntry
-    let lacking: readonly ServerId[] | null = null
-    for (const index of candidateConfigurations(configurations, before)) {
-      this.counted = this.membersAt(log, index)
-      lacking = findSetLackingMajority(this.counted, entry, hosts)
-      if (lacking === null) return
+    // By Log Matching, a disk that has the last entry also has the ones before it.
+    const lastEntry = log.buffer[last - 1 - log.base] as LogEntry
+    for (const index of candidateConfigurations(configurations, previousConfiguration)) {
+      this.lastCommitVoters = this.membersAt(log, index)
+      if (findSetLackingMajority(this.lastCommitVoters, lastEntry, hosts) === null) return
     }
+    // No configuration has a majority. Report the first newly committed entry that lacks one.
     for (let index = this.committedLog.committed + 1; index <= last; index++) {
-      const newEntry = log.buffer[index - 1 - log.base]
-      const lackingSet = newEntry === undefined ? null : findSetLackingMajority(this.counted, newEntry, hosts)
-      if (newEntry !== undefined && lackingSet !== null)
-        return this.reportMinority(id, newEntry, lackingSet, hosts)
+      const entry = log.buffer[index - 1 - log.base]
+      if (entry === undefined) continue
+      const lackingSet = findSetLackingMajority(this.lastCommitVoters, entry, hosts)
+      if (lackingSet !== null) return this.reportMinority(id, entry, lackingSet, hosts)
     }
   }
 
   /**
    * Checks that a disk write or failure has left every committed entry on a majority of disks. Entries before
    * the last committed membership change are skipped.
+   * @param observed The server's state before the event.
    */
-  checkDisk(host: Host, { logOnDisk, diskFailureCount }: ObservedServerState, hosts: readonly Host[]): void {
+  checkDisk(host: Host, observed: ObservedServerState, hosts: readonly Host[]): void {
     const log = getStoredLog(host)
-    if (host.diskFailureCount !== diskFailureCount) this.losses.add(host.id, logOnDisk, log)
-    if (
-      log.length >= logOnDisk.length &&
-      log.buffer === logOnDisk.buffer &&
-      host.diskFailureCount === diskFailureCount
-    )
-      return
+    const previousLog = observed.logOnDisk
+    const hasDiskFailed = host.diskFailureCount !== observed.diskFailureCount
+    if (hasDiskFailed) this.losses.add(host.id, previousLog, log)
+    // Overwriting an entry gives a log a new buffer. With the same buffer, it can lose entries only by shrinking.
+    const keepsAllEntries = log.length >= previousLog.length && log.buffer === previousLog.buffer
+    if (keepsAllEntries && !hasDiskFailed) return
     const { committed: lastCommitted } = this.committedLog
-    const unchanged = countUnchangedLogEntries(log, logOnDisk)
-    const last = Math.min(logOnDisk.length, lastCommitted)
+    const unchangedCount = countUnchangedLogEntries(log, previousLog)
+    const last = Math.min(previousLog.length, lastCommitted)
     // A server with the latest membership change also has every entry before it.
-    const from = Math.max(unchanged + 1, this.committedLog.lastConfigurationUpTo(lastCommitted))
+    const from = Math.max(unchangedCount + 1, this.committedLog.lastConfigurationUpTo(lastCommitted))
     for (let index = from; index <= last; index++) {
-      const slot = this.committedLog.at(index)
-      if (slot === undefined) continue
-      const { entry, committed } = slot
+      const record = this.committedLog.at(index)
+      if (record === undefined) continue
+      const { entry, committed } = record
+      // A configuration entry needs a majority of its own voters, and any other entry of the voters that committed it.
       const members = voterSetsOfEntry(entry) ?? committed?.members ?? this.initialMembers
       const lacking = findSetLackingMajority(members, entry, hosts)
       if (lacking !== null) return this.reportMinority(host.id, entry, lacking, hosts)
@@ -95,11 +104,12 @@ export class CommitDurabilityChecker {
    * Returns the voters of the configuration entry at a log index. Without such an entry, uses the
    * configuration in the snapshot, or else the initial one.
    */
-  private membersAt(log: Server['log'], index: number): VoterSets {
-    const own = index > log.base ? log.buffer[index - 1 - log.base] : undefined
-    const settled = this.committedLog.at(this.committedLog.lastConfigurationUpTo(Math.max(index, log.base)))
-    const entry = own ?? settled?.entry
-    return (entry === undefined ? null : voterSetsOfEntry(entry)) ?? this.initialMembers
+  private membersAt(log: Log, index: number): VoterSets {
+    const entryInLog = index > log.base ? log.buffer[index - 1 - log.base] : undefined
+    const committedIndex = this.committedLog.lastConfigurationUpTo(Math.max(index, log.base))
+    const entry = entryInLog ?? this.committedLog.at(committedIndex)?.entry
+    if (entry === undefined) return this.initialMembers
+    return voterSetsOfEntry(entry) ?? this.initialMembers
   }
 
   private reportMinority(
@@ -110,7 +120,9 @@ export class CommitDurabilityChecker {
   ): void {
     const { index, term } = entry
     const holders = voters.filter((id) => hasEntryOnDisk(hosts[id - 1], entry))
+    // A violation is outside Raft's failure model if a voter lost the entry in a disk failure.
     const outside = voters.some((id) => !holders.includes(id) && this.losses.has(id, entry))
+    // If a voter has a different entry with the same index and term, only the command tells the two apart.
     const isAmbiguous = hosts.some(
       (host) =>
         voters.includes(host.id) &&
@@ -128,12 +140,14 @@ const INITIAL_CONFIGURATION: readonly number[] = [0]
  * Returns the log indexes of the configurations that a server may have used during one event. Index 0 stands
  * for the initial configuration.
  */
-function candidateConfigurations(configurations: readonly number[], before: number): readonly number[] {
+function candidateConfigurations(configurations: readonly number[], previous: number): readonly number[] {
   if (configurations.length === 0) return INITIAL_CONFIGURATION
-  const since = configurations.filter((index) => index >= before)
-  if (before === 0 || since.length === 0)
-    since.unshift(configurations.findLast((index) => index < before) ?? 0)
-  return since
+  const candidates = configurations.filter((index) => index >= previous)
+  // The initial configuration has no entry in the log, so add it if it was in effect. If the event deleted the previous
+  // configuration's entry and added none, the server has fallen back to the configuration before that.
+  if (previous === 0 || candidates.length === 0)
+    candidates.unshift(configurations.findLast((index) => index < previous) ?? 0)
+  return candidates
 }
 
 /** Returns the voters of a configuration entry, or `null` for any other entry. */
@@ -164,9 +178,9 @@ const hasEntryOnDisk = (host: Host | undefined, entry: LogEntry): boolean =>
   host !== undefined && logSliceHasEntry(getStoredLog(host), entry)
 
 /** The log on a disk before it failed, and the number of entries that survived. */
-interface DiskLoss extends Readonly<ObservedServerState['logOnDisk']> {
+interface DiskLoss extends LogSlice {
   readonly server: ServerId
-  readonly kept: number
+  readonly keptCount: number
 }
 
 /** Tracks the entries lost to disk failures, which are outside Raft's failure model. */
@@ -174,13 +188,9 @@ class DiskLossHistory {
   private readonly all: DiskLoss[] = []
 
   /** Records a disk failure, given the log before and after it. */
-  add(
-    server: ServerId,
-    previous: ObservedServerState['logOnDisk'],
-    log: Parameters<typeof countUnchangedLogEntries>[0],
-  ): void {
-    const kept = countUnchangedLogEntries(log, previous)
-    if (kept < previous.length) this.all.push({ server, kept, ...previous })
+  add(server: ServerId, previous: LogSlice, log: Log): void {
+    const keptCount = countUnchangedLogEntries(log, previous)
+    if (keptCount < previous.length) this.all.push({ server, keptCount, ...previous })
   }
 
   /** Whether the server's disk lost this entry. */
@@ -188,10 +198,14 @@ class DiskLossHistory {
     const { index } = entry
     return this.all.some(
       (lost) =>
-        lost.server === server && index > lost.kept && index <= lost.length && logSliceHasEntry(lost, entry),
+        lost.server === server &&
+        index > lost.keptCount &&
+        index <= lost.length &&
+        logSliceHasEntry(lost, entry),
     )
   }
 
+  /** Returns a value that `restore` can roll back to, when the run is rewound. */
   checkpoint(): number {
     return this.all.length
   }

@@ -1,3 +1,8 @@
+// Part of the safety checker, which runs after every event of a simulation. It remembers each leader with the log that
+// it had when it was elected, so it also catches a violation between leaders that never led at the same time.
+//
+// `CommittedLog` is the checker's own record of the entries that any server has committed.
+
 import { logIndex, type ServerId, type Term } from '../base/ids.ts'
 import type { LogEntry } from '../raft/model/log.ts'
 import type { Server } from '../raft/model/server.ts'
@@ -8,10 +13,10 @@ import {
   isCommittedBeforeTerm,
   type VoterSets,
 } from './committed-log.ts'
-import type { LogSlice } from './observed-state.ts'
 import {
   areEntriesEqual,
   findEntryIn,
+  type LogSlice,
   listCommandsIfSameTerm,
   logSliceHasEntry,
   type ObservedServerState,
@@ -31,19 +36,21 @@ export class LeaderChecker {
 
   /**
    * Checks Election Safety, Leader Append-Only and Leader Completeness, if the server is a leader.
-   * @param unchanged How many entries at the start of its log the event left intact.
+   * @param observed The server's state before the event.
+   * @param unchangedCount How many entries at the start of its log the event left intact.
    */
-  check(server: Server, seen: ObservedServerState, unchanged: number): void {
+  check(server: Server, observed: ObservedServerState, unchangedCount: number): void {
     if (server.role !== 'leader') return
     const { id, currentTerm: term, log } = server
-    if (seen.role === 'leader' && seen.currentTerm === term) {
-      if (unchanged < seen.length)
-        this.report([id], { kind: 'LeaderAppendOnly', term, index: logIndex(unchanged + 1) })
+    const wasAlreadyLeader = observed.role === 'leader' && observed.currentTerm === term
+    if (wasAlreadyLeader) {
+      if (unchangedCount < observed.length)
+        this.report([id], { kind: 'LeaderAppendOnly', term, index: logIndex(unchangedCount + 1) })
       return
     }
-    const other = this.history.of(term)
-    if (other !== undefined && other.server !== id) {
-      this.report([id, other.server], { kind: 'ElectionSafety', term })
+    const earlierLeader = this.history.of(term)
+    if (earlierLeader !== undefined && earlierLeader.server !== id) {
+      this.report([id, earlierLeader.server], { kind: 'ElectionSafety', term })
       return
     }
     const leader: ElectedLeader = { term, server: id, buffer: log.buffer, length: log.length, base: log.base }
@@ -56,22 +63,23 @@ export class LeaderChecker {
    */
   private checkNewLeader(leader: ElectedLeader): void {
     const last = this.committedLog.lastCommittedBefore(leader.term)
-    const slot = this.committedLog.at(last)
-    if (slot === undefined || logSliceHasEntry(leader, slot.entry)) return
+    const record = this.committedLog.at(last)
+    if (record === undefined || logSliceHasEntry(leader, record.entry)) return
+    // The leader is incomplete. Report the first entry that it lacks.
     for (let index = 1; index <= last; index++) {
-      const missing = this.committedLog.at(index)
-      if (missing !== undefined && isMissing(leader, missing))
-        return this.reportIncomplete(leader, missing.entry, missing.committed)
+      const required = this.committedLog.at(index)
+      if (required !== undefined && isMissing(leader, required))
+        return this.reportIncomplete(leader, required.entry, required.committed)
     }
   }
 
-  private reportIncomplete(leader: ElectedLeader, entry: LogEntry, by: CommitRecord): void {
+  private reportIncomplete(leader: ElectedLeader, entry: LogEntry, commit: CommitRecord): void {
     const { index, term: entryTerm } = entry
     const actual = findEntryIn(leader, index)
     const found = actual === undefined ? null : actual.term
     const { term } = leader
-    const committedIn = by.term
-    this.report([leader.server, by.server], {
+    const committedIn = commit.term
+    this.report([leader.server, commit.server], {
       kind: 'LeaderCompleteness',
       term,
       index,
@@ -84,36 +92,43 @@ export class LeaderChecker {
 
   /**
    * Records a server's newly committed entries, and checks that the leaders of later terms have them.
-   * @param known The last log index that has already been checked.
-   * @param counted The configuration that committed the entries.
+   * @param lastCheckedIndex The last log index that has already been checked.
+   * @param voters The configuration that committed the entries.
    */
-  checkCommitted({ id, currentTerm, commitIndex, log }: Server, known: number, counted: VoterSets): void {
+  checkCommitted(
+    { id, currentTerm, commitIndex, log }: Server,
+    lastCheckedIndex: number,
+    voters: VoterSets,
+  ): void {
     const last = Math.min(log.length, commitIndex)
-    for (let index = known + 1; index <= last; index++) {
-      const slot = this.committedLog.at(index)
+    for (let index = lastCheckedIndex + 1; index <= last; index++) {
+      const record = this.committedLog.at(index)
       // Compacted entries are checked when the snapshot is loaded.
-      const entry = index <= log.base ? slot?.entry : log.buffer[index - 1 - log.base]
-      if (slot === undefined || entry === undefined || !areEntriesEqual(slot.entry, entry)) continue
-      if (slot.committed === null || currentTerm < slot.committed.term) {
-        const members = slot.committed?.members ?? counted
-        this.committedLog.commit(slot, { server: id, term: currentTerm, members })
+      const entry = index <= log.base ? record?.entry : log.buffer[index - 1 - log.base]
+      // An entry that differs from the recorded one is left to the check of State Machine Safety.
+      if (record === undefined || entry === undefined || !areEntriesEqual(record.entry, entry)) continue
+      // Keep the earliest term in which the entry was committed, since every leader after that term must have it.
+      if (record.committed === null || currentTerm < record.committed.term) {
+        const members = record.committed?.members ?? voters
+        this.committedLog.commit(record, { server: id, term: currentTerm, members })
       }
-      if (currentTerm < this.history.latestTerm()) this.checkLaterLeaders(slot)
+      // A server can commit an entry after the leader of a later term has been elected.
+      if (currentTerm < this.history.highestTerm()) this.checkLaterLeaders(record)
     }
   }
 
-  private checkLaterLeaders(slot: CommittedEntryRecord): void {
+  private checkLaterLeaders(record: CommittedEntryRecord): void {
     for (const leader of this.history.all())
-      if (isMissing(leader, slot)) this.reportIncomplete(leader, slot.entry, slot.committed)
+      if (isMissing(leader, record)) this.reportIncomplete(leader, record.entry, record.committed)
   }
 }
 
 /** Whether the leader lacks an entry that was committed in an earlier term. */
 const isMissing = (
   leader: ElectedLeader,
-  slot: CommittedEntryRecord,
-): slot is CommittedEntryRecord & { committed: CommitRecord } =>
-  isCommittedBeforeTerm(slot.committed, leader.term) && !logSliceHasEntry(leader, slot.entry)
+  record: CommittedEntryRecord,
+): record is CommittedEntryRecord & { committed: CommitRecord } =>
+  isCommittedBeforeTerm(record.committed, leader.term) && !logSliceHasEntry(leader, record.entry)
 
 /** A leader and an immutable view of its log at the time of its election. */
 interface ElectedLeader extends LogSlice {
@@ -126,14 +141,12 @@ class LeaderHistory {
   private readonly byTerm = new Map<Term, ElectedLeader>()
   /** The elected leaders in election order, which may differ from term order. */
   private readonly inOrder: ElectedLeader[] = []
-  /**
-   * For each election so far, the highest term that had a leader by then. Kept as a list to allow rollback.
-   */
-  private readonly latest: number[] = [0]
+  /** Element n is the highest term that had a leader after n elections. Kept as a list to allow rollback. */
+  private readonly highestTerms: number[] = [0]
 
   /** Returns the highest term that has had a leader. */
-  latestTerm(): number {
-    return this.latest[this.inOrder.length] as number
+  highestTerm(): number {
+    return this.highestTerms[this.inOrder.length] as number
   }
 
   /** Returns the first leader elected in `term`. */
@@ -146,11 +159,12 @@ class LeaderHistory {
   }
 
   add(leader: ElectedLeader): void {
-    this.latest.push(Math.max(this.latestTerm(), leader.term))
+    this.highestTerms.push(Math.max(this.highestTerm(), leader.term))
     if (!this.byTerm.has(leader.term)) this.byTerm.set(leader.term, leader)
     this.inOrder.push(leader)
   }
 
+  /** Returns a value that `restore` can roll back to, when the run is rewound. */
   checkpoint(): number {
     return this.inOrder.length
   }
@@ -158,6 +172,6 @@ class LeaderHistory {
   restore(checkpoint: number): void {
     for (const leader of this.inOrder.splice(checkpoint))
       if (this.byTerm.get(leader.term) === leader) this.byTerm.delete(leader.term)
-    this.latest.length = checkpoint + 1
+    this.highestTerms.length = checkpoint + 1
   }
 }

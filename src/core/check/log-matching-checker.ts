@@ -1,3 +1,8 @@
+// Part of the safety checker, which runs after every event of a simulation. Instead of comparing all logs with each
+// other, it compares each new entry with the first entry that was ever seen with the same index and term.
+//
+// An unsafe edit is a change that the user makes by hand to a server or a message, and that Raft does not tolerate.
+
 import { assert } from '../base/assert.ts'
 import { type ServerId, type Term, term } from '../base/ids.ts'
 import type { Log, LogEntry } from '../raft/model/log.ts'
@@ -17,55 +22,73 @@ export class LogMatchingChecker {
   }
 
   /**
-   * Checks the entries that follow the first `unchanged` ones in a server's log.
-   * @param configurations Receives the indexes of the configuration entries among them.
+   * Checks the entries that follow the first `unchangedCount` ones in a server's log.
+   * @param configurations The indexes of the configuration entries among them are appended to this list.
    */
-  check(server: Server, unchanged: number, configurations: number[], hosts: readonly Host[]): void {
+  check(server: Server, unchangedCount: number, configurations: number[], hosts: readonly Host[]): void {
     const { id, log, currentTerm } = server
-    for (let i = Math.max(unchanged, log.base); i < log.length; i++) {
+    for (let i = Math.max(unchangedCount, log.base); i < log.length; i++) {
       const entry = log.buffer[i - log.base] as LogEntry
       const { index } = entry
       assert(index === i + 1, 'an entry lies at its index')
-      const before = termBefore(log, index)
-      this.checkEntry({ entry, before, server: id }, hosts)
-      if (entry.term < before || entry.term > currentTerm)
-        this.report([id], { kind: 'LogTermsRise', index, term: entry.term, before, currentTerm })
+      const previousTerm = termBefore(log, index)
+      this.checkEntry({ entry, previousTerm, server: id }, hosts)
+      if (entry.term < previousTerm || entry.term > currentTerm)
+        this.report([id], {
+          kind: 'LogTermsRise',
+          index,
+          term: entry.term,
+          before: previousTerm,
+          currentTerm,
+        })
       if (entry.command.kind === 'Configuration') configurations.push(index)
     }
   }
 
-  private checkEntry(mine: KnownEntry, hosts: readonly Host[]): void {
-    const { index, term } = mine.entry
-    const known = this.history.find(mine.entry)
-    if (known === null) return this.history.add(mine)
-    // An edit may have replaced every copy of an entry, so that only the current logs can disagree.
+  private checkEntry(added: KnownEntry, hosts: readonly Host[]): void {
+    const { index, term } = added.entry
+    const firstSeen = this.history.find(added.entry)
+    if (firstSeen === null) return this.history.add(added)
+    // An unsafe edit may have replaced every copy of an entry. After one, compare only with the current logs.
     const isEdited = hasUnsafeEdit({ hosts })
-    if (!isEdited && !conflicts(mine, known)) return
-    const rivals = hosts.flatMap(({ server: { id, log } }) => {
-      const entry = findEntryIn(log, index)
-      const copy = entry?.term === term && { entry, before: termBefore(log, index), server: id }
-      return copy && conflicts(mine, copy) ? [copy] : []
-    })
-    const rival = rivals.find(({ server }) => server === known.server) ?? rivals[0]
-    if (isEdited && rival === undefined) return
-    const theirs = rival ?? known
-    this.report([mine.server, theirs.server], {
+    if (!isEdited && !conflicts(added, firstSeen)) return
+    // Prefer to report a conflict with an entry that is still in a log, if possible on the server that had it first.
+    const currentConflicts = listConflictingCopies(added, hosts)
+    const currentConflict =
+      currentConflicts.find(({ server }) => server === firstSeen.server) ?? currentConflicts[0]
+    if (isEdited && currentConflict === undefined) return
+    const conflicting = currentConflict ?? firstSeen
+    this.report([added.server, conflicting.server], {
       kind: 'LogMatching',
       term,
       index,
-      differs: differ(theirs.before, mine.before) ? 'EntryBefore' : 'Command',
-      commands: [mine.entry.command, theirs.entry.command],
-      ...(rival === undefined && { isPast: true }),
+      differs: doTermsDiffer(conflicting.previousTerm, added.previousTerm) ? 'EntryBefore' : 'Command',
+      commands: [added.entry.command, conflicting.entry.command],
+      ...(currentConflict === undefined && { isPast: true }),
     })
   }
 }
 
+/** Lists the entries in the servers' current logs that have the index and term of `added`, but conflict with it. */
+function listConflictingCopies(added: KnownEntry, hosts: readonly Host[]): KnownEntry[] {
+  const { index, term } = added.entry
+  return hosts.flatMap(({ server: { id, log } }) => {
+    const entry = findEntryIn(log, index)
+    if (entry === undefined || entry.term !== term) return []
+    const copy = { entry, previousTerm: termBefore(log, index), server: id }
+    return conflicts(added, copy) ? [copy] : []
+  })
+}
+
 /** Whether two entries with the same index and term have different commands, or follow different terms. */
 const conflicts = (a: KnownEntry, b: KnownEntry): boolean =>
-  differ(a.before, b.before) || !haveSameEntryContent(a.entry, b.entry)
+  doTermsDiffer(a.previousTerm, b.previousTerm) || !haveSameEntryContent(a.entry, b.entry)
 
-/** Whether two terms differ. A term of 0 means unknown, as in imported traces, and matches any term. */
-const differ = (before: Term, other: Term): boolean => before !== other && before !== 0 && other !== 0
+/** What `termBefore` returns if there is no preceding entry. Terms count from 1. */
+const NO_TERM = 0
+
+/** Whether two terms differ. `NO_TERM` matches any term. */
+const doTermsDiffer = (a: Term, b: Term): boolean => a !== b && a !== NO_TERM && b !== NO_TERM
 
 /** Returns the term of the entry before `index`, or 0 if there is none. */
 const termBefore = (log: Log, index: number): Term =>
@@ -75,12 +98,13 @@ const termBefore = (log: Log, index: number): Term =>
 interface KnownEntry {
   readonly entry: LogEntry
   /** The term of the preceding entry. */
-  readonly before: Term
-  /** The first server on which the entry was seen. */
+  readonly previousTerm: Term
+  /** The server in whose log the entry was seen. */
   readonly server: ServerId
 }
 
 interface EntryNode extends KnownEntry {
+  /** The entry that was seen before this one at the same index, with another term. */
   readonly earlier: EntryNode | null
 }
 
@@ -92,28 +116,29 @@ class LogEntryHistory {
   /** For each log index, a linked list of the entries seen there, newest first. */
   private readonly byIndex: (EntryNode | null)[] = [null]
   /** The log indexes in insertion order, for rollback. */
-  private readonly added: number[] = []
+  private readonly addedIndexes: number[] = []
 
+  /** Returns the first entry that was seen with this entry's index and term, or `null`. */
   find(entry: LogEntry): KnownEntry | null {
     let known = this.byIndex[entry.index] ?? null
     while (known !== null && known.entry.term !== entry.term) known = known.earlier
     return known
   }
 
-  add({ entry, before, server }: KnownEntry): void {
+  add({ entry, previousTerm, server }: KnownEntry): void {
     const { index } = entry
     while (this.byIndex.length <= index) this.byIndex.push(null)
-    this.byIndex[index] = { entry, before, server, earlier: this.byIndex[index] ?? null }
-    this.added.push(index)
+    this.byIndex[index] = { entry, previousTerm, server, earlier: this.byIndex[index] ?? null }
+    this.addedIndexes.push(index)
   }
 
   checkpoint(): number {
-    return this.added.length
+    return this.addedIndexes.length
   }
 
   restore(checkpoint: number): void {
-    while (this.added.length > checkpoint) {
-      const index = this.added.pop() as number
+    while (this.addedIndexes.length > checkpoint) {
+      const index = this.addedIndexes.pop() as number
       this.byIndex[index] = this.byIndex[index]?.earlier ?? null
     }
   }

@@ -1,3 +1,7 @@
+// The safety checker runs after every event of a simulation, and examines only what the event changed. This file has
+// the copy of each server's state with which it finds those changes, and the comparisons of logs and entries that it
+// uses. A host is a simulated machine: a server with its disk.
+
 import { unreachable } from '../base/assert.ts'
 import { type LogIndex, logIndex, type ServerId, type Term, term } from '../base/ids.ts'
 import { type EntryPayload, isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
@@ -7,23 +11,28 @@ import { getStoredLog, type Host } from '../simulation/cluster/host.ts'
 
 /** The checker's copy of a server's state as of the previous event, used to detect what has changed. */
 export interface ObservedServerState {
+  /** Whether the host was running, rather than crashed. */
   up: boolean
   role: Role
   currentTerm: Term
   votedFor: ServerId | null
+  /** The log's entries after the snapshot. The array is shared with the server, and not copied. */
   buffer: readonly LogEntry[]
   /** The number of entries compacted into the snapshot. */
   base: number
+  /** The index of the log's last entry. */
   length: number
-  /** The indexes of the configuration entries in the log. */
+  /** The indexes of the configuration entries in the log. `updateObservedServerState` leaves these to its caller. */
   configurations: number[]
   /** The log on disk. */
   logOnDisk: { buffer: readonly LogEntry[]; base: number; length: number }
   /** The number of disk failures so far. */
   diskFailureCount: number
+  /** How often the user has edited this server, or a message to it, in a way that Raft does not tolerate. */
   unsafeEditCount: number
   /** The host's disk contents when last checked. Compared by identity to detect a completed write. */
   disk: PersistentState | null
+  /** The term and the vote that must survive a crash. See `getDurableState`. */
   durableTerm: Term
   durableVote: ServerId | null
   commitIndex: LogIndex
@@ -56,20 +65,20 @@ export const createObservedServerState = (): ObservedServerState => ({
 /** Whether a host is unchanged since it was last observed, so that its checks can be skipped. */
 export function isHostUnchangedSinceLastCheck(
   { server, up, disk, unsafeEditCount }: Host,
-  seen: ObservedServerState,
+  observed: ObservedServerState,
 ): boolean {
   const { log } = server
   return (
-    server.currentTerm === seen.currentTerm &&
-    server.role === seen.role &&
-    log.length === seen.length &&
-    server.commitIndex === seen.commitIndex &&
-    server.lastApplied === seen.lastApplied &&
-    server.votedFor === seen.votedFor &&
-    log.buffer === seen.buffer &&
-    disk === seen.disk &&
-    unsafeEditCount === seen.unsafeEditCount &&
-    up === seen.up
+    server.currentTerm === observed.currentTerm &&
+    server.role === observed.role &&
+    log.length === observed.length &&
+    server.commitIndex === observed.commitIndex &&
+    server.lastApplied === observed.lastApplied &&
+    server.votedFor === observed.votedFor &&
+    log.buffer === observed.buffer &&
+    disk === observed.disk &&
+    unsafeEditCount === observed.unsafeEditCount &&
+    up === observed.up
   )
 }
 
@@ -78,46 +87,46 @@ export const getDurableState = ({ server, disk, writing }: Host): PersistentStat
   writing.content === null ? server : disk
 
 /** Updates the checker's copy of a server's state. */
-export function updateObservedServerState(seen: ObservedServerState, host: Host): void {
+export function updateObservedServerState(observed: ObservedServerState, host: Host): void {
   const { server, up, diskFailureCount, disk } = host
   const durable = getDurableState(host)
   const stored = getStoredLog(host)
-  seen.up = up
-  seen.role = server.role
-  seen.currentTerm = server.currentTerm
-  seen.votedFor = server.votedFor
-  seen.buffer = server.log.buffer
-  seen.base = server.log.base
-  seen.length = server.log.length
-  seen.logOnDisk.buffer = stored.buffer
-  seen.logOnDisk.base = stored.base
-  seen.logOnDisk.length = stored.length
-  seen.diskFailureCount = diskFailureCount
-  seen.unsafeEditCount = host.unsafeEditCount
-  seen.disk = disk
-  seen.durableTerm = durable.currentTerm
-  seen.durableVote = durable.votedFor
-  seen.commitIndex = server.commitIndex
-  seen.lastApplied = server.lastApplied
+  observed.up = up
+  observed.role = server.role
+  observed.currentTerm = server.currentTerm
+  observed.votedFor = server.votedFor
+  observed.buffer = server.log.buffer
+  observed.base = server.log.base
+  observed.length = server.log.length
+  observed.logOnDisk.buffer = stored.buffer
+  observed.logOnDisk.base = stored.base
+  observed.logOnDisk.length = stored.length
+  observed.diskFailureCount = diskFailureCount
+  observed.unsafeEditCount = host.unsafeEditCount
+  observed.disk = disk
+  observed.durableTerm = durable.currentTerm
+  observed.durableVote = durable.votedFor
+  observed.commitIndex = server.commitIndex
+  observed.lastApplied = server.lastApplied
 }
 
 /**
  * Counts the entries at the start of a log that have not changed since the last check. Compacted entries
  * count as unchanged, since snapshots are checked separately.
  */
-export function countUnchangedLogEntries(
-  { buffer, base, length }: Log,
-  seen: Pick<ObservedServerState, 'buffer' | 'base' | 'length'>,
-): number {
-  const max = Math.min(length, seen.length)
-  if (buffer === seen.buffer && base === seen.base) return max
-  let unchanged = Math.min(length, Math.max(base, seen.base))
-  while (
-    unchanged < max &&
-    areEntriesEqual(buffer[unchanged - base] as LogEntry, seen.buffer[unchanged - seen.base] as LogEntry)
-  )
-    unchanged++
-  return unchanged
+export function countUnchangedLogEntries({ buffer, base, length }: Log, observed: LogSlice): number {
+  const commonLength = Math.min(length, observed.length)
+  // A log gets a new buffer whenever an entry is overwritten.
+  if (buffer === observed.buffer && base === observed.base) return commonLength
+  const compactedCount = Math.max(base, observed.base)
+  let count = Math.min(length, compactedCount)
+  while (count < commonLength) {
+    const entry = buffer[count - base] as LogEntry
+    const observedEntry = observed.buffer[count - observed.base] as LogEntry
+    if (!areEntriesEqual(entry, observedEntry)) break
+    count++
+  }
+  return count
 }
 
 /** Whether two log entries have the same index, term, command and client request. */
@@ -149,9 +158,12 @@ export function logSliceHasEntry({ buffer, base, length }: LogSlice, entry: LogE
 export const findEntryIn = ({ buffer, base, length }: LogSlice, index: number): LogEntry | undefined =>
   index <= length ? buffer[index - 1 - base] : undefined
 
-/** Returns the commands of two conflicting entries as a field of a violation, if their terms are the same. */
-export const listCommandsIfSameTerm = (mine: LogEntry | undefined, theirs: LogEntry) =>
-  mine?.term === theirs.term && { commands: [mine.command, theirs.command] as const }
+/**
+ * If two conflicting entries have the same term, only their commands tell them apart. Returns `{ commands }` in that
+ * case and `false` otherwise, so that the result can be spread into a violation.
+ */
+export const listCommandsIfSameTerm = (offending: LogEntry | undefined, expected: LogEntry) =>
+  offending?.term === expected.term && { commands: [offending.command, expected.command] as const }
 
 /** Whether two entries carry the same command from the same client request, ignoring index and term. */
 export function haveSameEntryContent(a: LogEntry, b: LogEntry): boolean {
@@ -185,9 +197,17 @@ const sameMembers = (
   { configuration: a }: ConfigurationPayload,
   { configuration: b }: ConfigurationPayload,
 ): boolean =>
-  a.voters.join() === b.voters.join() &&
-  a.next?.join() === b.next?.join() &&
-  a.learners?.join() === b.learners?.join()
+  sameServers(a.voters, b.voters) &&
+  sameServers(a.next, b.next) &&
+  sameServers(a.learners ?? null, b.learners ?? null)
+
+/** Whether two lists have the same IDs in the same order, or are both `null`. */
+function sameServers(a: readonly ServerId[] | null, b: readonly ServerId[] | null): boolean {
+  if (a === null || b === null) return a === b
+  if (a.length !== b.length) return false
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
+  return true
+}
 
 function sameCommand(a: KeyValueCommand, b: KeyValueCommand): boolean {
   if (a.key !== b.key) return false

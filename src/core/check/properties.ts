@@ -1,3 +1,6 @@
+// The properties that are checked after every event of a simulation, and the record that describes a violation of each.
+// A fatal violation ends the run. The run continues after any other.
+
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
 import type { EntryPayload, KeyValueCommand } from '../raft/model/commands.ts'
 import type { LinearizabilityEvidence } from './linearizability/evidence.ts'
@@ -53,7 +56,10 @@ export type SafetyViolationDetails =
       /** Set if the second server no longer has its entry. It may then be the same server as the first. */
       readonly isPast?: true
     }
-  /** A leader lacked a committed entry. `found` is the term of the entry that it had instead, if any. */
+  /**
+   * The leader of `term` lacked the entry of `entryTerm` at `index`, which was committed in the term `committedIn`.
+   * `found` is the term of the entry that the leader had instead, if any.
+   */
   | {
       readonly kind: 'LeaderCompleteness'
       readonly term: Term
@@ -65,8 +71,8 @@ export type SafetyViolationDetails =
       readonly commands?: ConflictingCommands
     }
   /**
-   * Two servers committed or applied different entries at the same index. `mine` and `theirs` are the
-   * entries' terms.
+   * Two servers committed or applied different entries at the same index. `mine` is the term of the offender's
+   * entry, and `theirs` the term of the other server's.
    */
   | {
       readonly kind: 'StateMachineSafety'
@@ -99,7 +105,7 @@ export type SafetyViolationDetails =
       readonly commitIndex: LogIndex
       readonly lastLogIndex: LogIndex
     }
-  /** An entry's term is lower than the previous entry's, or higher than the server's current term. */
+  /** An entry's `term` is lower than the previous entry's (`before`), or higher than the server's current term. */
   | {
       readonly kind: 'LogTermsRise'
       readonly index: LogIndex
@@ -119,8 +125,8 @@ export type SafetyViolationDetails =
       readonly found: string | null
     }
   /**
-   * A committed entry is not on a majority of disks. `outside` is true if a disk lost data, which is outside
-   * Raft's failure model.
+   * A committed entry is not on a majority of disks. Of the `voters`, only the `holders` have it. `outside` is true
+   * if a disk lost the entry, which is outside Raft's failure model.
    */
   | {
       readonly kind: 'CommittedStays'
@@ -133,8 +139,8 @@ export type SafetyViolationDetails =
       readonly command?: EntryPayload
     }
   /**
-   * A client's command was applied twice. `promised` is true if a client session should have prevented this
-   * (Thesis §6.3).
+   * A client's command was applied twice, at `first` and again at `index`. `promised` is true if a client session
+   * should have prevented this (Thesis §6.3).
    */
   | {
       readonly kind: 'ExactlyOnce'
@@ -148,7 +154,10 @@ export type SafetyViolationDetails =
   | {
       readonly kind: 'Linearizability'
       readonly evidence: LinearizabilityEvidence
-      /** Set if the responses are linearizable once this write, and any like it, count as often as applied. */
+      /**
+       * Set if a write that was applied twice is to blame: the responses are linearizable if this write, and other
+       * repeated writes before it, may take effect once for each time that they were applied.
+       */
       readonly repeated?: RepeatedWrite
     }
 

@@ -1,3 +1,7 @@
+// Combines the two checkers that watch a simulation: one for the servers' state, and one for the responses that the
+// clients get. The `World` is the whole simulated cluster. It advances by events, such as the arrival of a message, and
+// can be rewound, so each checker can also be rolled back to a checkpoint.
+
 import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
 import type { Client, ClientOperation } from '../simulation/cluster/clients.ts'
 import type { World } from '../simulation/world.ts'
@@ -38,8 +42,8 @@ export class RunChecker {
   afterEvent(world: World): SafetyViolation | null {
     const violation = this.servers.afterEvent(world)
     const { notes } = this.servers
-    const seen = this.clients.afterEvent(world)
-    this.notes = seen.length === 0 ? notes : [...notes, ...seen]
+    const clientNotes = this.clients.afterEvent(world)
+    this.notes = clientNotes.length === 0 ? notes : [...notes, ...clientNotes]
     return violation
   }
 
@@ -58,22 +62,26 @@ export class RunChecker {
 
 /** A client's state as of the previous event. */
 interface ObservedClient {
+  /** The serial number of the client's last request, or 0 if there is none. Serial numbers count from 1. */
   lastSerial: number
-  /** The sequence number of the client's last completed operation, or 0 if there is none. */
-  lastDone: number
+  /** The serial number of the client's last completed operation, or 0 if there is none. */
+  lastDoneSerial: number
 }
+
+/** The event index of a world in which nothing has happened yet. */
+const BEFORE_FIRST_EVENT = -1
 
 /** Feeds the simulated clients' requests and responses to a `LinearizabilityChecker`. */
 class ClientChecker {
-  /** The store keys already reported as too expensive to check for linearizability. */
+  /** The store keys for which it has already been reported that the linearizability checker gave up. */
   private undecidedKeys: readonly string[] = []
   private readonly checker = new LinearizabilityChecker()
   private readonly committedLog: CommittedLog
-  private seen: readonly ObservedClient[]
+  private observed: readonly ObservedClient[]
 
   constructor(world: World, committedLog: CommittedLog) {
     this.committedLog = committedLog
-    this.seen = world.clients.map(() => ({ lastSerial: 0, lastDone: 0 }))
+    this.observed = world.clients.map(() => ({ lastSerial: 0, lastDoneSerial: 0 }))
     this.recordInitialLogs(world)
   }
 
@@ -82,13 +90,13 @@ class ClientChecker {
    * check.
    */
   afterEvent(world: World): readonly NonFatalCheckerFinding[] {
-    let notes = NONE
+    let notes = NO_FINDINGS
     for (let i = 0; i < world.clients.length; i++) {
       const client = world.clients[i] as Client
-      const seen = this.seen[i] as ObservedClient
-      if (client.lastSerial > seen.lastSerial) this.recordInvocations(client, seen, world)
-      if (lastDoneOf(client) !== seen.lastDone)
-        notes = [...notes, ...this.recordCompletions(client, seen, world)]
+      const observed = this.observed[i] as ObservedClient
+      if (client.lastSerial > observed.lastSerial) this.recordInvocations(client, observed, world)
+      if (getLastDoneSerial(client) !== observed.lastDoneSerial)
+        notes = [...notes, ...this.recordCompletions(client, observed, world)]
     }
     return notes
   }
@@ -101,9 +109,9 @@ class ClientChecker {
   restore(checkpoint: LinearizabilityCheckpoint, world: World): void {
     this.checker.restore(checkpoint)
     this.undecidedKeys = this.stillUndecided()
-    this.seen = world.clients.map((client) => ({
+    this.observed = world.clients.map((client) => ({
       lastSerial: client.lastSerial,
-      lastDone: lastDoneOf(client),
+      lastDoneSerial: getLastDoneSerial(client),
     }))
   }
 
@@ -111,31 +119,36 @@ class ClientChecker {
    * Records the commands in the initial logs as never-answered operations, which may or may not take effect.
    */
   private recordInitialLogs({ setup: { initial }, now }: World): void {
-    const known = new Set<string>()
+    const recordedEntries = new Set<string>()
     let serial = 0
     for (const { log } of initial ?? [])
       for (const [i, { term, command }] of log.entries()) {
-        const name = `${i} ${term}`
-        if (known.has(name)) continue
-        known.add(name)
-        this.checker.invoke(null, ++serial, command, -1, now)
+        // Entries with the same index and term are copies of one command.
+        const entryId = `${i} ${term}`
+        if (recordedEntries.has(entryId)) continue
+        recordedEntries.add(entryId)
+        this.checker.invoke(null, ++serial, command, BEFORE_FIRST_EVENT, now)
         this.checker.abandon(null, serial)
       }
   }
 
-  private recordInvocations(client: Client, seen: ObservedClient, { event, now }: World): void {
+  private recordInvocations(client: Client, observed: ObservedClient, { event, now }: World): void {
     for (const { serial, command } of client.open)
-      if (serial > seen.lastSerial && isKeyValueCommand(command))
+      if (serial > observed.lastSerial && isKeyValueCommand(command))
         this.checker.invoke(client.id, serial, command, event, now)
-    seen.lastSerial = client.lastSerial
+    observed.lastSerial = client.lastSerial
   }
 
-  private recordCompletions(client: Client, seen: ObservedClient, world: World): NonFatalCheckerFinding[] {
+  private recordCompletions(
+    client: Client,
+    observed: ObservedClient,
+    world: World,
+  ): NonFatalCheckerFinding[] {
     const { done } = client
-    const from = done.findLastIndex(({ serial }) => serial === seen.lastDone) + 1
-    seen.lastDone = lastDoneOf(client)
+    const firstNew = done.findLastIndex(({ serial }) => serial === observed.lastDoneSerial) + 1
+    observed.lastDoneSerial = getLastDoneSerial(client)
     const notes: NonFatalCheckerFinding[] = []
-    for (let i = from; i < done.length; i++) {
+    for (let i = firstNew; i < done.length; i++) {
       const operation = done[i] as ClientOperation
       const { serial, command, result, state } = operation
       if (!isKeyValueCommand(command)) continue
@@ -145,6 +158,7 @@ class ClientChecker {
     return notes
   }
 
+  /** Checks one response. Returns a violation, a note that the checker gave up on the key, or nothing. */
   private answer(
     client: Client,
     operation: ClientOperation,
@@ -153,7 +167,8 @@ class ClientChecker {
   ): NonFatalCheckerFinding[] {
     const { serial, result } = operation
     if (result === null) return []
-    // The client records the responding server as leader (§8), while `operation.server` may be a later retry.
+    // Find the server that answered. Unless that was a follower, the client has recorded it as the leader (§8).
+    // `operation.server` is the last resort, because the client may have retried with another server in the meantime.
     const server = operation.follower ?? client.leader ?? operation.server
     const evidence = this.checker.answer(client.id, serial, result, event, at)
     if (evidence !== null) {
@@ -172,11 +187,13 @@ class ClientChecker {
    * for the responses. If it takes several such writes, returns the last one that is needed.
    */
   private findRepeatToBlame({ key, operations, operation }: LinearizabilityEvidence): RepeatedWrite | null {
-    const since = (operations[0] ?? operation).invoked.event
-    const repeats = this.committedLog.listRepeatedWrites(key, since)
-    const suffices = (count: number) => this.checker.isLinearizableWithRepeats(key, repeats.slice(0, count))
-    if (repeats.length === 0 || !suffices(repeats.length)) return null
-    return repeats.findLast((_, i) => i === 0 || !suffices(i)) ?? null
+    const firstEvent = (operations[0] ?? operation).invoked.event
+    const repeats = this.committedLog.listRepeatedWrites(key, firstEvent)
+    const isExplainedByFirst = (count: number) =>
+      this.checker.isLinearizableWithRepeats(key, repeats.slice(0, count))
+    if (repeats.length === 0 || !isExplainedByFirst(repeats.length)) return null
+    // A repeat is needed if the repeats before it do not explain the responses.
+    return repeats.findLast((_, i) => i === 0 || !isExplainedByFirst(i)) ?? null
   }
 
   private stillUndecided(): readonly string[] {
@@ -184,9 +201,9 @@ class ClientChecker {
   }
 }
 
-const NONE: readonly NonFatalCheckerFinding[] = []
+const NO_FINDINGS: readonly NonFatalCheckerFinding[] = []
 
 /** Returns the serial number of the client's last finished operation, or 0 if there is none. */
-const lastDoneOf = ({ done }: Client): number =>
+const getLastDoneSerial = ({ done }: Client): number =>
   // The length check avoids a slow out-of-bounds read.
   done.length === 0 ? 0 : (done[done.length - 1] as ClientOperation).serial

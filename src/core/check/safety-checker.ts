@@ -1,3 +1,9 @@
+// Checks the servers of a simulation for safety violations. A fatal violation ends the run, and any other is shown as
+// the run continues. When the run is rewound, `restore` rolls the checker back to a checkpoint.
+//
+// The world is the simulated cluster, and a host is one machine in it: a server with its disk. An unsafe edit is a
+// change that the user makes by hand to a server or a message, and that Raft does not tolerate.
+
 import { assert } from '../base/assert.ts'
 import { logIndex, type ServerId, serverId, type Term } from '../base/ids.ts'
 import type { LogEntry } from '../raft/model/log.ts'
@@ -27,7 +33,7 @@ import {
 } from './properties.ts'
 import { KeyValueStoreChecker } from './store-checker.ts'
 
-/** The part of a `World` that `SafetyChecker` reads. An imported trace can provide it too. */
+/** The part of a `World` that `SafetyChecker` reads. */
 export interface SafetyCheckerInput extends Readonly<Pick<World, 'now' | 'event' | 'eventCount'>> {
   readonly hosts: readonly Host[]
   readonly setup: { readonly servers: number }
@@ -45,24 +51,26 @@ export interface SafetyCheckerCheckpoint {
 
 /**
  * Checks Raft's safety properties (Figure 3) and supporting invariants after every event. It reads only
- * server state, never facts or messages, and compares it with everything seen since the start of the run. The
- * cost is proportional to what the event changed.
+ * server state, never messages or the servers' own reports, and compares it with everything seen since the start of
+ * the run. The cost is proportional to what the event changed.
  */
 export class SafetyChecker {
   /** A violation in the initial state, or `null`. `afterEvent` also returns it for the first event. */
   readonly initialViolation: SafetyViolation | null
   private readonly initialEventCount: number
-  private readonly entries: LogMatchingChecker
+  private readonly logMatching: LogMatchingChecker
   private readonly votes = new VoteHistory()
   readonly committedLog = new CommittedLog()
   private readonly leaders: LeaderChecker
   private readonly durability: CommitDurabilityChecker
   private readonly stores: KeyValueStoreChecker
-  private seen: ObservedServerState[]
+  /** Each server's state as of the previous event, in ID order. */
+  private observed: ObservedServerState[]
   private world: SafetyCheckerInput
-  private found: SafetyViolation | null = null
+  /** The first fatal violation of the current event. */
+  private fatalViolation: SafetyViolation | null = null
   /** The non-fatal violations of the last event. Each kind is reported only once per run. */
-  notes: readonly SafetyViolation[] = NONE
+  notes: readonly SafetyViolation[] = NO_VIOLATIONS
   /** For each kind of non-fatal violation, the number of the event in which it first occurred. */
   private readonly firstViolatedAt = new Map<string, number>()
 
@@ -70,12 +78,12 @@ export class SafetyChecker {
     this.world = world
     const voters = Array.from({ length: world.setup.servers }, (_, i) => serverId(i + 1))
     const report: ViolationReporter = (servers, details) => this.report(servers, details)
-    this.entries = new LogMatchingChecker(report)
+    this.logMatching = new LogMatchingChecker(report)
     this.leaders = new LeaderChecker(this.committedLog, report)
     this.durability = new CommitDurabilityChecker(this.committedLog, { voters, next: null }, report)
     this.stores = new KeyValueStoreChecker(this.committedLog, report)
     this.initialEventCount = world.eventCount
-    this.seen = world.hosts.map(createObservedServerState)
+    this.observed = world.hosts.map(createObservedServerState)
     this.initialViolation = this.checkAllHosts(world)
   }
 
@@ -84,18 +92,18 @@ export class SafetyChecker {
    * `notes`.
    */
   afterEvent(world: SafetyCheckerInput): SafetyViolation | null {
-    const found = this.checkAllHosts(world)
+    const violation = this.checkAllHosts(world)
     if (this.initialViolation !== null && world.eventCount === this.initialEventCount + 1)
       return this.initialViolation
-    return found
+    return violation
   }
 
   /** Saves the checker's state for `restore`. Call it whenever the world is snapshotted. */
   checkpoint(): SafetyCheckerCheckpoint {
-    const { entries, votes, leaders, committedLog, durability } = this
+    const { logMatching, votes, leaders, committedLog, durability } = this
     return {
       eventCount: this.world.eventCount,
-      entryCount: entries.history.checkpoint(),
+      entryCount: logMatching.history.checkpoint(),
       voteCount: votes.checkpoint(),
       leaderCount: leaders.history.checkpoint(),
       lossCount: durability.losses.checkpoint(),
@@ -107,61 +115,68 @@ export class SafetyChecker {
   restore(checkpoint: SafetyCheckerCheckpoint, world: SafetyCheckerInput): void {
     assert(world.eventCount === checkpoint.eventCount, 'the world is where the checkpoint was made')
     this.world = world
-    this.entries.history.restore(checkpoint.entryCount)
+    this.logMatching.history.restore(checkpoint.entryCount)
     this.votes.restore(checkpoint.voteCount)
     this.leaders.history.restore(checkpoint.leaderCount)
     this.durability.losses.restore(checkpoint.lossCount)
     this.committedLog.restore(checkpoint.committedLog)
-    this.notes = NONE
+    this.notes = NO_VIOLATIONS
     for (const [key, event] of this.firstViolatedAt)
       if (event >= checkpoint.eventCount) this.firstViolatedAt.delete(key)
-    this.seen = world.hosts.map((host) => {
-      const seen = createObservedServerState()
-      updateObservedServerState(seen, host)
-      seen.configurations = configurationsIn(host.server)
-      return seen
+    this.observed = world.hosts.map((host) => {
+      const observed = createObservedServerState()
+      updateObservedServerState(observed, host)
+      observed.configurations = configurationsIn(host.server)
+      return observed
     })
   }
 
   private checkAllHosts(world: SafetyCheckerInput): SafetyViolation | null {
     this.world = world
-    this.found = null
-    this.notes = NONE
+    this.fatalViolation = null
+    this.notes = NO_VIOLATIONS
     const { hosts } = world
     for (let i = 0; i < hosts.length; i++) {
       const host = hosts[i] as Host
-      let seen = this.seen[i]
-      if (seen === undefined) {
+      let observed = this.observed[i]
+      if (observed === undefined) {
         // A membership change has added this server.
-        seen = createObservedServerState()
-        this.seen.push(seen)
+        observed = createObservedServerState()
+        this.observed.push(observed)
       }
-      if (isHostUnchangedSinceLastCheck(host, seen)) continue
-      this.checkHost(host, seen)
-      updateObservedServerState(seen, host)
+      if (isHostUnchangedSinceLastCheck(host, observed)) continue
+      this.checkHost(host, observed)
+      updateObservedServerState(observed, host)
     }
-    return this.found
+    return this.fatalViolation
   }
 
-  private checkHost(host: Host, seen: ObservedServerState): void {
+  private checkHost(host: Host, observed: ObservedServerState): void {
     const { server } = host
     const { hosts } = this.world
-    this.durability.checkDisk(host, seen, hosts)
+    this.durability.checkDisk(host, observed, hosts)
     // A disk failure is outside Raft's failure model, so check only its consequences, not the loss itself.
-    if (host.diskFailureCount !== seen.diskFailureCount) Object.assign(seen, createObservedServerState())
-    const unchanged = countUnchangedLogEntries(server.log, seen)
-    const configuration = seen.configurations.at(-1) ?? 0
-    // An edit may lower a variable or change a vote. As with a disk failure, only its effects are checked.
-    const isEdit = host.unsafeEditCount !== seen.unsafeEditCount
-    if (!isEdit) this.checkTermAndVote(host, seen)
-    this.leaders.check(server, seen, unchanged)
-    while ((seen.configurations.at(-1) ?? 0) > unchanged) seen.configurations.pop()
-    this.entries.check(server, unchanged, seen.configurations, hosts)
-    if (!isEdit) this.checkIndexes(host, seen)
-    this.durability.checkCommitted(server, seen.configurations, configuration, hosts)
-    this.checkStateMachineSafety(host, seen, unchanged)
-    this.leaders.checkCommitted(server, Math.min(unchanged, seen.commitIndex), this.durability.counted)
-    if (server.lastApplied > seen.lastApplied) this.stores.check(server, seen.lastApplied)
+    if (host.diskFailureCount !== observed.diskFailureCount)
+      Object.assign(observed, createObservedServerState())
+    const unchangedCount = countUnchangedLogEntries(server.log, observed)
+    // Index 0 stands for the initial configuration, which has no entry.
+    const previousConfiguration = observed.configurations.at(-1) ?? 0
+    // An unsafe edit may lower a variable or change a vote. As with a disk failure, only its consequences are checked.
+    const isEditedNow = host.unsafeEditCount !== observed.unsafeEditCount
+
+    if (!isEditedNow) this.checkTermAndVote(host, observed)
+    this.leaders.check(server, observed, unchangedCount)
+    // Forget the configuration entries that the event removed. `logMatching.check` appends the ones that it added.
+    while ((observed.configurations.at(-1) ?? 0) > unchangedCount) observed.configurations.pop()
+    this.logMatching.check(server, unchangedCount, observed.configurations, hosts)
+    if (!isEditedNow) this.checkIndexes(host, observed)
+
+    // The order matters: the first check sets `lastCommitVoters`, and the second adds entries to `committedLog`.
+    this.durability.checkCommitted(server, observed.configurations, previousConfiguration, hosts)
+    this.checkStateMachineSafety(host, observed, unchangedCount)
+    const lastCheckedIndex = Math.min(unchangedCount, observed.commitIndex)
+    this.leaders.checkCommitted(server, lastCheckedIndex, this.durability.lastCommitVoters)
+    if (server.lastApplied > observed.lastApplied) this.stores.check(server, observed.lastApplied)
   }
 
   /**
@@ -173,7 +188,7 @@ export class SafetyChecker {
     // Servers that disagree about the log have different stores, which is not a separate finding.
     if (details.kind === 'StoreFollowsLog' && this.firstViolatedAt.has('StateMachineSafety')) return
     if (this.isFatal(details)) {
-      this.found ??= { at: now, event, servers, ...details }
+      this.fatalViolation ??= { at: now, event, servers, ...details }
       return
     }
     const key = deduplicationKey(details)
@@ -183,7 +198,10 @@ export class SafetyChecker {
     }
   }
 
-  /** Whether a violation ends the run. After a lost log tail or an unsafe edit, the run continues to show what clients see. */
+  /**
+   * Whether a violation ends the run. After an unsafe edit, or once a server has lost the end of its stored log, fewer
+   * violations do, so that the run can go on to show what the clients see.
+   */
   private isFatal({ kind }: SafetyViolationDetails): boolean {
     if (hasUnsafeEdit(this.world)) return kind === 'ElectionSafety'
     if (kind === 'LeaderCompleteness' || kind === 'StateMachineSafety')
@@ -195,43 +213,51 @@ export class SafetyChecker {
    * Checks that a server's term never decreases and its vote in a term never changes (§5.1, §5.2). A crash
    * may lose only what had not reached the disk.
    */
-  private checkTermAndVote(host: Host, seen: ObservedServerState): void {
+  private checkTermAndVote(host: Host, observed: ObservedServerState): void {
     const { server, up } = host
     const { id, currentTerm, votedFor } = server
-    const crashed = seen.up && !up
-    const minTerm = crashed ? seen.durableTerm : seen.currentTerm
-    const was = crashed ? seen.durableVote : seen.votedFor
-    if (currentTerm < minTerm) this.report([id], { kind: 'TermsRise', was: minTerm, term: currentTerm })
-    // The server may be reentering a term in which it has already voted, or an edit may have cleared its vote.
-    const votesAfterEdit = host.unsafeEditCount > 0 && was === null && votedFor !== null
-    const given = currentTerm === minTerm && !votesAfterEdit ? was : this.votes.of(host, currentTerm)
-    if (given !== null && votedFor !== given)
-      this.report([id], { kind: 'OneVote', term: currentTerm, was: given, votedFor })
+    const hasJustCrashed = observed.up && !up
+    const previousTerm = hasJustCrashed ? observed.durableTerm : observed.currentTerm
+    const previousVote = hasJustCrashed ? observed.durableVote : observed.votedFor
+    if (currentTerm < previousTerm)
+      this.report([id], { kind: 'TermsRise', was: previousTerm, term: currentTerm })
+
+    // The previous state may not show the vote that the server has cast in this term: it may be reentering a term in
+    // which it has already voted, or an edit may have cleared its vote. In those cases, look the vote up.
+    const isVotingAfterEdit = host.unsafeEditCount > 0 && previousVote === null && votedFor !== null
+    const needsLookup = currentTerm !== previousTerm || isVotingAfterEdit
+    const earlierVote = needsLookup ? this.votes.of(host, currentTerm) : previousVote
+    if (earlierVote !== null && votedFor !== earlierVote)
+      this.report([id], { kind: 'OneVote', term: currentTerm, was: earlierVote, votedFor })
+
+    // Record a vote once it has become durable.
     const { currentTerm: term, votedFor: vote } = getDurableState(host)
-    if (vote !== null && (vote !== seen.durableVote || term !== seen.durableTerm))
+    if (vote !== null && (vote !== observed.durableVote || term !== observed.durableTerm))
       this.votes.add(host, term, vote)
   }
 
-  private checkIndexes(host: Host, seen: ObservedServerState): void {
+  /** Checks that commitIndex and lastApplied never decrease, and that lastApplied ≤ commitIndex ≤ last log index. */
+  private checkIndexes(host: Host, observed: ObservedServerState): void {
     const { id, commitIndex, lastApplied, log } = host.server
     // Both indexes are volatile (Figure 2), so a crash may reset them.
-    if (host.up && commitIndex < seen.commitIndex)
+    if (host.up && commitIndex < observed.commitIndex)
       this.report([id], {
         kind: 'CommitRises',
         variable: 'commitIndex',
-        was: seen.commitIndex,
+        was: observed.commitIndex,
         index: commitIndex,
       })
-    if (host.up && lastApplied < seen.lastApplied)
+    if (host.up && lastApplied < observed.lastApplied)
       this.report([id], {
         kind: 'CommitRises',
         variable: 'lastApplied',
-        was: seen.lastApplied,
+        was: observed.lastApplied,
         index: lastApplied,
       })
-    // An edit or a decrease of commitIndex may have left lastApplied ahead, although nothing was applied early.
-    const isLeftAhead = host.unsafeEditCount > 0 || commitIndex < seen.commitIndex
-    const appliesEarly = lastApplied > commitIndex && (!isLeftAhead || lastApplied > seen.lastApplied)
+    // An edit or a decrease of commitIndex may leave lastApplied above commitIndex, although nothing was applied early.
+    // That counts as a violation only if lastApplied has just risen.
+    const mayBeLeftAhead = host.unsafeEditCount > 0 || commitIndex < observed.commitIndex
+    const appliesEarly = lastApplied > commitIndex && (!mayBeLeftAhead || lastApplied > observed.lastApplied)
     if (!appliesEarly && commitIndex <= log.length) return
     const lastLogIndex = logIndex(log.length)
     this.report([id], { kind: 'IndexOrder', lastApplied, commitIndex, lastLogIndex })
@@ -241,29 +267,38 @@ export class SafetyChecker {
    * Records the entries that a server has newly committed or applied, and checks that they match those of
    * other servers.
    */
-  private checkStateMachineSafety(host: Host, seen: ObservedServerState, unchanged: number): void {
+  private checkStateMachineSafety(host: Host, observed: ObservedServerState, unchangedCount: number): void {
     const { server } = host
     const { id, currentTerm, commitIndex, lastApplied, log } = server
     const last = Math.min(log.length, Math.max(commitIndex, lastApplied))
-    // An edit can commit entries that the server applies only later, or never.
+    // An edit can commit entries that the server applies only later, or never. On an edited server, an entry therefore
+    // counts as checked, and a mismatch as a violation, only once the entry is applied.
     const isEdited = host.unsafeEditCount > 0
-    const known = Math.min(unchanged, Math.max(isEdited ? 0 : seen.commitIndex, seen.lastApplied))
+    const previousLast = isEdited
+      ? observed.lastApplied
+      : Math.max(observed.commitIndex, observed.lastApplied)
+    const lastCheckedIndex = Math.min(unchangedCount, previousLast)
     this.checkSnapshotBoundary(server)
-    for (let index = Math.max(known, log.base) + 1; index <= last; index++) {
+    for (let index = Math.max(lastCheckedIndex, log.base) + 1; index <= last; index++) {
       const entry = log.buffer[index - 1 - log.base] as LogEntry
-      const slot = this.committedLog.at(index)
-      if (slot === undefined) {
-        const { counted: members } = this.durability
+      const record = this.committedLog.at(index)
+      if (record === undefined) {
+        const members = this.durability.lastCommitVoters
         const committed = index <= commitIndex ? { server: id, term: currentTerm, members } : null
-        const first = this.committedLog.add({ entry, server: id, event: this.world.event, committed })
-        if (first !== null) this.stores.reportDuplicate(id, entry, first)
-      } else if (!areEntriesEqual(slot.entry, entry) && (!isEdited || index <= lastApplied)) {
-        this.report([id, slot.server], {
+        const firstAppliedAt = this.committedLog.add({
+          entry,
+          server: id,
+          event: this.world.event,
+          committed,
+        })
+        if (firstAppliedAt !== null) this.stores.reportDuplicate(id, entry, firstAppliedAt)
+      } else if (!areEntriesEqual(record.entry, entry) && (!isEdited || index <= lastApplied)) {
+        this.report([id, record.server], {
           kind: 'StateMachineSafety',
           index: logIndex(index),
           mine: entry.term,
-          theirs: slot.entry.term,
-          ...listCommandsIfSameTerm(entry, slot.entry),
+          theirs: record.entry.term,
+          ...listCommandsIfSameTerm(entry, record.entry),
         })
       }
     }
@@ -285,23 +320,26 @@ export class SafetyChecker {
         currentTerm,
       })
     const { lastIncludedIndex: index, lastIncludedTerm: mine } = snapshot
-    const slot = this.committedLog.at(index)
-    if (slot === undefined || slot.entry.term === mine) return
-    this.report([id, slot.server], { kind: 'StateMachineSafety', index, mine, theirs: slot.entry.term })
+    const record = this.committedLog.at(index)
+    if (record === undefined || record.entry.term === mine) return
+    this.report([id, record.server], { kind: 'StateMachineSafety', index, mine, theirs: record.entry.term })
   }
 }
 
-const NONE: readonly SafetyViolation[] = []
+const NO_VIOLATIONS: readonly SafetyViolation[] = []
 
 /** Returns the indexes of the configuration entries in a server's log. */
 function configurationsIn({ log }: Server): number[] {
-  const found: number[] = []
+  const indexes: number[] = []
   for (let i = 0; i < log.length - log.base; i++)
-    if (log.buffer[i]?.command.kind === 'Configuration') found.push(log.base + i + 1)
-  return found
+    if (log.buffer[i]?.command.kind === 'Configuration') indexes.push(log.base + i + 1)
+  return indexes
 }
 
-/** Returns the key that identifies repeats of a non-fatal violation, so that it is reported only once. */
+/**
+ * Returns the key that identifies repeats of a non-fatal violation, so that it is reported only once. Violations that
+ * Raft promises to prevent are counted apart from those that it does not, such as an entry lost in a disk failure.
+ */
 function deduplicationKey(details: SafetyViolationDetails): string {
   switch (details.kind) {
     case 'ExactlyOnce':
@@ -318,12 +356,12 @@ function deduplicationKey(details: SafetyViolationDetails): string {
  * because a leaderless run accumulates many votes.
  */
 class VoteHistory {
-  /** The voter of each recorded vote, in the order the votes were cast. */
+  /** The `voterKey` of each recorded vote, in the order the votes were cast. */
   private readonly voters: number[] = []
   private readonly terms: Term[] = []
   private readonly votes: ServerId[] = []
   /** The highest term in which each server has voted. Lets most lookups skip scanning the votes. */
-  private latest = new Map<number, Term>()
+  private highestTerms = new Map<number, Term>()
 
   /** Records a vote, unless the server has already voted in that term. */
   add(host: Host, term: Term, votedFor: ServerId): void {
@@ -331,13 +369,13 @@ class VoteHistory {
     this.voters.push(voterKey(host))
     this.terms.push(term)
     this.votes.push(votedFor)
-    this.noteLatest(this.votes.length - 1)
+    this.updateHighestTerm(this.votes.length - 1)
   }
 
   /** Returns the server's vote in `term`, or `null` if it cast none. */
   of(host: Host, term: Term): ServerId | null {
     const voter = voterKey(host)
-    if (term > (this.latest.get(voter) ?? 0)) return null
+    if (term > (this.highestTerms.get(voter) ?? 0)) return null
     for (let i = this.votes.length - 1; i >= 0; i--)
       if (this.terms[i] === term && this.voters[i] === voter) return this.votes[i] as ServerId
     return null
@@ -349,19 +387,22 @@ class VoteHistory {
 
   restore(checkpoint: number): void {
     for (const list of [this.voters, this.terms, this.votes]) list.length = checkpoint
-    this.latest = new Map()
-    for (let i = 0; i < checkpoint; i++) this.noteLatest(i)
+    this.highestTerms = new Map()
+    for (let i = 0; i < checkpoint; i++) this.updateHighestTerm(i)
   }
 
-  private noteLatest(i: number): void {
+  private updateHighestTerm(i: number): void {
     const voter = this.voters[i] as number
     const term = this.terms[i] as Term
-    if (term > (this.latest.get(voter) ?? 0)) this.latest.set(voter, term)
+    if (term > (this.highestTerms.get(voter) ?? 0)) this.highestTerms.set(voter, term)
   }
 }
+
+/** Greater than every server ID, so that an ID and a count can be packed into one number. */
+const SERVER_ID_LIMIT = 16
 
 /**
  * Returns the key under which a server's votes are recorded. The key changes after a disk failure, because
  * the server has then forgotten its votes.
  */
-const voterKey = ({ id, diskFailureCount }: Host): number => 16 * diskFailureCount + id
+const voterKey = ({ id, diskFailureCount }: Host): number => SERVER_ID_LIMIT * diskFailureCount + id

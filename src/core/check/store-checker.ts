@@ -1,3 +1,6 @@
+// Part of the safety checker, which runs after every event of a simulation. It compares a server's key-value store with
+// `committedLog.store`, the checker's own store, which knows the correct value of every key at every log index.
+
 import { type LogIndex, logIndex, type ServerId } from '../base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
 import type { LogEntry } from '../raft/model/log.ts'
@@ -20,19 +23,22 @@ export class KeyValueStoreChecker {
   }
 
   /**
-   * Checks a server's store after it has applied the entries that follow index `from`. Verifies the number of
+   * Checks a server's store after it has applied the entries after `previousLastApplied`. Verifies the number of
    * keys and the values that those entries touched, or every value if a snapshot was loaded.
    */
-  check(server: Server, from: LogIndex): void {
+  check(server: Server, previousLastApplied: LogIndex): void {
     const { id, log, lastApplied, store } = server
     const last = logIndex(Math.min(lastApplied, log.length))
-    if (from < log.base) for (const key of store.keys()) this.checkKey(server, key, last)
-    for (let i = Math.max(from - log.base, 0); i < last - log.base; i++) {
-      const entry = log.buffer[i] as LogEntry
+    const hasLoadedSnapshot = previousLastApplied < log.base
+    if (hasLoadedSnapshot) for (const key of store.keys()) this.checkKey(server, key, last)
+    for (let index = Math.max(previousLastApplied, log.base) + 1; index <= last; index++) {
+      const entry = log.buffer[index - 1 - log.base] as LogEntry
       const { command } = entry
-      if (isKeyValueCommand(command) && !this.checkKey(server, command.key, last))
-        this.checkDuplicate(server, entry, command)
+      if (!isKeyValueCommand(command)) continue
+      const isValueCorrect = this.checkKey(server, command.key, last)
+      if (!isValueCorrect) this.checkDuplicate(server, entry, command)
     }
+    // A violation without a key means that the store has the wrong number of keys.
     if (store.size !== this.committedLog.store.sizeAt(last))
       this.report([id], { kind: 'StoreFollowsLog', index: last, key: null, expected: null, found: null })
   }
@@ -41,6 +47,7 @@ export class KeyValueStoreChecker {
   reportDuplicate(server: ServerId, { index, command, request }: LogEntry, first: LogIndex): void {
     if (request === null || !isKeyValueCommand(command)) return
     const { client, session } = request
+    // Raft promises to apply a command only once if the client has a session.
     this.report([server], { kind: 'ExactlyOnce', promised: session !== null, client, command, first, index })
   }
 
@@ -58,8 +65,9 @@ export class KeyValueStoreChecker {
   /** Reports a duplicate if a wrong value in the store came from applying a command twice (Thesis §6.3). */
   private checkDuplicate({ id, store }: Server, entry: LogEntry, command: KeyValueCommand): void {
     const first = this.committedLog.findEarlierApplication(entry)
-    const before = this.committedLog.store.valueAt(command.key, entry.index - 1)
-    if (first !== null && getKeyValueAfterCommand(command, before) === (store.get(command.key) ?? null))
-      this.reportDuplicate(id, entry, first)
+    if (first === null) return
+    const valueBefore = this.committedLog.store.valueAt(command.key, entry.index - 1)
+    const valueIfAppliedAgain = getKeyValueAfterCommand(command, valueBefore)
+    if (valueIfAppliedAgain === (store.get(command.key) ?? null)) this.reportDuplicate(id, entry, first)
   }
 }

@@ -1,3 +1,9 @@
+// Checks that the responses that clients get are linearizable: each operation must appear to take effect at one instant
+// between its invocation and its response. The history is linearizable if it is for every key (Herlihy & Wing 1990).
+//
+// Invocations and responses are numbered in the order in which they happen, and that number is called their place.
+// Evidence is a small set of operations that proves a violation to the user.
+
 import { assert } from '../../base/assert.ts'
 import type { ClientId, Micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
@@ -41,6 +47,7 @@ interface MutableOperation extends Omit<ObservedClientOperation, 'answered'> {
  * irrelevant history is pruned, so the cost of an operation does not grow with the length of the run.
  */
 export class LinearizabilityChecker {
+  /** The number of invocations and responses so far. */
   private placeCount = 0
   /** The client operations in invocation order. An operation's ID is its index here. */
   private readonly operations: MutableOperation[] = []
@@ -48,11 +55,12 @@ export class LinearizabilityChecker {
   private readonly answers: number[] = []
   private open: OpenOperation[] = []
   /**
-   * For each key of the store, the operation orders that are still valid. Shared with checkpoints, so copy it
-   * before writing.
+   * For each key of the store, the operation orders that are still valid. The map may be shared with a
+   * checkpoint, so change it only through `setOrders`, which copies it first.
    */
   private keys = new Map<string, PerKeyLinearizationSet>()
   private areKeysShared = false
+  /** The evidence for the first violation, or `null` if there has been none. */
   private evidence: LinearizabilityEvidence | null = null
 
   /** Records the first transmission of a command. `client` is `null` for a command in the initial logs. */
@@ -61,7 +69,7 @@ export class LinearizabilityChecker {
     const invoked = this.nextTimestamp(event, at)
     this.open.push({ client, serial, id })
     this.operations.push({ client, serial, command, invoked, answered: null })
-    this.set(command.key, this.statesOf(command.key).invoke(id, command, invoked.place))
+    this.setOrders(command.key, this.getOrders(command.key).invoke(id, command, invoked.place))
   }
 
   /** Records a response. Returns evidence if this is the first violation in the history, otherwise `null`. */
@@ -78,15 +86,18 @@ export class LinearizabilityChecker {
     const timestamp = this.nextTimestamp(event, at)
     operation.answered = { place: timestamp.place, event, at, result }
     this.answers.push(id)
-    const before = this.statesOf(key)
+    const before = this.getOrders(key)
     const after = before.answer(id, result, timestamp.place)
-    this.set(key, after)
+    this.setOrders(key, after)
     if (this.evidence !== null || before.verdict.kind !== 'yes' || after.verdict.kind !== 'no') return null
-    const ofKey = this.operations
+    // Copy the operations, because later responses and rollbacks modify the originals.
+    const operationsOnKey = this.operations
       .filter(({ command }) => command.key === key)
       .map((original) => ({ ...original }))
-    const last = ofKey.find(({ answered }) => answered?.place === timestamp.place) as ObservedClientOperation
-    this.evidence = buildLinearizabilityEvidence(ofKey, last, after.verdict.possible)
+    const failing = operationsOnKey.find(
+      ({ answered }) => answered?.place === timestamp.place,
+    ) as ObservedClientOperation
+    this.evidence = buildLinearizabilityEvidence(operationsOnKey, failing, after.verdict.possible)
     return this.evidence
   }
 
@@ -94,7 +105,7 @@ export class LinearizabilityChecker {
   abandon(client: ClientId | null, serial: number): void {
     const id = this.close(client, serial)
     const { key } = (this.operations[id] as MutableOperation).command
-    this.set(key, this.statesOf(key).abandon(id))
+    this.setOrders(key, this.getOrders(key).abandon(id))
   }
 
   /**
@@ -107,28 +118,30 @@ export class LinearizabilityChecker {
   ): boolean {
     const operations = this.operations.flatMap((operation) => {
       if (operation.command.key !== key) return []
-      const own = repeats.filter(
+      const matchingRepeats = repeats.filter(
         ({ client, serial }) => client === operation.client && serial === operation.serial,
       )
-      // Places must be distinct, so each copy is invoked just after the original.
-      const copies = own.map((_, i) => {
-        const place = operation.invoked.place + (i + 1) / (own.length + 1)
+      // Add an unanswered copy of the operation for each repeat. Places must be distinct, so the copies get fractional
+      // ones, between the original's place and the next.
+      const copies = matchingRepeats.map((_, i) => {
+        const place = operation.invoked.place + (i + 1) / (matchingRepeats.length + 1)
         return { ...operation, invoked: { ...operation.invoked, place }, answered: null }
       })
       return [operation, ...copies]
     })
-    return replayClientOperationsOnKey(operations, true).states.verdict.kind === 'yes'
+    return replayClientOperationsOnKey(operations, /* lookahead */ true).states.verdict.kind === 'yes'
   }
 
+  /** Returns whether the whole history so far is linearizable. */
   verdict(): LinearizabilityVerdict {
     if (this.evidence !== null) return { kind: 'no', evidence: this.evidence }
     const keys = [...this.keys].flatMap(([key, { verdict }]) => (verdict.kind === 'unknown' ? [key] : []))
     return keys.length > 0 ? { kind: 'unknown', keys } : { kind: 'yes' }
   }
 
-  /** Whether the key is still being checked. The checker gives up on a key that takes too much work or is incremented. */
+  /** Returns false if the checker has given up on the key, because it took too much work or was incremented. */
   isDecidable(key: string): boolean {
-    return this.statesOf(key).verdict.kind !== 'unknown'
+    return this.getOrders(key).verdict.kind !== 'unknown'
   }
 
   checkpoint(): LinearizabilityCheckpoint {
@@ -163,27 +176,29 @@ export class LinearizabilityChecker {
     this.evidence = evidence
   }
 
-  private set(key: string, states: PerKeyLinearizationSet): void {
+  private setOrders(key: string, orders: PerKeyLinearizationSet): void {
     if (this.areKeysShared) this.keys = new Map(this.keys)
     this.areKeysShared = false
-    this.keys.set(key, states)
+    this.keys.set(key, orders)
   }
 
   private nextTimestamp(event: number, at: Micros): ClientOperationTimestamp {
     return { place: this.placeCount++, event, at }
   }
 
-  private statesOf(key: string): PerKeyLinearizationSet {
+  private getOrders(key: string): PerKeyLinearizationSet {
+    // Every key starts out absent, which is the value `null`.
     return this.keys.get(key) ?? PerKeyLinearizationSet.startingWith([null])
   }
 
+  /** Removes an operation from the open ones, and returns its ID. */
   private close(client: ClientId | null, serial: number): number {
     const index = this.open.findIndex(
       (operation) => operation.client === client && operation.serial === serial,
     )
-    const found = this.open[index]
-    assert(found !== undefined, 'the operation is open')
+    const closed = this.open[index]
+    assert(closed !== undefined, 'the operation is open')
     this.open.splice(index, 1)
-    return found.id
+    return closed.id
   }
 }

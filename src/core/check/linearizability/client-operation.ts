@@ -1,3 +1,7 @@
+// Describes clients' operations for the linearizability checker, which asks whether the responses could have come from
+// a single store that executes one operation at a time. To the checker, an operation is a read of one key, a write, or
+// both.
+
 import { unreachable } from '../../base/assert.ts'
 import type { ClientId, Micros } from '../../base/ids.ts'
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
@@ -5,12 +9,11 @@ import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.t
 /** The value of one key in the store, or `null` if the key is absent. */
 export type StoredKeyValue = string | null
 
-/**
- * When a client operation was invoked or answered. `place` is its sequence number among all invocations and
- * responses.
- */
+/** When a client operation was invoked or answered. */
 export interface ClientOperationTimestamp {
+  /** The sequence number among all invocations and responses. Unlike `event` and `at`, it has no ties. */
   readonly place: number
+  /** The index of the simulation event. */
   readonly event: number
   readonly at: Micros
 }
@@ -22,6 +25,7 @@ export interface ClientOperationTimestamp {
 export interface ObservedClientOperation {
   /** The client that sent the command, or `null` for a command in the scenario's initial logs. */
   readonly client: ClientId | null
+  /** The client's sequence number for the command. */
   readonly serial: number
   readonly command: KeyValueCommand
   readonly invoked: ClientOperationTimestamp
@@ -29,8 +33,8 @@ export interface ObservedClientOperation {
 }
 
 /**
- * A sentinel that differs from every real value. It stands for a response that no state of the key could
- * explain.
+ * The value "read" by an operation whose response no state of the key could explain, such as a put that reports a
+ * mismatch. It differs from every real value, so no order of operations can satisfy that read.
  */
 export const UNMATCHABLE_VALUE_SENTINEL = Symbol('impossible')
 
@@ -48,14 +52,14 @@ export interface KeyValueAccess {
  * assumed to have succeeded.
  */
 export function inferKeyValueAccess(command: KeyValueCommand, result: CommandResult | null): KeyValueAccess {
-  const changes = result === null || result.kind === 'Done'
+  const hasSucceeded = result === null || result.kind === 'Done'
   switch (command.kind) {
     case 'Put':
-      return { valueRead: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, valueWritten: command.value }
+      return { valueRead: hasSucceeded ? undefined : UNMATCHABLE_VALUE_SENTINEL, valueWritten: command.value }
     case 'Delete':
-      return { valueRead: changes ? undefined : UNMATCHABLE_VALUE_SENTINEL, valueWritten: null }
+      return { valueRead: hasSucceeded ? undefined : UNMATCHABLE_VALUE_SENTINEL, valueWritten: null }
     case 'Increment':
-      // Its reply reveals neither value, which is why `PerKeyLinearizationSet` gives up on the key.
+      // An increment's reply reveals neither value, so the checker gives up on a key that is incremented.
       return { valueRead: undefined, valueWritten: undefined }
     case 'Get':
       if (result === null) return { valueRead: undefined, valueWritten: undefined }
@@ -64,13 +68,17 @@ export function inferKeyValueAccess(command: KeyValueCommand, result: CommandRes
         valueWritten: undefined,
       }
     case 'CompareAndSet': {
-      // A compare-and-set that writes the expected value is just a read.
-      if (changes) {
-        const same = command.value === command.expected
-        return { valueRead: command.expected, valueWritten: same ? undefined : command.value }
+      if (hasSucceeded) {
+        // A compare-and-set that writes the expected value is just a read.
+        const writesExpectedValue = command.value === command.expected
+        return { valueRead: command.expected, valueWritten: writesExpectedValue ? undefined : command.value }
       }
-      const mismatch = result.kind === 'Mismatch' && result.value !== command.expected
-      return { valueRead: mismatch ? result.value : UNMATCHABLE_VALUE_SENTINEL, valueWritten: undefined }
+      // A failed compare-and-set reads the value that it reports, which cannot be the expected one.
+      const isValidMismatch = result.kind === 'Mismatch' && result.value !== command.expected
+      return {
+        valueRead: isValidMismatch ? result.value : UNMATCHABLE_VALUE_SENTINEL,
+        valueWritten: undefined,
+      }
     }
     default:
       return unreachable(command)

@@ -1,3 +1,11 @@
+// Shrinks a history of client operations that is not linearizable to a few operations that a user can check by eye.
+// For example: put x=1 completes, then put x=2 completes, and then a get of x returns 1.
+//
+// It first finds a short suffix of the history that is contradictory by itself, and then removes operations from that
+// suffix for as long as the contradiction remains. Each attempt is tested by replaying it through the checker.
+//
+// Time is measured in places: the sequence numbers of all invocations and responses, in the order that they happened.
+
 import {
   inferKeyValueAccess,
   type KeyValueAccess,
@@ -23,69 +31,81 @@ export interface LinearizabilityEvidence {
    * impossible response.
    */
   readonly operations: readonly ObservedClientOperation[]
-  /** The values that the key may have held before the conflicting operations began. */
+  /** The place at which the evidence begins, and the values that the key may have held there. */
   readonly before: { readonly place: number; readonly values: readonly StoredKeyValue[] | 'any' }
 }
 
 /** Limits the work of shrinking the evidence: about how many operations may be replayed in total. */
 const MAX_REPLAYED_OPERATIONS = 100_000
+/** Scanning this many operations counts as much toward that limit as replaying one. */
+const SCANS_PER_REPLAY = 10
+/** The most operations that the shrinker tries to remove at once. */
+const MAX_CHUNK_SIZE = 512
 
 /**
  * Picks a few operations that prove that a key's history is not linearizable. The other writes are treated as
  * optional, because dropping one could make a valid read look wrong.
- * @param last The first operation with an impossible response.
+ * @param failing The first operation with an impossible response.
  * @param possible The values that it could validly have returned.
  */
 export function buildLinearizabilityEvidence(
   operations: readonly ObservedClientOperation[],
-  last: ObservedClientOperation,
+  failing: ObservedClientOperation,
   possible: readonly StoredKeyValue[],
 ): LinearizabilityEvidence {
-  const { key } = last.command
-  const known = truncateClientHistory(operations, last)
-  const { valueRead } = accessOf(last)
+  const { key } = failing.command
+  const history = truncateClientHistory(operations, failing)
+  const { valueRead } = accessOf(failing)
   const found = valueRead === UNMATCHABLE_VALUE_SENTINEL || valueRead === undefined ? null : valueRead
-  const writes = known.filter(({ command }) => command.kind !== 'Get')
+  const writes = history.filter(({ command }) => command.kind !== 'Get')
   const source = writes.findLast(
-    (write) => write !== last && inferKeyValueAccess(write.command, null).valueWritten === found,
+    (write) => write !== failing && inferKeyValueAccess(write.command, null).valueWritten === found,
   )
-  const { core, place, values } = new EvidenceShrinker(known, last).run()
+  const { required, place, values } = new EvidenceShrinker(history, failing).run()
   const before = { place, values }
-  return { key, operation: last, found, possible, source: source ?? null, operations: core, before }
+  return { key, operation: failing, found, possible, source: source ?? null, operations: required, before }
 }
 
-/** Returns the client operations as they stood when the given one was answered, in invocation order. */
+/** Returns the client operations as they were when `lastAnswered` got its response, in invocation order. */
 export function truncateClientHistory(
   operations: readonly ObservedClientOperation[],
-  last: ObservedClientOperation,
+  lastAnswered: ObservedClientOperation,
 ): ObservedClientOperation[] {
-  const end = answeredAt(last)
+  const end = answeredAt(lastAnswered)
   return operations
     .filter(({ invoked }) => invoked.place < end)
     .map((operation) => (answeredAt(operation) > end ? { ...operation, answered: null } : operation))
     .sort((a, b) => a.invoked.place - b.invoked.place)
 }
 
-interface Contradiction {
-  readonly core: readonly ObservedClientOperation[]
+/** A part of the history that may be contradictory by itself. */
+interface Excerpt {
+  /** The operations whose responses have to be explained. */
+  readonly required: readonly ObservedClientOperation[]
+  /** The place at which the excerpt begins. */
   readonly place: number
+  /** The values that the key may have at that place. */
   readonly values: readonly StoredKeyValue[] | 'any'
 }
 
 /**
- * Returns the history that tests a subset of the client operations: the subset itself, and as unanswered operations the
- * other writes that could explain it, since those may or may not have taken effect.
+ * Returns the history that tests an excerpt: its required operations, and the other writes that could explain them.
+ * Those writes are made unanswered, which means that they may or may not take effect.
  */
 function buildTestHistory(
-  known: readonly ObservedClientOperation[],
-  { core, place }: Contradiction,
+  history: readonly ObservedClientOperation[],
+  { required, place }: Excerpt,
 ): ObservedClientOperation[] {
-  const held = new Set(core)
-  const end = core.reduce((latest, operation) => Math.max(latest, answeredAt(operation)), 0)
-  const writes = known.filter(
-    (other) => answeredAt(other) > place && other.invoked.place < end && !held.has(other) && isWrite(other),
-  )
-  return [...core, ...relevantWrites(core, writes).map((write) => ({ ...write, answered: null }))]
+  const requiredSet = new Set(required)
+  const end = required.reduce((latest, operation) => Math.max(latest, answeredAt(operation)), 0)
+  const otherWrites = history.filter((operation) => {
+    const overlapsExcerpt = answeredAt(operation) > place && operation.invoked.place < end
+    return overlapsExcerpt && !requiredSet.has(operation) && isWrite(operation)
+  })
+  return [
+    ...required,
+    ...relevantWrites(required, otherWrites).map((write) => ({ ...write, answered: null })),
+  ]
 }
 
 const accessOf = ({ command, answered }: ObservedClientOperation): KeyValueAccess =>
@@ -94,6 +114,7 @@ const accessOf = ({ command, answered }: ObservedClientOperation): KeyValueAcces
 const isWrite = (operation: ObservedClientOperation): boolean =>
   accessOf(operation).valueWritten !== undefined
 
+/** Returns the place of an operation's response, or `Infinity` if it has none. */
 const answeredAt = ({ answered }: ObservedClientOperation): number => answered?.place ?? Infinity
 
 /**
@@ -104,13 +125,14 @@ function relevantWrites(
   required: readonly ObservedClientOperation[],
   writes: readonly ObservedClientOperation[],
 ): ObservedClientOperation[] {
-  const needed = new Set(required.map((operation) => accessOf(operation).valueRead))
-  let useful: ObservedClientOperation[] = []
+  const neededValues = new Set(required.map((operation) => accessOf(operation).valueRead))
+  let relevant: ObservedClientOperation[] = []
+  // A relevant compare-and-set needs a value too, so repeat until no write is added.
   for (;;) {
-    const more = writes.filter((write) => needed.has(accessOf(write).valueWritten))
-    if (more.length === useful.length) return useful
-    useful = more
-    for (const write of useful) needed.add(accessOf(write).valueRead)
+    const expanded = writes.filter((write) => neededValues.has(accessOf(write).valueWritten))
+    if (expanded.length === relevant.length) return relevant
+    relevant = expanded
+    for (const write of relevant) neededValues.add(accessOf(write).valueRead)
   }
 }
 
@@ -122,96 +144,127 @@ const listValuesRead = (history: readonly ObservedClientOperation[]): StoredKeyV
   ),
 ]
 
-class EvidenceShrinker {
-  private readonly known: readonly ObservedClientOperation[]
-  private readonly last: ObservedClientOperation
-  private operationsLeft = MAX_REPLAYED_OPERATIONS
+/** Whether an excerpt requires all answered operations, or only the writes and the failing operation. */
+type Scope = 'writes' | 'all'
 
-  constructor(known: readonly ObservedClientOperation[], last: ObservedClientOperation) {
-    this.known = known
-    this.last = known.find(({ invoked }) => invoked.place === last.invoked.place) as ObservedClientOperation
+/** Searches a history that is not linearizable for a small excerpt that is not linearizable either. */
+class EvidenceShrinker {
+  private readonly history: readonly ObservedClientOperation[]
+  /** The operation with the impossible response. Every excerpt includes it. */
+  private readonly failing: ObservedClientOperation
+  private replayBudget = MAX_REPLAYED_OPERATIONS
+
+  constructor(history: readonly ObservedClientOperation[], failing: ObservedClientOperation) {
+    this.history = history
+    // Operations are compared by identity, so use the history's own object.
+    this.failing = history.find(
+      ({ invoked }) => invoked.place === failing.invoked.place,
+    ) as ObservedClientOperation
   }
 
-  /**
-   * Returns a small set of conflicting operations. Starts from the most recent ones and drops those not
-   * needed.
-   */
-  run(): Contradiction {
-    const from = this.unwritten() ??
+  /** Returns a small contradictory excerpt. If the budget runs out, the excerpt may be larger than necessary. */
+  run(): Excerpt {
+    // Try the simplest kinds of evidence first. The whole history is always contradictory.
+    const initial =
+      this.findUnwrittenRead() ??
       this.findSuffix('any', 'writes') ??
       this.findSuffix('any', 'all') ??
-      this.findSuffix('known', 'all') ?? { core: this.answeredSince(0, 'all'), place: 0, values: [null] }
-    const { place, values } = from
-    let { core } = from
-    for (let size = 1 << 9; size >= 1; size >>= 1) {
-      for (let i = 0; i < core.length; i += size) {
-        const fewer = core.filter((candidate, j) => j < i || j >= i + size || candidate === this.last)
-        if (fewer.length === core.length || !this.holds({ core: fewer, place, values })) continue
-        core = fewer
-        i -= size
-      }
-    }
-    if (values !== 'any') return { core, place, values }
+      this.findSuffix('replayed', 'all') ??
+      this.wholeHistory()
+    const { place, values } = initial
+    const required = this.removeUnneededOperations(initial)
+    if (values !== 'any') return { required, place, values }
     // Operations before the first remaining one could have left any value.
-    return { core, place: Math.min(...core.map(({ invoked }) => invoked.place)), values }
+    return { required, place: Math.min(...required.map(({ invoked }) => invoked.place)), values }
+  }
+
+  /** Returns the failing operation alone if it read a value that was never written, and otherwise `null`. */
+  private findUnwrittenRead(): Excerpt | null {
+    const excerpt = { required: [this.failing], place: 0, values: [null] }
+    return this.isContradictory(excerpt) ? excerpt : null
   }
 
   /**
-   * Returns the failing operation alone as evidence if it read a value that was never written; otherwise
-   * `null`.
+   * Tries suffixes that begin 0, 1, 3, 7, … operations before the failing one. Returns the first that is contradictory,
+   * or `null`.
+   * @param startValues Whether the key may start with any value, or only with those that the earlier history allows.
    */
-  private unwritten(): Contradiction | null {
-    const from = { core: [this.last], place: 0, values: [null] }
-    return this.holds(from) ? from : null
-  }
-
-  private findSuffix(values: 'any' | 'known', scope: 'writes' | 'all'): Contradiction | null {
-    const { known, last } = this
-    const end = known.indexOf(last)
+  private findSuffix(startValues: 'any' | 'replayed', scope: Scope): Excerpt | null {
+    const { history, failing } = this
+    const failingIndex = history.indexOf(failing)
     for (let size = 1; ; size *= 2) {
-      const index = Math.max(0, end - size + 1)
-      const place = known[index]?.invoked.place ?? 0
-      const initialValues = values === 'any' ? values : this.valuesAt(place)
-      if (initialValues === null) return null
-      const core = this.answeredSince(place, scope)
-      if (this.holds({ core, place, values: initialValues })) return { core, place, values: initialValues }
-      if (index === 0) return null
+      const firstIndex = Math.max(0, failingIndex - size + 1)
+      const place = history[firstIndex]?.invoked.place ?? 0
+      const values = startValues === 'any' ? startValues : this.valuesAt(place)
+      if (values === null) return null
+      const excerpt: Excerpt = { required: this.answeredSince(place, scope), place, values }
+      if (this.isContradictory(excerpt)) return excerpt
+      if (firstIndex === 0) return null
     }
   }
 
-  private answeredSince(place: number, scope: 'writes' | 'all'): ObservedClientOperation[] {
-    return this.known.filter((candidate) => {
-      if (candidate.answered === null || candidate.invoked.place < place) return false
-      return scope === 'all' || candidate === this.last || isWrite(candidate)
+  private wholeHistory(): Excerpt {
+    return { required: this.answeredSince(0, 'all'), place: 0, values: [null] }
+  }
+
+  /** Removes ever smaller chunks of operations, as long as the excerpt stays contradictory. Returns what is left. */
+  private removeUnneededOperations({ required, place, values }: Excerpt): readonly ObservedClientOperation[] {
+    let kept = required
+    for (let chunkSize = MAX_CHUNK_SIZE; chunkSize >= 1; chunkSize >>= 1) {
+      let start = 0
+      while (start < kept.length) {
+        const end = start + chunkSize
+        const withoutChunk = kept.filter(
+          (operation, i) => i < start || i >= end || operation === this.failing,
+        )
+        const canRemove =
+          withoutChunk.length < kept.length && this.isContradictory({ required: withoutChunk, place, values })
+        // After a removal, the next chunk has moved up to `start`.
+        if (canRemove) kept = withoutChunk
+        else start = end
+      }
+    }
+    return kept
+  }
+
+  /** Lists the answered operations within `scope` that were invoked at `place` or later. */
+  private answeredSince(place: number, scope: Scope): ObservedClientOperation[] {
+    return this.history.filter((operation) => {
+      if (operation.answered === null || operation.invoked.place < place) return false
+      return scope === 'all' || operation === this.failing || isWrite(operation)
     })
   }
 
-  private holds(contradiction: Contradiction): boolean {
-    if (this.operationsLeft <= 0) return false
-    const history = buildTestHistory(this.known, contradiction)
+  /** Whether a replay proves that the excerpt is not linearizable. Always false once the budget is spent. */
+  private isContradictory(excerpt: Excerpt): boolean {
+    if (this.replayBudget <= 0) return false
+    const testHistory = buildTestHistory(this.history, excerpt)
     // Also charge for scanning all operations, which takes time even if few are replayed.
-    this.operationsLeft -= history.length + this.known.length / 10
-    const values = contradiction.values === 'any' ? listValuesRead(history) : contradiction.values
-    return replayClientOperationsOnKey(history, true, { values }).states.verdict.kind === 'no'
+    this.replayBudget -= testHistory.length + this.history.length / SCANS_PER_REPLAY
+    const values = excerpt.values === 'any' ? listValuesRead(testHistory) : excerpt.values
+    const { states } = replayClientOperationsOnKey(testHistory, /* lookahead */ true, { values })
+    return states.verdict.kind === 'no'
   }
 
+  /** Returns the values that the key may have at `place`, or `null` if the replay up to there fails or gives up. */
   private valuesAt(place: number): readonly StoredKeyValue[] | null {
-    return replayClientOperationsOnKey(this.known, false, { place }).states.values()
+    return replayClientOperationsOnKey(this.history, /* lookahead */ false, { place }).states.values()
   }
 }
 
 /**
- * Replays one key's operations. Returns the orders that remain valid, and the first wrongly answered
- * operation, if any.
+ * Replays one key's operations. Returns the orders that remain valid (`states`), and the first operation with an
+ * impossible response (`wrong`), if any.
  * @param lookahead Speeds up the search by using each operation's result as soon as it is invoked.
  * @param options.values The values that the key may start with. By default, it is absent.
- * @param options.place The position in the history at which to stop.
+ * @param options.place The place before which to stop. By default, the whole history is replayed.
  */
 export function replayClientOperationsOnKey(
   operations: readonly ObservedClientOperation[],
   lookahead: boolean,
   { values = [null], place = Infinity }: { values?: readonly StoredKeyValue[]; place?: number } = {},
 ): { readonly states: PerKeyLinearizationSet; readonly wrong: ObservedClientOperation | null } {
+  // List every invocation and response in order, each with the index of its operation.
   const points = operations.flatMap(({ invoked, answered }, id) =>
     [invoked, ...(answered === null ? [] : [answered])].map((point) => ({ place: point.place, id })),
   )
