@@ -122,7 +122,7 @@ export function findTimeoutCauseOrigin(
     }
     case 'Removed': {
       const { leader, follower } = timeoutCause
-      const isRemoved = (hosts: World['hosts']) =>
+      const isRemoved = (hosts: Readonly<World['hosts']>) =>
         (hosts[leader - 1]?.server.peers ?? []).every(({ id }) => id !== follower)
       return toOrigin(history.findEventThatMadeTrue(event + 1, isRemoved))
     }

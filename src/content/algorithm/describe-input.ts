@@ -69,9 +69,9 @@ export function listInputArguments({ input }: HandledInput): readonly string[] {
       const first = message.entries[0]
       const last = message.entries.at(-1)
       return [
-        ...fields(message, 'term', 'prevLogIndex', 'prevLogTerm'),
+        ...formatFields(message, 'term', 'prevLogIndex', 'prevLogTerm'),
         first && last ? formatEntryRange(first.index, last.index) : t('no entries'),
-        ...fields(message, 'leaderCommit'),
+        ...formatFields(message, 'leaderCommit'),
       ]
     }
     case 'AppendEntriesReply':

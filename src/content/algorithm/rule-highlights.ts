@@ -31,7 +31,10 @@ export function listRuleEntries({ handled: { server, input }, evaluation }: Deci
     case 'appendEntries.commit':
       return highlightEntries([server], logIndex(values.commitIndex + 1), values.to)
     case 'requestVote.upToDate':
-      return [...on([server], values.own.index), ...on(sender, values.candidate.index)]
+      return [
+        ...highlightEntries([server], values.own.index),
+        ...highlightEntries(sender, values.candidate.index),
+      ]
     case 'server.apply':
       return highlightEntries([server], logIndex(values.lastApplied + 1), values.to)
     case 'leader.send':
