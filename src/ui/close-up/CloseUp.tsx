@@ -1,3 +1,6 @@
+// A close-up is a picture that a step (one page of a lesson) shows in place of the ring of servers: one message field
+// by field, the servers' variables, or a figure of the Raft paper.
+
 import { useEffect, useMemo, useRef } from 'react'
 import { type CloseUpId, isFigureId } from '#core/scenario/step.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
@@ -20,22 +23,24 @@ export interface CloseUpProps {
   readonly minFontSize?: number | undefined
 }
 
-/** Draws what the current step names, following playback. It fills its container, which must give it a size. */
+/** Draws the current step's close-up, following playback. It fills its container, which must give it a size. */
 export function CloseUp({ id, minFontSize }: CloseUpProps) {
   const { player } = useRun()
+  // Frames contain only a window of each log. Ask for the newest entries, as many as a close-up can draw.
   useEffect(() => player.setLogWindow({ first: 'head', columns: CLOSE_UP_LOG_LENGTH }), [player])
   const shows = useCurrentStep()?.shows ?? []
   if (isFigureId(id)) return <Figure ids={shows.filter(isFigureId)} minFontSize={minFontSize} />
   return <StepCloseUp id={id} minFontSize={minFontSize} />
 }
 
+/** Draws a close-up that is not a figure. Its contents depend on what the step highlights. */
 function StepCloseUp({ id, minFontSize = 10 }: CloseUpProps & { readonly id: StepCloseUpId }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box, { width: 640, height: 360 })
   const moment = usePlaybackMoment()
   const steps = useLessonState(({ lesson }) => lesson.steps)
-  const index = useLessonState((state) => state.index)
-  const subject = useMemo(() => loadCloseUpSubject(steps, index), [steps, index])
+  const stepIndex = useLessonState((state) => state.index)
+  const subject = useMemo(() => loadCloseUpSubject(steps, stepIndex), [steps, stepIndex])
   const hasOpenQuestion = useLessonState(hasUnrevealedAnswer)
   const scene =
     moment &&

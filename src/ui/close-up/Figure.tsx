@@ -1,3 +1,6 @@
+// Shows Figure 1, 4, 5 or 11 of the Raft paper, drawn from the running simulation. A step (one page of a lesson) can
+// show one in place of the ring of servers, and the debugger has Figure 4 as a panel.
+
 import { useMemo, useRef } from 'react'
 import type { FigureId } from '#core/scenario/step.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
@@ -17,14 +20,15 @@ import type { FigureOptions } from './figures/figure.ts'
 import './close-up.css'
 
 interface Props {
+  /** The figures that are asked for. Only `roles` and `terms` can be drawn together. */
   readonly ids: readonly FigureId[]
   /** The smallest font size in CSS pixels, for present mode. */
   readonly minFontSize?: number | undefined
 }
 
 /**
- * Draws one of the paper's figures for the current run, following playback. It is about what the current step
- * highlights, or else about the selected server. It fills its container, which must give it a size.
+ * Draws a figure, following playback. It emphasizes the selected server, or else the servers that the current step
+ * highlights. It fills its container, which must give it a size.
  */
 export function Figure({ ids, minFontSize = MIN_FONT_SIZE_PX }: Props) {
   const box = useRef<HTMLDivElement>(null)
@@ -55,12 +59,13 @@ interface AnimatedFigureProps extends Pick<Props, 'ids'> {
   readonly interaction: RingInteraction
 }
 
-/** Renders in every animation frame. */
+/** The part of `Figure` that renders in every animation frame. It scrolls if the figure is larger than its pane. */
 function AnimatedFigure({ ids, options, isPaused, interaction }: AnimatedFigureProps) {
   const moment = usePlaybackMoment()
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
   if (moment === null) return null
-  const isStill = reducedMotion || (isPaused && moment.transition === 1)
+  const isLastEventFullyShown = moment.transition === 1
+  const isStill = reducedMotion || (isPaused && isLastEventFullyShown)
   const scene = buildFigure(ids, { ...options, moment, isStill })
   const scrollIf = (isLarger: boolean) => (isLarger ? 'auto' : 'hidden')
   return (
@@ -76,7 +81,7 @@ function AnimatedFigure({ ids, options, isPaused, interaction }: AnimatedFigureP
   )
 }
 
-/** Figure 4 as a panel of the debugger. */
+/** Figure 4, the roles and their transitions, as a panel of the debugger. */
 export const RolesPanel = () => (
   <div className="roles-panel">
     <Figure ids={['roles']} />

@@ -1,20 +1,27 @@
+// Chooses and builds the shapes of a close-up: a picture, such as one message field by field, that a step (one page of
+// a lesson) shows in place of the ring of servers. The paper's figures are built by `buildFigure` instead.
+
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { isServer } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { CloseUpId, FigureId, ScenarioStep } from '#core/scenario/step.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { replayToStep, type StepReplay } from './replay.ts'
 import { buildHistoryScene } from './scene/history-scene.ts'
-import { buildMessageScene } from './scene/message-scene.ts'
+import { buildMessageScene, type MessageStatus } from './scene/message-scene.ts'
 import type { CloseUpOptions, CloseUpScene } from './scene/scene.ts'
 import { buildStorageScene, buildVariablesScene } from './scene/servers-scene.ts'
 import { buildSnapshotScene } from './scene/snapshot-scene.ts'
 import { buildStagesScene, type Stage } from './scene/stages-scene.ts'
 
-/** The close-ups that are not figures. They belong to the moment of their step. */
+/** The close-ups that need a step to say what they show. A figure needs only the run. */
 export type StepCloseUpId = Exclude<CloseUpId, FigureId>
 
-/** Builds a step's close-up at a moment of playback. Without a message between servers, `message` shows the variables. */
+/**
+ * Builds a step's close-up at a moment of playback. If the step highlights no message between two servers, `message`
+ * falls back to `variables`.
+ */
 export function buildCloseUp(
   id: StepCloseUpId,
   moment: PlaybackMoment,
@@ -36,35 +43,50 @@ export function buildCloseUp(
       const flight = subject.replay?.flight
       if (!flight || !isServer(flight.message.from) || !isServer(flight.message.to))
         return buildVariablesScene(options)
-      const record = moment.messages.find(({ serial }) => serial === flight.serial)
-      const isLost = record !== undefined && record.lost !== null && record.endsAt <= moment.now
-      const status = flight.cause >= moment.frame.eventCount ? 'unsent' : isLost ? 'lost' : 'sent'
-      return buildMessageScene(options, flight.message as PeerMessage, status)
+      return buildMessageScene(options, flight.message as PeerMessage, getMessageStatus(flight, moment))
     }
   }
+}
+
+/** Returns what has happened to a message by a moment of playback, which may lie before the message is sent. */
+function getMessageStatus(flight: InFlightMessage, moment: PlaybackMoment): MessageStatus {
+  const hasSendingEventRun = flight.cause < moment.frame.eventCount
+  if (!hasSendingEventRun) return 'unsent'
+  const record = moment.messages.find(({ serial }) => serial === flight.serial)
+  const isLost = record !== undefined && record.lost !== null && record.endsAt <= moment.now
+  return isLost ? 'lost' : 'sent'
 }
 
 /** What a close-up needs to know about its step. */
 interface CloseUpSubject {
   readonly step: ScenarioStep
+  /** The run's state at the step, or `null` if the step has no run or lies too far into it. */
   readonly replay: StepReplay | null
+  /** The logs at the stages that come before the step's own. */
   readonly earlierStages: readonly Stage[]
 }
 
+/** Returns the letter of the stage that a step shows. A stage is one panel, such as (b), of a story like Figure 8. */
 const findStageName = ({ targets }: ScenarioStep) => targets.find((target) => target.kind === 'stage')?.name
 
-/** Replays the step at `index` and the stages before it. Returns `null` if there is no such step. */
+/**
+ * Simulates the run up to the step at `index`, and up to each earlier stage. Returns `null` if there is no such step.
+ */
 export function loadCloseUpSubject(steps: readonly LessonStep[], index: number): CloseUpSubject | null {
   const current = steps[index]
   if (current === undefined) return null
   const replay = (step: LessonStep) => step.scene && replayToStep(step.scene, step)
-  const ownName = findStageName(current) ?? ''
-  // A stage stays as it was at the last step that showed it.
-  const lastSteps = new Map<string, LessonStep>()
+  const currentStageName = findStageName(current)
+  // Several steps can show one stage. Its panel has the logs of the last of them.
+  const lastStepByStage = new Map<string, LessonStep>()
   for (const step of steps.slice(0, index)) {
     const name = findStageName(step)
-    if (name !== undefined && name < ownName) lastSteps.set(name, step)
+    if (name !== undefined && currentStageName !== undefined && name < currentStageName)
+      lastStepByStage.set(name, step)
   }
-  const earlierStages = [...lastSteps].map(([name, step]) => ({ name, servers: replay(step)?.servers ?? [] }))
+  const earlierStages = [...lastStepByStage].map(([name, step]) => ({
+    name,
+    servers: replay(step)?.servers ?? [],
+  }))
   return { step: current, replay: replay(current), earlierStages }
 }

@@ -1,5 +1,6 @@
-// A close-up also draws what the current frame lacks: a message that has already arrived, or the logs of an
-// earlier step. Scenes are short, so they are simply run again.
+// A close-up (a lesson's picture of one message, snapshot or the like) may need more than the cluster's current state:
+// a message that has already arrived, or the logs at an earlier step (page) of the lesson. A lesson's scenarios are
+// short, so this file gets that state by simulating the scenario again, on the main thread.
 
 import { logIndex } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -14,7 +15,10 @@ import { buildSimulatedServerViewModel } from '#engine/worker/frame.ts'
 /** The state of a run at a step. */
 export interface StepReplay {
   readonly servers: readonly ServerViewModel[]
-  /** The message that the step highlights, or else the latest one on the link that it highlights. */
+  /**
+   * The message that the step highlights, or else the latest one on the link that it highlights. It may have arrived
+   * already. `null` if there is no such message.
+   */
   readonly flight: InFlightMessage | null
 }
 
@@ -26,16 +30,19 @@ export const CLOSE_UP_LOG_LENGTH = 64
 /** Runs a scenario up to one of its steps. Returns `null` if that takes too many events. */
 export function replayToStep(scenario: Scenario, step: ScenarioStep): StepReplay | null {
   const world = new World(scenario)
-  const isSubject = matchSubject(step)
+  const isHighlighted = createHighlightTest(step)
   let flight: InFlightMessage | null = null
   while (!hasRunAllEventsBefore(world, toRunPosition(step)) && world.advance()) {
     if (world.eventCount > MAX_EVENTS) return null
-    if (isSubject === null) continue
-    for (const candidate of world.network.inFlight.first(world.network.inFlight.size))
-      if (isSubject(candidate) && candidate.serial >= (flight?.serial ?? 0)) flight = candidate
+    if (isHighlighted === null) continue
+    const { inFlight } = world.network
+    for (const candidate of inFlight.first(inFlight.size)) {
+      const isLatest: boolean = flight === null || candidate.serial >= flight.serial
+      if (isHighlighted(candidate) && isLatest) flight = candidate
+    }
   }
-  const longest = Math.max(...world.hosts.map(({ server }) => server.log.length))
-  const first = logIndex(Math.max(1, longest + 1 - CLOSE_UP_LOG_LENGTH))
+  const longestLogLength = Math.max(...world.hosts.map(({ server }) => server.log.length))
+  const first = logIndex(Math.max(1, longestLogLength + 1 - CLOSE_UP_LOG_LENGTH))
   const window = { first, columns: CLOSE_UP_LOG_LENGTH }
   return {
     servers: world.hosts.map((host) => buildSimulatedServerViewModel(host, world, [], window)),
@@ -43,7 +50,10 @@ export function replayToStep(scenario: Scenario, step: ScenarioStep): StepReplay
   }
 }
 
-function matchSubject({ targets }: ScenarioStep): ((flight: InFlightMessage) => boolean) | null {
+/**
+ * Returns a test for the message that a step highlights, or else for any on its link. `null` if it highlights neither.
+ */
+function createHighlightTest({ targets }: ScenarioStep): ((flight: InFlightMessage) => boolean) | null {
   const id = targets.find((target) => target.kind === 'message')?.message
   if (id !== undefined) return ({ name }) => isSameMessageId(name, id)
   const link = targets.find((target) => target.kind === 'link')

@@ -1,3 +1,7 @@
+// Decides whether a close-up is on screen, and in which pane. A close-up is a picture, such as one message or a figure
+// of the paper, that a step (one page of a lesson) shows instead of the ring of servers or the logs. It makes way for
+// the ring when the user does something that only the ring can show, such as cutting a link.
+
 import { dequal } from 'dequal'
 import { useMemo } from 'react'
 import { CLOSE_UP_IDS, type CloseUpId, isFigureId, type ScenarioStep } from '#core/scenario/step.ts'
@@ -19,20 +23,21 @@ export const findCloseUp = ({ shows }: Pick<ScenarioStep, 'shows'>): CloseUpId |
 interface CloseUpPlacement {
   /** The close-up that replaces the ring. */
   readonly ring?: CloseUpId
-  /** The close-up that replaces the logs, if the step also shows the ring. */
+  /** The close-up that replaces the logs, if the ring is on screen too. */
   readonly logs?: CloseUpId
   /** Whether the pane of the logs is needed even if the step does not show them. */
   readonly needsLogsPane: boolean
-  /** Whether that pane fills the picture, because the step omits the ring. */
+  /** Whether the pane of the logs fills the whole picture, because the step omits the ring. */
   readonly isRingOmitted: boolean
 }
 
-/** These close-ups are about one moment, whereas the others follow the run wherever it goes. */
+/** These close-ups make sense only at their step's position in the run. The others can show any state. */
 const MOMENTARY_CLOSE_UPS: readonly CloseUpId[] = ['message', 'snapshot', 'history', 'stages']
 
 /**
- * Places the current step's close-up. Away from the step, it gives way to the ring and the logs, unless it can show
- * the commands that a presenter sends. A figure always stays, but makes room for the ring after a fault.
+ * Returns where the current step's close-up goes. The ring and the logs come back when playback leaves the step, or
+ * when the presenter picks a tool or causes a fault. If the presenter only sends commands, a close-up that can show
+ * them stays. A figure of the paper always stays, but after a fault it moves to the pane of the logs.
  */
 export function useCloseUp(): CloseUpPlacement {
   const run = useRun()
@@ -41,16 +46,18 @@ export function useCloseUp(): CloseUpPlacement {
   const id = step && findCloseUp(step)
   const omitsRing = step?.omits?.includes('ring') === true
   const hasFault = useHasImprovisedFault()
-  const isShown = useRunState(({ frame, tool }) => {
+  // Whether the step's close-up, or its omission of the ring, applies right now.
+  const usesStepLayout = useRunState(({ frame, tool }) => {
     if (id !== undefined && isFigureId(id)) return true
-    // The other tools are applied to the ring.
-    if ((id === undefined && !omitsRing) || tool !== 'select' || hasFault) return false
+    if (id === undefined && !omitsRing) return false
+    // Every tool but `select` is used by clicking on the ring.
+    if (tool !== 'select' || hasFault) return false
     if (frame === null || state.isAnimating || state.isSeeking) return true
     if (!isLessonSuspended(run, state)) return isAtOrSeekingStep(run, state)
-    // Neither the logs nor the variables show cut links.
+    // The presenter has edited the run, which suspends the lesson. Only the ring can show cut links.
     return frame.cuts.length === 0 && (id === undefined || !MOMENTARY_CLOSE_UPS.includes(id))
   })
-  if (!isShown) return { needsLogsPane: id !== undefined || omitsRing, isRingOmitted: false }
+  if (!usesStepLayout) return { needsLogsPane: id !== undefined || omitsRing, isRingOmitted: false }
   if (id === undefined) return { needsLogsPane: true, isRingOmitted: true }
   return step?.shows.includes('ring') || hasFault
     ? { logs: id, needsLogsPane: true, isRingOmitted: false }
@@ -68,12 +75,12 @@ export function useHasImprovisedFault(): boolean {
     () =>
       scenario !== original &&
       scenario.script.some(
-        (item) => !isPartOfCommand(item.act) && !original.script.some((other) => dequal(other, item)),
+        (item) => !isPartOfCommand(item.act) && !original.script.some((scripted) => dequal(scripted, item)),
       ),
     [scenario, original],
   )
 }
 
-/** A command that is sent from a pause is also delivered at once. */
+/** Whether an action only sends a command. During a pause, sending one also adds a `Deliver` of its request. */
 const isPartOfCommand = (act: Intervention): boolean =>
   act.kind === 'Command' || (act.kind === 'Deliver' && act.message.from === MANUAL_CLIENT_ID)

@@ -1,3 +1,5 @@
+// Renders the shapes of one of the Raft paper's figures as SVG. The layout is already done, by `buildFigure`.
+
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { opacityAttribute, ShapeList } from '../../cluster/logs/ShapeDrawing.tsx'
@@ -17,11 +19,13 @@ import './figure.css'
 interface Props {
   readonly scene: FigureScene & Size
   readonly minFontSize: number
-  /** Without it, the figure is only a picture. */
+  /** How the servers are emphasized, and what a click on one does. Without it, the figure is only a picture. */
   readonly interaction?: RingInteraction | undefined
 }
 
-/** Draws a figure. Its servers lie on top, and are buttons as on the ring. */
+/**
+ * Draws a figure. Its servers come last, outside the group that screen readers treat as one image: they are buttons.
+ */
 export function FigureDrawing({ scene, minFontSize, interaction }: Props) {
   const { shapes, description, width, height } = scene
   return (
@@ -43,10 +47,13 @@ export function FigureDrawing({ scene, minFontSize, interaction }: Props) {
 
 function Server({ shape, minFontSize, interaction }: Omit<Props, 'scene'> & { shape: ServerShape }) {
   const { box, disc, timers, crown, opacity, isCutOff } = shape
-  const [center, radius] = [centerOf(box), box.width / 2]
+  const center = centerOf(box)
+  const radius = box.width / 2
+  // A server that is cut off from the majority has a circle around it, in the style of a partition's wall.
+  const wallRadius = 1.1 * radius + 3
   return (
     <g className={timers.length > 0 ? 'figure-server timed' : 'figure-server'}>
-      {isCutOff && <circle className="figure-panel wall" cx={center.x} cy={center.y} r={1.1 * radius + 3} />}
+      {isCutOff && <circle className="figure-panel wall" cx={center.x} cy={center.y} r={wallRadius} />}
       <ServerGlyph
         layout={{ radius, scale: radius / SERVER_DISC_RADIUS, minFontSize }}
         {...{ center, disc, timers, crown, opacity }}
@@ -57,23 +64,32 @@ function Server({ shape, minFontSize, interaction }: Omit<Props, 'scene'> & { sh
   )
 }
 
-const paint = ({ term, opacity }: Pick<LineShape, 'term' | 'opacity'>) => ({
+/** Returns the SVG attributes for a shape's opacity and for the color of its term, if it has one. */
+const paintAttributes = ({ term, opacity }: Pick<LineShape, 'term' | 'opacity'>) => ({
   style: term === undefined ? undefined : { color: termColor(term) },
   opacity: opacityAttribute(opacity),
 })
 
+/** The largest corner radius of a panel that stands for a span of time, and of any other. */
+const MAX_CORNER_RADIUS_PX = { timeSpan: 5, other: 12 } as const
+
 type ShapeProps = Pick<Props, 'minFontSize'> & { readonly shape: Exclude<FigureShape, ServerShape> }
 
+/** Draws one shape. Shapes are rebuilt in every animation frame, so the props are compared by value. */
 const Shape = memo(function Shape({ shape, minFontSize }: ShapeProps) {
   switch (shape.kind) {
     case 'panel': {
       const { box, style } = shape
-      const rx = Math.min(style === 'tinted' || style === 'solid' ? 5 : 12, box.height / 5, box.width / 2)
-      return rx > 0 && <rect className={`figure-panel ${style}`} {...box} rx={rx} {...paint(shape)} />
+      const isTimeSpan = style === 'tinted' || style === 'solid'
+      const maxRadius = isTimeSpan ? MAX_CORNER_RADIUS_PX.timeSpan : MAX_CORNER_RADIUS_PX.other
+      const rx = Math.min(maxRadius, box.height / 5, box.width / 2)
+      return (
+        rx > 0 && <rect className={`figure-panel ${style}`} {...box} rx={rx} {...paintAttributes(shape)} />
+      )
     }
     case 'side-label':
       return (
-        <g transform={`translate(${formatPoint(shape.box)})`} {...paint(shape)}>
+        <g transform={`translate(${formatPoint(shape.box)})`} {...paintAttributes(shape)}>
           <RingLabelGlyph label={shape.label} fontSize={minFontSize} minFontSize={minFontSize} />
         </g>
       )
@@ -91,21 +107,23 @@ function Line(shape: LineShape) {
   const { points, width, style, hasHead, isDashed } = shape
   const tip = points.at(-1)
   if (tip === undefined) return null
-  const length = hasHead ? HEAD.px + HEAD.widths * width : 0
-  // The line ends at the base of its head.
-  const shaft = points.slice(0, points.findLastIndex((point) => distanceBetween(point, tip) >= length) + 1)
+  const headLength = hasHead ? HEAD.px + HEAD.widths * width : 0
+  // The shaft leaves out the points that the arrowhead covers, and ends at the middle of the arrowhead's base.
+  const lastUncovered = points.findLastIndex((point) => distanceBetween(point, tip) >= headLength)
+  const shaft = points.slice(0, lastUncovered + 1)
   const from = shaft.at(-1) ?? tip
   const angle = Math.atan2(tip.y - from.y, tip.x - from.x)
-  const [dx, dy] = [length * Math.cos(angle), length * Math.sin(angle)]
-  const corner = (side: number) => ({ x: tip.x - dx + side * dy, y: tip.y - dy - side * dx })
+  const [dx, dy] = [headLength * Math.cos(angle), headLength * Math.sin(angle)]
+  /** Returns a point of the arrowhead's base: its middle for 0, and its corners for ±0.5. */
+  const pointOnBase = (side: number) => ({ x: tip.x - dx + side * dy, y: tip.y - dy - side * dx })
   return (
-    <g className={`figure-line ${style}`} {...paint(shape)}>
+    <g className={`figure-line ${style}`} {...paintAttributes(shape)}>
       <polyline
-        points={[...shaft, corner(0)].map(formatPoint).join(' ')}
+        points={[...shaft, pointOnBase(0)].map(formatPoint).join(' ')}
         strokeWidth={width}
         strokeDasharray={isDashed ? `${2 + 1.6 * width} ${2 + 1.2 * width}` : undefined}
       />
-      {hasHead && <polygon points={[tip, corner(0.5), corner(-0.5)].map(formatPoint).join(' ')} />}
+      {hasHead && <polygon points={[tip, pointOnBase(0.5), pointOnBase(-0.5)].map(formatPoint).join(' ')} />}
     </g>
   )
 }

@@ -7,18 +7,22 @@ import { buildStateMachinesFigure, measureStateMachinesFigure } from './state-ma
 import { buildTermsFigure, measureTermsFigure } from './terms-figure.ts'
 
 /**
- * Builds one figure. Of several, only the roles and the terms go together. The result has the size of the pane, unless
- * the figure would overlap itself there. It is then larger, and the pane has to scroll.
+ * Builds the shapes of one of the Raft paper's figures from the running simulation: `state-machines` is Figure 1,
+ * `roles` Figure 4, `terms` Figure 5 and `joint-consensus` Figure 11. If `ids` has several, the first in that order is
+ * built, except that the terms can be a bar under the roles.
+ *
+ * The result has the size in `options`, unless the figure needs more even at the smallest font size. It is then larger,
+ * and its pane has to scroll.
  */
 export function buildFigure(ids: readonly FigureId[], options: FigureOptions): FigureScene & Size {
   const buildToFit = (
     measureEm: (options: FigureOptions) => Size,
     build: (options: FigureOptions) => FigureScene,
   ) => {
-    const least = measureEm(options)
+    const minSizeEm = measureEm(options)
     const size = {
-      width: Math.max(options.width, least.width * options.minFontSize),
-      height: Math.max(options.height, least.height * options.minFontSize),
+      width: Math.max(options.width, minSizeEm.width * options.minFontSize),
+      height: Math.max(options.height, minSizeEm.height * options.minFontSize),
     }
     return { ...build({ ...options, ...size }), ...size }
   }

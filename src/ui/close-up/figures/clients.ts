@@ -1,4 +1,6 @@
-// The clients of Figure 1, with their requests and the replies.
+// Builds the clients in Figure 1 of the Raft paper. Each is a box with the status of its latest command, an arrow to
+// the server that it sent the command to, and the requests and replies in flight. Sizes are in pixels unless their name
+// says ems.
 
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -32,19 +34,22 @@ import {
   wrapText,
 } from './figure-shapes.ts'
 
+/** The height of a client's box, and the distance between the centers of two boxes. */
 const BOX_EM = { height: 4.4, pitch: 5.2 } as const
 
+/** The text style for each color that a command's status can have. */
 const STATUS_STYLES = { granted: 'granted', warning: 'warning', refused: 'loss' } as const
+const MAX_STATUS_LINES = 2
 
 /** Where the clients are: `x` is their left edge and `y` their middle. */
 interface ClientsLayout extends Point {
   readonly width: number
   readonly fontSize: number
-  /** Where a request reaches each server, by ID − 1. */
+  /** The point at which requests reach each server's row, indexed by server ID − 1. */
   readonly ports: readonly Point[]
 }
 
-/** Lists the clients that have sent a command, or else the first. */
+/** Lists the clients that have sent a command. If none has, lists the first client. */
 function listShownClients({ moment }: FigureOptions): ClientViewModel[] {
   const all = moment.frame.clients
   const active = all.filter(({ open, done }) => open.length + done.length > 0)
@@ -75,35 +80,37 @@ interface PlacedClient {
   readonly title: string
 }
 
+/** Builds one client's box, with its title and status, and its arrows and messages. */
 function buildClient(options: FigureOptions, layout: ClientsLayout, placed: PlacedClient) {
   const { moment, minFontSize } = options
   const { client, box, title } = placed
   const { fontSize } = layout
   const open = client.open.filter(isOwnCommand)
-  const { shown } = pickShownOperation(open, client.done.filter(isOwnCommand))
+  const { shown: operation } = pickShownOperation(open, client.done.filter(isOwnCommand))
   const status =
-    shown &&
+    operation &&
     describeOperation(
-      markIfStranded(shown, moment.frame),
+      markIfStranded(operation, moment.frame),
       open.length,
-      isStaleRead(moment.facts, client.id, shown),
+      isStaleRead(moment.facts, client.id, operation),
     )
-  const small = smallFontSize(options, fontSize)
+  const smallSize = smallFontSize(options, fontSize)
   const maxWidth = box.width - 0.4 * fontSize
   const fits = (lines: string[]) =>
-    lines.length <= 2 && lines.every((line) => estimateLabelWidth(line, small) <= maxWidth)
-  const lines = status?.texts.map((text) => wrapText(text, small, maxWidth)).find(fits) ?? []
+    lines.length <= MAX_STATUS_LINES && lines.every((line) => estimateLabelWidth(line, smallSize) <= maxWidth)
+  // The status comes in several wordings, longest first. Use the first that fits.
+  const lines = status?.texts.map((text) => wrapText(text, smallSize, maxWidth)).find(fits) ?? []
   const { x, y } = centerOf(box)
-  const top = y - (lines.length * LINE_HEIGHT_EM * small) / 2
+  const top = y - (lines.length * LINE_HEIGHT_EM * smallSize) / 2
   const style = typeof status?.color === 'string' ? STATUS_STYLES[status.color] : 'note'
   const shapes = [
-    ...(shown === undefined ? [] : buildRoutes(options, layout, placed, shown)),
+    ...(operation === undefined ? [] : buildRoutes(options, layout, placed, operation)),
     panelShape('box', box),
     ...fitText([title], { x, y: top }, { fontSize, minFontSize, maxWidth, style: 'strong' }),
     ...stackText(
       lines,
-      { x, y: top + (LINE_HEIGHT_EM * (fontSize + small)) / 2 },
-      { fontSize: small, style },
+      { x, y: top + (LINE_HEIGHT_EM * (fontSize + smallSize)) / 2 },
+      { fontSize: smallSize, style },
       'down',
     ),
     ...buildMessages(options, layout, placed),
@@ -111,7 +118,7 @@ function buildClient(options: FigureOptions, layout: ClientsLayout, placed: Plac
   return { shapes, description: [joinPhrases(title, status?.texts[0] ?? false)] }
 }
 
-/** Returns the way from a client to a server. */
+/** Returns points along the curve from a client's box to a server. */
 function getRoute({ ports, fontSize }: ClientsLayout, box: Box, server: number): Point[] {
   const start = { x: rightOf(box), y: centerOf(box).y }
   const port = ports[server - 1] ?? start
@@ -119,7 +126,10 @@ function getRoute({ ports, fontSize }: ClientsLayout, box: Box, server: number):
   return sampleCurve(start, { ...start, x: start.x + 1.5 * fontSize }, { ...end, x: start.x }, end)
 }
 
-/** Builds the arrow to the server that has a client's command. That to a follower that redirected it stays, dashed. */
+/**
+ * Builds the arrow to the server that has a client's command. When the client turns to another server, the old arrow
+ * fades out as the new one fades in. If a follower redirected the client, a dashed arrow to that follower stays.
+ */
 function buildRoutes(
   options: FigureOptions,
   layout: ClientsLayout,
@@ -130,33 +140,35 @@ function buildRoutes(
   const facts = listFacts(options.moment, ['ClientSent', 'ClientRedirected'], operation.issuedIn).filter(
     ({ fact }) => fact.client === client.id,
   )
-  const [before, latest] = [-2, -1].map((i) => facts.filter(({ fact }) => fact.kind === 'ClientSent').at(i))
-  const arrow = (server: number, isDashed = false) =>
+  const sends = facts.filter(({ fact }) => fact.kind === 'ClientSent')
+  const previousSend = sends.at(-2)
+  const latestSend = sends.at(-1)
+  const arrow = (server: number, { isDashed = false } = {}) =>
     lineShape(getRoute(layout, box, server), 0.11 * fontSize, {
       style: isDashed ? 'plain' : 'strong',
       isDashed,
     })
-  const progress = before?.fact.server === operation.server ? 1 : progressOf(options, latest)
+  const progress = previousSend?.fact.server === operation.server ? 1 : progressOf(options, latestSend)
   const shapes = [
-    ...fade(before === undefined ? [] : [arrow(before.fact.server)], 1 - progress),
+    ...fade(previousSend === undefined ? [] : [arrow(previousSend.fact.server)], 1 - progress),
     ...fade([arrow(operation.server)], progress),
   ]
   const redirect = facts.findLast(({ fact }) => fact.kind === 'ClientRedirected')
   if (redirect?.fact.kind !== 'ClientRedirected' || redirect.fact.server === operation.server) return shapes
   const { server, leader } = redirect.fact
   const port = ports[server - 1] ?? box
-  const small = smallFontSize(options, fontSize)
-  // The words go on the side of the arrow's end from which it does not come.
+  const smallSize = smallFontSize(options, fontSize)
+  // The hint goes below the tip of an arrow that comes from above, and vice versa, so that the two do not overlap.
   const side = port.y > centerOf(box).y ? 1 : -1
-  const words = textShape(
+  const hint = textShape(
     t('ask {server}', { server: formatServerName(leader) }),
-    { x: port.x - 0.3 * fontSize, y: port.y + side * small, align: 'right' },
-    { fontSize: small, style: 'loss' },
+    { x: port.x - 0.3 * fontSize, y: port.y + side * smallSize, align: 'right' },
+    { fontSize: smallSize, style: 'loss' },
   )
-  return [...fade([arrow(server, true), words], progressOf(options, redirect)), ...shapes]
+  return [...fade([arrow(server, { isDashed: true }), hint], progressOf(options, redirect)), ...shapes]
 }
 
-/** Builds the requests and replies that are on their way between a client and the servers. */
+/** Builds the requests and replies that are in flight between a client and the servers. */
 function buildMessages(
   options: FigureOptions,
   layout: ClientsLayout,
@@ -168,14 +180,16 @@ function buildMessages(
     const { message } = flight
     const progress = messageProgressFraction(flight, now)
     if (message.from !== client.id && message.to !== client.id) return []
+    // A message fades in over the first `JUST_LEFT` of its path, and a reply also fades out over the last. Without
+    // animation, a message is hidden while it would be fading in.
     if (options.isStill && progress < JUST_LEFT) return []
-    const opacity = options.isStill
-      ? 1
-      : Math.min(progress, message.kind === 'ClientReply' ? 1 - progress : 1) / JUST_LEFT
+    const remaining = message.kind === 'ClientReply' ? 1 - progress : 1
+    const opacity = options.isStill ? 1 : Math.min(progress, remaining) / JUST_LEFT
     if (message.kind === 'ClientRequest') {
       const label = formatCommand(message.command)
       const size = { width: estimateLabelWidth(label, fontSize) + fontSize, height: 2.2 * fontSize }
       const at = pointAlong(getRoute(layout, box, message.to), progress)
+      // A request looks like a log entry. It is in no log yet, so its index and term are placeholders.
       return fade(
         [{ kind: 'entry', look: 'command', index: 0, term: 0, label, box: boxAround(at, size), opacity: 1 }],
         opacity,

@@ -1,4 +1,5 @@
-// The servers of a figure. They look as they do on the ring.
+// The servers in the paper's figures. Each is a disc, as in the main ring diagram, and a leader wears a crown. This
+// file builds one disc, and arranges several of them in a box.
 
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -24,18 +25,21 @@ export interface Spot extends Point {
 export const MIN_RADIUS_EM = 0.85
 /** How far a crown reaches above its disc, in radii. */
 export const CROWN_HEIGHT = 0.6
-/** The distance between the centers of two neighbors, in radii. */
+/** The distance between the centers of two neighboring discs, in radii. */
 const PITCH = 2.4
-/** The font size of a name that has its disc to itself, in radii. */
+/** The font size of a server's name when its disc has no second line, in radii. */
 const NAME_SIZE = 0.75
 
-/** Whether cut links keep a running server from a majority of its cluster. */
+/** Whether a server is running, but cut links keep it from reaching a majority of its cluster. */
 export function isCutOff({ cuts }: Frame, { id, state, members }: ServerViewModel): boolean {
   const isCut = (peer: number) => cuts.some(([a, b]) => (a === id && b === peer) || (a === peer && b === id))
   return state !== 'down' && members.voters.some(isCut) && !hasQuorum(members, (peer) => !isCut(peer))
 }
 
-/** Builds a server at a spot. If it `isDetailed`, it has its election timer and, if there is room, its term. */
+/**
+ * Builds a server's disc, without the details that the lesson omits.
+ * @param isDetailed Whether to add the election timer and, if the disc is large enough, the term.
+ */
 export function serverShape(
   options: FigureOptions,
   server: ServerViewModel,
@@ -52,12 +56,9 @@ export function serverShape(
   })
   const name = formatServerName(server.id)
   const fontSize = Math.max(minFontSize, NAME_SIZE * radius)
-  const hasTerm =
-    isDetailed &&
-    disc.term > 0 &&
-    disc.state !== 'down' &&
-    disc.lines.length > 1 &&
-    !omitted.includes('terms')
+  const wantsTerm = isDetailed && !omitted.includes('terms')
+  const fitsSecondLine = disc.lines.length > 1
+  const hasTerm = wantsTerm && fitsSecondLine && disc.term > 0 && disc.state !== 'down'
   const hasRole = !omitted.includes('crown')
   const timers = isDetailed && !omitted.includes('timers') ? listTimers(server, frame.settings, now) : []
   return {
@@ -76,31 +77,37 @@ export function serverShape(
   }
 }
 
-/** Unlike on the ring, a lost crown does not linger, because its server may move on. */
+/**
+ * Returns the crown that a leader wears, or the one that is falling off a former leader, or else `null`. Unlike on the
+ * ring, a fallen crown fades at once, because a figure may move the server elsewhere.
+ */
 function findCrown(options: FigureOptions, { id }: ServerViewModel): SceneCrown | null {
   const { statusChanges, frame } = options.moment
-  const findBefore = (end: number) =>
-    statusChanges.findLast(({ server, event }) => server === id && event < end)
-  const latest = findBefore(frame.eventCount)
+  const findStatusBefore = (endEvent: number) =>
+    statusChanges.findLast(({ server, event }) => server === id && event < endEvent)
+  const latest = findStatusBefore(frame.eventCount)
   if (latest === undefined) return null
-  const before = findBefore(latest.event)
-  const wasLeader = before?.role === 'leader' && before.state !== 'down'
+  const previous = findStatusBefore(latest.event)
+  const wasLeader = previous?.role === 'leader' && previous.state !== 'down'
   const progress = progressOf(options, latest)
   if (latest.role === 'leader' && latest.state !== 'down') {
-    const arrived = wasLeader ? 1 : progress
-    return { kind: 'worn', term: colorTermOf(options, latest.term), progress: arrived, opacity: arrived }
+    const arrival = wasLeader ? 1 : progress
+    return { kind: 'worn', term: colorTermOf(options, latest.term), progress: arrival, opacity: arrival }
   }
   if (!wasLeader || progress === 1) return null
-  return { kind: 'fallen', term: colorTermOf(options, before.term), progress, opacity: 1 - progress }
+  return { kind: 'fallen', term: colorTermOf(options, previous.term), progress, opacity: 1 - progress }
 }
 
-/** Returns the height that the smallest discs need in an area of some width. Both are in ems. */
+/** Returns the height that `count` discs of the smallest size need in an area of some width. Both are in ems. */
 export function measureDiscRows(count: number, widthEm: number): number {
   const diameter = 2 * MIN_RADIUS_EM
   return Math.ceil(count / Math.floor(widthEm / diameter)) * diameter
 }
 
-/** Arranges discs in centered rows within an area, as large as they fit. The area needs the height of `measureDiscRows`. */
+/**
+ * Arranges `count` discs in centered rows within an area, as large as they fit. The area must be at least as high as
+ * `measureDiscRows` says. `hasCrowns` leaves space for a crown above each disc.
+ */
 export function packDiscs(
   count: number,
   area: Box,
@@ -113,11 +120,17 @@ export function packDiscs(
       area.width / Math.ceil(count / rows) / PITCH,
       area.height / rows / (PITCH + headroom),
     )
+
+  // Choose the number of rows that allows the largest discs.
   let rows = 1
-  for (let more = 2; more <= count; more++) if (radiusFor(more) > radiusFor(rows)) rows = more
-  // Discs that cannot shrink any further fill each row, even if they then touch.
-  if (radiusFor(rows) < limits.minRadius)
-    rows = Math.ceil(count / Math.max(1, Math.floor(area.width / (2 * limits.minRadius))))
+  for (let candidate = 2; candidate <= count; candidate++)
+    if (radiusFor(candidate) > radiusFor(rows)) rows = candidate
+  // If even those are too small, put as many discs of the minimum size in a row as fit side by side.
+  if (radiusFor(rows) < limits.minRadius) {
+    const maxPerRow = Math.max(1, Math.floor(area.width / (2 * limits.minRadius)))
+    rows = Math.ceil(count / maxPerRow)
+  }
+
   const columns = Math.ceil(count / rows)
   const radius = Math.max(limits.minRadius, radiusFor(rows))
   const pitchX = Math.min(PITCH * radius, (area.width - 2 * radius) / Math.max(1, columns - 1))
@@ -125,9 +138,9 @@ export function packDiscs(
   const center = centerOf(area)
   return Array.from({ length: count }, (_, i) => {
     const row = Math.floor(i / columns)
-    const inRow = Math.min(columns, count - row * columns)
+    const discsInRow = Math.min(columns, count - row * columns)
     return {
-      x: center.x + ((i % columns) - (inRow - 1) / 2) * pitchX,
+      x: center.x + ((i % columns) - (discsInRow - 1) / 2) * pitchX,
       y: center.y + (row - (rows - 1) / 2) * pitchY + (headroom * radius) / 2,
       radius,
     }

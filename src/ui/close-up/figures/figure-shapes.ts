@@ -1,4 +1,5 @@
-// The shapes that the figures add to those of the logs.
+// The drawing vocabulary of the Raft paper's figures. A shape is plain data, which `FigureDrawing` renders as SVG.
+// Figures use the log view's shapes (text, entries) and add servers, panels and arrows. Sizes are in CSS pixels.
 
 import { sum } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
@@ -11,24 +12,32 @@ import { type Box, distanceBetween, estimateLabelWidth, lerpPoint } from '../../
 
 interface Painted {
   readonly opacity: number
-  /** The term whose color it has. Otherwise, its style decides. */
+  /** The Raft term in whose color the shape is drawn. Without a term, the shape's style sets its color. */
   readonly term?: number | undefined
 }
 
-/** A server, as the ring draws it. `box` is the square around its disc. */
+/** A server, as the main ring diagram draws it. `box` is the square around its disc. */
 export interface ServerShape extends Painted {
   readonly kind: 'server'
   readonly box: Box
   readonly disc: ServerDisc
   readonly timers: readonly SceneTimer[]
   readonly crown: SceneCrown | null
+  /** Whether the disc is circled, to show that the server cannot reach a majority. */
   readonly isCutOff: boolean
 }
 
-/** A box with rounded corners. Like an entry, a span of time is `tinted` while it is open and `solid` once decided. */
+/** A box with rounded corners. */
 export interface PanelShape extends Painted {
   readonly kind: 'panel'
   readonly box: Box
+  /**
+   * - `group`: a shaded, outlined container of servers. `band` is the same without an outline.
+   * - `box`: a client or a state machine. `changed` is the glow on a state machine that applies an entry.
+   * - `absent`: a dashed outline, for something that is crashed, missing or not needed.
+   * - `side`: the background of one side of a partition.
+   * - `tinted` and `solid`: the time span of an election, and that of a leader.
+   */
   readonly style: 'group' | 'band' | 'box' | 'absent' | 'side' | 'changed' | 'tinted' | 'solid'
 }
 
@@ -37,6 +46,7 @@ export interface LineShape extends Painted {
   readonly kind: 'line'
   readonly points: readonly Point[]
   readonly width: number
+  /** A `wall` separates the sides of a partition. */
   readonly style: 'plain' | 'strong' | 'wall'
   readonly hasHead: boolean
   readonly isDashed: boolean
@@ -60,6 +70,7 @@ export function wrapText(text: string, fontSize: number, maxWidth: number): stri
   const lines: string[] = []
   const isLongChinese = (word: string) =>
     /^\p{Script=Han}/u.test(word) && estimateLabelWidth(word, fontSize) > maxWidth
+  // A word is a run of Chinese characters, or a run of other non-spaces, with the spaces that follow it.
   const words = text.match(/(\p{Script=Han}+|[^\s\p{Script=Han}]+)\s*/gu) ?? []
   for (const word of words.flatMap((word) => (isLongChinese(word) ? [...word] : word))) {
     const last = lines.at(-1)
@@ -70,7 +81,7 @@ export function wrapText(text: string, fontSize: number, maxWidth: number): stri
   return lines.map((line) => line.trim())
 }
 
-/** For each direction in which lines of text can grow from their anchor, the share of them that goes above it. */
+/** For each direction in which a block of text can grow, the fraction of the block that lies above its anchor. */
 const SHARES_ABOVE = { down: 0, both: 0.5, up: 1 } as const
 
 /** Builds lines of text that start at `anchor`, are centered on it, or end at it. */

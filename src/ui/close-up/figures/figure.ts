@@ -1,4 +1,8 @@
-// What the paper's figures share. All sizes are in CSS pixels unless their name says that they are in ems.
+// What the Raft paper's figures share: their options, and helpers that read a run's history for animations.
+//
+// A figure is a pure function of a *moment*: the cluster's state at one point of playback, with the run's records. A
+// *fact* is one such record, of something that happened during an event. The records can reach beyond the moment, so
+// the helpers here leave out the future. Sizes are in CSS pixels unless their name says that they are in ems.
 
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -16,22 +20,29 @@ import type { FigureShape } from './figure-shapes.ts'
 export interface FigureOptions extends Size {
   readonly moment: PlaybackMoment
   readonly minFontSize: number
+  /** The servers and log entries to emphasize. */
   readonly subject: Pick<PictureSubject, 'servers' | 'entries'>
+  /** The details, such as terms or timers, that the lesson leaves out. */
   readonly omitted: readonly OmittableDetail[]
   /** Labels the sides of a partition only with their sizes, so as not to answer an open question. */
   readonly hidesMajority?: boolean
-  /** Whether every change is complete at once, as it is at rest and with reduced motion. */
+  /** Whether animations skip to their end, as they do with reduced motion, or in a pause between two events. */
   readonly isStill: boolean
 }
 
 /** A figure at one moment. */
 export type FigureScene = CloseUpScene<FigureShape>
 
-/** Returns how far the change that an event made has been shown, from 0 to 1. Without an event, it is complete. */
-export const progressOf = ({ moment, isStill }: FigureOptions, record: EventTime | undefined): number =>
-  isStill || record === undefined || record.event < 0 ? 1 : smoothstep(moment.ageOf(record) / TRANSITION_MS)
+/**
+ * Returns the progress, from 0 to 1, of the animation that shows a recorded change. It is 1 without a record, and for
+ * a record of the run's initial state, whose event index is negative.
+ */
+export function progressOf({ moment, isStill }: FigureOptions, record: EventTime | undefined): number {
+  if (isStill || record === undefined || record.event < 0) return 1
+  return smoothstep(moment.ageOf(record) / TRANSITION_MS)
+}
 
-/** Returns the term whose color stands for `term`. Where terms are omitted, they all look alike. */
+/** Returns the term whose color to use for `term`. If the lesson omits terms, they all get the color of term 1. */
 export const colorTermOf = ({ omitted }: FigureOptions, term: number): number =>
   omitted.includes('terms') ? 1 : term
 
@@ -47,19 +58,19 @@ export type FactRecordOf<Kind extends FactRecord['fact']['kind']> = FactRecord &
   readonly fact: { readonly kind: Kind }
 }
 
-/** Lists the facts of some kinds up to the moment, in order. It starts at the event `from`. */
+/** Lists the facts of some kinds in order, from the event with the index `fromEvent` up to the moment. */
 export function listFacts<Kind extends FactRecord['fact']['kind']>(
   { facts, factCount }: PlaybackMoment,
   kinds: readonly Kind[],
-  from = -Infinity,
+  fromEvent = -Infinity,
 ): FactRecordOf<Kind>[] {
-  const first = countLeadingMatches(facts, ({ event }) => event < from)
+  const first = countLeadingMatches(facts, ({ event }) => event < fromEvent)
   return facts
     .slice(first, factCount)
     .filter((record): record is FactRecordOf<Kind> => kinds.includes(record.fact.kind as Kind))
 }
 
-/** Returns the first event whose change may still be under way. */
+/** Returns the index of the first event whose animation may still be running. */
 export function findFirstMovingEvent(options: FigureOptions): number {
   const { facts, frame } = options.moment
   const isDone = (record: FactRecord) => record.event < frame.eventCount && progressOf(options, record) === 1

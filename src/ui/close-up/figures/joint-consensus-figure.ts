@@ -1,4 +1,9 @@
-// Figure 11: the configurations of a membership change over time, and the majorities that a decision needs (§6).
+// Builds Figure 11 of the Raft paper (§6) for the run's latest membership change. It has two parts:
+// - A chart with one line each for C_old, C_old,new and C_new, which grows as the change proceeds.
+// - Below the chart, the old and the new set of servers, and the majority that a decision needs from each.
+//
+// Sizes are in pixels unless their name says ems. `progressOf` gives the progress, from 0 to 1, of a change's
+// animation.
 
 import { sum } from 'd3-array'
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
@@ -13,7 +18,7 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { fitText, tallyShape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
 import { type Box, centerOf, clamp, lerp, rightOf, type Size } from '../../cluster/scene/geometry.ts'
-import { measureTally } from '../../cluster/scene/TallyGlyph.tsx'
+import { measureTally, type Tally } from '../../cluster/scene/TallyGlyph.tsx'
 import { formatServerName } from '../../components/format.ts'
 import { combineScenes, fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
 import { MIN_RADIUS_EM, measureDiscRows, packDiscs, type Spot, serverShape } from './discs.ts'
@@ -30,25 +35,33 @@ import {
 
 const NAMES = { old: 'C_old', joint: 'C_old,new', new: 'C_new' } as const
 
+/** The width for which the font size is chosen. */
 const WIDTH_EM = 38
 const MIN_WIDTH_EM = 28
-/** A set of servers: the height of its title and of its tally, its padding, and the gap to the other set. */
+/**
+ * For the box of a set of servers: the height of its title and of its tally, its padding, and the gap between boxes.
+ */
 const SET_EM = { line: 1.5, padding: 0.2, gap: 1 } as const
-/** The heights of the figure's bands. The rows of the chart and the sets of servers grow if there is room. */
+/** The heights of the figure's parts, from top to bottom. `row` and `set` are scaled to the available height. */
 const BAND_EM = { title: 1.5, row: 1.45, axis: 1.5, set: 5.9 } as const
+/** The largest factor by which the rows and the sets are scaled. */
 const MAX_STRETCH = 1.5
+/** The chart has one row for each configuration. */
+const ROW_COUNT = 3
+/** The width of the configurations' names, left of their lines. */
 const NAME_WIDTH_EM = 5.2
 
-/** The stages of a change in order, each with its share of the chart. The figure is not to scale. */
+/** The stages of a change in order, each with its relative width in the chart. Time is not to scale. */
 const STAGE_WIDTHS = { old: 3, jointCreated: 2, jointCommitted: 0.7, newCreated: 2, newCommitted: 3 } as const
 type Stage = keyof typeof STAGE_WIDTHS
 const STAGES = Object.keys(STAGE_WIDTHS) as Stage[]
 
 /** The latest membership change, as far as it has come in the log of `source`. */
 interface Change {
+  /** The server whose log is taken to have the cluster's current configuration. */
   readonly source: ServerViewModel
   readonly old: readonly ServerId[]
-  /** `null` if no change has begun. It is known before any entry is appended, while new servers catch up. */
+  /** The voters of C_new, or `null` if no change has begun. They are known while new servers still catch up. */
   readonly next: readonly ServerId[] | null
   /** The stages that have been reached, with the event that began each if it is on record. */
   readonly stages: ReadonlyMap<Stage, EventTime | undefined>
@@ -56,57 +69,60 @@ interface Change {
   readonly removedLeader: (EventTime & { readonly server: ServerId }) | undefined
 }
 
+/** Reconstructs the latest change from a server's configuration and the run's records. `null` if no server has one. */
 function findChange(moment: PlaybackMoment): Change | null {
   const { servers, committed } = moment.frame
   const source = findServerWithCurrentMembership(servers)
   if (source === null) return null
   const { members, leaderState } = source
   const appends = listFacts(moment, ['ConfigurationAppended'])
-  const append = appends.findLast(
+  const latestAppend = appends.findLast(
     ({ fact }) => fact.index === members.index && isSameConfiguration(fact.configuration, members),
   )
-  const findCommit = (record: typeof append) =>
+  const findCommit = (record: typeof latestAppend) =>
     record &&
     listFacts(moment, ['Committed'], record.event).find(({ fact }) => fact.last >= record.fact.index)
   const stages = new Map<Stage, EventTime | undefined>([['old', undefined]])
   const isCommitted = members.index <= committed
+
+  // The server is in C_old,new.
   if (members.next !== null) {
-    stages.set('jointCreated', append)
-    if (isCommitted) stages.set('jointCommitted', findCommit(append))
+    stages.set('jointCreated', latestAppend)
+    if (isCommitted) stages.set('jointCommitted', findCommit(latestAppend))
     return { source, old: members.voters, next: members.next, stages, removedLeader: undefined }
   }
+
+  // The server is in C_old: either the leader has yet to append an entry for its target, or no change is on record.
   const target = leaderState?.change?.target ?? null
-  const was = append?.fact.was
-  if (
-    append === undefined ||
-    was === undefined ||
-    isSameServerSet(was.voters, members.voters) ||
-    target !== null
-  )
+  const previous = latestAppend?.fact.was
+  const haveVotersChanged = previous !== undefined && !isSameServerSet(previous.voters, members.voters)
+  if (target !== null || latestAppend === undefined || !haveVotersChanged)
     return { source, old: members.voters, next: target, stages, removedLeader: undefined }
-  if (was.next !== null) {
-    const joint = appends.findLast(
-      ({ event, fact }) => event <= append.event && isSameConfiguration(fact.configuration, was),
+
+  // The server is in C_new. It got there through C_old,new, unless this was a single-server change.
+  if (previous.next !== null) {
+    const jointAppend = appends.findLast(
+      ({ event, fact }) => event <= latestAppend.event && isSameConfiguration(fact.configuration, previous),
     )
-    stages.set('jointCreated', joint).set('jointCommitted', findCommit(joint))
+    stages.set('jointCreated', jointAppend).set('jointCommitted', findCommit(jointAppend))
   }
-  stages.set('newCreated', append)
-  if (isCommitted) stages.set('newCommitted', findCommit(append))
-  const stepDown = listFacts(moment, ['SteppedDown'], append.event).find(
+  stages.set('newCreated', latestAppend)
+  if (isCommitted) stages.set('newCommitted', findCommit(latestAppend))
+  const stepDown = listFacts(moment, ['SteppedDown'], latestAppend.event).find(
     ({ fact }) => fact.why.kind === 'Removed',
   )
   const removedLeader = stepDown && { ...stepDown, server: stepDown.fact.server }
-  return { source, old: was.voters, next: members.voters, stages, removedLeader }
+  return { source, old: previous.voters, next: members.voters, stages, removedLeader }
 }
 
-/** Returns the least size of Figure 11 in ems, at which either set has room for all the servers. */
+/** Returns the minimum size of Figure 11 in ems, at which either set has space for all the servers. */
 export function measureJointConsensusFigure({ moment, width, minFontSize }: FigureOptions): Size {
   const setWidth = (Math.max(MIN_WIDTH_EM, width / minFontSize) - 2 * MARGIN_EM - SET_EM.gap) / 2
   const discs = measureDiscRows(moment.frame.servers.length, setWidth - 2 * SET_EM.padding)
   const stretch = (discs + 2 * (SET_EM.line + SET_EM.padding)) / BAND_EM.set
   return {
     width: MIN_WIDTH_EM,
-    height: MARGIN_EM + BAND_EM.title + BAND_EM.axis + stretch * (3 * BAND_EM.row + BAND_EM.set),
+    height: MARGIN_EM + BAND_EM.title + BAND_EM.axis + stretch * (ROW_COUNT * BAND_EM.row + BAND_EM.set),
   }
 }
 
@@ -114,7 +130,8 @@ export function measureJointConsensusFigure({ moment, width, minFontSize }: Figu
 export function buildJointConsensusFigure(options: FigureOptions): FigureScene {
   const change = findChange(options.moment)
   if (change === null) return { shapes: [], description: [] }
-  const [fixedEm, stretchedEm] = [BAND_EM.title + BAND_EM.axis, 3 * BAND_EM.row + BAND_EM.set]
+  const fixedEm = BAND_EM.title + BAND_EM.axis
+  const stretchedEm = ROW_COUNT * BAND_EM.row + BAND_EM.set
   const fontSize = fitFontSize(options, WIDTH_EM, fixedEm + stretchedEm)
   const margin = MARGIN_EM * fontSize
   const stretch = clamp(((options.height - margin) / fontSize - fixedEm) / stretchedEm, 0, MAX_STRETCH)
@@ -122,7 +139,7 @@ export function buildJointConsensusFigure(options: FigureOptions): FigureScene {
     x: margin,
     y: (options.height - (fixedEm + stretch * stretchedEm) * fontSize) / 2,
     width: options.width - 2 * margin,
-    height: (BAND_EM.title + 3 * stretch * BAND_EM.row) * fontSize,
+    height: (BAND_EM.title + ROW_COUNT * stretch * BAND_EM.row) * fontSize,
   }
   const area = {
     ...chart,
@@ -135,12 +152,12 @@ export function buildJointConsensusFigure(options: FigureOptions): FigureScene {
   )
 }
 
-/** The chart's scales. Its right edge is now. */
+/** The chart's scales. Its right edge is the present. */
 interface Chart {
   readonly area: Box
   readonly fontSize: number
   /** The font size of everything but the configurations' names. */
-  readonly small: number
+  readonly smallSize: number
   readonly minFontSize: number
   /** How far a stage has appeared, from 0 to 1. */
   appearanceOf(stage: Stage): number
@@ -156,11 +173,11 @@ function layOutChart(options: FigureOptions, { stages }: Change, area: Box, font
   const sumWidths = (some: readonly Stage[]) =>
     sum(some, (stage) => appearanceOf(stage) * STAGE_WIDTHS[stage])
   const shareBefore = (stage: Stage) => sumWidths(STAGES.slice(0, STAGES.indexOf(stage))) / sumWidths(STAGES)
-  const pitch = (area.height - BAND_EM.title * fontSize) / 3
+  const pitch = (area.height - BAND_EM.title * fontSize) / ROW_COUNT
   return {
     area,
     fontSize,
-    small: smallFontSize(options, fontSize),
+    smallSize: smallFontSize(options, fontSize),
     minFontSize,
     appearanceOf,
     xOf: (stage) => lerp(area.x + NAME_WIDTH_EM * fontSize, rightOf(area), shareBefore(stage)),
@@ -172,32 +189,50 @@ function layOutChart(options: FigureOptions, { stages }: Change, area: Box, font
 function buildChart(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureShape[] {
   const { stages, removedLeader } = change
   const chart = layOutChart(options, change, area, fontSize)
-  const { xOf, appearanceOf, small } = chart
+  const { xOf, appearanceOf, smallSize } = chart
   const hasJoint = stages.has('jointCreated')
   const newRow = hasJoint ? 2 : 1
-  const [left, right] = [xOf('old'), rightOf(area)]
-  const [oldEnd, newStart] = [xOf(hasJoint ? 'jointCommitted' : 'newCommitted'), xOf('newCreated')]
-  const newPeriod = buildPeriod(chart, NAMES.new, [newStart, right], [Math.max(oldEnd, newStart), right])
+  const left = xOf('old')
+  const right = rightOf(area)
+  const oldEnd = xOf(hasJoint ? 'jointCommitted' : 'newCommitted')
+  const newStart = xOf('newCreated')
+  // In a single-server change, the two periods overlap. Each title stays out of the overlap.
+  const oldPeriod = buildPeriod(chart, NAMES.old, {
+    shaded: [left, oldEnd],
+    title: [left, Math.min(oldEnd, newStart)],
+  })
+  const newPeriod = buildPeriod(chart, NAMES.new, {
+    shaded: [newStart, right],
+    title: [Math.max(oldEnd, newStart), right],
+  })
   const stepDown = removedLeader === undefined ? [] : buildStepDown(chart, removedLeader.server, newRow)
   const axisY = area.y + area.height + 0.45 * BAND_EM.axis * fontSize
   return [
-    ...buildPeriod(chart, NAMES.old, [left, oldEnd], [left, Math.min(oldEnd, newStart)]),
+    ...oldPeriod,
     ...fade(newPeriod, appearanceOf('newCreated')),
-    ...buildLine(chart, NAMES.old, 0, ['old', 'old'], oldEnd),
-    ...buildLine(chart, NAMES.joint, 1, ['jointCreated', 'jointCommitted'], xOf('newCommitted')),
-    ...buildLine(chart, NAMES.new, newRow, ['newCreated', 'newCommitted'], right),
+    ...buildLine(chart, NAMES.old, { row: 0, created: 'old', committed: 'old', end: oldEnd }),
+    ...buildLine(chart, NAMES.joint, {
+      row: 1,
+      created: 'jointCreated',
+      committed: 'jointCommitted',
+      end: xOf('newCommitted'),
+    }),
+    ...buildLine(chart, NAMES.new, {
+      row: newRow,
+      created: 'newCreated',
+      committed: 'newCommitted',
+      end: right,
+    }),
     ...fade(stepDown, progressOf(options, removedLeader)),
-    ...buildTimeAxis({ x: left, y: axisY }, right, small),
+    ...buildTimeAxis({ x: left, y: axisY }, right, smallSize),
   ]
 }
 
 /** Builds a configuration's name and its line up to `end`, which is dashed until its entry is committed. */
 function buildLine(
-  { area, fontSize, small, appearanceOf, xOf, yOf }: Chart,
+  { area, fontSize, smallSize, appearanceOf, xOf, yOf }: Chart,
   name: string,
-  row: number,
-  [created, committed]: readonly [Stage, Stage],
-  end: number,
+  { row, created, committed, end }: { row: number; created: Stage; committed: Stage; end: number },
 ): FigureShape[] {
   const y = yOf(row)
   const segment = (from: number, to: number, isDashed: boolean) => {
@@ -206,8 +241,8 @@ function buildLine(
       ? [lineShape(points, 0.22 * fontSize, { style: 'strong', hasHead: false, isDashed })]
       : []
   }
-  const anchor = { x: xOf(created) - 0.4 * small, y, align: 'right' } as const
-  const note = textShape(t('not committed'), anchor, { fontSize: small, style: 'note' })
+  const anchor = { x: xOf(created) - 0.4 * smallSize, y, align: 'right' } as const
+  const note = textShape(t('not committed'), anchor, { fontSize: smallSize, style: 'note' })
   const shapes = [
     textShape(name, { x: area.x, y, align: 'left' }, { fontSize, style: 'strong', hasSubscript: true }),
     ...segment(xOf(created), xOf(committed), true),
@@ -219,25 +254,24 @@ function buildLine(
 
 type Span = readonly [from: number, to: number]
 
-/** Shades the time in which a configuration can decide alone. Its title keeps to the part that it does not share. */
+/** Shades the time in which a configuration can decide alone, and centers a title within the span `title`. */
 function buildPeriod(
   chart: Chart,
   configuration: string,
-  [start, end]: Span,
-  [from, to]: Span,
+  { shaded: [start, end], title: [titleStart, titleEnd] }: { shaded: Span; title: Span },
 ): FigureShape[] {
-  const { area, fontSize, small, minFontSize } = chart
+  const { area, fontSize, smallSize, minFontSize } = chart
   const texts = [
     t('{configuration} can decide alone', { configuration }),
     t('{configuration} alone', { configuration }),
   ]
-  const anchor = { x: (from + to) / 2, y: area.y + 0.55 * BAND_EM.title * fontSize }
+  const anchor = { x: (titleStart + titleEnd) / 2, y: area.y + 0.55 * BAND_EM.title * fontSize }
   return [
     panelShape('band', { ...area, x: start, width: end - start }),
     ...fitText(texts, anchor, {
-      fontSize: small,
+      fontSize: smallSize,
       minFontSize,
-      maxWidth: to - from,
+      maxWidth: titleEnd - titleStart,
       style: 'note',
       hasSubscript: true,
     }),
@@ -246,35 +280,41 @@ function buildPeriod(
 
 /** Points at the moment at which C_new, in `row`, is committed and a leader outside it steps down. */
 function buildStepDown(
-  { area, fontSize, small, xOf, yOf }: Chart,
+  { area, fontSize, smallSize, xOf, yOf }: Chart,
   server: ServerId,
   row: number,
 ): FigureShape[] {
-  // It keeps clear of the end of the line below.
-  const x = xOf('newCommitted') + 0.4 * small
-  const points = [yOf(0) + 0.5 * small, yOf(row) + 0.3 * fontSize].map((y) => ({ x, y }))
-  const left = x + 0.3 * small
+  // The arrow is slightly to the right, so that it does not touch the line that ends below C_new's.
+  const x = xOf('newCommitted') + 0.4 * smallSize
+  const points = [yOf(0) + 0.5 * smallSize, yOf(row) + 0.3 * fontSize].map((y) => ({ x, y }))
+  const left = x + 0.3 * smallSize
   const lines = wrapText(
     t('{server} steps down', { server: formatServerName(server) }),
-    small,
+    smallSize,
     rightOf(area) - left,
   )
 
   return [
     lineShape(points, 0.1 * fontSize, { style: 'strong' }),
-    ...stackText(lines, { x: left, y: yOf(0), align: 'left' }, { fontSize: small, style: 'strong' }, 'up'),
+    ...stackText(
+      lines,
+      { x: left, y: yOf(0), align: 'left' },
+      { fontSize: smallSize, style: 'strong' },
+      'up',
+    ),
   ]
 }
 
-/** Builds the old and the new set of servers side by side. */
+/** Builds the old and the new set of servers. The old set is centered until a change begins, and then slides left. */
 function buildSets(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureScene {
   const { old, next, stages } = change
   const gap = SET_EM.gap * fontSize
   const half = { ...area, width: (area.width - gap) / 2 }
-  const [isJoint, isNew] = [stages.has('jointCreated'), stages.has('newCreated')]
+  const isJoint = stages.has('jointCreated')
+  const isNew = stages.has('newCreated')
   const catchUp = listFacts(options.moment, ['CatchUpStarted']).at(-1)
-  const arrival =
-    next === null ? 0 : progressOf(options, catchUp ?? stages.get(isJoint ? 'jointCreated' : 'newCreated'))
+  const changeStart = catchUp ?? stages.get(isJoint ? 'jointCreated' : 'newCreated')
+  const arrival = next === null ? 0 : progressOf(options, changeStart)
   const oldBox = { ...half, x: lerp(centerOf(area).x - half.width / 2, area.x, arrival) }
   const parts = [
     buildSet(options, change, { name: NAMES.old, ids: old, isNeeded: !isNew, box: oldBox, fontSize }),
@@ -283,6 +323,7 @@ function buildSets(options: FigureOptions, change: Change, area: Box, fontSize: 
     const box = { ...half, x: rightOf(half) + gap }
     const isNeeded = isJoint || isNew
     const set = buildSet(options, change, { name: NAMES.new, ids: next, isNeeded, box, fontSize })
+    // The new set fades in during the second half of the old set's slide.
     parts.push({ ...set, shapes: fade(set.shapes, 2 * arrival - 1) })
   }
   return combineScenes(...parts)
@@ -291,39 +332,23 @@ function buildSets(options: FigureOptions, change: Change, area: Box, fontSize: 
 interface ServerSet {
   readonly name: string
   readonly ids: readonly ServerId[]
-  /** Whether a decision needs a majority of it now. */
+  /** Whether a decision now needs a majority of these servers. */
   readonly isNeeded: boolean
   readonly box: Box
   readonly fontSize: number
 }
 
-/** Builds a set of servers. If its majority is needed, a tally counts its copies of the last entry. */
-function buildSet(
-  options: FigureOptions,
-  { source }: Change,
-  { name, ids, isNeeded, box, fontSize }: ServerSet,
-): FigureScene {
+/** Builds the box of a set of servers. If its majority is needed, a tally counts who has `source`'s last entry. */
+function buildSet(options: FigureOptions, { source }: Change, set: ServerSet): FigureScene {
+  const { name, ids, isNeeded, box, fontSize } = set
   const { minFontSize } = options
   const { servers, settings } = options.moment.frame
   const members = servers.filter(({ id }) => ids.includes(id))
-  const small = smallFontSize(options, fontSize)
-  const line = SET_EM.line * fontSize
+  const lineHeight = SET_EM.line * fontSize
   const needed = quorumSize(ids, settings)
-  const idleTitle =
-    name === NAMES.old
-      ? t('{configuration}: no longer needed', { configuration: name })
-      : t('{configuration}: not needed yet', { configuration: name })
-  const title = isNeeded
-    ? t('{configuration}: {needed} of {size} needed', { configuration: name, needed, size: ids.length })
-    : idleTitle
-  const { x } = centerOf(box)
-  const area = {
-    x: box.x + SET_EM.padding * fontSize,
-    y: box.y + line,
-    width: box.width - 2 * SET_EM.padding * fontSize,
-    height: box.height - 2 * line,
-  }
-  const spots = packDiscs(members.length, area, {
+  const title = formatSetTitle(set, needed)
+  const discArea = getDiscArea(set)
+  const spots = packDiscs(members.length, discArea, {
     minRadius: MIN_RADIUS_EM * minFontSize,
     maxRadius: 1.4 * fontSize,
     hasCrowns: true,
@@ -332,11 +357,11 @@ function buildSet(
     panelShape(isNeeded ? 'group' : 'absent', box),
     ...fitText(
       [title, name],
-      { x, y: box.y + 0.6 * line },
+      { x: centerOf(box).x, y: box.y + 0.6 * lineHeight },
       {
         fontSize,
         minFontSize,
-        maxWidth: area.width,
+        maxWidth: discArea.width,
         style: isNeeded ? 'strong' : 'note',
         hasSubscript: true,
       },
@@ -346,27 +371,63 @@ function buildSet(
   const names = formatList(ids.map(formatServerName))
   const { lastIndex: index, lastTerm: term } = source
   if (!isNeeded || index === 0) return { shapes, description: [joinPhrases(title, names)] }
-  const granted = members.filter(
-    (server) =>
-      server.lastIndex >= index &&
-      (server.entries.find((entry) => entry.index === index)?.term ?? server.lastTerm) === term,
-  ).length
-  const tally = { voters: ids.length, granted, refused: 0, needed, term: colorTermOf(options, term) }
-  const values = { count: granted, index: displayIndex(index) }
-  const count = t('{count, plural, one {# copy} other {# copies}} of entry {index}', values)
-  const size = measureTally(tally, fontSize)
-  const y = box.y + box.height - 0.58 * line
-  const [words] = fitText(
-    [count],
-    { x, y, align: 'left' },
-    { fontSize: small, minFontSize, maxWidth: area.width - size.width - small, style: 'note' },
-  )
-  const left = x - (size.width + (words === undefined ? 0 : words.box.width + small / 2)) / 2
-  shapes.push(tallyShape(tally, { x: left, y, align: 'left' }, fontSize))
-  if (words !== undefined) shapes.push({ ...words, box: { ...words.box, x: left + size.width + small / 2 } })
-  return { shapes, description: [joinPhrases(title, names, count)] }
+
+  const copies = members.filter((server) => hasEntry(server, index, term)).length
+  const tally = { voters: ids.length, granted: copies, refused: 0, needed, term: colorTermOf(options, term) }
+  const values = { count: copies, index: displayIndex(index) }
+  const caption = t('{count, plural, one {# copy} other {# copies}} of entry {index}', values)
+  shapes.push(...buildTally(options, set, tally, caption))
+  return { shapes, description: [joinPhrases(title, names, caption)] }
 }
 
+function formatSetTitle({ name, ids, isNeeded }: ServerSet, needed: number): string {
+  if (isNeeded)
+    return t('{configuration}: {needed} of {size} needed', { configuration: name, needed, size: ids.length })
+  return name === NAMES.old
+    ? t('{configuration}: no longer needed', { configuration: name })
+    : t('{configuration}: not needed yet', { configuration: name })
+}
+
+/** Returns the part of a set's box that lies between its title and its tally. */
+function getDiscArea({ box, fontSize }: ServerSet): Box {
+  const lineHeight = SET_EM.line * fontSize
+  return {
+    x: box.x + SET_EM.padding * fontSize,
+    y: box.y + lineHeight,
+    width: box.width - 2 * SET_EM.padding * fontSize,
+    height: box.height - 2 * lineHeight,
+  }
+}
+
+/** Whether a server's log has an entry. If that part of the log is not loaded, the log's last term is compared. */
+function hasEntry({ lastIndex, lastTerm, entries }: ServerViewModel, index: number, term: number): boolean {
+  if (lastIndex < index) return false
+  const entry = entries.find((candidate) => candidate.index === index)
+  return (entry?.term ?? lastTerm) === term
+}
+
+/** Centers a tally and its caption at the bottom of a set's box. The caption is left out if it does not fit. */
+function buildTally(options: FigureOptions, set: ServerSet, tally: Tally, caption: string): FigureShape[] {
+  const { box, fontSize } = set
+  const smallSize = smallFontSize(options, fontSize)
+  const gap = smallSize / 2
+  const tallyWidth = measureTally(tally, fontSize).width
+  const { x } = centerOf(box)
+  const y = box.y + box.height - 0.58 * (SET_EM.line * fontSize)
+  const maxWidth = getDiscArea(set).width - tallyWidth - smallSize
+  const [text] = fitText(
+    [caption],
+    { x, y, align: 'left' },
+    { fontSize: smallSize, minFontSize: options.minFontSize, maxWidth, style: 'note' },
+  )
+  const captionWidth = text === undefined ? 0 : text.box.width + gap
+  const left = x - (tallyWidth + captionWidth) / 2
+  const shapes: FigureShape[] = [tallyShape(tally, { x: left, y, align: 'left' }, fontSize)]
+  if (text !== undefined) shapes.push({ ...text, box: { ...text.box, x: left + tallyWidth + gap } })
+  return shapes
+}
+
+/** Describes the chart for screen readers. */
 function describeStages({ stages, removedLeader }: Change): string[] {
   const describe = (configuration: string, created: Stage, committed: Stage) => {
     if (stages.has(committed)) return [t('{configuration} is committed', { configuration })]

@@ -1,4 +1,6 @@
-// Where the rows of Figure 1 are. As on the ring, a partition gathers each side on a card, with a wall between the cards.
+// Stacks the servers' rows in Figure 1 of the Raft paper. Normally they are in the order of their IDs. During a
+// partition, the rows of each side are gathered on a card (a shaded background with a label), and a thick line, the
+// wall, separates the cards. Sizes are in pixels unless their name says ems.
 
 import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
@@ -17,11 +19,11 @@ import {
 import { type FigureOptions, type FigureScene, progressOf } from './figure.ts'
 import { type FigureShape, fadeOutThenIn, lineShape, panelShape } from './figure-shapes.ts'
 
-/** The distance between two rows: the least, what sets the font size, and the most that they get. */
+/** The distance between two rows: its limits, and the value for which the figure's font size is chosen. */
 export const ROW_EM = { min: 1.8, fitted: 2.6, max: 4.6 } as const
 /** The height of a side's label, the gap that holds a wall, and how far a card reaches beyond its rows. */
 const SIDE_EM = { label: 1.8, gap: 0.9, padding: 0.3 } as const
-/** The same as that of the ring's wall. */
+/** The wall is as thick as the one in the main ring diagram. */
 const WALL_WIDTH_PX = 4.5
 
 /** The rows, with the cards, labels and walls of any partition. */
@@ -42,10 +44,13 @@ export const measureServerRows = (frame: Frame): number =>
 export function layOutServerRows(options: FigureOptions, area: Box, fontSize: number): ServerRows {
   const { frame, facts, factCount } = options.moment
   const after = stackRows(options, frame, area, fontSize)
-  const change = facts.findLast(({ sidesBefore }, i) => i < factCount && sidesBefore !== undefined)
-  const progress = progressOf(options, change)
-  if (change?.sidesBefore === undefined || progress === 1) return after
-  const cuts = listCutsBetween(change.sidesBefore)
+  const lastPartitionChange = facts.findLast(
+    ({ sidesBefore }, i) => i < factCount && sidesBefore !== undefined,
+  )
+  const progress = progressOf(options, lastPartitionChange)
+  if (lastPartitionChange?.sidesBefore === undefined || progress === 1) return after
+  // The rows are still moving. Lay them out for the network as it was before the change, and interpolate.
+  const cuts = listCutsBetween(lastPartitionChange.sidesBefore)
   const before = stackRows(options, { ...frame, cuts }, area, fontSize)
   return {
     rows: after.rows.map((row, i) => lerpBox(before.rows[i] ?? row, row, progress)),
@@ -55,21 +60,24 @@ export function layOutServerRows(options: FigureOptions, area: Box, fontSize: nu
   }
 }
 
-/** Stacks the rows of a frame, one side below the other. The labels are left out if the rows need their room. */
+/** Stacks the rows for one state of the network, side below side. The labels are left out if space is short. */
 function stackRows(options: FigureOptions, frame: Frame, area: Box, fontSize: number): ServerRows {
   const { minFontSize: em, hidesMajority = false } = options
   const sides = getSides(frame)
   const count = frame.servers.length
   const hasLabels = (measureServerRows(frame) + sides.length * SIDE_EM.label) * em <= area.height
   const labelHeight = hasLabels ? SIDE_EM.label * em : 0
-  const between = measureGapsEm(sides) * em + sides.length * labelHeight
-  const pitch = Math.min(ROW_EM.max * fontSize, (area.height - between) / count)
-  const height = Math.max(0.8 * pitch, Math.min(pitch - 3, 2.4 * em))
-  const top = centerOf(area).y - (count * pitch + between) / 2
-  const topOfSide = (i: number) =>
-    top + sides.slice(0, i).flat().length * pitch + i * (labelHeight + SIDE_EM.gap * em)
+  const gapsAndLabelsHeight = measureGapsEm(sides) * em + sides.length * labelHeight
+  const pitch = Math.min(ROW_EM.max * fontSize, (area.height - gapsAndLabelsHeight) / count)
+  const height = getRowHeight(pitch, em)
+  const top = centerOf(area).y - (count * pitch + gapsAndLabelsHeight) / 2
+  const topOfSide = (i: number) => {
+    const rowsAbove = sides.slice(0, i).flat().length
+    return top + rowsAbove * pitch + i * (labelHeight + SIDE_EM.gap * em)
+  }
   const rows = frame.servers.map(({ id }) => {
     const side = sides.find((servers) => servers.includes(id))
+    // Without a partition, there are no sides.
     const y =
       side === undefined ? top + (id - 1) * pitch : topOfSide(sides.indexOf(side)) + side.indexOf(id) * pitch
     return { ...area, y: y + (pitch - height) / 2, height }
@@ -88,6 +96,14 @@ function stackRows(options: FigureOptions, frame: Frame, area: Box, fontSize: nu
     ]
   })
   return { rows, rowPitch: pitch, shapes, description: labeled.map(({ accessibleName }) => accessibleName) }
+}
+
+/** A row fills `fill` of the distance between rows. If that is less than `wantedEm`, it grows into the gap. */
+const ROW_HEIGHT = { fill: 0.8, wantedEm: 2.4, minGapPx: 3 } as const
+
+function getRowHeight(pitch: number, em: number): number {
+  const grownHeight = Math.min(pitch - ROW_HEIGHT.minGapPx, ROW_HEIGHT.wantedEm * em)
+  return Math.max(ROW_HEIGHT.fill * pitch, grownHeight)
 }
 
 function buildWallAbove(card: Box, em: number): FigureShape {

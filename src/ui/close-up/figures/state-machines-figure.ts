@@ -1,4 +1,9 @@
-// Figure 1: clients send commands, the servers copy them into their logs, and each state machine applies its own log.
+// Builds Figure 1 of the Raft paper, the replicated state machine, from the running simulation. The clients are on the
+// left, and each server has a row with its disc, its log and its state machine. Entries are animated as they travel
+// from a client into the leader's log, to the other logs, and into each state machine.
+//
+// The animations follow *facts*, the simulator's records of what happened, and `progressOf` gives their progress from 0
+// to 1. Sizes are in pixels unless their name says ems.
 
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -58,7 +63,10 @@ import {
 } from './figure-shapes.ts'
 import { layOutServerRows, measureServerRows, ROW_EM } from './server-rows.ts'
 
-/** The widths of the figure's columns. The log takes what the others leave. */
+/**
+ * The widths of the columns, from left to right: the clients, the `lane` for their arrows, the servers' discs, then
+ * after the log the arrow to the state machine, and at least `machine` for that. The log takes what is left.
+ */
 const COLUMN_EM = {
   wide: { client: 6.4, lane: 4, disc: 4, arrow: 4.6, machine: 7 },
   narrow: { client: 5.2, lane: 3, disc: 3.4, arrow: 4.2, machine: 5.6 },
@@ -74,10 +82,11 @@ const HEADER_EM = 1.5
 const CELL_EM = { min: 2.9, max: 3.8 } as const
 const MAX_DESCRIBED_ENTRIES = 6
 
+/** A record of a change to a server's log or state machine. */
 type Change = FactRecordOf<(typeof CHANGES)[number]>
 const CHANGES = ['CommandAppended', 'EntriesAppended', 'EntriesErased', 'Committed', 'CommitLearned'] as const
 
-/** A server applies entries as soon as it knows that they are committed. */
+/** Whether a server committed entries or learned that they are committed. It then applies them at once. */
 const isCommit = (fact: Change['fact']) => fact.kind === 'Committed' || fact.kind === 'CommitLearned'
 
 interface Layout {
@@ -87,17 +96,19 @@ interface Layout {
   /** The box of each server's row, by ID − 1. */
   readonly rows: readonly Box[]
   readonly rowPitch: number
+  /** The backgrounds, labels and walls that show a network partition, if there is one. */
   readonly partition: FigureScene
   readonly log: Pick<Box, 'x' | 'width'>
   readonly machine: Pick<Box, 'x' | 'width'>
-  readonly pitch: number
-  /** How many entries have scrolled away. It is fractional while they do. */
-  readonly scrolled: number
-  /** The changes to the logs and state machines that are still under way. */
+  /** The distance between two entries of a log. */
+  readonly cellPitch: number
+  /** How many entries have scrolled out of view on the left. It is fractional during the scrolling. */
+  readonly scrolledCount: number
+  /** The changes to the logs and state machines whose animations are still running. */
   readonly changes: readonly Change[]
 }
 
-/** Returns the least size of Figure 1, in ems. */
+/** Returns the minimum size of Figure 1, in ems. */
 export function measureStateMachinesFigure(options: FigureOptions): Size {
   const rows = measureServerRows(options.moment.frame)
   return { width: MIN_WIDTH_EM, height: HEADER_EM + MARGIN_EM + Math.max(rows, measureClients(options)) }
@@ -145,19 +156,26 @@ function layOut(options: FigureOptions): Layout {
     HEADER_EM + Math.max(servers.length * ROW_EM.fitted, measureClients(options)),
   )
   const columns = width < WIDTH_EM * fontSize ? COLUMN_EM.narrow : COLUMN_EM.wide
-  const [margin, header] = [MARGIN_EM * fontSize, HEADER_EM * fontSize]
+  const margin = MARGIN_EM * fontSize
+  const header = HEADER_EM * fontSize
   const x = margin + (columns.client + columns.lane) * fontSize
   const area = { x, y: header + margin / 2, width: width - margin - x, height: height - header - margin }
   const { rows, rowPitch, ...partition } = layOutServerRows(options, area, fontSize)
+
   const logX = x + columns.disc * fontSize
-  const room = width - 1.5 * margin - logX - columns.arrow * fontSize
-  const machineWidth = Math.max(columns.machine * fontSize, MACHINE_SHARE * room)
-  const log = { x: logX, width: room - machineWidth }
+  const sharedWidth = width - 1.5 * margin - logX - columns.arrow * fontSize
+  const machineWidth = Math.max(columns.machine * fontSize, MACHINE_SHARE * sharedWidth)
+  const log = { x: logX, width: sharedWidth - machineWidth }
   const machine = { x: width - 1.5 * margin - machineWidth, width: machineWidth }
+
   const changes = listFacts(moment, CHANGES, findFirstMovingEvent(options))
-  const longest = Math.max(1, ...servers.map((server) => measureLength({ options, changes }, server)))
-  const capacity = Math.max(1, Math.floor(log.width / (CELL_EM.min * Math.max(minFontSize, 0.8 * fontSize))))
-  const pitch = Math.min(CELL_EM.max * fontSize, log.width / Math.min(capacity, longest))
+  const longestLogLength = Math.max(
+    1,
+    ...servers.map((server) => measureLength({ options, changes }, server)),
+  )
+  const minCellPitch = CELL_EM.min * Math.max(minFontSize, 0.8 * fontSize)
+  const capacity = Math.max(1, Math.floor(log.width / minCellPitch))
+  const cellPitch = Math.min(CELL_EM.max * fontSize, log.width / Math.min(capacity, longestLogLength))
   return {
     options,
     fontSize,
@@ -167,13 +185,13 @@ function layOut(options: FigureOptions): Layout {
     partition,
     log,
     machine,
-    pitch,
-    scrolled: Math.max(0, longest - capacity),
+    cellPitch,
+    scrolledCount: Math.max(0, longestLogLength - capacity),
     changes,
   }
 }
 
-/** Returns the length of a log, which is fractional while it changes. */
+/** Returns the length of a log as it is drawn: an append or deletion counts only as far as its animation has come. */
 function measureLength(
   { options, changes }: Pick<Layout, 'options' | 'changes'>,
   server: ServerViewModel,
@@ -183,7 +201,8 @@ function measureLength(
     const { fact } = change
     if (fact.server !== server.id || isCommit(fact)) continue
     const count = fact.kind === 'CommandAppended' ? 1 : fact.last - fact.first + 1
-    length -= (fact.kind === 'EntriesErased' ? -count : count) * (1 - progressOf(options, change))
+    const growth = fact.kind === 'EntriesErased' ? -count : count
+    length -= growth * (1 - progressOf(options, change))
   }
   return length
 }
@@ -194,40 +213,41 @@ const ROW_FILL = 0.78
 /** Returns a box within a server's row. */
 function boxInRow({ rows, options }: Layout, server: number, span: Pick<Box, 'x' | 'width'>): Box {
   const row = rows[server - 1] as Box
-  const height = Math.max(ROW_FILL * row.height, Math.min(row.height - 2, 1.5 * options.minFontSize))
+  const heightForText = Math.min(row.height - 2, 1.5 * options.minFontSize)
+  const height = Math.max(ROW_FILL * row.height, heightForText)
   return { ...span, y: centerOf(row).y - height / 2, height }
 }
 
 /** Returns the least height of an entry that has its term above its command. */
-const measureTwoLines = ({ minFontSize }: FigureOptions): number => 2 * minFontSize + 6
+const measureTwoLineEntry = ({ minFontSize }: FigureOptions): number => 2 * minFontSize + 6
 
 /** A cell's width as a fraction of its column, and its usual greatest height as a fraction of its width. */
 const CELL_RATIO = { width: 0.93, height: 0.78 } as const
 
+/** Returns the box of the entry at `index` in a server's log. */
 function cellBox(layout: Layout, server: number, index: number): Box {
-  const { options, log, pitch, scrolled } = layout
+  const { options, log, cellPitch, scrolledCount } = layout
   const box = boxInRow(layout, server, {
-    x: log.x + (index - 1 - scrolled) * pitch,
-    width: CELL_RATIO.width * pitch,
+    x: log.x + (index - 1 - scrolledCount) * cellPitch,
+    width: CELL_RATIO.width * cellPitch,
   })
-  // An entry's text grows with its height, and must leave a margin.
-  const height = Math.min(box.height, Math.max(CELL_RATIO.height * box.width, measureTwoLines(options)))
+  // An entry's font grows with its height, so limit the height, or the text would reach the sides of a narrow cell.
+  const maxHeight = Math.max(CELL_RATIO.height * box.width, measureTwoLineEntry(options))
+  const height = Math.min(box.height, maxHeight)
   return boxAround(centerOf(box), { width: box.width, height })
 }
 
-/** Builds an entry, which fades as it scrolls away. */
+/** Builds an entry. One that scrolls out of view has faded away when it has moved by half a column. */
 function buildEntry(
-  { options, scrolled }: Layout,
+  { options, scrolledCount }: Layout,
   entry: LogEntry,
   box: Box,
   look: EntryLook,
 ): FigureShape[] {
   const shape = entryShape(entry, { box, look })
-  const hasTerm = !options.omitted.includes('terms') && box.height >= measureTwoLines(options)
-  return fade(
-    [{ ...shape, term: colorTermOf(options, entry.term), hasTerm }],
-    2 * (entry.index - scrolled) - 1,
-  )
+  const hasTerm = !options.omitted.includes('terms') && box.height >= measureTwoLineEntry(options)
+  const opacity = 2 * (entry.index - scrolledCount) - 1
+  return fade([{ ...shape, term: colorTermOf(options, entry.term), hasTerm }], opacity)
 }
 
 function buildHeader({ options, rows, rowPitch, log, machine, fontSize }: Layout): FigureShape[] {
@@ -247,11 +267,12 @@ function buildHeader({ options, rows, rowPitch, log, machine, fontSize }: Layout
 }
 
 function describeFault({ moment }: FigureOptions, server: ServerViewModel): string | null {
-  if (server.state !== 'up') return server.state === 'down' ? t('crashed') : t('paused')
+  if (server.state === 'down') return t('crashed')
+  if (server.state !== 'up') return t('paused')
   return isCutOff(moment.frame, server) ? t('cut off') : null
 }
 
-/** Builds a server's row, apart from its log. */
+/** Builds a server's row, apart from its log. A fault, such as “crashed”, replaces the arrow after the log. */
 function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
   const { options, fontSize, rows, log } = layout
   const { minFontSize } = options
@@ -260,18 +281,14 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
   const machine = boxInRow(layout, server.id, layout.machine)
   const fault = describeFault(options, server)
   const isDown = server.state === 'down'
-  const end = Math.max(log.x, rightOf(cellBox(layout, server.id, measureLength(layout, server))))
+  const logEnd = Math.max(log.x, rightOf(cellBox(layout, server.id, measureLength(layout, server))))
   const arrow = [
-    { x: end + 0.4 * fontSize, y },
+    { x: logEnd + 0.4 * fontSize, y },
     { x: machine.x - 0.4 * fontSize, y },
   ]
   const gap = layout.columns.arrow * fontSize
   const note = { fontSize, minFontSize, maxWidth: gap - 0.4 * fontSize, style: 'loss' } as const
-  const crownRoom = (rows.length > 1 ? layout.rowPitch : Infinity) / (2.1 + CROWN_HEIGHT)
-  const radius = Math.max(
-    MIN_RADIUS_EM * minFontSize,
-    Math.min(0.4 * row.height, ((layout.columns.disc - ELLIPSIS_EM) * fontSize) / 2, crownRoom),
-  )
+  const radius = getDiscRadius(layout, row)
   const disc = serverShape(options, server, { x: (row.x + log.x - 0.6 * fontSize) / 2, y, radius })
   return [
     panelShape(isDown ? 'absent' : 'band', row),
@@ -279,11 +296,21 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
       ? [lineShape(arrow, 0.1 * fontSize)]
       : fitText([fault], { x: machine.x - gap / 2, y }, note)),
     ...(isDown ? [panelShape('absent', machine)] : buildMachine(layout, server, machine)),
+    // The row already says “cut off”, so the disc is not circled as well.
     { ...disc, isCutOff: false },
   ]
 }
 
-/** Lists the entries that are on their way from a server's log into its state machine. */
+/** Returns the largest radius at which a disc fits its row and column, and its crown stays clear of the disc above. */
+function getDiscRadius({ options, fontSize, columns, rows, rowPitch }: Layout, row: Box): number {
+  const maxForRow = 0.4 * row.height
+  const maxForColumn = ((columns.disc - ELLIPSIS_EM) * fontSize) / 2
+  const maxForCrown = rows.length > 1 ? rowPitch / (2.1 + CROWN_HEIGHT) : Infinity
+  const fitting = Math.min(maxForRow, maxForColumn, maxForCrown)
+  return Math.max(MIN_RADIUS_EM * options.minFontSize, fitting)
+}
+
+/** Lists the entries that are moving from a server's log into its state machine, each with its progress. */
 function listApplying({ options, changes }: Layout, { id, entries, lastApplied }: ServerViewModel) {
   return changes.flatMap((change) => {
     const { fact } = change
@@ -297,14 +324,17 @@ function listApplying({ options, changes }: Layout, { id, entries, lastApplied }
   })
 }
 
-/** An entry has reached the state machine after this share of its transition, and then dissolves in it. */
+/** An entry has reached the state machine after this fraction of its animation, and then fades out. */
 const APPLIED_AT = 0.8
 
+/** Builds a state machine with its key-value store. It glows as an entry arrives. */
 function buildMachine(layout: Layout, server: ServerViewModel, box: Box): FigureShape[] {
   const { options } = layout
   const applying = listApplying(layout, server)
+  // The server has already applied the moving entries. Until one arrives in the picture, show the store without it.
   const pending = applying.find(({ progress }) => progress < APPLIED_AT)
   const store = (pending && replayStore(options, server, pending.entry.index)) ?? server.store
+  // Cubing the progress moves the peak of the glow to about `APPLIED_AT`.
   const glow = Math.max(0, ...applying.map(({ progress }) => Math.sin(Math.PI * progress ** 3)))
   return [
     panelShape('box', box),
@@ -319,13 +349,15 @@ function buildValues(
   store: ServerViewModel['store'],
   box: Box,
 ): FigureShape[] {
-  const split = (pairs: readonly string[], at: number) =>
+  if (store.length === 0) return []
+  const breakAt = (pairs: readonly string[], at: number) =>
     [pairs.slice(0, at), pairs.slice(at)].filter(({ length }) => length > 0).map((line) => line.join(', '))
+  // Try ever shorter abbreviations of the store, each on one line and then on two.
   const forms = listStoreAbbreviations(store).flatMap((pairs) => [
-    split(pairs, pairs.length),
-    split(pairs, Math.ceil(pairs.length / 2)),
+    breakAt(pairs, pairs.length),
+    breakAt(pairs, Math.ceil(pairs.length / 2)),
   ])
-  for (const lines of store.length === 0 ? [] : [...forms, ['…']]) {
+  for (const lines of [...forms, ['…']]) {
     const widest = Math.max(...lines.map((line) => estimateLabelWidth(line, 1)))
     const size = Math.min(
       fontSize,
@@ -338,13 +370,17 @@ function buildValues(
   return []
 }
 
-/** Returns what a state machine held before it applied an index, or `undefined` if the frame lacks the entries. */
-function replayStore({ moment }: FigureOptions, server: ServerViewModel, before: number) {
+/**
+ * Returns a server's store as it was before `beforeIndex` was applied, by applying the earlier entries to its snapshot.
+ * Returns `undefined` if the page does not have all of those entries.
+ */
+function replayStore({ moment }: FigureOptions, server: ServerViewModel, beforeIndex: number) {
   const { snapshot, entries } = server
   const first = (snapshot?.lastIncludedIndex ?? 0) + 1
-  const earlier = entries.filter(({ index }) => index >= first && index < before)
-  if (earlier.length !== before - first) return undefined
-  const [store, isSkipped] = [new Map(snapshot?.store), createSkipTest(moment)]
+  const earlier = entries.filter(({ index }) => index >= first && index < beforeIndex)
+  if (earlier.length !== beforeIndex - first) return undefined
+  const store = new Map(snapshot?.store)
+  const isSkipped = createSkipTest(moment)
   for (const entry of earlier)
     if (isKeyValueCommand(entry.command) && !isSkipped(server, entry))
       applyKeyValueCommand(store, entry.command)
@@ -353,58 +389,90 @@ function replayStore({ moment }: FigureOptions, server: ServerViewModel, before:
 
 /** Builds a server's log, with the entries that are moving into it, out of it, and on to its state machine. */
 function buildLog(layout: Layout, server: ServerViewModel): FigureShape[] {
-  const { options, changes, scrolled, log, fontSize, rows } = layout
-  const { id, snapshot, entries } = server
-  const own = changes.filter(({ fact }) => fact.server === id)
+  return [
+    ...buildEllipsis(layout, server),
+    ...buildSnapshot(layout, server),
+    ...buildStoredEntries(layout, server),
+    ...buildErasedEntries(layout, server),
+    ...buildApplyingEntries(layout, server),
+  ]
+}
+
+/** Builds the “…” before a log, which fades in as the first entry scrolls out of view. */
+function buildEllipsis(layout: Layout, { id, lastIndex }: ServerViewModel): FigureShape[] {
+  const { options, scrolledCount, log, fontSize, rows } = layout
+  if (lastIndex === 0) return []
+  const anchor = { x: log.x - 0.1 * fontSize, y: centerOf(rows[id - 1] as Box).y, align: 'right' } as const
+  return fade([textShape('…', anchor, { fontSize: options.minFontSize, style: 'note' })], scrolledCount)
+}
+
+function buildSnapshot(layout: Layout, { id, snapshot }: ServerViewModel): FigureShape[] {
+  const { options, scrolledCount, log } = layout
+  if (snapshot === null || snapshot.lastCompactedIndex <= scrolledCount) return []
+  const width = rightOf(cellBox(layout, id, snapshot.lastCompactedIndex)) - log.x
+  const shape = snapshotShape(snapshot, boxInRow(layout, id, { x: log.x, width }))
+  return [{ ...shape, term: colorTermOf(options, shape.term) }]
+}
+
+/** Builds the entries in a log. A client's new command slides in from the left edge of the row. */
+function buildStoredEntries(layout: Layout, server: ServerViewModel): FigureShape[] {
+  const { options, changes, scrolledCount, rows } = layout
+  const { id } = server
   const isSkipped = createSkipTest(options.moment)
-  const stored = entries.flatMap((entry) => {
+  return server.entries.flatMap((entry) => {
     const cell = cellBox(layout, id, entry.index)
-    const arrival = own.findLast(({ fact }) => fact.kind === 'CommandAppended' && fact.index === entry.index)
-    const port = { ...cell, x: (rows[id - 1] as Box).x - cell.width / 2 }
-    const box = lerpBox(port, cell, progressOf(options, arrival))
-    const isNamed = options.subject.entries.some(
-      (one) => (one.server ?? id) === id && one.index === entry.index,
+    const arrival = changes.findLast(
+      ({ fact }) => fact.kind === 'CommandAppended' && fact.server === id && fact.index === entry.index,
+    )
+    const atRowStart = { ...cell, x: (rows[id - 1] as Box).x - cell.width / 2 }
+    const box = lerpBox(atRowStart, cell, progressOf(options, arrival))
+    // A highlight that names no server applies to every log.
+    const isHighlighted = options.subject.entries.some(
+      (highlight) => (highlight.server ?? id) === id && highlight.index === entry.index,
     )
     const look = isSkipped(server, entry) ? 'skipped' : getEntryLook(server, entry.index)
     return [
       ...buildEntry(layout, entry, box, look),
-      ...(isNamed && entry.index > scrolled ? [rectShape('focus', inflate(box, 3))] : []),
+      ...(isHighlighted && entry.index > scrolledCount ? [rectShape('focus', inflate(box, 3))] : []),
     ]
   })
-  const erased = own.flatMap((change) => {
-    const removed = change.fact.kind === 'EntriesErased' ? (change.fact.removed ?? []) : []
-    const shapes = removed.flatMap((entry) =>
+}
+
+/** Builds the entries that a server has just deleted, fading out. */
+function buildErasedEntries(layout: Layout, { id }: ServerViewModel): FigureShape[] {
+  return layout.changes.flatMap((change) => {
+    const { fact } = change
+    if (fact.kind !== 'EntriesErased' || fact.server !== id) return []
+    const shapes = (fact.removed ?? []).flatMap((entry) =>
       buildEntry(layout, entry, cellBox(layout, id, entry.index), 'erased'),
     )
-    return fade(shapes, 1 - progressOf(options, change))
+    return fade(shapes, 1 - progressOf(layout.options, change))
   })
-  const applied = listApplying(layout, server).flatMap(({ entry, progress }) => {
-    const cell = cellBox(layout, id, entry.index)
-    const target = boxAround(centerOf(boxInRow(layout, id, layout.machine)), cell)
+}
+
+/** Builds a copy of each entry that is being applied, which moves from the log into the state machine. */
+function buildApplyingEntries(layout: Layout, server: ServerViewModel): FigureShape[] {
+  return listApplying(layout, server).flatMap(({ entry, progress }) => {
+    const cell = cellBox(layout, server.id, entry.index)
+    const target = boxAround(centerOf(boxInRow(layout, server.id, layout.machine)), cell)
     const box = lerpBox(cell, target, Math.min(1, progress / APPLIED_AT))
     return fade(buildEntry(layout, entry, box, 'committed'), (1 - progress) / (1 - APPLIED_AT))
   })
-  const shapes = [...stored, ...erased, ...applied]
-  if (snapshot !== null && snapshot.lastCompactedIndex > scrolled) {
-    const width = rightOf(cellBox(layout, id, snapshot.lastCompactedIndex)) - log.x
-    const shape = snapshotShape(snapshot, boxInRow(layout, id, { x: log.x, width }))
-    shapes.unshift({ ...shape, term: colorTermOf(options, shape.term) })
-  }
-  if (server.lastIndex === 0) return shapes
-  const start = { x: log.x - 0.1 * fontSize, y: centerOf(rows[id - 1] as Box).y, align: 'right' } as const
-  return [
-    ...fade([textShape('…', start, { fontSize: options.minFontSize, style: 'note' })], scrolled),
-    ...shapes,
-  ]
 }
 
-/** How far an entry swings out on its way: at least and at most, and per pixel that it moves up or down. */
+/**
+ * How far the curve between two logs bulges to the right: its limits, and its growth per pixel of vertical distance.
+ */
 const SWING = { minColumns: 1.2, maxColumns: 1.8, perPixel: 0.2 } as const
 
-/** Builds the entries that are on their way from a leader's log to another. Those that cannot get there are left out. */
+/**
+ * Builds the entries that AppendEntries requests are carrying to other logs, with one arrow for each request. An entry
+ * is left out if it will be lost or rejected, or if its recipient already has it.
+ */
 function buildReplication(layout: Layout): FigureShape[] {
-  const { options, pitch, fontSize } = layout
+  const { options, cellPitch, fontSize } = layout
   const { frame, now } = options.moment
+  // Several requests can carry the same entry to the same server. Draw it only once.
   const drawn = new Set<string>()
   return frame.inFlightMessages.flatMap((flight) => {
     const { message } = flight
@@ -418,21 +486,23 @@ function buildReplication(layout: Layout): FigureShape[] {
     return entries.flatMap((entry) => {
       const from = cellBox(layout, message.from, entry.index)
       const [start, end] = [centerOf(from), centerOf(cellBox(layout, message.to, entry.index))]
-      // It swings out, so that it does not seem to be stored in the logs that it passes.
+      // The entry travels on a curve, so that it does not seem to be stored in the logs that it passes.
       const swing = Math.min(
-        SWING.maxColumns * pitch,
-        SWING.minColumns * pitch + SWING.perPixel * Math.abs(end.y - start.y),
+        SWING.maxColumns * cellPitch,
+        SWING.minColumns * cellPitch + SWING.perPixel * Math.abs(end.y - start.y),
       )
       const route = sampleCurve(start, { ...start, x: start.x + swing }, { ...end, x: end.x + swing }, end)
       const isPastCells = ({ x }: { readonly x: number }) => x > rightOf(from) + 0.1 * fontSize
       const arrow = lineShape(route.filter(isPastCells), 0.1 * fontSize, {
         term: colorTermOf(options, entry.term),
       })
+      // The arrow fades in over the first `JUST_LEFT` of the path, and out over the last. While the arrow is
+      // visible, the entry's height shrinks by up to 20%.
       const visibility = smoothstep(Math.min(progress, 1 - progress) / JUST_LEFT)
-      const size = clamp(1 - 0.2 * visibility, (1.5 * options.minFontSize) / from.height, 1)
+      const heightScale = clamp(1 - 0.2 * visibility, (1.5 * options.minFontSize) / from.height, 1)
       const box = boxAround(pointAlong(route, progress), {
         width: from.width,
-        height: Math.min(1, size) * from.height,
+        height: Math.min(1, heightScale) * from.height,
       })
       return [
         ...fade(entry === entries.at(-1) ? [arrow] : [], visibility),

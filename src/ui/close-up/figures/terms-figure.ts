@@ -1,4 +1,9 @@
-// Figure 5: time is divided into terms, each of which begins with an election and may go on with a leader.
+// Builds Figure 5 of the Raft paper from the run's history: a bar that divides time into terms, and each term into
+// phases, usually an election and then a leader. Below the bar, a *lane* for each server shows its own term and role
+// over the same time. The bar can also go under another figure, without lanes.
+//
+// Sizes are in pixels unless their name says ems. `progressOf` gives the progress, from 0 to 1, of a change's
+// animation.
 
 import { sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
@@ -20,15 +25,16 @@ import { buildTimeAxis, type FigureShape, lineShape, panelShape } from './figure
 /** The height of the bar under another figure. */
 export const TERMS_BAR_EM = 1.7
 
+/** The width for which the font size is chosen. */
 const WIDTH_EM = 36
-/** The heights of the large figure's bands. */
+/** The heights of the full figure's parts. The font size is chosen for lanes of `fittedLane`. */
 const BAND_EM = { names: 1.4, bar: 2.4, axis: 1.6, fittedLane: 1.5, maxLane: 2.6 } as const
 /** Each term gets at least this much of the width. Older ones are left out. */
 const MIN_TERM_EM = 6
-/** The bar is full once it spans this much simulated time, in µs. */
-const MIN_SPAN = 100_000
+/** Until the terms span this much simulated time, the bar grows instead of filling its whole width. */
+const MIN_SPAN_MICROS = 100_000
 
-/** A part of a term. A term is `vacant` once its leader is gone, or if the run starts in the middle of it. */
+/** A part of a term. It is `vacant` after its leader is gone, or if the term did not begin with a recorded election. */
 interface Phase {
   readonly kind: 'election' | 'leader' | 'vacant'
   readonly start: EventTime
@@ -50,58 +56,66 @@ interface PlacedPhase extends Phase, Pick<Box, 'x' | 'width'> {
 
 /** Lists the last `count` terms of a run, oldest first. */
 function listTerms(changes: readonly ServerStatusChange[], count: number): Term[] {
+  // If several terms start in one event, keep only the highest.
   const starts = listTermStarts(changes).filter((start, i, all) => start.event !== all[i + 1]?.event)
-  return starts.slice(-count).map((start, i, shown) => {
-    const { term } = start
-    const next = shown[i + 1]
-    const won = changes.find((change) => change.term === term && change.role === 'leader')
-    const lost = changes.find(
-      ({ server, event, role }) => server === won?.server && event > won.event && role !== 'leader',
-    )
-    // A leader can be elected, or go on leading, after others have moved on.
-    const isInTime = ({ event }: EventTime) => event < (next?.event ?? Infinity)
-    const phases: Phase[] = []
-    if (won?.event !== start.event)
-      phases.push({ kind: start.role === 'candidate' ? 'election' : 'vacant', start })
-    if (won !== undefined) phases.push({ kind: 'leader', start: isInTime(won) ? won : (next ?? won) })
-    if (lost !== undefined && isInTime(lost)) phases.push({ kind: 'vacant', start: lost })
-    return { term, leader: won?.server, phases, isOver: next !== undefined }
-  })
+  return starts.slice(-count).map((start, i, lastStarts) => buildTerm(changes, start, lastStarts[i + 1]))
+}
+
+/** Divides the term that begins with `start` into phases. `nextStart` is `undefined` for the current term. */
+function buildTerm(
+  changes: readonly ServerStatusChange[],
+  start: ServerStatusChange,
+  nextStart: ServerStatusChange | undefined,
+): Term {
+  const { term } = start
+  const won = changes.find((change) => change.term === term && change.role === 'leader')
+  const lost = changes.find(
+    ({ server, event, role }) => server === won?.server && event > won.event && role !== 'leader',
+  )
+  // A leader can be elected, or go on leading, after another server has begun a later term. The bar ends the term
+  // there all the same, so a late win becomes a phase without duration, and a late loss is left out.
+  const isAfterTermEnd = ({ event }: EventTime) => nextStart !== undefined && event >= nextStart.event
+  const phases: Phase[] = []
+  const hasLeaderFromStart = won?.event === start.event
+  if (!hasLeaderFromStart) phases.push({ kind: start.role === 'candidate' ? 'election' : 'vacant', start })
+  if (won !== undefined)
+    phases.push({ kind: 'leader', start: isAfterTermEnd(won) ? (nextStart ?? won) : won })
+  if (lost !== undefined && !isAfterTermEnd(lost)) phases.push({ kind: 'vacant', start: lost })
+  return { term, leader: won?.server, phases, isOver: nextStart !== undefined }
 }
 
 /**
- * Spreads the latest terms over an area. Each phase gets the width that `minEm` asks for, so that a short election
- * stays visible, and the rest is shared in proportion to simulated time.
+ * Spreads the latest terms over an area. Each phase gets the width that `getMinWidthEm` asks for, so that a short
+ * election stays visible, and the remaining width is shared in proportion to simulated time.
  */
 function placePhases(
   options: FigureOptions,
   area: Box,
   fontSize: number,
-  minEm: (phase: Phase, term: Term) => number,
+  getMinWidthEm: (phase: Phase, term: Term) => number,
 ): PlacedPhase[] {
   const capacity = Math.max(1, Math.floor(area.width / (MIN_TERM_EM * fontSize)))
   const terms = listTerms(listStatusChanges(options.moment), capacity + 1)
-  // The oldest term makes way for the newest.
-  const remainder = terms.length > capacity ? 1 - progressOf(options, terms.at(-1)?.phases[0]?.start) : 1
+  // With one term too many, the oldest shrinks to nothing while the newest grows in.
+  const newestStart = terms.at(-1)?.phases[0]?.start
+  const oldestScale = terms.length > capacity ? 1 - progressOf(options, newestStart) : 1
   const phases = terms.flatMap((term) => term.phases.map((phase) => ({ ...phase, term })))
-  const needs = phases.map((phase, i) => {
-    const share = phase.term === terms[0] ? remainder : 1
+  const measured = phases.map((phase, i) => {
+    const scale = phase.term === terms[0] ? oldestScale : 1
     const duration = (phases[i + 1]?.start.at ?? options.moment.now) - phase.start.at
-    const min = share * progressOf(options, phase.start) * minEm(phase, phase.term) * fontSize
-    return { ...phase, duration, time: share * duration, min }
+    const minWidth = scale * progressOf(options, phase.start) * getMinWidthEm(phase, phase.term) * fontSize
+    return { ...phase, duration, scaledDuration: scale * duration, minWidth }
   })
 
-  const squeeze = Math.min(1, area.width / sum(needs, ({ min }) => min))
-  const rate =
-    (area.width - squeeze * sum(needs, ({ min }) => min)) /
-    Math.max(
-      MIN_SPAN,
-      sum(needs, ({ time }) => time),
-    )
+  const totalMinWidth = sum(measured, ({ minWidth }) => minWidth)
+  const totalDuration = sum(measured, ({ scaledDuration }) => scaledDuration)
+  // If not even the minimum widths fit, they all shrink by this factor.
+  const squeeze = Math.min(1, area.width / totalMinWidth)
+  const pixelsPerMicro = (area.width - squeeze * totalMinWidth) / Math.max(MIN_SPAN_MICROS, totalDuration)
   let end = area.x
-  return needs
-    .map(({ time, min, ...phase }) => {
-      const width = squeeze * min + rate * time
+  return measured
+    .map(({ scaledDuration, minWidth, ...phase }) => {
+      const width = squeeze * minWidth + pixelsPerMicro * scaledDuration
       end += width
       return { ...phase, x: end - width, width }
     })
@@ -136,10 +150,11 @@ function buildBar(
   })
 }
 
-/** Whether a phase is the one that says what became of its term. */
-const isMain = ({ kind }: Phase, { leader }: Term): boolean => leader === undefined || kind === 'leader'
+/** Whether a phase is labeled with its term's outcome: the leader's phase, or the only phase of a term without one. */
+const showsOutcome = ({ kind }: Phase, { leader }: Term): boolean => leader === undefined || kind === 'leader'
 
 const nameTerm = ({ term }: Term): string => t('term {term}', { term: displayTerm(term) })
+const abbreviateTerm = ({ term }: Term): string => `T${displayTerm(term)}`
 
 function describeOutcome({ leader, isOver, phases }: Term): string {
   if (leader !== undefined) return t('{server} leads', { server: formatServerName(leader) })
@@ -153,15 +168,19 @@ const listShownTerms = (phases: readonly PlacedPhase[]): Term[] => [
   ...new Set(phases.map(({ term }) => term)),
 ]
 
+/** The minimum width of a phase, by the label that it must hold. */
+const MIN_PHASE_EM = { termAndOutcome: 9.5, outcome: 5.6, election: 4.8, other: 1 } as const
+
 /** Builds the terms as one bar with labels such as “term 2: S3 leads”, to go under another figure. */
 export function buildTermsBar(options: FigureOptions, area: Box, fontSize: number): FigureScene {
-  const phases = placePhases(options, area, fontSize, (phase, term) => (isMain(phase, term) ? 9.5 : 1))
-  const listTexts = (phase: PlacedPhase) =>
-    isMain(phase, phase.term)
-      ? [describeTerm(phase.term), nameTerm(phase.term), `T${displayTerm(phase.term.term)}`]
-      : phase.kind === 'vacant'
-        ? [t('no leader')]
-        : []
+  const phases = placePhases(options, area, fontSize, (phase, term) =>
+    showsOutcome(phase, term) ? MIN_PHASE_EM.termAndOutcome : MIN_PHASE_EM.other,
+  )
+  const listTexts = (phase: PlacedPhase) => {
+    const { kind, term } = phase
+    if (showsOutcome(phase, term)) return [describeTerm(term), nameTerm(term), abbreviateTerm(term)]
+    return kind === 'vacant' ? [t('no leader')] : []
+  }
   return {
     shapes: buildBar(options, phases, { ...area, fontSize }, listTexts),
     description: listShownTerms(phases).map(describeTerm),
@@ -171,61 +190,71 @@ export function buildTermsBar(options: FigureOptions, area: Box, fontSize: numbe
 /** The fraction of a server's row that its lane fills. */
 const LANE_FILL = 0.72
 
-/** Returns the least size of Figure 5 in ems: that of a bar with two terms, and no lanes. */
+/** Returns the minimum size of Figure 5 in ems: that of a bar with two terms, and no lanes. */
 export const measureTermsFigure = (): Size => ({
   width: 2 * (MIN_TERM_EM + MARGIN_EM),
   height: BAND_EM.names + BAND_EM.bar + BAND_EM.axis + MARGIN_EM,
 })
 
-/** Builds Figure 5. Where there is room, a lane for each server shows when it was in which term and role. */
+/** Builds Figure 5. If there is space, a lane for each server shows when it was in which term and role. */
 export function buildTermsFigure(options: FigureOptions): FigureScene {
   const { moment, width, height, minFontSize } = options
   const { servers } = moment.frame
   const topEm = BAND_EM.names + BAND_EM.bar + BAND_EM.axis
   const fontSize = fitFontSize(options, WIDTH_EM, topEm + servers.length * BAND_EM.fittedLane)
-  const small = smallFontSize(options, fontSize)
+  const smallSize = smallFontSize(options, fontSize)
   const margin = MARGIN_EM * fontSize
-  const room = Math.min(BAND_EM.maxLane * fontSize, (height - margin - topEm * fontSize) / servers.length)
-  const pitch = room >= 2 * MIN_RADIUS_EM * minFontSize ? room : 0
+  const heightPerLane = Math.min(
+    BAND_EM.maxLane * fontSize,
+    (height - margin - topEm * fontSize) / servers.length,
+  )
+  // Each lane begins with its server's disc, so the lanes are left out if they are too low for one.
+  const hasLanes = heightPerLane >= 2 * MIN_RADIUS_EM * minFontSize
+  const pitch = hasLanes ? heightPerLane : 0
   const radius = Math.max(MIN_RADIUS_EM * minFontSize, pitch / (2.1 + CROWN_HEIGHT))
   const top = (height - topEm * fontSize - servers.length * pitch) / 2
-  const x = margin + (pitch > 0 ? 2 * radius + 0.6 * fontSize : 0)
+  const x = margin + (hasLanes ? 2 * radius + 0.6 * fontSize : 0)
   const bar = {
     x,
     y: top + BAND_EM.names * fontSize,
     width: width - margin - x,
     height: BAND_EM.bar * fontSize,
   }
-  const phases = placePhases(options, bar, small, (phase, term) =>
-    isMain(phase, term) ? 5.6 : phase.kind === 'election' ? 4.8 : 1,
-  )
+  const phases = placePhases(options, bar, smallSize, (phase, term) => {
+    if (showsOutcome(phase, term)) return MIN_PHASE_EM.outcome
+    return phase.kind === 'election' ? MIN_PHASE_EM.election : MIN_PHASE_EM.other
+  })
   const terms = listShownTerms(phases)
   const names = terms.flatMap((term) => {
-    const own = phases.filter((phase) => phase.term === term)
-    const maxWidth = sum(own, (phase) => phase.width)
-    const anchor = { x: (own[0]?.x ?? 0) + maxWidth / 2, y: top + 0.55 * fontSize }
+    const termPhases = phases.filter((phase) => phase.term === term)
+    const maxWidth = sum(termPhases, (phase) => phase.width)
+    const anchor = { x: (termPhases[0]?.x ?? 0) + maxWidth / 2, y: top + 0.55 * fontSize }
     const style = { fontSize, minFontSize, maxWidth, style: 'strong', term: term.term } as const
-    return fitText([nameTerm(term), `T${displayTerm(term.term)}`], anchor, style)
+    return fitText([nameTerm(term), abbreviateTerm(term)], anchor, style)
   })
   const listTexts = (phase: PlacedPhase) => {
     const { kind, term } = phase
-    if (!isMain(phase, term)) return [kind === 'election' ? t('election') : t('no leader')]
+    if (!showsOutcome(phase, term)) return [kind === 'election' ? t('election') : t('no leader')]
     return [describeOutcome(term), ...(term.leader === undefined ? [] : [formatServerName(term.leader)])]
   }
   const lanes = servers.flatMap((server, i) => {
     const y = top + topEm * fontSize + (i + 0.5) * pitch
     const lane = { ...bar, y: y - (LANE_FILL / 2) * pitch, height: LANE_FILL * pitch }
     return [
-      ...buildLane(options, phases, server.id, lane, small),
+      ...buildLane(options, phases, server.id, lane, smallSize),
       serverShape(options, server, { x: margin + radius, y, radius }),
     ]
   })
   return {
     shapes: [
       ...names,
-      ...buildBar(options, phases, { ...bar, fontSize: small }, listTexts),
-      ...buildTimeAxis({ x, y: bar.y + bar.height + 0.45 * BAND_EM.axis * fontSize }, rightOf(bar), small),
-      ...(pitch > 0 ? lanes : []),
+      ...buildBar(options, phases, { ...bar, fontSize: smallSize }, listTexts),
+      ...buildTimeAxis(
+        { x, y: bar.y + bar.height + 0.45 * BAND_EM.axis * fontSize },
+        rightOf(bar),
+        smallSize,
+      ),
+      ...(hasLanes ? lanes : []),
     ],
     description: terms.length === 0 ? [t('No term has begun yet')] : terms.map(describeTerm),
   }
@@ -233,7 +262,7 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
 
 /**
  * Builds a server's statuses over time: a line while it follows, a box while it campaigns or leads, and dashes while it
- * is down. A step that omits the crown shows no roles, so there a running server is always a line.
+ * is down. If the lesson omits `crown`, which hides all roles, a running server is always a line.
  */
 function buildLane(
   options: FigureOptions,
@@ -245,21 +274,20 @@ function buildLane(
   const { moment, minFontSize, omitted } = options
   const last = phases.at(-1)
   if (last === undefined) return []
+  // Time is linear only within a phase, so a change is placed relative to the phase in which it happened.
   const xOf = ({ event, at }: EventTime) => {
     const phase = phases.findLast(({ start }) => start.event <= event)
     if (phase === undefined) return lane.x
-    return lerp(
-      phase.x,
-      phase.x + phase.width,
-      clamp((at - phase.start.at) / Math.max(1, phase.duration), 0, 1),
-    )
+    const fraction = clamp((at - phase.start.at) / Math.max(1, phase.duration), 0, 1)
+    return lerp(phase.x, phase.x + phase.width, fraction)
   }
   const changes = listStatusChanges(moment).filter(({ server }) => server === id)
   const { y } = centerOf(lane)
   return changes.flatMap((change, i): FigureShape[] => {
     const { role, state, term } = change
     const next = changes[i + 1]
-    const [x, end] = [xOf(change), next === undefined ? last.x + last.width : xOf(next)]
+    const x = xOf(change)
+    const end = next === undefined ? last.x + last.width : xOf(next)
     if (end - x < 1) return []
     const isDown = state === 'down'
     if (isDown || omitted.includes('crown') || role === 'follower' || role === 'pre-candidate') {

@@ -1,4 +1,5 @@
-// Which arrow of Figure 4 a change in a server's status took, and what it reset.
+// Turns the recorded changes of the servers' status (role, term, up or down) into transitions of Figure 4, the Raft
+// paper's state diagram: which arrows a server took, and which of its variables and timers changed as a result.
 
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -7,13 +8,13 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { formatServerName } from '../../components/format.ts'
 import { listFacts, listStatusChanges } from './figure.ts'
 
-/** Where Figure 4 has a server. A pre-candidate is among the candidates (Thesis §9.6). */
+/** Where the figure draws a server: in a role's box, or among the crashed servers. */
 export type Place = 'crashed' | 'follower' | 'candidate' | 'leader'
 
-/** The arrows of Figure 4. */
+/** The arrows of Figure 4. `yields` goes from candidate to follower, and `stepsDown` from leader to follower. */
 export type Arrow = 'startsUp' | 'timesOut' | 'timesOutAgain' | 'wins' | 'yields' | 'stepsDown'
 
-/** A server's move between two places, or its new election. */
+/** A server's move between two places, or a candidate's start of another election. */
 export interface Transition {
   /** `undefined` for a server that has just been added. */
   readonly before: ServerStatusChange | undefined
@@ -22,10 +23,13 @@ export interface Transition {
   readonly arrows: readonly Arrow[]
 }
 
-/** Returns where a server with a status is. */
-export const getPlace = ({ state, role }: Pick<ServerStatusChange, 'state' | 'role'>): Place =>
-  state === 'down' ? 'crashed' : role === 'pre-candidate' ? 'candidate' : role
+/** Returns the place of a server with a given status. A pre-candidate (Thesis §9.6) is among the candidates. */
+export function getPlace({ state, role }: Pick<ServerStatusChange, 'state' | 'role'>): Place {
+  if (state === 'down') return 'crashed'
+  return role === 'pre-candidate' ? 'candidate' : role
+}
 
+/** The arrows that lead from one place (the outer key) to another (the inner key). */
 const ARROWS: Readonly<Record<Place, Partial<Record<Place, readonly Arrow[]>>>> = {
   crashed: { follower: ['startsUp'] },
   follower: { candidate: ['timesOut'], leader: ['timesOut', 'wins'] },
@@ -36,14 +40,19 @@ const ARROWS: Readonly<Record<Place, Partial<Record<Place, readonly Arrow[]>>>> 
 /** Lists the transitions up to a moment, in order. */
 export function listTransitions(moment: PlaybackMoment): Transition[] {
   const changes = listStatusChanges(moment)
-  const latest: ServerStatusChange[] = []
+  const statusByServer: ServerStatusChange[] = []
   return changes.flatMap((after): Transition[] => {
-    const before = latest[after.server]
-    latest[after.server] = after
-    if (before === undefined && after.event === changes[0]?.event) return []
-    const [from, to] = [before === undefined ? 'crashed' : getPlace(before), getPlace(after)]
-    if (from === to && (to !== 'candidate' || before?.state !== after.state)) return []
-    // The election that follows a pre-vote completes the timeout that started it.
+    const before = statusByServer[after.server]
+    statusByServer[after.server] = after
+    const isInitialStatus = before === undefined && after.event === changes[0]?.event
+    if (isInitialStatus) return []
+    // A server that is added later starts up like one that restarts.
+    const from = before === undefined ? 'crashed' : getPlace(before)
+    const to = getPlace(after)
+    // Only candidates have an arrow back to their own box. Pausing or resuming a candidate does not take it.
+    const canBeNewElection = to === 'candidate' && before?.state === after.state
+    if (from === to && !canBeNewElection) return []
+    // Going from a pre-vote to the real election is part of the first timeout, not a second one.
     const completesTimeout = before?.role === 'pre-candidate' && after.role === 'candidate'
     return [{ before, after, arrows: completesTimeout ? ['timesOut'] : (ARROWS[from][to] ?? []) }]
   })
@@ -62,10 +71,11 @@ export function listResets(moment: PlaybackMoment, { before, after, arrows }: Tr
   }
   if (resetsTimer) resets.push(t('election timer reset'))
   if (role !== 'leader') return resets
-  const isByTheRules = listFacts(moment, ['BugTriggered'], event)[0]?.event !== event
+  // If a deliberate bug took effect in this event, the leader may not have initialized its indexes as Figure 2 says.
+  const wasBugTriggered = listFacts(moment, ['BugTriggered'], event)[0]?.event === event
   return [
     ...resets,
-    ...(isByTheRules ? [t('nextIndex and matchIndex initialized')] : []),
+    ...(wasBugTriggered ? [] : [t('nextIndex and matchIndex initialized')]),
     t('election timer stopped'),
   ]
 }

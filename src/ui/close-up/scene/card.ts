@@ -1,4 +1,6 @@
-// A message or a snapshot, opened up: one box for each field, and ties to what the fields refer to.
+// Draws a Raft message or snapshot for a lesson as a *card*: a frame with one box for each field, which has the field's
+// name as a heading above its value. A field that the lesson highlights gets a *tie*, a curve to what it refers to,
+// such as from prevLogIndex to that entry in a log. Sizes are in pixels unless their name says ems.
 
 import { t } from '#core/i18n/translate.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -21,14 +23,14 @@ import {
   truncateLabel,
 } from '../../cluster/scene/geometry.ts'
 import type { CloseUpScene } from './scene.ts'
-import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isNamed, MARGIN_EM } from './scene.ts'
+import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isHighlighted, MARGIN_EM } from './scene.ts'
 import { formatFieldName } from './variables.ts'
 
 /** One field of a card. */
 export interface CardField {
   readonly name: CloseUpField
   readonly value: string | readonly LogEntry[]
-  /** The lines of its heading, if that is broken. */
+  /** The field's name, if it has been split into lines to save width. */
   readonly heading?: readonly string[]
 }
 
@@ -40,19 +42,26 @@ export interface CardLayout {
 }
 
 const PADDING_EM = 0.4
+/** The font size of a value, relative to that of its heading. */
 const VALUE_SCALE = 1.3
 const VALUE_HEIGHT_EM = 2.3
 const ENTRY_WIDTH_EM = 3.3
+/** A list of log entries shows this many, followed by a count of the others, such as “+2”. */
 const MAX_ENTRIES = 3
+const MORE_COUNT_WIDTH_EM = 2
+/** The space left and right of a field's contents, taken together. */
+const FIELD_PADDING_EM = 0.7
+/** Keeps a rounding error from wrapping a card whose font size was chosen to make it fit exactly. */
+const ROUNDING_TOLERANCE_EM = 0.01
 const MAX_FIELD_WIDTH_EM = 16
 /** The height of one line of fields. */
 export const FIELD_HEIGHT_EM = 4
 
-/** A card that needs a smaller font than this to fit on one line has its headings broken, in CSS pixels. */
+/** If a card would need a smaller font than this to fit on one line, its headings are split into lines. */
 const COMFORTABLE_FONT_SIZE_PX = 13
 const HEADING_LINE_EM = 1.1
 
-/** On a narrow screen, breaks each heading before its last word, so that the fields still fit on one line. */
+/** On a narrow screen, splits the headings, such as `prevLog` / `Index`, so that more fields fit on one line. */
 export function fitHeadings({ width, minFontSize }: CloseUpOptions, fields: CardField[]): CardField[] {
   const fontSize = Math.max(minFontSize, COMFORTABLE_FONT_SIZE_PX)
   if ((measureCard(fields) + 2 * MARGIN_EM) * fontSize <= width) return fields
@@ -64,30 +73,33 @@ export function fitHeadings({ width, minFontSize }: CloseUpOptions, fields: Card
 
 const listHeadingLines = ({ name, heading }: CardField) => heading ?? [formatFieldName(name)]
 
+/** Returns the width of a field's box, in ems. */
 function measureField(field: CardField): number {
   const { value } = field
   const headings = listHeadingLines(field).map((line) => estimateLabelWidth(line, 1))
   const contents =
     typeof value === 'string'
       ? estimateLabelWidth(value, VALUE_SCALE)
-      : Math.min(value.length, MAX_ENTRIES) * ENTRY_WIDTH_EM + (value.length > MAX_ENTRIES ? 2 : 0)
-  return Math.min(MAX_FIELD_WIDTH_EM, Math.max(...headings, contents)) + 0.7
+      : Math.min(value.length, MAX_ENTRIES) * ENTRY_WIDTH_EM +
+        (value.length > MAX_ENTRIES ? MORE_COUNT_WIDTH_EM : 0)
+  const widest = Math.max(...headings, contents)
+  return Math.min(MAX_FIELD_WIDTH_EM, widest) + FIELD_PADDING_EM
 }
 
 /** Returns the width of a card with all its fields on one line, in ems. */
 export const measureCard = (fields: readonly CardField[]): number =>
   fields.reduce((total, field) => total + measureField(field) + PADDING_EM, PADDING_EM)
 
-/** Centers a card on the height `middle`. Fields that do not fit on one line wrap. */
+/** Centers a card within `width`, with its center at the y coordinate `middle`. Fields that do not fit wrap. */
 export function layOutCard(
   fields: readonly CardField[],
   { width, middle, fontSize }: { width: number; middle: number; fontSize: number },
 ): CardLayout {
-  const room = width / fontSize - 2 * MARGIN_EM + 0.01
+  const availableEm = width / fontSize - 2 * MARGIN_EM + ROUNDING_TOLERANCE_EM
   const lines: CardField[][] = [[]]
   for (const field of fields) {
     const line = lines.at(-1) ?? []
-    if (line.length > 0 && measureCard([...line, field]) > room) lines.push([field])
+    if (line.length > 0 && measureCard([...line, field]) > availableEm) lines.push([field])
     else line.push(field)
   }
   const cardWidth = Math.max(...lines.map(measureCard)) * fontSize
@@ -110,15 +122,16 @@ export function layOutCard(
 
 /**
  * Builds a card whose outline has the color of `term`.
- * @param findReferents Returns the boxes that a highlighted field is tied to.
+ * @param findReferents Returns the boxes of whatever a field refers to. A highlighted field gets a tie to each.
  */
 export function buildCard(
   options: CloseUpOptions,
   { box, fields, fontSize }: CardLayout,
   { term, findReferents }: { term: number; findReferents: (name: CloseUpField) => readonly Box[] },
 ): CloseUpScene {
+  // A blank is a field that the learner is asked for. It gets no tie, which would give away the answer.
   const ties = fields
-    .filter(({ name }) => isNamed(options, name) && !isBlank(options, name))
+    .filter(({ name }) => isHighlighted(options, name) && !isBlank(options, name))
     .flatMap((field) => findReferents(field.name).flatMap((referent) => buildTie(field.box, referent)))
   return combineScenes(
     { shapes: [rectShape('envelope', box, { term }), ...ties] },
@@ -126,6 +139,7 @@ export function buildCard(
   )
 }
 
+/** Outlines `referent`, and draws an S-shaped curve to it from the nearer edge of `field`. */
 function buildTie(field: Box, referent: Box): Shape[] {
   const outline = inflate(referent, 3.5)
   const isAbove = outline.y < field.y
@@ -142,42 +156,58 @@ function buildTie(field: Box, referent: Box): Shape[] {
 
 function buildField(options: CloseUpOptions, field: CardLayout['fields'][number], fontSize: number) {
   const { name, box } = field
-  const value = isBlank(options, name) ? BLANK_TEXT : field.value.length === 0 ? t('none') : field.value
-  const isFocus = isNamed(options, name)
+  const value = getDisplayedValue(options, field)
+  const isFieldHighlighted = isHighlighted(options, name)
   const { x } = centerOf(box)
   const heading = listHeadingLines(field).map((line, i) => {
     const anchor = { x, y: box.y + (0.85 + i * HEADING_LINE_EM) * fontSize }
-    return textShape(line, anchor, { fontSize, style: isFocus ? 'focus' : 'note' })
+    return textShape(line, anchor, { fontSize, style: isFieldHighlighted ? 'focus' : 'note' })
   })
   const height = VALUE_HEIGHT_EM * fontSize
   const area = { ...box, y: box.y + box.height - height - 0.25 * fontSize, height }
   const size = VALUE_SCALE * fontSize
+  // `false` is drawn as a refusal, except in `done`, where it only means that more chunks of a snapshot follow.
+  const isRefusal = value === 'false' && name !== 'done'
   const contents =
     typeof value === 'string'
       ? [
           textShape(truncateLabel(value, size, box.width), centerOf(area), {
             fontSize: size,
-            style: value === 'false' && name !== 'done' ? 'loss' : 'strong',
+            style: isRefusal ? 'loss' : 'strong',
           }),
         ]
       : buildEntries(value, area, fontSize)
   const text =
     typeof value === 'string' ? value : value.map(({ command }) => formatEntryLabel(command)).join(', ')
   return {
-    shapes: [rectShape('state', box), ...(isFocus ? [rectShape('focus', box)] : []), ...heading, ...contents],
+    shapes: [
+      rectShape('state', box),
+      ...(isFieldHighlighted ? [rectShape('focus', box)] : []),
+      ...heading,
+      ...contents,
+    ],
     description: [`${formatFieldName(name)} = ${text}`],
   }
 }
 
+function getDisplayedValue(options: CloseUpOptions, { name, value }: CardField): CardField['value'] {
+  if (isBlank(options, name)) return BLANK_TEXT
+  return value.length === 0 ? t('none') : value
+}
+
 function buildEntries(entries: readonly LogEntry[], area: Box, fontSize: number): Shape[] {
-  const shown = entries.slice(0, MAX_ENTRIES)
-  const more = entries.length - shown.length
+  const visibleEntries = entries.slice(0, MAX_ENTRIES)
+  const hiddenCount = entries.length - visibleEntries.length
   const pitch = ENTRY_WIDTH_EM * fontSize
-  const left = centerOf(area).x - (shown.length * pitch + (more > 0 ? 2 * fontSize : 0)) / 2
-  const shapes: Shape[] = shown.map((entry, i) => {
+  const left =
+    centerOf(area).x -
+    (visibleEntries.length * pitch + (hiddenCount > 0 ? MORE_COUNT_WIDTH_EM * fontSize : 0)) / 2
+  const shapes: Shape[] = visibleEntries.map((entry, i) => {
     const box = { ...area, x: left + i * pitch + 2, width: pitch - 4 }
     return entryShape(entry, { box, look: 'stored' })
   })
-  const anchor = { x: left + shown.length * pitch + fontSize, y: centerOf(area).y }
-  return more > 0 ? [...shapes, textShape(`+${more}`, anchor, { fontSize, style: 'note' })] : shapes
+  const anchor = { x: left + visibleEntries.length * pitch + fontSize, y: centerOf(area).y }
+  return hiddenCount > 0
+    ? [...shapes, textShape(`+${hiddenCount}`, anchor, { fontSize, style: 'note' })]
+    : shapes
 }

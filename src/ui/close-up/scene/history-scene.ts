@@ -1,4 +1,9 @@
-// The clients' commands as bars from request to reply, the usual picture of linearizability (§8).
+// A lesson's picture of the clients' commands as bars from request to reply, the usual diagram of linearizability (§8).
+// Sizes are in pixels unless their name says ems.
+//
+//   C1: request  ███████ reply
+//   C2: request  ·····█████████ reply
+//                ─────────────────> time
 
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -13,76 +18,100 @@ import { type CloseUpOptions, combineScenes, fitFontSize, MARGIN_EM } from './sc
 const MAX_OPERATIONS = 6
 const ROW_EM = 2.4
 const AXIS_EM = 1.8
+/** The width to reserve for the bars when choosing the font size. */
 const MIN_BARS_EM = 8
-const MAX_LABEL_EM = 10
+/** The limits of a label column's width, and the gap that is added to it. */
+const LABEL_EM = { min: 5, max: 10, gap: 0.6 } as const
+const MAX_WIDTH_EM = 40
 
 /** The size of an operation's bar, in ems. */
 const BAR_EM = { minWidth: 0.3, height: 0.8 } as const
 
+/** One client command. */
+interface Row {
+  readonly operation: ClientOperation
+  readonly request: string
+  readonly reply: string
+  /** When the command was answered or given up, or else the present, in µs. */
+  readonly endTime: number
+}
+
 /**
  * Builds one row for each of the latest commands: what was asked, for how long it was open, and the reply.
- * @param until The time at the right end of the axis, in µs.
+ * @param until The time at the right end of the axis, in µs. The axis stretches if playback goes beyond it.
  */
 export function buildHistoryScene(
   options: CloseUpOptions,
-  { frame, facts, now }: PlaybackMoment,
+  moment: PlaybackMoment,
   until: number,
 ): CloseUpScene {
-  const rows = frame.clients
-    .flatMap(({ id, open, done }) => [...done, ...open].map((operation) => ({ id, operation })))
-    .sort((a, b) => a.operation.issuedIn - b.operation.issuedIn)
-    .slice(-MAX_OPERATIONS)
-    .map(({ id, operation }) => {
-      const isOver = operation.state === 'answered' || operation.state === 'given up'
-      const end = isOver ? facts.find(({ event }) => event === operation.cause)?.at : now
-      const request = `${formatNodeName(id)}: ${formatCommandAsInLog(operation.command)}`
-      return { operation, request, reply: describeReply(operation), end: end ?? operation.sentAt }
-    })
-  const measure = (texts: string[]) =>
-    Math.min(MAX_LABEL_EM, Math.max(5, ...texts.map((text) => estimateLabelWidth(text, 1)))) + 0.6
-  const [requestEm, replyEm] = [
-    measure(rows.map(({ request }) => request)),
-    measure(rows.map(({ reply }) => reply)),
-  ]
+  const rows = listRows(moment)
+  const requestEm = measureLabels(rows.map(({ request }) => request))
+  const replyEm = measureLabels(rows.map(({ reply }) => reply))
   const fontSize = fitFontSize(options, requestEm + replyEm + MIN_BARS_EM, rows.length * ROW_EM + AXIS_EM)
-  const width = Math.min(options.width - 2 * MARGIN_EM * fontSize, 40 * fontSize)
+  const width = Math.min(options.width - 2 * MARGIN_EM * fontSize, MAX_WIDTH_EM * fontSize)
   const x = (options.width - width) / 2
-  const [left, right] = [x + requestEm * fontSize, x + width - replyEm * fontSize]
+  const left = x + requestEm * fontSize
+  const right = x + width - replyEm * fontSize
   const pitch = Math.min(ROW_EM * fontSize, (options.height - AXIS_EM * fontSize) / Math.max(1, rows.length))
   const top = (options.height - rows.length * pitch - AXIS_EM * fontSize) / 2
-  const start = rows[0]?.operation.issuedAt ?? 0
-  const xOf = (time: number) =>
-    lerp(left, right, clamp((time - start) / Math.max(1, Math.max(until, now) - start), 0, 1))
-  const parts = rows.map(({ operation, request, reply, end }, i) => {
+
+  const startTime = rows[0]?.operation.issuedAt ?? 0
+  const timeSpan = Math.max(1, Math.max(until, moment.now) - startTime)
+  const xOf = (time: number) => lerp(left, right, clamp((time - startTime) / timeSpan, 0, 1))
+  const parts = rows.map(({ operation, request, reply, endTime }, i) => {
     const y = top + (i + 0.5) * pitch
-    const from = xOf(operation.issuedAt)
+    const barX = xOf(operation.issuedAt)
     const bar = {
-      x: from,
+      x: barX,
       y: y - (BAR_EM.height / 2) * fontSize,
-      width: Math.max(BAR_EM.minWidth * fontSize, xOf(end) - from),
+      width: Math.max(BAR_EM.minWidth * fontSize, xOf(endTime) - barX),
       height: BAR_EM.height * fontSize,
     }
     const isAnswered = operation.result !== null
-    const label = (text: string, at: number, style: 'strong' | 'note') =>
+    const label = (text: string, labelX: number, style: 'strong' | 'note') =>
       textShape(
-        truncateLabel(text, fontSize, MAX_LABEL_EM * fontSize),
-        { x: at, y, align: 'left' },
+        truncateLabel(text, fontSize, LABEL_EM.max * fontSize),
+        { x: labelX, y, align: 'left' },
         { fontSize, style },
       )
     const shapes: Shape[] = [
       label(request, x, 'strong'),
-      pathShape('guide', `M${left} ${y}H${from}`),
+      pathShape('guide', `M${left} ${y}H${barX}`),
       rectShape(isAnswered ? 'solid' : 'unwritten', bar),
       label(reply, bar.x + bar.width + 0.5 * fontSize, isAnswered ? 'strong' : 'note'),
     ]
     return { shapes, description: [`${request} → ${reply}`] }
   })
+
+  const arrowhead = 'm-6 -5l6 5l-6 5'
   const y = top + rows.length * pitch + 0.6 * fontSize
   const axis = [
-    pathShape('route', `M${left} ${y}H${right}m-6 -5l6 5l-6 5`),
+    pathShape('route', `M${left} ${y}H${right}${arrowhead}`),
     textShape(t('time'), { x: right + 0.5 * fontSize, y, align: 'left' }, { fontSize, style: 'note' }),
   ]
   return combineScenes({ shapes: axis }, ...parts)
+}
+
+/** Lists the latest commands of all clients, in the order in which they were issued. */
+function listRows({ frame, facts, now }: PlaybackMoment): Row[] {
+  return frame.clients
+    .flatMap(({ id, open, done }) => [...done, ...open].map((operation) => ({ id, operation })))
+    .sort((a, b) => a.operation.issuedIn - b.operation.issuedIn)
+    .slice(-MAX_OPERATIONS)
+    .map(({ id, operation }) => {
+      const isOver = operation.state === 'answered' || operation.state === 'given up'
+      // An operation names only the event that ended it. That event's time is in the run's records, the `facts`.
+      const endTime = isOver ? facts.find(({ event }) => event === operation.cause)?.at : now
+      const request = `${formatNodeName(id)}: ${formatCommandAsInLog(operation.command)}`
+      return { operation, request, reply: describeReply(operation), endTime: endTime ?? operation.sentAt }
+    })
+}
+
+/** Returns the width of a column of labels, in ems. */
+function measureLabels(texts: readonly string[]): number {
+  const widest = Math.max(LABEL_EM.min, ...texts.map((text) => estimateLabelWidth(text, 1)))
+  return Math.min(LABEL_EM.max, widest) + LABEL_EM.gap
 }
 
 function describeReply({ command, result, state }: ClientOperation): string {

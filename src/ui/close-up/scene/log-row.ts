@@ -1,4 +1,6 @@
-// One server's name and log, drawn with the glyphs of the log view.
+// Builds one server's row in a lesson's close-up picture: a disc with its name, and its log as a line of cells. All
+// rows share a `LogGrid`, which gives each log index its x coordinates, and each has a `Band`, its y and height. Sizes
+// are in pixels unless their name says ems.
 
 import { range } from 'd3-array'
 import { logIndex } from '#core/base/ids.ts'
@@ -30,34 +32,40 @@ import { formatServerName } from '../../components/format.ts'
 import type { CloseUpScene } from './scene.ts'
 import { type CloseUpOptions, isBlank, MARGIN_EM } from './scene.ts'
 
-/** Where the log indexes `first` to `last` are. */
+/** The columns of the visible log indexes, `first` to `last`. */
 export interface LogGrid {
   /** The left edge of index `first`. */
   readonly x: number
+  /** The distance between two columns. */
   readonly pitch: number
   readonly first: number
   readonly last: number
   readonly fontSize: number
 }
 
-/** The width of a server's disc, and of that with the space after it. */
+/** The largest width of a server's disc. */
 export const DISC_WIDTH_EM = 2.2
+/** The width of the disc's column, including the space after the disc. */
 export const NAME_WIDTH_EM = 3.9
 /** The width of the place before the first entry, which stands for index 0. */
 export const INDEX_ZERO_WIDTH_EM = 1.2
 
-/** A command that is shortened keeps at least this width. */
+/** A command is not cut to less than this width. It is left out instead, since two letters would mean nothing. */
 const MIN_COMMAND_EM = 4.5
 const CELL_PADDING_PX = 5
+/** The largest font size in a cell, relative to that of the text around it. */
 const CELL_TEXT_RATIO = 0.85
 
-/** Whether a server wears a crown. */
+/** Whether a server is drawn with a leader's crown. */
 const isLeading = ({ role, state }: ServerViewModel): boolean => role === 'leader' && state !== 'down'
 
 /** The space between two cells: at most, and as a fraction of a column. */
 const CELL_GAP = { maxEm: 0.35, ratio: 0.12 } as const
 
-/** Returns the box of a log index in a row. All indexes before the first column share a narrow box, as do all after the last. */
+/**
+ * Returns the box of a log index in a row. All indexes before the first column share one narrow box, as do all after
+ * the last.
+ */
 export function indexBox(
   { x, pitch, first, last, fontSize }: LogGrid,
   { y, height }: Band,
@@ -76,29 +84,34 @@ export function spanBox(grid: LogGrid, band: Band, from: number, to: number): Bo
   return { ...start, width: rightOf(indexBox(grid, band, to)) - start.x }
 }
 
-/** Builds the numbers of the columns, centered on `y`. Those in `named` stand out. */
-export function buildIndexLabels(grid: LogGrid, y: number, named: readonly number[] = []): Shape[] {
+/** Builds the numbers of the columns, centered on `y`. The `highlighted` ones stand out, and may include index 0. */
+export function buildIndexLabels(grid: LogGrid, y: number, highlighted: readonly number[] = []): Shape[] {
   const { first, last, fontSize } = grid
-  const indexes = range(first, last + 1)
-  return [...(named.includes(0) && first === 1 ? [0] : []), ...indexes].map((index) => {
+  const showsIndexZero = first === 1 && highlighted.includes(0)
+  return range(showsIndexZero ? 0 : first, last + 1).map((index) => {
     const { x } = centerOf(indexBox(grid, { y, height: 0 }, index))
-    const style = named.includes(index) ? 'focus' : 'note'
+    const style = highlighted.includes(index) ? 'focus' : 'note'
     return textShape(String(index), { x, y }, { fontSize, style })
   })
 }
 
 interface LogOptions extends Pick<CloseUpOptions, 'targets' | 'isSkipped' | 'hasOpenQuestion'> {
+  /** Whether the entries show their commands as well as their terms. By default, they do. */
   readonly hasLabels?: boolean
+  /** If given, an entry leaves out a command that would not fit at this font size. */
   readonly minFontSize?: number
 }
 
-/** Builds a server's snapshot and entries, and outlines the entries among `targets`. An ellipsis stands for those outside the grid. */
+/**
+ * Builds a server's snapshot and entries, and outlines the entries that the lesson highlights (`targets`). An ellipsis
+ * stands for the entries outside the grid.
+ */
 export function buildLog(server: ServerViewModel, grid: LogGrid, band: Band, options: LogOptions): Shape[] {
   const { targets, isSkipped, hasLabels = true, minFontSize = 0 } = options
   const { id, snapshot } = server
-  // Solid entries would give away a commitIndex that the step asks for.
-  const known = isBlank(options, 'commitIndex') ? { ...server, commitIndex: logIndex(0) } : server
-  /** The text in a cell is nearly as large as that around it, if two lines of it fit. */
+  // Committed entries are drawn solid. While the learner is asked for commitIndex, draw them all as uncommitted.
+  const displayed = isBlank(options, 'commitIndex') ? { ...server, commitIndex: logIndex(0) } : server
+  /** Returns the largest font size at which two lines, the term and `label`, fit into a cell. */
   const fitCellText = ({ width, height }: Box, label: string) =>
     Math.floor(
       Math.min(
@@ -116,17 +129,19 @@ export function buildLog(server: ServerViewModel, grid: LogGrid, band: Band, opt
     const { index } = entry
     if (index < grid.first || index > grid.last) continue
     const box = indexBox(grid, band, index)
-    const look = isSkipped?.(server, entry) ? 'skipped' : getEntryLook(known, index)
-    // The first two letters of a command would only puzzle.
+    const look = isSkipped?.(server, entry) ? 'skipped' : getEntryLook(displayed, index)
     const label = formatEntryLabel(entry.command)
-    const needed = Math.min(MIN_COMMAND_EM, estimateLabelWidth(label, 1))
-    const hasLabel = hasLabels && needed * minFontSize <= box.width - CELL_PADDING_PX
+    const labelWidthEm = Math.min(MIN_COMMAND_EM, estimateLabelWidth(label, 1))
+    const hasLabel = hasLabels && labelWidthEm * minFontSize <= box.width - CELL_PADDING_PX
     shapes.push({
       ...entryShape(entry, { box, look, hasLabel }),
       minFontSize: fitCellText(box, label),
     })
-    if (targets.some((one) => one.kind === 'entry' && (one.server ?? id) === id && one.index === index))
-      shapes.push(rectShape('focus', inflate(box, 3.5)))
+    // A target that names no server applies to every log.
+    const isTarget = targets.some(
+      (target) => target.kind === 'entry' && (target.server ?? id) === id && target.index === index,
+    )
+    if (isTarget) shapes.push(rectShape('focus', inflate(box, 3.5)))
   }
   const ellipsisAt = (index: number) =>
     textShape('…', centerOf(indexBox(grid, band, index)), { fontSize: grid.fontSize, style: 'note' })
@@ -168,7 +183,9 @@ export function buildName(server: ServerViewModel, x: number, band: Band, fontSi
   }
 }
 
-/** Describes a server's log, with the term and command of its last few entries. */
+const MAX_DESCRIBED_ENTRIES = 4
+
+/** Describes a server's log for screen readers, with the term and command of its last few entries. */
 export const describeRow = (server: ServerViewModel): string =>
   joinPhrases(
     describeLog({ server, isLeader: isLeading(server) }),
@@ -178,5 +195,3 @@ export const describeRow = (server: ServerViewModel): string =>
         t('entry {index} is {command} from term {term}', { index, term, command: formatEntryLabel(command) }),
       ),
   )
-
-const MAX_DESCRIBED_ENTRIES = 4

@@ -1,4 +1,8 @@
-// A message between the logs of its sender and its recipient (Figures 2 and 13).
+// A lesson's close-up of one Raft message (Figures 2 and 13). From top to bottom, it has a title, the row (variables
+// and log) of the server that makes the request, a *card* with the message's fields, and the other server's row. A
+// field that the lesson highlights is *tied*, by a curve, to the entries or variables that it refers to.
+//
+// Sizes are in pixels unless their name says ems.
 
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -12,16 +16,31 @@ import { clamp } from '../../cluster/scene/geometry.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
 import { formatStore } from '../../cluster/selectors/storage.ts'
 import { formatServerName } from '../../components/format.ts'
-import { buildCard, type CardField, FIELD_HEIGHT_EM, fitHeadings, layOutCard, measureCard } from './card.ts'
+import {
+  buildCard,
+  type CardField,
+  type CardLayout,
+  FIELD_HEIGHT_EM,
+  fitHeadings,
+  layOutCard,
+  measureCard,
+} from './card.ts'
 import { buildIndexLabels, buildLog, buildName, DISC_WIDTH_EM, spanBox } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
-import { type CloseUpOptions, combineScenes, fitFontSize, isBlank, isNamed, MARGIN_EM } from './scene.ts'
+import {
+  type CloseUpOptions,
+  combineScenes,
+  fitFontSize,
+  isBlank,
+  isHighlighted,
+  MARGIN_EM,
+} from './scene.ts'
 import {
   buildBoxes,
   buildHeadings,
   buildPointers,
   layOutRowColumns,
-  listNamedVariables,
+  listHighlightedVariables,
   measureRows,
   POINTER_LINE_EM,
   type RowColumns,
@@ -29,11 +48,16 @@ import {
   variableBox,
 } from './variables.ts'
 
-/** How far a message has come. */
+/** What has happened to a message so far. Until it is sent, only the title and the two rows are drawn. */
 export type MessageStatus = 'unsent' | 'sent' | 'lost'
 
 /** The fields that describe only the sender's log. */
-const ABOUT_SENDER: readonly CloseUpField[] = ['leaderCommit', 'conflictIndex', 'lastLogIndex', 'lastLogTerm']
+const SENDER_LOG_FIELDS: readonly CloseUpField[] = [
+  'leaderCommit',
+  'conflictIndex',
+  'lastLogIndex',
+  'lastLogTerm',
+]
 
 /** A snapshot that fits in one message is shown by what it holds, without the fields that are about chunks. */
 const WHOLE_SNAPSHOT_FIELDS: readonly CloseUpField[] = [
@@ -45,9 +69,31 @@ const WHOLE_SNAPSHOT_FIELDS: readonly CloseUpField[] = [
 ]
 
 const TITLE_EM = 1.4
+/** The height of a row's index numbers and headings. */
 const LABELS_EM = 1.3
+/** The height of a row. The font size is chosen for `wanted`. */
 const ROW_EM = { min: 1.5, wanted: 2.2, max: 2.8 } as const
-const GAP_EM = { min: 1.2, max: 3.4 } as const
+/** The gap between the card and a row. It shrinks below `wanted` only once the rows are at their minimum. */
+const GAP_EM = { min: 0.4, wanted: 1.2, max: 3.4 } as const
+
+/** One of the two servers, with its row's vertical extent. */
+interface Row {
+  readonly server: ServerViewModel
+  readonly band: Band
+  /** The direction that leads away from the card: −1 (up) for the upper row, and 1 (down) for the lower. */
+  readonly away: 1 | -1
+}
+
+interface MessageLayout {
+  readonly fontSize: number
+  readonly card: CardLayout
+  readonly columns: RowColumns
+  readonly upper: Row
+  readonly lower: Row
+  /** The distance between the card and either row. */
+  readonly gap: number
+  readonly titleY: number
+}
 
 /** Builds a message, field by field. The server that makes the request is on top, also for its reply. */
 export function buildMessageScene(
@@ -55,78 +101,104 @@ export function buildMessageScene(
   message: PeerMessage,
   status: MessageStatus,
 ): CloseUpScene {
-  const isReply = message.kind.endsWith('Reply')
-  const ids = isReply ? [message.to, message.from] : [message.from, message.to]
-  const [upper, lower] = ids.map((id) => options.servers[id - 1])
-  if (upper === undefined || lower === undefined) return combineScenes()
+  const ids = isReply(message) ? [message.to, message.from] : [message.from, message.to]
+  const [requester, responder] = ids.map((id) => options.servers[id - 1])
+  if (requester === undefined || responder === undefined) return combineScenes()
   const fields = fitHeadings(options, listCardFields(options, message))
-  const tied =
-    status === 'unsent' ? [] : fields.filter(({ name }) => isNamed(options, name) && !isBlank(options, name))
   const contents = listRowContents(options, message, fields)
-  const outer = LABELS_EM + contents.pointerLines.length * POINTER_LINE_EM
-  const heightEm = TITLE_EM + 2 * (outer + ROW_EM.wanted + GAP_EM.min) + FIELD_HEIGHT_EM
-  const fontSize = fitFontSize(
-    options,
-    Math.max(measureCard(fields), measureRows(options, contents)),
-    heightEm,
-  )
-  const middle = (options.height + TITLE_EM * fontSize) / 2
-  const card = layOutCard(fields, { width: options.width, middle, fontSize })
-  const room = card.box.y / fontSize - TITLE_EM - MARGIN_EM / 2 - outer
-  const rowHeight = clamp(room - GAP_EM.min, ROW_EM.min, ROW_EM.max) * fontSize
-  const gap = clamp(room - rowHeight / fontSize, 0.4, GAP_EM.max) * fontSize
-  const columns = layOutRowColumns(options, contents, fontSize)
-  const rows = [
-    { server: upper, away: -1, band: { y: card.box.y - gap - rowHeight, height: rowHeight } },
-    { server: lower, away: 1, band: { y: card.box.y + card.box.height + gap, height: rowHeight } },
-  ] as const
-  const sender = rows[isReply ? 1 : 0]
-  const findReferents = (name: CloseUpField): Box[] => {
-    const range = findLogRange(message, name)
-    const inBothLogs = !ABOUT_SENDER.includes(name)
-    if (range !== null)
-      return (inBothLogs ? rows : [sender]).map(({ server, band }) => {
-        // A snapshot is one block, so an index inside it refers to all of it.
-        const compacted = server.snapshot?.lastCompactedIndex ?? 0
-        const [from, to] = range
-        return spanBox(
-          columns.grid,
-          band,
-          from > 0 && from <= compacted ? columns.grid.first : from,
-          from > 0 ? Math.max(to, compacted) : to,
-        )
-      })
-    const term = columns.boxes.find((box) => box.name === 'currentTerm')
-    if (name === 'term' && term !== undefined)
-      return rows.map(({ band }) => variableBox(term, band, fontSize))
-    return name === 'leaderId' || name === 'candidateId' ? [nameBox(columns, sender.band)] : []
-  }
-  const namedIndexes = tied.flatMap(({ name }) =>
-    name === 'entries' ? [] : (findLogRange(message, name) ?? []),
-  )
+  const layout = layOut(options, { requester, responder }, fields, contents)
+  const { fontSize, card, columns, upper, lower, gap, titleY } = layout
+
   const title = describeMessage(message, status)
-  const titleY = rows[0].band.y - (outer + 0.6 * TITLE_EM) * fontSize
-  return combineScenes(
+  const tiedIndexes = status === 'unsent' ? [] : listTiedIndexes(options, message, fields)
+  const titleAndRows = combineScenes(
     {
       shapes: [textShape(title, { x: options.width / 2, y: titleY }, { fontSize, style: 'title' })],
       description: [title],
     },
-    ...rows.map((row) => buildRow(options, row, { columns, contents, namedIndexes })),
-    ...(status === 'unsent'
-      ? []
-      : [
-          {
-            shapes: buildArrows(
-              { ...card.box, x: Math.max(card.box.x, columns.nameX + 0.3 * fontSize) },
-              { gap, fontSize, isReply, isLost: status === 'lost' },
-            ),
-          },
-          buildCard(options, card, { term: message.term, findReferents }),
-        ]),
+    ...[upper, lower].map((row) => buildRow(options, row, { columns, contents, tiedIndexes })),
+  )
+  if (status === 'unsent') return titleAndRows
+
+  const arrows = buildArrows(
+    { ...card.box, x: Math.max(card.box.x, columns.nameX + 0.3 * fontSize) },
+    { gap, fontSize, pointsUp: isReply(message), isLost: status === 'lost' },
+  )
+  return combineScenes(
+    titleAndRows,
+    { shapes: arrows },
+    buildCard(options, card, {
+      term: message.term,
+      findReferents: (name) => findReferents(layout, message, name),
+    }),
   )
 }
 
-/** Lists the paper's fields of a message, and any others that the step highlights. */
+const isReply = ({ kind }: PeerMessage): boolean => kind.endsWith('Reply')
+
+/** Centers the card, and divides the height on either side of it between a row and a gap. */
+function layOut(
+  options: CloseUpOptions,
+  { requester, responder }: { requester: ServerViewModel; responder: ServerViewModel },
+  fields: readonly CardField[],
+  contents: RowContents,
+): MessageLayout {
+  const annotationsEm = LABELS_EM + contents.pointerLines.length * POINTER_LINE_EM
+  const widthEm = Math.max(measureCard(fields), measureRows(options, contents))
+  const heightEm = TITLE_EM + 2 * (annotationsEm + ROW_EM.wanted + GAP_EM.wanted) + FIELD_HEIGHT_EM
+  const fontSize = fitFontSize(options, widthEm, heightEm)
+  const middle = (options.height + TITLE_EM * fontSize) / 2
+  const card = layOutCard(fields, { width: options.width, middle, fontSize })
+  const rowAndGapEm = card.box.y / fontSize - TITLE_EM - MARGIN_EM / 2 - annotationsEm
+  const height = clamp(rowAndGapEm - GAP_EM.wanted, ROW_EM.min, ROW_EM.max) * fontSize
+  const gap = clamp(rowAndGapEm - height / fontSize, GAP_EM.min, GAP_EM.max) * fontSize
+  const upperY = card.box.y - gap - height
+  return {
+    fontSize,
+    card,
+    columns: layOutRowColumns(options, contents, fontSize),
+    upper: { server: requester, away: -1, band: { y: upperY, height } },
+    lower: { server: responder, away: 1, band: { y: card.box.y + card.box.height + gap, height } },
+    gap,
+    titleY: upperY - (annotationsEm + 0.6 * TITLE_EM) * fontSize,
+  }
+}
+
+/** Returns the boxes of what a field refers to: log entries, both servers' currentTerm, or the sender's name. */
+function findReferents(layout: MessageLayout, message: PeerMessage, name: CloseUpField): Box[] {
+  const { fontSize, columns, upper, lower } = layout
+  const sender = isReply(message) ? lower : upper
+  const range = findLogRange(message, name)
+  if (range !== null) {
+    const rows = SENDER_LOG_FIELDS.includes(name) ? [sender] : [upper, lower]
+    return rows.map((row) => logRangeBox(columns, row, range))
+  }
+  const termColumn = columns.boxes.find((box) => box.name === 'currentTerm')
+  if (name === 'term' && termColumn !== undefined)
+    return [upper, lower].map(({ band }) => variableBox(termColumn, band, fontSize))
+  return name === 'leaderId' || name === 'candidateId' ? [nameBox(columns, sender.band)] : []
+}
+
+/** Returns the box around a range of a log. A snapshot is one block, so a range that starts in it covers all of it. */
+function logRangeBox({ grid }: RowColumns, { server, band }: Row, [from, to]: LogRange): Box {
+  const lastCompacted = server.snapshot?.lastCompactedIndex ?? 0
+  const startsInSnapshot = from > 0 && from <= lastCompacted
+  if (!startsInSnapshot) return spanBox(grid, band, from, to)
+  return spanBox(grid, band, grid.first, Math.max(to, lastCompacted))
+}
+
+/** Lists the log indexes whose numbers stand out, because a highlighted field whose value is visible names them. */
+function listTiedIndexes(
+  options: CloseUpOptions,
+  message: PeerMessage,
+  fields: readonly CardField[],
+): number[] {
+  return fields
+    .filter(({ name }) => name !== 'entries' && isHighlighted(options, name) && !isBlank(options, name))
+    .flatMap(({ name }) => findLogRange(message, name) ?? [])
+}
+
+/** Lists the paper's fields of a message, and any others that the lesson highlights. */
 function listCardFields(options: CloseUpOptions, message: PeerMessage): CardField[] {
   const values = new Map<string, CardField['value']>(
     listMessageFields(message).map(({ name, value }) => [name.replace('[]', ''), value]),
@@ -136,42 +208,48 @@ function listCardFields(options: CloseUpOptions, message: PeerMessage): CardFiel
     values.set('stateMachine', formatStore(message.snapshot.store))
     values.set('configuration', formatCompactConfiguration(message.snapshot.configuration.configuration))
   }
-  const isWholeSnapshot = message.kind === 'InstallSnapshot' && message.offset === 0 && message.done
-  // The simulator's replies echo parts of the request, which those in the paper do not.
-  const inPaper: readonly string[] = message.kind.endsWith('Reply')
-    ? ['term', 'success', 'voteGranted']
-    : isWholeSnapshot
-      ? WHOLE_SNAPSHOT_FIELDS
-      : PAPER_MESSAGE_FIELDS
+  const inPaper = listPaperFields(message)
   return CLOSE_UP_FIELDS.flatMap((name) => {
     const value = values.get(name)
-    return value !== undefined && (inPaper.includes(name) || isNamed(options, name)) ? [{ name, value }] : []
+    return value !== undefined && (inPaper.includes(name) || isHighlighted(options, name))
+      ? [{ name, value }]
+      : []
   })
 }
 
-/** Makes room in the rows for everything that a highlighted field refers to. */
+function listPaperFields(message: PeerMessage): readonly string[] {
+  // The simulator's replies echo parts of the request, which those in the paper do not.
+  if (isReply(message)) return ['term', 'success', 'voteGranted']
+  const isWholeSnapshot = message.kind === 'InstallSnapshot' && message.offset === 0 && message.done
+  return isWholeSnapshot ? WHOLE_SNAPSHOT_FIELDS : PAPER_MESSAGE_FIELDS
+}
+
+/** Lists what the rows must show: the highlighted variables, and whatever a highlighted field refers to. */
 function listRowContents(
   options: CloseUpOptions,
   message: PeerMessage,
   fields: readonly CardField[],
 ): RowContents {
-  const { before, after, pointerLines, indexes } = listNamedVariables(options)
-  const isVariable = ({ name }: { name: CloseUpField }) => !fields.some((field) => field.name === name)
-  const needsTerm = isNamed(options, 'term') && !isNamed(options, 'currentTerm')
+  const { before, after, pointerLines, indexes } = listHighlightedVariables(options)
+  const isNotOnCard = ({ name }: { name: CloseUpField }) => !fields.some((field) => field.name === name)
+  const needsTerm = isHighlighted(options, 'term') && !isHighlighted(options, 'currentTerm')
   const ranges = fields.flatMap(({ name }) =>
-    isNamed(options, name) ? (findLogRange(message, name) ?? []) : [],
+    isHighlighted(options, name) ? (findLogRange(message, name) ?? []) : [],
   )
   return {
-    before: [...(needsTerm ? [{ name: 'currentTerm' } as const] : []), ...before.filter(isVariable)],
-    after: after.filter(isVariable),
+    before: [...(needsTerm ? [{ name: 'currentTerm' } as const] : []), ...before.filter(isNotOnCard)],
+    after: after.filter(isNotOnCard),
     pointerLines,
     indexes: [...indexes, ...ranges],
   }
 }
 
+/** The first and the last of some consecutive log indexes. */
+type LogRange = [from: number, to: number]
+
 /** Returns the first and last log index that a field refers to, or `null` if it refers to none. */
-function findLogRange(message: PeerMessage, name: CloseUpField): [from: number, to: number] | null {
-  const single = (index: number): [number, number] => [index, index]
+function findLogRange(message: PeerMessage, name: CloseUpField): LogRange | null {
+  const single = (index: number): LogRange => [index, index]
   if (message.kind === 'AppendEntries') {
     const { prevLogIndex, entries, leaderCommit } = message
     if (name === 'prevLogIndex' || name === 'prevLogTerm') return single(prevLogIndex)
@@ -200,15 +278,15 @@ function describeMessage({ kind, from, to }: PeerMessage, status: MessageStatus)
     : t('{message} from {from} to {to}', values)
 }
 
-/** Labels and pointers go on the side that faces away from the card, where no tie crosses them. */
+/** Builds a server's row. Its labels and pointers go on the side away from the card, where no tie crosses them. */
 function buildRow(
   options: CloseUpOptions,
-  { server, band, away }: { server: ServerViewModel; band: Band; away: 1 | -1 },
+  { server, band, away }: Row,
   {
     columns,
     contents,
-    namedIndexes,
-  }: { columns: RowColumns; contents: RowContents; namedIndexes: readonly number[] },
+    tiedIndexes,
+  }: { columns: RowColumns; contents: RowContents; tiedIndexes: readonly number[] },
 ): CloseUpScene {
   const { grid } = columns
   const edge = away < 0 ? band.y : band.y + band.height
@@ -220,7 +298,7 @@ function buildRow(
     {
       shapes: [
         ...buildLog(server, grid, band, options),
-        ...buildIndexLabels(grid, labelY, namedIndexes),
+        ...buildIndexLabels(grid, labelY, tiedIndexes),
         ...buildHeadings(options, columns, labelY, away),
       ],
     },
@@ -228,22 +306,23 @@ function buildRow(
   )
 }
 
-/** An arrow's length and head as fractions of the gap that it crosses, its largest head, and its inset from the card's edge. */
+/** `length` and `head` are fractions of the gap that an arrow crosses. `insetEm` is from the card's left edge. */
 const ARROW = { length: 0.7, head: 0.3, maxHeadEm: 0.35, insetEm: 0.8 } as const
 
-/** Builds the arrows into and out of the card. A lost message has no second one. */
+/** Builds the arrow from the sender to the card and, unless the message is lost, the one on to the recipient. */
 function buildArrows(
   card: Box,
-  { gap, fontSize, isReply, isLost }: { gap: number; fontSize: number; isReply: boolean; isLost: boolean },
+  { gap, fontSize, pointsUp, isLost }: { gap: number; fontSize: number; pointsUp: boolean; isLost: boolean },
 ): Shape[] {
-  const direction = isReply ? -1 : 1
-  const [length, head] = [ARROW.length * gap, Math.min(ARROW.maxHeadEm * fontSize, ARROW.head * gap)]
-  const middles = [card.y - gap / 2, card.y + card.height + gap / 2]
-  return (isReply ? middles.toReversed() : middles).slice(0, isLost ? 1 : 2).map((y) => {
-    const tip = `m${-head} ${-direction * head}l${head} ${direction * head}l${head} ${-direction * head}`
-    return pathShape(
-      'arrow',
-      `M${card.x + ARROW.insetEm * fontSize} ${y - (direction * length) / 2}v${direction * length}${tip}`,
-    )
-  })
+  const direction = pointsUp ? -1 : 1
+  const length = ARROW.length * gap
+  const head = Math.min(ARROW.maxHeadEm * fontSize, ARROW.head * gap)
+  const x = card.x + ARROW.insetEm * fontSize
+  const headPath = `m${-head} ${-direction * head}l${head} ${direction * head}l${head} ${-direction * head}`
+  const arrowAround = (y: number) =>
+    pathShape('arrow', `M${x} ${y - (direction * length) / 2}v${direction * length}${headPath}`)
+  const above = arrowAround(card.y - gap / 2)
+  const below = arrowAround(card.y + card.height + gap / 2)
+  const [fromSender, toRecipient] = pointsUp ? [below, above] : [above, below]
+  return isLost ? [fromSender] : [fromSender, toRecipient]
 }

@@ -1,4 +1,8 @@
-// What all close-ups share. All sizes are in CSS pixels unless their name says that they are in ems.
+// What all close-ups share. A close-up is a picture, such as one message field by field, that a step (one page of a
+// lesson) shows in place of the ring of servers. It is built as a *scene*: plain shapes, which are then drawn as SVG. A
+// step can *highlight* a field, or make it a *blank*, whose value is hidden until the step's question is answered.
+//
+// All sizes are in CSS pixels unless their name says that they are in ems.
 
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
@@ -8,9 +12,9 @@ import type { Size } from '../../cluster/scene/geometry.ts'
 import { clamp } from '../../cluster/scene/geometry.ts'
 import type { SkipTest } from '../../cluster/selectors/skipped-commands.ts'
 
-/** A picture of what a step names. */
+/** A close-up, or a part of one. */
 export interface CloseUpScene<S = Shape> {
-  /** Bottom first. */
+  /** In painting order: later shapes cover earlier ones. */
   readonly shapes: readonly S[]
   /** What the picture shows, for screen readers. */
   readonly description: readonly string[]
@@ -19,13 +23,15 @@ export interface CloseUpScene<S = Shape> {
 /** What every close-up depends on. */
 export interface CloseUpOptions extends Size {
   readonly minFontSize: number
+  /** What the step highlights, and its blanks. */
   readonly targets: readonly HighlightTarget[]
-  /** Whether the step's question is still open, which hides its blanks. */
+  /** Whether the step's question is still unanswered, so that the values of its blanks are hidden. */
   readonly hasOpenQuestion: boolean
   /** The servers as they are now. */
   readonly servers: readonly ServerViewModel[]
-  /** The servers as they will be at the step. The layout makes room for them while playback is on its way. */
+  /** The servers once playback reaches the step. The layout reserves space for them, so that it does not shift. */
   readonly serversAtStep: readonly ServerViewModel[]
+  /** Tests whether a server's state machine skipped an entry instead of applying it. */
   readonly isSkipped?: SkipTest
 }
 
@@ -34,8 +40,8 @@ export const BLANK_TEXT = '?'
 /** The space around a close-up. */
 export const MARGIN_EM = 0.8
 
-/** Whether a step highlights a field or a variable. */
-export const isNamed = ({ targets }: Pick<CloseUpOptions, 'targets'>, name: CloseUpField): boolean =>
+/** Whether a step highlights a field or a variable. A blank counts as highlighted. */
+export const isHighlighted = ({ targets }: Pick<CloseUpOptions, 'targets'>, name: CloseUpField): boolean =>
   targets.some((target) => (target.kind === 'field' || target.kind === 'blank') && target.name === name)
 
 /** Whether a value is the answer to a question that is still open. */
@@ -45,15 +51,15 @@ export const isBlank = (
 ): boolean => hasOpenQuestion && targets.some((target) => target.kind === 'blank' && target.name === name)
 
 /** Returns the servers that a step highlights, or all of them if it highlights none. */
-export function listNamedServers({ servers, targets }: CloseUpOptions): readonly ServerViewModel[] {
-  const named = servers.filter(({ id }) =>
+export function listHighlightedServers({ servers, targets }: CloseUpOptions): readonly ServerViewModel[] {
+  const highlighted = servers.filter(({ id }) =>
     targets.some((target) => target.kind === 'server' && target.server === id),
   )
-  return named.length > 0 ? named : servers
+  return highlighted.length > 0 ? highlighted : servers
 }
 
-/** Text grows no larger than a page's heading, or in present mode than a slide's title. */
-const MAX_FONT_SIZE = { px: 28, ofMin: 2 } as const
+/** The font size is capped at the larger of these: about that of a page's heading, or that of a slide's title. */
+const MAX_FONT_SIZE = { px: 28, timesMinimum: 2 } as const
 
 /** Returns the largest font size at which a picture of the given size fits, but at least the minimum. */
 export function fitFontSize(
@@ -63,14 +69,15 @@ export function fitFontSize(
 ): number {
   const { width, height, minFontSize } = options
   const fitting = Math.min(width / (widthEm + 2 * MARGIN_EM), height / (heightEm + 2 * MARGIN_EM))
-  return clamp(fitting, minFontSize, Math.max(MAX_FONT_SIZE.px, MAX_FONT_SIZE.ofMin * minFontSize))
+  const maxFontSize = Math.max(MAX_FONT_SIZE.px, MAX_FONT_SIZE.timesMinimum * minFontSize)
+  return clamp(fitting, minFontSize, maxFontSize)
 }
 
 /** Returns the font size of a picture's notes and labels, given that of its ordinary text. */
 export const smallFontSize = ({ minFontSize }: { readonly minFontSize: number }, fontSize: number): number =>
   Math.max(minFontSize, 0.85 * fontSize)
 
-/** Joins the parts of a picture, bottom first. */
+/** Joins the parts of a picture. Later parts are painted over earlier ones. */
 export const combineScenes = <S = Shape>(
   ...parts: readonly Partial<CloseUpScene<NoInfer<S>>>[]
 ): CloseUpScene<S> => ({

@@ -1,4 +1,9 @@
-// The close-ups that show one row for each server: its variables, and what it keeps on disk and in memory.
+// Two pictures for lessons, each with one row per server:
+// - `variables` shows the logs, with the variables that the lesson highlights. A log index, such as commitIndex, is
+//   drawn as a *pointer* under its entry, and any other variable as a box.
+// - `storage` divides each row into what is on disk and what is in memory.
+//
+// Sizes are in pixels unless their name says ems.
 
 import { listPersistentVariables } from '#core/bugs/bugs.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -14,8 +19,8 @@ import {
   type CloseUpOptions,
   combineScenes,
   fitFontSize,
-  isNamed,
-  listNamedServers,
+  isHighlighted,
+  listHighlightedServers,
   MARGIN_EM,
 } from './scene.ts'
 import {
@@ -24,7 +29,7 @@ import {
   buildHeadings,
   buildPointers,
   layOutRowColumns,
-  listNamedVariables,
+  listHighlightedVariables,
   measureRows,
   POINTER_LINE_EM,
   type RowColumns,
@@ -32,38 +37,35 @@ import {
   withoutPointers,
 } from './variables.ts'
 
-/** Pointers must leave the text this much larger than the minimum. */
-const MIN_POINTER_ENLARGEMENT = 1.1
+/** If pointers leave the font smaller than this multiple of its minimum, boxes are tried instead. */
+const MIN_FONT_SCALE_WITH_POINTERS = 1.1
 
-/** Builds the logs with the variables that a step highlights. Indexes point at entries, unless that makes the picture tiny. */
+/** Builds the logs with the highlighted variables. Indexes are pointers, unless that makes the picture tiny. */
 export function buildVariablesScene(options: CloseUpOptions): CloseUpScene {
-  const contents = listNamedVariables(options)
-  const pointed = buildRows(options, contents, 0)
-  const { fontSize } = pointed.columns.grid
-  if (fontSize >= MIN_POINTER_ENLARGEMENT * options.minFontSize) return pointed.scene
-  const boxed = buildRows(options, withoutPointers(contents), 0)
-  return (boxed.columns.grid.fontSize > fontSize ? boxed : pointed).scene
+  const contents = listHighlightedVariables(options)
+  const withPointers = buildRows(options, contents)
+  const { fontSize } = withPointers.columns.grid
+  if (fontSize >= MIN_FONT_SCALE_WITH_POINTERS * options.minFontSize) return withPointers.scene
+  const withBoxes = buildRows(options, withoutPointers(contents))
+  return (withBoxes.columns.grid.fontSize > fontSize ? withBoxes : withPointers).scene
 }
 
 /** Builds each server's persistent state on a disk, and its volatile state beside that (Figure 2). */
 export function buildStorageScene(options: CloseUpOptions, settings: Settings): CloseUpScene {
-  const all: BoxedVariable[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'stateMachine']
-  const named = all.filter((name) => isNamed(options, name))
-  const saved: BoxedVariable[] = listPersistentVariables(settings)
-  const hasVolatile = named.some((name) => !saved.includes(name))
-  const shown = named.length === 0 ? all : hasVolatile ? named : [...named, 'stateMachine' as const]
+  const persistent: BoxedVariable[] = listPersistentVariables(settings)
+  const variables = listStorageVariables(options, persistent)
   // A value that is still being written appears on both sides.
-  const isPending = (name: BoxedVariable) =>
+  const isBeingWritten = (name: BoxedVariable) =>
     options.serversAtStep.some(
       ({ writing, currentTerm, votedFor }) =>
         writing !== null &&
         (name === 'currentTerm' ? writing.durableTerm !== currentTerm : writing.durableVote !== votedFor),
     )
   const contents: RowContents = {
-    ...listNamedVariables(options),
-    before: shown.filter((name) => saved.includes(name)).map((name) => ({ name, source: 'disk' })),
-    after: shown
-      .filter((name) => !saved.includes(name) || isPending(name))
+    ...listHighlightedVariables(options),
+    before: variables.filter((name) => persistent.includes(name)).map((name) => ({ name, source: 'disk' })),
+    after: variables
+      .filter((name) => !persistent.includes(name) || isBeingWritten(name))
       .map((name) => ({ name, source: 'memory' })),
     pointerLines: [],
   }
@@ -71,8 +73,27 @@ export function buildStorageScene(options: CloseUpOptions, settings: Settings): 
   return combineScenes({ shapes: buildStorageAreas(layout) }, scene)
 }
 
+/**
+ * Lists the highlighted variables, or all if none is. If only persistent ones are highlighted, adds the state machine,
+ * so that there is something in memory.
+ */
+function listStorageVariables(
+  options: CloseUpOptions,
+  persistent: readonly BoxedVariable[],
+): BoxedVariable[] {
+  const all: BoxedVariable[] = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied', 'stateMachine']
+  const highlighted = all.filter((name) => isHighlighted(options, name))
+  if (highlighted.length === 0) return all
+  const hasVolatile = highlighted.some((name) => !persistent.includes(name))
+  return hasVolatile ? highlighted : [...highlighted, 'stateMachine']
+}
+
+/** The height of the titles “On disk” and “In memory”. */
 const TITLE_EM = 2
 const HEADING_EM = 1.5
+/** The extra height of the headings when every other one is raised by a line. */
+const STAGGER_EM = 1.15
+/** The height of a row. The font size is chosen for `wanted`. */
 const ROW_EM = { min: 1.3, wanted: 2.2, max: 2.8 } as const
 const ROW_GAP_EM = 0.5
 
@@ -82,24 +103,25 @@ interface RowsLayout {
   readonly rows: readonly { readonly server: ServerViewModel; readonly band: Band }[]
 }
 
-function buildRows(options: CloseUpOptions, contents: RowContents, titleEm: number) {
-  const servers = listNamedServers(options)
+/** Builds a row for each highlighted server, under one line of headings. `titleEm` is left free above them. */
+function buildRows(options: CloseUpOptions, contents: RowContents, titleEm = 0) {
+  const servers = listHighlightedServers(options)
   const lines = contents.pointerLines
-  const below = lines.length * POINTER_LINE_EM + (lines.length > 0 ? 0.3 : ROW_GAP_EM)
-  const heightEm = titleEm + HEADING_EM + servers.length * (ROW_EM.wanted + below)
+  const belowRowEm = lines.length * POINTER_LINE_EM + (lines.length > 0 ? 0.3 : ROW_GAP_EM)
+  const heightEm = titleEm + HEADING_EM + servers.length * (ROW_EM.wanted + belowRowEm)
   const fontSize = fitFontSize(options, measureRows(options, contents), heightEm)
   const columns = layOutRowColumns(options, contents, fontSize)
   const { grid } = columns
-  const header = titleEm + HEADING_EM + (columns.isStaggered ? 1.15 : 0)
-  const room = options.height / fontSize - MARGIN_EM - header
-  const pitch = Math.min(room / servers.length, ROW_EM.max + below)
-  const top = ((MARGIN_EM + room - pitch * servers.length) / 2) * fontSize
-  const height = clamp(pitch - below, ROW_EM.min, ROW_EM.max) * fontSize
+  const headerEm = titleEm + HEADING_EM + (columns.isStaggered ? STAGGER_EM : 0)
+  const availableEm = options.height / fontSize - MARGIN_EM - headerEm
+  const pitchEm = Math.min(availableEm / servers.length, ROW_EM.max + belowRowEm)
+  const top = ((MARGIN_EM + availableEm - pitchEm * servers.length) / 2) * fontSize
+  const height = clamp(pitchEm - belowRowEm, ROW_EM.min, ROW_EM.max) * fontSize
   const rows = servers.map((server, i) => ({
     server,
-    band: { y: top + (header + i * pitch) * fontSize, height },
+    band: { y: top + (headerEm + i * pitchEm) * fontSize, height },
   }))
-  const headingY = top + (header - 0.8) * fontSize
+  const headingY = top + (headerEm - 0.8) * fontSize
   const scene = combineScenes(
     { shapes: [...buildIndexLabels(grid, headingY), ...buildHeadings(options, columns, headingY, -1)] },
     ...rows.flatMap(({ server, band }) => [
@@ -112,26 +134,30 @@ function buildRows(options: CloseUpOptions, contents: RowContents, titleEm: numb
   return { scene, columns, top, rows }
 }
 
-/** The disk's outline steps back in the rows whose last entries are not written yet. */
+/**
+ * Builds the backgrounds of “On disk” and “In memory”. The disk's right edge has a notch in each row whose last entries
+ * are not written yet, so that those lie in memory.
+ */
 function buildStorageAreas({ columns, top, rows }: RowsLayout): Shape[] {
   const { grid, nameX, right } = columns
   const { fontSize } = grid
   const pad = (ROW_GAP_EM / 2) * fontSize
   const left = nameX + (NAME_WIDTH_EM - 0.3) * fontSize
-  const split = grid.x + (grid.last - grid.first + 1) * grid.pitch + 0.2 * fontSize
-  const last = rows.at(-1)?.band ?? { y: top, height: 0 }
-  const bottom = last.y + last.height + pad
-  const edge = rows.map(({ server, band }) => {
-    const written = getLastIndexOnDisk(server)
-    const x = written < server.lastIndex ? indexBox(grid, band, written + 1).x - 0.18 * fontSize : split
+  const diskRight = grid.x + (grid.last - grid.first + 1) * grid.pitch + 0.2 * fontSize
+  const lastBand = rows.at(-1)?.band ?? { y: top, height: 0 }
+  const bottom = lastBand.y + lastBand.height + pad
+  const rightEdge = rows.map(({ server, band }) => {
+    const lastWritten = getLastIndexOnDisk(server)
+    const x =
+      lastWritten < server.lastIndex ? indexBox(grid, band, lastWritten + 1).x - 0.18 * fontSize : diskRight
     return `V${band.y - pad}H${x}V${band.y + band.height + pad}`
   })
   const title = (text: string, x: number) =>
     textShape(text, { x, y: top + fontSize }, { fontSize, style: 'title' })
   return [
     rectShape('card', { x: left, y: top, width: right - left, height: bottom - top }),
-    pathShape('disk', `M${left} ${top}H${split}${edge.join('')}H${left}z`),
-    title(t('On disk'), (left + split) / 2),
-    title(t('In memory'), (split + right) / 2),
+    pathShape('disk', `M${left} ${top}H${diskRight}${rightEdge.join('')}H${left}z`),
+    title(t('On disk'), (left + diskRight) / 2),
+    title(t('In memory'), (diskRight + right) / 2),
   ]
 }

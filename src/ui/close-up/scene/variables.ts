@@ -1,6 +1,15 @@
-// A server's variables beside its log: values in boxes, and indexes as pointers to the entries.
+// Lays out and draws a server's Raft variables around its log, for a lesson's close-up pictures. Usually, only those
+// that the lesson highlights appear. A value goes in a *box* before or after the log, and a log index is a *pointer*, a
+// labeled triangle next to its entry. A *blank* is a variable that the learner is asked for, which is drawn as “?”.
+//
+//         currentTerm   1   2   3   state machine
+//   (S1)     [ 2 ]     [ ] [ ] [ ]    [ x=1 ]
+//                           ▲ commitIndex = 2
+//
+// Sizes are in pixels unless their name says ems.
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
+import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -21,15 +30,20 @@ import { NO_VALUE } from '../../cluster/variables/table-model.ts'
 import { formatServerName } from '../../components/format.ts'
 import { INDEX_ZERO_WIDTH_EM, indexBox, type LogGrid, NAME_WIDTH_EM } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
-import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isNamed, MARGIN_EM } from './scene.ts'
+import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isHighlighted, MARGIN_EM } from './scene.ts'
 
 type Servers = readonly ServerViewModel[]
 
-/** Returns what the leader keeps about a server. */
+/** Returns the leader's nextIndex and matchIndex for a server, or `undefined` if no leader tracks it. */
 const findPeer = (servers: Servers, server: ServerViewModel) =>
   listLeaders(servers)[0]?.peers.find(({ id }) => id === server.id)
 
-const VALUES = {
+/** Formats a session as its client and the serial numbers whose answers it remembers, such as `C1 #2 #3`. */
+const formatSession = ({ client, answers }: ServerViewModel['sessions'][number]): string =>
+  [formatNodeName(client), ...answers.map((serial) => `#${serial}`)].join(' ')
+
+/** For each variable, the function that formats its value on a server. */
+const FORMATTERS = {
   currentTerm: ({ currentTerm }) => String(currentTerm),
   votedFor: ({ votedFor }) => (votedFor === null ? NO_VALUE : formatServerName(votedFor)),
   configuration: ({ members }) => formatCompactConfiguration(members),
@@ -38,19 +52,16 @@ const VALUES = {
   matchIndex: (server, servers) => String(findPeer(servers, server)?.matchIndex ?? NO_VALUE),
   nextIndex: (server, servers) => String(findPeer(servers, server)?.nextIndex ?? NO_VALUE),
   stateMachine: ({ store }) => formatStore(store),
-  sessions: ({ sessions }) =>
-    sessions
-      .map(({ client, answers }) => [`C${client - 10}`, ...answers.map((serial) => `#${serial}`)].join(' '))
-      .join(', ') || t('none'),
+  sessions: ({ sessions }) => sessions.map(formatSession).join(', ') || t('none'),
 } satisfies Partial<Record<CloseUpField, (server: ServerViewModel, servers: Servers) => string>>
 
 /** A variable that can be drawn as a box. */
-export type BoxedVariable = keyof typeof VALUES
+export type BoxedVariable = keyof typeof FORMATTERS
 
 /** A column of boxes. */
 interface VariableColumn {
   readonly name: BoxedVariable
-  /** `disk` shows the value that is written, and `memory` one that a crash wipes out. */
+  /** With `disk`, the box shows the value that is on disk so far. With `memory`, it shows “lost” after a crash. */
   readonly source?: 'disk' | 'memory'
 }
 
@@ -68,16 +79,19 @@ function formatValue(
 ): string {
   if (source === 'memory' && server.state === 'down') return t('lost')
   const { writing } = server
-  const isPending = source === 'disk' && writing !== null
-  return VALUES[name](
-    isPending ? { ...server, currentTerm: writing.durableTerm, votedFor: writing.durableVote } : server,
-    servers,
-  )
+  // While a write is in progress, the disk still has the earlier term and vote.
+  const state =
+    source === 'disk' && writing !== null
+      ? { ...server, currentTerm: writing.durableTerm, votedFor: writing.durableVote }
+      : server
+  return FORMATTERS[name](state, servers)
 }
 
 /** What a row holds besides its name and log. */
 export interface RowContents {
+  /** The boxes left of the log. */
   readonly before: readonly VariableColumn[]
+  /** The boxes right of the log. */
   readonly after: readonly VariableColumn[]
   /** Each line of pointers has one or two indexes, the lower one first. */
   readonly pointerLines: readonly (readonly PointerName[])[]
@@ -87,23 +101,24 @@ export interface RowContents {
 
 type PointerName = 'lastApplied' | 'commitIndex' | 'matchIndex' | 'nextIndex'
 
-/** Lists the variables that a step highlights. */
-export function listNamedVariables(options: CloseUpOptions): RowContents {
-  const named = <Name extends CloseUpField>(...names: Name[]) =>
-    names.filter((name) => isNamed(options, name))
+/** Lists the variables and the log indexes that the lesson highlights. */
+export function listHighlightedVariables(options: CloseUpOptions): RowContents {
+  const keepHighlighted = <Name extends CloseUpField>(...names: Name[]) =>
+    names.filter((name) => isHighlighted(options, name))
   return {
-    before: named('currentTerm', 'votedFor', 'configuration').map((name) => ({ name })),
-    after: named('stateMachine', 'sessions').map((name) => ({ name, source: 'memory' })),
-    pointerLines: [named('lastApplied', 'commitIndex'), named('matchIndex', 'nextIndex')].filter(
-      (line) => line.length > 0,
-    ),
+    before: keepHighlighted('currentTerm', 'votedFor', 'configuration').map((name) => ({ name })),
+    after: keepHighlighted('stateMachine', 'sessions').map((name) => ({ name, source: 'memory' })),
+    pointerLines: [
+      keepHighlighted('lastApplied', 'commitIndex'),
+      keepHighlighted('matchIndex', 'nextIndex'),
+    ].filter((line) => line.length > 0),
     indexes: options.targets.flatMap((target) => (target.kind === 'entry' ? [target.index] : [])),
   }
 }
 
-/** Turns the pointers into boxes after the log, which take no height. */
-export const withoutPointers = ({ pointerLines, after, ...rest }: RowContents): RowContents => ({
-  ...rest,
+/** Turns the pointers into boxes after the log, which saves height. */
+export const withoutPointers = ({ pointerLines, after, ...unchanged }: RowContents): RowContents => ({
+  ...unchanged,
   pointerLines: [],
   after: [
     ...pointerLines
@@ -115,7 +130,9 @@ export const withoutPointers = ({ pointerLines, after, ...rest }: RowContents): 
 
 const isLeaderVariable = (name: CloseUpField) => name === 'nextIndex' || name === 'matchIndex'
 
-/** A column of the leader's variables says so, because its rows are the followers'. */
+/**
+ * Returns a column's heading. nextIndex and matchIndex are marked as the leader's, since they are in followers' rows.
+ */
 const formatHeading = (name: BoxedVariable): string =>
   isLeaderVariable(name) ? t('leader’s {name}', { name }) : formatFieldName(name)
 
@@ -129,76 +146,111 @@ export interface RowColumns {
   readonly right: number
 }
 
-const PITCH_EM = { min: 1.6, wanted: 3.2, max: 4.6 } as const
+/** The distance between two log entries. The font size is chosen for `wanted`, or for `inLongLog`. */
+const PITCH_EM = { min: 1.6, inLongLog: 2.2, wanted: 3.2, max: 4.6 } as const
+/** A log with more columns than this counts as long. */
+const MAX_SHORT_LOG_COLUMNS = 6
+/** The font does not shrink to make space for more log columns than this. */
+const MAX_FITTED_COLUMNS = 12
+const MIN_LOG_COLUMNS = 2
+/** Keeps a rounding error from changing the layout when the font size was chosen to make the rows fit exactly. */
+const ROUNDING_TOLERANCE = 0.01
 /** The least width of the boxes after the log, which may be headed “In memory”. */
 const MIN_AFTER_EM = 6.6
 /** The least width of a box under a staggered heading, as a share of that heading's. */
 const STAGGERED_HEADING_SHARE = 0.65
 const BOX_GAP_EM = 0.6
 const MAX_BOX_WIDTH_EM = 12
-/** How far a label can reach beyond the last column. */
+/** How far a pointer's label can reach beyond the last column. */
 const POINTER_OVERHANG_EM = 8
 /** The height of a line of pointers. */
 export const POINTER_LINE_EM = 1.5
 
-function measureColumns(options: CloseUpOptions, contents: RowContents, headingShare: number) {
+/** The widths of a row's parts, in ems. */
+interface ColumnWidths {
+  /** The width of each box left of the log. */
+  readonly before: number[]
+  /** The width of each box right of the log. */
+  readonly after: number[]
+  /** The whole space left of the log, including the server's name. */
+  readonly left: number
+  readonly right: number
+  /** How many log indexes there are to show. */
+  readonly indexCount: number
+}
+
+/**
+ * Measures the columns for the servers as they are now and as they will be when playback stops, so that the layout does
+ * not shift in between. A box is widened to `headingShare` of its heading's width.
+ */
+function measureColumns(options: CloseUpOptions, contents: RowContents, headingShare: number): ColumnWidths {
   const servers = [...options.servers, ...options.serversAtStep]
   const measure = (column: VariableColumn) => {
     const values = servers.map((server) => estimateLabelWidth(formatValue(options, server, column), 1) + 0.8)
     const heading = headingShare * estimateLabelWidth(formatHeading(column.name), 1)
     return Math.min(MAX_BOX_WIDTH_EM, Math.max(heading, ...values))
   }
-  const [before, after] = [contents.before.map(measure), contents.after.map(measure)]
+  const before = contents.before.map(measure)
+  const after = contents.after.map(measure)
   const withGaps = (widths: number[]) => widths.reduce((total, width) => total + width + BOX_GAP_EM, 0)
   const left = Math.max(
     NAME_WIDTH_EM + withGaps(before) + INDEX_ZERO_WIDTH_EM,
     ...servers.flatMap((server) => contents.pointerLines.map((line) => measureLeftLabel(line, server))),
   )
-  const right = Math.max(
-    after.length > 0 ? Math.max(MIN_AFTER_EM, withGaps(after) + BOX_GAP_EM) : 0,
-    contents.pointerLines.length > 0 ? POINTER_OVERHANG_EM : 0,
-  )
-  const hasNext = contents.pointerLines.some((line) => line.includes('nextIndex'))
+  const afterWidth = after.length > 0 ? Math.max(MIN_AFTER_EM, withGaps(after) + BOX_GAP_EM) : 0
+  const overhang = contents.pointerLines.length > 0 ? POINTER_OVERHANG_EM : 0
+  const right = Math.max(afterWidth, overhang)
+  // nextIndex can point just past the end of the longest log.
+  const showsNextIndex = contents.pointerLines.some((line) => line.includes('nextIndex'))
   const longest = Math.max(...servers.map(({ lastIndex }) => lastIndex))
-  const count = Math.max(2, longest + (hasNext ? 1 : 0), ...contents.indexes)
-  return { before, after, left, right, count }
+  const indexCount = Math.max(MIN_LOG_COLUMNS, longest + (showsNextIndex ? 1 : 0), ...contents.indexes)
+  return { before, after, left, right, indexCount }
 }
 
-/** Returns the room that a line of pointers needs left of the log, in ems. The first of a pair may point at index 0. */
-function measureLeftLabel([name, other]: readonly PointerName[], server: ServerViewModel): number {
-  if (name === undefined || other === undefined) return 0
+/**
+ * Returns the space that a line of pointers needs left of the log, in ems. Only the first pointer of a pair has its
+ * label on the left, and that reaches farthest when it points at index 0.
+ */
+function measureLeftLabel([name, second]: readonly PointerName[], server: ServerViewModel): number {
+  if (name === undefined || second === undefined) return 0
   return estimateLabelWidth(formatPointer(server, name, 0), 1) + POINTER_EM.labelX + INDEX_ZERO_WIDTH_EM / 2
 }
 
-/** Returns the width that rows would like to have, in ems. */
+/** Returns the preferred width of the rows, in ems. */
 export function measureRows(options: CloseUpOptions, contents: RowContents): number {
-  const { left, right, count } = measureColumns(options, contents, 1)
-  const commands = options.serversAtStep.flatMap(({ entries }) =>
+  const { left, right, indexCount } = measureColumns(options, contents, 1)
+  const commandWidths = options.serversAtStep.flatMap(({ entries }) =>
     entries.map(({ command }) => estimateLabelWidth(formatEntryLabel(command), 1)),
   )
-  const pitch = count > 6 ? 2.2 : clamp(Math.max(...commands) + 0.3, PITCH_EM.wanted, PITCH_EM.max)
-  return left + right + Math.min(count, 12) * pitch
+  const pitchForCommands = clamp(Math.max(...commandWidths) + 0.3, PITCH_EM.wanted, PITCH_EM.max)
+  const pitch = indexCount > MAX_SHORT_LOG_COLUMNS ? PITCH_EM.inLongLog : pitchForCommands
+  return left + right + Math.min(indexCount, MAX_FITTED_COLUMNS) * pitch
 }
 
-/** Centers the rows. If the logs do not fit, their ends are shown, or else the indexes that must be visible. */
+/**
+ * Lays out the columns, centered. If the logs do not fit, it shows their last entries, or starts earlier if that is
+ * needed to include the lowest of `contents.indexes`.
+ */
 export function layOutRowColumns(
   options: CloseUpOptions,
   contents: RowContents,
   fontSize: number,
 ): RowColumns {
-  const room = options.width / fontSize - 2 * MARGIN_EM
-  const isStaggered =
-    measureRows(options, contents) > room + 0.01 && contents.before.length + contents.after.length > 2
-  const { before, after, left, right, count } = measureColumns(
+  const availableEm = options.width / fontSize - 2 * MARGIN_EM
+  const isTooWide = measureRows(options, contents) > availableEm + ROUNDING_TOLERANCE
+  const isStaggered = isTooWide && contents.before.length + contents.after.length > 2
+  const { before, after, left, right, indexCount } = measureColumns(
     options,
     contents,
     isStaggered ? STAGGERED_HEADING_SHARE : 1,
   )
-  const pitch = clamp((room - left - right) / count, PITCH_EM.min, PITCH_EM.max)
-  const visible = clamp(Math.floor((room - left - right) / pitch + 0.01), 1, count)
-  const first = Math.max(1, Math.min(count - visible + 1, ...contents.indexes))
-  const start = MARGIN_EM + Math.max(0, room - left - right - visible * pitch) / 2
-  const logEnd = start + left + visible * pitch
+  const logWidthEm = availableEm - left - right
+  const pitch = clamp(logWidthEm / indexCount, PITCH_EM.min, PITCH_EM.max)
+  const visibleCount = clamp(Math.floor(logWidthEm / pitch + ROUNDING_TOLERANCE), 1, indexCount)
+  const firstOfTail = indexCount - visibleCount + 1
+  const first = Math.max(1, Math.min(firstOfTail, ...contents.indexes))
+  const start = MARGIN_EM + Math.max(0, logWidthEm - visibleCount * pitch) / 2
+  const logEnd = start + left + visibleCount * pitch
   const place = (columns: readonly VariableColumn[], widths: number[], from: number) => {
     let x = from
     return columns.map((column, i) => {
@@ -213,7 +265,7 @@ export function layOutRowColumns(
       x: (start + left) * fontSize,
       pitch: pitch * fontSize,
       first,
-      last: first + visible - 1,
+      last: first + visibleCount - 1,
       fontSize,
     },
     boxes: [
@@ -225,7 +277,10 @@ export function layOutRowColumns(
   }
 }
 
-/** Builds the headings of the boxes, centered on `y`. Staggered ones move by a line in the given direction. */
+/**
+ * Builds the headings of the boxes, centered on `y`.
+ * @param away The direction in which staggered headings move away from the row: −1 for up, and 1 for down.
+ */
 export function buildHeadings(
   options: CloseUpOptions,
   columns: RowColumns,
@@ -238,7 +293,7 @@ export function buildHeadings(
   const gap = BOX_GAP_EM * fontSize
   return columns.boxes.map(({ name, x, width }, i) => {
     const offset = columns.isStaggered && i % 2 === 1 ? away * 1.15 * fontSize : 0
-    const style = isNamed(options, name) ? 'focus' : 'note'
+    const style = isHighlighted(options, name) ? 'focus' : 'note'
     // A heading that is wider than its box stays on its side of the log, which may have a frame around it.
     const [from, to] =
       x < grid.x ? [nameX + NAME_WIDTH_EM * fontSize, logEnd] : [logEnd + gap, right - gap / 2]
@@ -286,9 +341,9 @@ function readPointer({ servers }: CloseUpOptions, server: ServerViewModel, name:
 }
 
 /**
- * Builds the pointers of a server's row. nextIndex and matchIndex are those that the leader keeps for it.
+ * Builds the pointers of a server's row. Its nextIndex and matchIndex are the leader's values for that server.
  * @param edge.y Where the tips of the first line are.
- * @param edge.away 1 if the lines go down from there, and −1 if they go up.
+ * @param edge.away 1 if the pointers are below the log, and −1 if they are above it.
  */
 export function buildPointers(
   options: CloseUpOptions,
@@ -296,12 +351,15 @@ export function buildPointers(
   { grid, lines }: { grid: LogGrid; lines: RowContents['pointerLines'] },
   edge: { y: number; away: 1 | -1 },
 ): CloseUpScene {
-  const filled = lines.filter((line) => line.some((name) => readPointer(options, server, name) !== undefined))
-  const parts = filled.flatMap((line, lineIndex) => {
+  const linesWithValues = lines.filter((line) =>
+    line.some((name) => readPointer(options, server, name) !== undefined),
+  )
+  const parts = linesWithValues.flatMap((line, lineIndex) => {
     const y = edge.y + edge.away * (lineIndex * POINTER_LINE_EM + POINTER_EM.gap) * grid.fontSize
     return line.map((name, i) => {
-      // The labels of a pair extend away from each other.
-      const side = i < line.length - 1 ? -1 : 1
+      // The labels of a pair extend away from each other. A single pointer has its label on the right.
+      const isFirstOfPair = i < line.length - 1
+      const side = isFirstOfPair ? -1 : 1
       return placePointer(options, describePointer(options, server, name), { grid, y, away: edge.away, side })
     })
   })
