@@ -1,3 +1,6 @@
+// Turns a picture on the page into SVG markup for export. On the page, pictures depend on our style sheets and fonts,
+// which an exported file does not have. So this copies each element with its computed style as plain attributes.
+
 import {
   escapeXml,
   formatSvgAttributes,
@@ -33,12 +36,14 @@ export function serializeSvgElement(element: Element): string {
   }
 }
 
+/** Serializes a `<g>` or a nested `<svg>` as a `<g>`, or as its bare children if the group itself adds nothing. */
 function serializeGroup(element: Element, { opacity }: CSSStyleDeclaration): string {
   const children = [...element.children].map(serializeSvgElement).join('')
   if (children === '') return ''
+  // A nested `<svg>` is positioned by `x` and `y`, which a `<g>` needs as a transform.
   const { x, y } = readPosition(element)
-  const transform =
-    readRounded(element, 'transform') ?? (x === 0 && y === 0 ? null : rounded`translate(${x} ${y})`)
+  const translation = x === 0 && y === 0 ? null : rounded`translate(${x} ${y})`
+  const transform = readRounded(element, 'transform') ?? translation
   const name = element.getAttribute('aria-label')
   const attributes = formatSvgAttributes({ transform, opacity: opacity !== '1' && opacity })
   const title = name === null ? '' : `<title>${escapeXml(name)}</title>`
@@ -71,26 +76,28 @@ function serializeShape(element: Element, style: CSSStyleDeclaration): string {
     style.stroke === 'none'
       ? ''
       : formatSvgColorAttributes('stroke', style.stroke, Number(style.strokeOpacity))
-  if (fill === ' fill="none"' && stroke === '') return ''
+  const isInvisible = fill === ' fill="none"' && stroke === ''
+  if (isInvisible) return ''
   const attributes = formatSvgAttributes({
     transform: readRounded(element, 'transform'),
     ...Object.fromEntries(GEOMETRY_ATTRIBUTES.map((name) => [name, readRounded(element, name)])),
     d: element.getAttribute('d'),
     opacity: style.opacity !== '1' && style.opacity,
   })
+  // The computed value looks like `5px, 5px` or `none`. The attribute needs `5 5`, or nothing.
   const dashes = style.strokeDasharray.replace(/none|px|,/g, '')
-  const line = formatSvgStroke(
+  const strokeStyle = formatSvgStroke(
     Number.parseFloat(style.strokeWidth),
     style.strokeLinecap,
     style.strokeLinejoin,
     dashes,
   )
-  return `<${element.localName}${attributes}${fill}${stroke === '' ? '' : stroke + line}/>`
+  return `<${element.localName}${attributes}${fill}${stroke === '' ? '' : stroke + strokeStyle}/>`
 }
 
-/** Reads an attribute, with every number in it rounded to two decimals. */
+/** Reads an attribute, with every number in it rounded to two decimals. Returns `null` if it is absent. */
 const readRounded = (element: Element, name: string): string | null =>
-  element.getAttribute(name)?.replace(/-?\d+\.\d{3,}/g, (found) => formatSvgNumber(Number(found))) ?? null
+  element.getAttribute(name)?.replace(/-?\d+\.\d{3,}/g, (decimal) => formatSvgNumber(Number(decimal))) ?? null
 
 const readPosition = (element: Element) => ({
   x: Number(element.getAttribute('x')),

@@ -1,7 +1,13 @@
+// Formats colors, numbers and text for the markup of exported SVG images. The functions that return attributes put a
+// space before each one, so that their results can be concatenated.
+
 const colorCache = new Map<string, readonly [color: string, opacity: number]>()
 let colorContext: CanvasRenderingContext2D | null = null
 
-/** Converts any CSS color to `#rrggbb` and an opacity from 0 to 1, which all SVG viewers support. */
+/**
+ * Converts any CSS color to `#rrggbb` and an opacity from 0 to 1, which all SVG viewers support. It lets the browser do
+ * the conversion, by painting one pixel of a canvas and reading it back.
+ */
 export function normalizeColor(color: string): readonly [color: string, opacity: number] {
   const cached = colorCache.get(color)
   if (cached !== undefined) return cached
@@ -19,13 +25,15 @@ export function normalizeColor(color: string): readonly [color: string, opacity:
 
 /**
  * Formats a CSS color as SVG attributes, such as ` fill="#ff0000" fill-opacity="0.5"`.
- * Returns an empty string for an invisible stroke.
+ * An invisible fill gives ` fill="none"`, and an invisible stroke an empty string.
+ * @param alpha A factor from 0 to 1 for the color's own opacity.
  */
 export function formatSvgColorAttributes(attribute: 'fill' | 'stroke', color: string, alpha = 1): string {
   const [normalized, opacity] = color === 'none' ? ['none', 1] : normalizeColor(color)
   if (opacity === 0 || normalized === 'none') return attribute === 'fill' ? ' fill="none"' : ''
   const totalOpacity = opacity * alpha
-  return ` ${attribute}="${normalized}"${totalOpacity < 1 ? ` ${attribute}-opacity="${formatSvgNumber(totalOpacity)}"` : ''}`
+  const opacityAttribute = totalOpacity < 1 ? ` ${attribute}-opacity="${formatSvgNumber(totalOpacity)}"` : ''
+  return ` ${attribute}="${normalized}"${opacityAttribute}`
 }
 
 /** Formats attributes, each after a space. Those that are `null` or `false` are left out. */
@@ -37,7 +45,10 @@ export const formatSvgAttributes = (
     .map(([name, value]) => ` ${name}="${typeof value === 'number' ? formatSvgNumber(value) : value}"`)
     .join('')
 
-/** Formats how a line is drawn, apart from its color, as attributes. `dashes` is empty for a solid line. */
+/**
+ * Formats how a line is drawn, apart from its color, as attributes. `dashes` is empty for a solid line. SVG's default
+ * cap and join are left out.
+ */
 export const formatSvgStroke = (width: number, cap: string, join: string, dashes: string): string =>
   formatSvgAttributes({
     'stroke-width': width,

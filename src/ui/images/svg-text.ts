@@ -1,3 +1,6 @@
+// Writes text into exported SVG images. Few programs support embedded fonts, so text is drawn as paths, from the glyph
+// outlines of our fonts in outlines.json. Text with a character that has no outline stays a `<text>` element.
+
 import { activeCatalog } from '#core/i18n/translate.ts'
 import { createMeasureContext } from '../components/dom.ts'
 import OUTLINES from '../fonts/outlines.json'
@@ -13,8 +16,10 @@ interface SvgTextOptions extends FontStyle {
   readonly text: string
   readonly x: number
   readonly y: number
+  /** The CSS `text-anchor`: `start`, `middle` or `end`. */
   readonly anchor: string
   readonly fill: string
+  /** A factor from 0 to 1 for the opacity of `fill`. */
   readonly alpha?: number
   /** An outline around the glyphs that separates them from the background. */
   readonly halo?: { readonly color: string; readonly width: number } | undefined
@@ -30,17 +35,16 @@ const ANCHOR_OFFSETS: Readonly<Record<string, number>> = { middle: 0.5, end: 1 }
 export function renderTextAsSvg(options: SvgTextOptions): string {
   const { text, fill, alpha = 1, halo } = options
   const outline = getTextOutline(text, options)
+  // An outline is in font units and scaled down as a whole, so the halo's width must be scaled up to match.
   const scale = outline === null ? 1 : options.size / UNITS_PER_EM
   const draw = (paint: string) =>
     outline === null ? renderTextElement(options, paint) : renderOutline(options, outline, paint)
-  const haloMarkup =
-    halo === undefined
-      ? ''
-      : draw(
-          ` fill="none"${formatSvgColorAttributes('stroke', halo.color)}${formatSvgStroke(halo.width / scale, 'butt', 'round', '')}`,
-        )
+  const haloMarkup = halo === undefined ? '' : draw(formatHaloPaint(halo.color, halo.width / scale))
   return fill === 'none' ? haloMarkup : haloMarkup + draw(formatSvgColorAttributes('fill', fill, alpha))
 }
+
+const formatHaloPaint = (color: string, width: number): string =>
+  ` fill="none"${formatSvgColorAttributes('stroke', color)}${formatSvgStroke(width, 'butt', 'round', '')}`
 
 function renderOutline(
   { x, y, size, anchor }: SvgTextOptions,
@@ -59,10 +63,10 @@ function renderOutline(
 function renderTextElement({ text, x, y, anchor, ...font }: SvgTextOptions, paint: string): string {
   const context = getMeasureContext()
   context.font = `${font.weight} ${font.size}px ${font.family}`
-  const offset = ANCHOR_OFFSETS[anchor]
+  const textAnchor = anchor === 'middle' || anchor === 'end' ? anchor : 'start'
   const attributes = [
     `x="${formatSvgNumber(x)}" y="${formatSvgNumber(y)}"`,
-    `text-anchor="${offset === 0.5 ? 'middle' : offset === 1 ? 'end' : 'start'}"`,
+    `text-anchor="${textAnchor}"`,
     `textLength="${formatSvgNumber(context.measureText(text).width)}" lengthAdjust="spacingAndGlyphs"`,
     `font-family="${escapeXml(font.family.replaceAll('"', "'"))}"`,
     `font-weight="${Math.round(font.weight / 100) * 100}" font-size="${formatSvgNumber(font.size)}"`,
@@ -85,10 +89,21 @@ interface TextOutline {
   readonly width: number
 }
 
+/** The scale of the outlines: how many font units make up the font size. */
 const UNITS_PER_EM = 1000
+/** The font size at which text is measured. */
+const MEASURED_SIZE_PX = 100
 
+/** A flat list with three items per contour: the x and y of its start, and its path data relative to that. */
 type GlyphOutline = readonly (number | string)[]
+/** The outlines by font face, such as `Inter 500`, and then by character. */
 const FACES: Readonly<Record<string, Readonly<Record<string, GlyphOutline>>>> = OUTLINES as never
+
+/** The weights that have outlines (see src/tooling/fonts/outline-fonts.mjs). Other weights use the nearer one. */
+const FACE_WEIGHTS = {
+  Inter: { regular: 500, bold: 650 },
+  'JetBrains Mono': { regular: 500, bold: 700 },
+} as const
 
 const outlineCache = new Map<string, TextOutline | null>()
 
@@ -98,12 +113,16 @@ const outlineCache = new Map<string, TextOutline | null>()
  */
 function getTextOutline(text: string, { family, weight }: Omit<FontStyle, 'size'>): TextOutline | null {
   const name = family.includes('Mono') ? 'JetBrains Mono' : 'Inter'
-  // Outlines exist only for these weights (see src/tooling/fonts/outline-fonts.mjs).
-  const faceWeight = name === 'Inter' ? (weight < 575 ? 500 : 650) : weight < 600 ? 500 : 700
+  const { regular, bold } = FACE_WEIGHTS[name]
+  const faceWeight = weight < (regular + bold) / 2 ? regular : bold
   const key = `${faceWeight} ${name} ${text}`
   const cached = outlineCache.get(key)
   if (cached !== undefined) return cached
-  const outline = buildOutline(text, `${faceWeight} 100px "${name}"`, FACES[`${name} ${faceWeight}`] ?? {})
+  const outline = buildOutline(
+    text,
+    `${faceWeight} ${MEASURED_SIZE_PX}px "${name}"`,
+    FACES[`${name} ${faceWeight}`] ?? {},
+  )
   outlineCache.set(key, outline)
   return outline
 }
@@ -111,18 +130,22 @@ function getTextOutline(text: string, { family, weight }: Omit<FontStyle, 'size'
 function buildOutline(text: string, font: string, glyphs: (typeof FACES)[string]): TextOutline | null {
   const context = getMeasureContext()
   context.font = font
-  const widthOf = (part: string) => context.measureText(part).width * (UNITS_PER_EM / 100)
+  const widthOf = (part: string) => context.measureText(part).width * (UNITS_PER_EM / MEASURED_SIZE_PX)
   let path = ''
-  let before = ''
+  let textSoFar = ''
   for (const letter of text) {
-    before += letter
+    textSoFar += letter
     if (letter.trim() === '') continue
     const outline = glyphs[letter]
     if (outline === undefined) return null
     // Measure together with the preceding text to include kerning.
-    const left = widthOf(before) - widthOf(letter)
-    for (let i = 0; i < outline.length; i += 3)
-      path += `M${formatSvgNumber(Number(outline[i]) + left, 0)} ${outline[i + 1]}${outline[i + 2]}`
+    const left = widthOf(textSoFar) - widthOf(letter)
+    for (let i = 0; i < outline.length; i += 3) {
+      const startX = Number(outline[i]) + left
+      const startY = outline[i + 1]
+      const relativePath = outline[i + 2]
+      path += `M${formatSvgNumber(startX, 0)} ${startY}${relativePath}`
+    }
   }
   return { path, width: widthOf(text) }
 }
