@@ -1,3 +1,7 @@
+// Shows a step (one page of a lesson) as a presentation slide: a title, a picture, a line of text, and the answer
+// buttons if the step asks a question. The picture is a view of the simulated cluster, an experiment's plot, or the
+// text and image of a step that has neither.
+
 import { sum } from 'd3-array'
 import { Check, X } from 'lucide-react'
 import { type CSSProperties, type PointerEvent, type ReactNode, useMemo, useRef } from 'react'
@@ -30,22 +34,25 @@ export type SlidePart = 'title' | 'text' | 'image'
 interface Props {
   /** The size in CSS pixels below which text does not go, however small the slide is. */
   readonly minFontSize?: number
-  /** Takes the place of the step's words without moving the picture, such as while that shows another moment. */
+  /** Replaces the step's title and text without moving the picture, such as while playback has left the step. */
   readonly replacement?: { readonly title: ReactNode; readonly text: ReactNode } | undefined
   /** Takes the place of the step's picture, such as a live experiment in place of a still one. */
   readonly picture?: ReactNode
-  /** Called on a click or tap, except on a cluster, an experiment or `picture`. The margins count as the text. */
+  /**
+   * Called with the part that is clicked or tapped. The margins count as the text. Clicks on a cluster, an experiment
+   * or `picture` are not reported.
+   */
   readonly onPartClick?: ((part: SlidePart) => void) | undefined
   /** Further parts of the picture, such as the debugger. */
   readonly children?: ReactNode
 }
 
-/** The title shrinks no further, so that it stays the largest text. */
+/** A long title shrinks to no less than this fraction of its size, so that it stays the largest text. */
 const MIN_TITLE_SCALE = 0.7
 
 /**
- * The current step of the run, which may be frozen, as a slide: a title, one picture and a line of text. It fills its
- * container, which must give it a size, and scales with it. The picture is the element `.slide-picture`.
+ * Shows the current step as a slide. It fills its container, which must give it a size, and scales with it. The picture
+ * is the element `.slide-picture`.
  */
 export function Slide({ minFontSize = 0, replacement, picture, onPartClick, children }: Props) {
   const box = useRef<HTMLDivElement>(null)
@@ -54,7 +61,7 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, chil
   const pictureBox = useRef<HTMLDivElement>(null)
   useShrinkTextToFit(titleBox, MIN_TITLE_SCALE)
   const step = useCurrentStep()
-  const { shown, rings } = useSlideText()
+  const { words, possibleWords } = useSlideText()
   const isAsking = useLessonState(hasUnrevealedAnswer)
   const isPlaying = useLessonState(({ isAnimating, attempt }) => isAnimating || attempt?.phase === 'showing')
   const reportClick = ({ target }: PointerEvent) => {
@@ -81,27 +88,27 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, chil
         >
           <div className="slide-heading" ref={titleBox}>
             {replacement?.title ??
-              (shown.title !== '' && (
+              (words.title !== '' && (
                 <h2>
-                  <MarkupText text={shown.title} />
+                  <MarkupText text={words.title} />
                 </h2>
               ))}
           </div>
-          {replacement ? <Replacement>{replacement.text}</Replacement> : <Caption {...shown} />}
+          {replacement ? <Replacement>{replacement.text}</Replacement> : <Caption {...words} />}
         </section>
         <div className="slide-picture" ref={pictureBox} data-subject={usePictureSubject(true)}>
           {picture ?? <Picture fontSize={fontSize} onPartClick={onPartClick} />}
           {children}
         </div>
-        {/* These keep room for the longest words, so that the picture never moves within a step. */}
-        {rings.map((text, i) => (
+        {/* Invisible captions reserve space for the longest text, so that the picture never moves within a step. */}
+        {possibleWords.map((text, i) => (
           <div key={i} className="slide-spacer" aria-hidden="true">
             <Caption {...text} />
           </div>
         ))}
-        {/* The presenter's controls and the editor's list give a screen reader the position. */}
+        {/* Screen readers get the slide's number from the presenter's controls or the editor's list instead. */}
         <p className="slide-position" aria-hidden="true">
-          {shown.position}
+          {words.position}
         </p>
       </div>
     </div>
@@ -109,38 +116,44 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, chil
 }
 
 const hasOnlyTitle = (step: LessonStep): boolean =>
-  isTextStep(step) && step.image === undefined && step.text + (step.question?.text ?? '') === ''
+  isTextStep(step) && step.image === undefined && step.text === '' && !step.question?.text
 
-/** Returns the words to show, and those of the step's question before and after its answer. */
-function useSlideText(): { shown: SlideText; rings: readonly SlideText[] } {
-  const { lesson, index, chosenAnswers, electionForecasts, isAnimating, isSettled } = useLessonState(
+/**
+ * Returns the words to show now and, as `possibleWords`, the step's words before and after any question is answered.
+ */
+function useSlideText(): { words: SlideText; possibleWords: readonly SlideText[] } {
+  const { lesson, index, chosenAnswers, electionForecasts, isAnimating, showsExplanation } = useLessonState(
     useShallow(
       ({ lesson, index, chosenAnswers, electionForecasts, isAnimating, isAnswerRevealed, attempt }) => ({
         ...{ lesson, index, chosenAnswers, electionForecasts, isAnimating },
-        // A goal's explanation waits until its solution has played.
-        isSettled: isAnswerRevealed && (attempt === null || ['reached', 'shown'].includes(attempt.phase)),
+        // A goal is a question that the user answers by acting on the cluster, in an `attempt`. Its explanation waits
+        // until the goal is reached or the solution has finished playing.
+        showsExplanation:
+          isAnswerRevealed && (attempt === null || ['reached', 'shown'].includes(attempt.phase)),
       }),
     ),
   )
-  const [playing, open, answered] = useMemo(() => {
+  const { playing, unanswered, answered } = useMemo(() => {
     const state = { lesson, index, chosenAnswers, electionForecasts }
-    return [
-      getSlideText({ ...state, isAnimating: true }),
-      getSlideText(state),
-      getSlideText({ ...state, isAnswerRevealed: true }),
-    ]
+    return {
+      playing: getSlideText({ ...state, isAnimating: true }),
+      unanswered: getSlideText(state),
+      answered: getSlideText({ ...state, isAnswerRevealed: true }),
+    }
   }, [lesson, index, chosenAnswers, electionForecasts])
-  if (!getCurrentStep({ lesson, index })?.question) return { shown: open, rings: [open] }
-  const shown = isAnimating ? playing : isSettled ? answered : open
-  return { shown, rings: [open, answered] }
+  if (!getCurrentStep({ lesson, index })?.question) return { words: unanswered, possibleWords: [unanswered] }
+  const possibleWords = [unanswered, answered]
+  if (isAnimating) return { words: playing, possibleWords }
+  return { words: showsExplanation ? answered : unanswered, possibleWords }
 }
 
 function Picture({ fontSize, onPartClick }: Pick<Props, 'onPartClick'> & { readonly fontSize: number }) {
   const step = useCurrentStep()
-  // A close-up needs the width more than the rules do.
+  // Raft's rules normally go beside the cluster. A close-up, such as a figure of the paper, needs that width.
   const hasRules = useCloseUp().ring === undefined
   if (step?.experiment !== undefined)
     return <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
+  // A step without a scene has no simulation. Its title is already in the slide's heading.
   if (step?.scene === null)
     return <TextSlide key={step.id} step={{ ...step, title: '' }} onPartClick={onPartClick} />
   return (
@@ -151,7 +164,7 @@ function Picture({ fontSize, onPartClick }: Pick<Props, 'onPartClick'> & { reado
   )
 }
 
-/** The line of text shrinks no further, which is just above the smallest font size. */
+/** Replacement text shrinks to no less than this fraction of its size, which is just above the smallest font size. */
 const MIN_TEXT_SCALE = 0.85
 
 function Replacement({ children }: { readonly children: ReactNode }) {
@@ -169,13 +182,17 @@ const MAX_SHORT_TEXT_WIDTH = 150
 /** The width of an option's frame, in letters. */
 const OPTION_PADDING = 5
 
+/** Returns the width of a text in Latin letters. A Chinese character counts as two. */
 const estimateWidth = (text: string): number => text.replace(/\p{Script=Han}/gu, '..').length
 
+/** The text below the picture, with the answer buttons and, on a lesson's first step, its sources. */
 function Caption({ text, options }: SlideText) {
   const question = useCurrentStep()?.question
-  const sources = useLessonState((state) =>
-    (getCurrentStep(state)?.origin?.stepNumber ?? state.index + 1) === 1 ? getStepSources(state) : undefined,
-  )
+  const sources = useLessonState((state) => {
+    // A step that is included from another lesson has its number in that lesson.
+    const stepNumber = getCurrentStep(state)?.origin?.stepNumber ?? state.index + 1
+    return stepNumber === 1 ? getStepSources(state) : undefined
+  })
   const width = estimateWidth(text) + sum(options, (option) => estimateWidth(option.text) + OPTION_PADDING)
   return (
     <div className="slide-caption" data-long={width > MAX_SHORT_TEXT_WIDTH || undefined}>
@@ -203,7 +220,8 @@ function Option({ text, isCorrect, answer }: SlideOption) {
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)
   const canBeWrong = useLessonState((state) => {
     const question = getCurrentStep(state)?.question
-    return !isPredictionStep(state) && (question?.kind !== 'choice' || question.right !== null)
+    const hasNoRightAnswer = question?.kind === 'choice' && question.right === null
+    return !isPredictionStep(state) && !hasNoRightAnswer
   })
   const isWrong = isRevealed && isChosen && !isCorrect && canBeWrong
   return (

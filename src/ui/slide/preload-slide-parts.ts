@@ -1,6 +1,6 @@
 /**
- * Downloads the code that slides load on demand, so that a lecture can finish if the connection drops. Experiments
- * have a slot for that. Never rejects.
+ * Downloads the code that slides otherwise load on demand, so that a lecture can finish if the connection drops.
+ * Experiments are not listed, because their feature preloads them through its `experimentPreloader`. Never rejects.
  */
 export const preloadSlideParts = (): Promise<unknown> =>
   Promise.allSettled([

@@ -1,3 +1,7 @@
+// Decides which words go where when a step (one page of a lesson) is shown as a slide. A step with a question goes
+// through three states, each with its own words: the simulation plays up to the question, the question is open, and the
+// answer is revealed.
+
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import { findNextDecision } from '#analysis/decisions/next-decision.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
@@ -26,7 +30,7 @@ export interface SlideText {
    * and after the answer the first sentence of the explanation.
    */
   readonly title: string
-  /** What a text step shows in place of a picture. */
+  /** The text of a step that has no simulation or experiment. It takes the place of the picture. */
   readonly body: string
   /** The line below the picture. */
   readonly text: string
@@ -45,7 +49,7 @@ export interface SlideOption {
   readonly answer: number
 }
 
-/** A step, and how far its question has got. The answer to "who can win?" needs `electionForecasts`. */
+/** A step, and the state of its question. The answer to "who can win?" needs `electionForecasts`. */
 export type SlideState = LessonPosition &
   Partial<Pick<LessonState, 'isAnimating' | 'isAnswerRevealed' | 'chosenAnswers' | 'electionForecasts'>>
 
@@ -55,49 +59,67 @@ const NO_TEXT: SlideText = { title: '', body: '', text: '', options: [], positio
 export function getSlideText(state: SlideState): SlideText {
   const step = getCurrentStep(state)
   if (step === undefined) return NO_TEXT
-  const { lesson, index, isAnswerRevealed = false, chosenAnswers = [] } = state
+  const { lesson, index, isAnswerRevealed = false } = state
   const { question } = step
   const [body, text] = isTextStep(step) ? [step.text, ''] : ['', step.text]
-  // The number of a lesson in the course would be mistaken for that of the slide.
-  const section = step.section || lesson.title.replace(/^\d+ · /, '')
-  const position = [section, `${index + 1}`].filter((part) => part !== '').join(' · ')
+  const position = formatPosition(lesson, step, index)
   if (question === null) {
-    const [title, rest] = step.title === '' ? splitOffTitle(text) : [step.title, text]
-    return { title, body, text: rest, options: [], position }
+    const [title, remainder] = step.title === '' ? splitOffTitle(text) : [step.title, text]
+    return { title, body, text: remainder, options: [], position }
   }
   if (state.isAnimating) {
-    // The question is about the moment at which playback will stop, and the step's title may give away its answer.
-    const [lead, rest] = splitOffTitle(text)
-    return { title: lead || question.text, body, text: rest, options: [], position }
+    // Show neither the question, which is about where playback will stop, nor the title, which may give away the
+    // answer. The question is only a fallback, if the text yields no title.
+    const [firstSentence, remainder] = splitOffTitle(text)
+    return { title: firstSentence || question.text, body, text: remainder, options: [], position }
   }
   const options = listOptions(question, step, lesson)
   if (!isAnswerRevealed) return { title: question.text, body, text, options, position }
-  const [insight, rest] = splitExplanation(explain(question, step, state), step)
-  const winners = state.electionForecasts?.filter(({ wins }) => wins).map(({ server }) => server)
-  const correct = findCorrectAnswer(question, winners)
-  const marked = options
-    .map((option) => ({ ...option, isCorrect: correct?.includes(option.answer) === true }))
-    .filter(({ isCorrect, answer }) => correct === null || isCorrect || chosenAnswers.includes(answer))
+  const [answerTitle, remainder] = splitExplanation(explain(question, step, state), step)
   return {
-    title: insight || step.title || question.text,
+    title: answerTitle || step.title || question.text,
     body,
-    text: rest,
-    options: [...marked, ...listUnofferedAnswers(question)],
+    text: remainder,
+    options: [...revealOptions(options, question, state), ...listUnofferedAnswers(question)],
     position,
   }
 }
 
-/**
- * Splits an explanation into the title of the answer's slide and the rest. The title is its first sentence, unless
- * the step is an included one with a new title. That one also replaces a first sentence that repeats the old title.
- */
-function splitExplanation(explanation: string, { title, origin }: LessonStep): [title: string, rest: string] {
-  const [first, rest] = splitOffTitle(explanation)
-  if (origin === undefined || title === '' || title === origin.step.title) return [first, rest]
-  return [title, first === origin.step.title ? rest : explanation]
+/** Formats the note in the slide's corner: the step's section, or else the lesson's title, and the slide's number. */
+function formatPosition(lesson: Lesson, step: LessonStep, index: number): string {
+  // Drop the number from a title such as `3 · Elections`, because it would be mistaken for that of the slide.
+  const section = step.section || lesson.title.replace(/^\d+ · /, '')
+  return section === '' ? `${index + 1}` : `${section} · ${index + 1}`
 }
 
-/** Lists the options of an open question. Those of a decision are on its board, in the picture. */
+/** Marks the correct options, and keeps only those and the chosen ones. Keeps all if no correct answer is known. */
+function revealOptions(
+  options: readonly SlideOption[],
+  question: Question,
+  { electionForecasts, chosenAnswers = [] }: SlideState,
+): SlideOption[] {
+  const winners = electionForecasts?.filter(({ wins }) => wins).map(({ server }) => server)
+  const correct = findCorrectAnswer(question, winners)
+  return options
+    .map((option) => ({ ...option, isCorrect: correct?.includes(option.answer) === true }))
+    .filter(({ isCorrect, answer }) => correct === null || isCorrect || chosenAnswers.includes(answer))
+}
+
+/**
+ * Splits an explanation into the title of the answer's slide and the text below. The title is normally the first
+ * sentence. But a step that is included from another lesson (its `origin`) can be given a new title, which is then
+ * used. In that case, the first sentence stays in the text, unless it only repeats the original title.
+ */
+function splitExplanation(
+  explanation: string,
+  { title, origin }: LessonStep,
+): [title: string, remainder: string] {
+  const [first, remainder] = splitOffTitle(explanation)
+  if (origin === undefined || title === '' || title === origin.step.title) return [first, remainder]
+  return [title, first === origin.step.title ? remainder : explanation]
+}
+
+/** Lists the options of an open question. A `decide` question has none here, because its picture offers them. */
 function listOptions(question: Question, { scene }: LessonStep, lesson: Lesson): SlideOption[] {
   const toOption = (answer: number): SlideOption => ({
     text: formatAnswer(question, [answer]),
@@ -107,8 +129,8 @@ function listOptions(question: Question, { scene }: LessonStep, lesson: Lesson):
   if (question.kind === 'choice') return getOptionOrder(question, lesson).map(toOption)
   if (question.kind !== 'servers' && question.kind !== 'winners') return []
   const servers = Array.from({ length: scene?.servers ?? 0 }, (_, i) => toOption(i + 1))
-  const isSingle = question.kind === 'servers' && question.right.length === 1
-  return isSingle ? servers : [...servers, toOption(NO_SERVER_ANSWER)]
+  const hasOneRightServer = question.kind === 'servers' && question.right.length === 1
+  return hasOneRightServer ? servers : [...servers, toOption(NO_SERVER_ANSWER)]
 }
 
 /** Returns the correct answer to a question that has no options: the number, or the moves that reach the goal. */
@@ -116,6 +138,7 @@ function listUnofferedAnswers(question: Question): SlideOption[] {
   if (question.kind === 'number')
     return [{ text: `${question.right}`, isCorrect: true, answer: question.right }]
   const text = question.kind === 'goal' ? formatSolution(question) : ''
+  // A solution cannot be chosen, so its `answer` is only a placeholder.
   return text === '' ? [] : [{ text, isCorrect: true, answer: 0 }]
 }
 
@@ -136,7 +159,7 @@ function explainElections(electionForecasts: readonly ElectionForecast[]): strin
   return `${describeElectionWinners(electionForecasts)}\n\n${reasons.join(' · ')}`
 }
 
-/** Returns the text of the slide that sums a lesson up. It is empty without a recap, or if a text step ends the lesson. */
+/** Returns the text of a lesson's summary slide. It is empty if there is no recap, or the last step is only text. */
 export function getRecapText({ steps, recap }: Lesson): string {
   const last = steps.at(-1)
   return last === undefined || isTextStep(last) ? '' : recap.map((line) => `- ${line}`).join('\n')
