@@ -1,5 +1,9 @@
-// Servers stamp their lines with their own clocks, and may write them to separate files. This file works out how
-// far the order of lines and their timestamps can be trusted between servers.
+// In a trace of a Raft cluster, servers stamp their lines with their own clocks, and may write them to separate files.
+// This file works out how far the order of the lines and their timestamps can be trusted between servers, so that the
+// checker does not report a bug that is only clock skew.
+//
+// A transition is one line of the trace, with the server's state before and after. Transitions are numbered in a causal
+// order, which puts each send before its receipt but is otherwise only a best guess.
 
 import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { isLeaderRequest } from '../events/parsed-line.ts'
@@ -7,7 +11,7 @@ import type { SendReceivePairing } from '../order/message-pairing.ts'
 import type { TraceStep } from './step.ts'
 import type { TermRecords } from './terms.ts'
 
-/** What a run shows about the order of different servers' steps. */
+/** What a run shows about the order of different servers' transitions. */
 export class ServerClocks {
   /** Whether the servers' lines are interleaved in the order in which they were written. */
   readonly isInOrder: boolean
@@ -16,8 +20,8 @@ export class ServerClocks {
   readonly hasTimestamps: boolean
   /** Whether the order of the lines contradicts the messages, or cannot be checked against them. */
   private readonly mayBeSkewed: boolean
-  /** Upper bounds, in µs, on how far one server's clock is ahead of another's. */
-  private readonly leads = new Map<string, number>()
+  /** For each pair of servers, an upper bound in µs on how far the first one's clock is ahead of the second's. */
+  private readonly maxLeadMicros = new Map<string, number>()
 
   constructor(
     { events, servers }: Pick<TraceRun, 'events' | 'servers'>,
@@ -25,16 +29,18 @@ export class ServerClocks {
     steps: readonly TraceStep[],
     terms: TermRecords,
   ) {
+    // If the servers' files were only concatenated, the writer changes less often than there are servers.
     const serverSwitches = events.filter(({ node }, i) => i > 0 && node !== events[i - 1]?.node).length
     this.hasTimestamps = events.some(({ at }) => at !== events[0]?.at)
     this.isInOrder = pairing.isInOrder && serverSwitches >= servers.length
     this.hasOrder = this.isInOrder || servers.length === 1 || this.hasTimestamps
 
     const delays = measureRequestDelays(events, pairing, steps, terms)
-    // No request arrives before it is sent, so its apparent delay bounds the lead of the receiver's clock.
+    // A request's apparent delay is its true delay plus how far the receiver's clock is ahead of the sender's. No true
+    // delay is negative, so the receiver's clock is ahead by at most the smallest apparent delay.
     for (const { step, micros } of delays) {
       const key = pairKey(step.node, step.peer)
-      this.leads.set(key, Math.min(micros, this.leads.get(key) ?? micros))
+      this.maxLeadMicros.set(key, Math.min(micros, this.maxLeadMicros.get(key) ?? micros))
     }
     this.mayBeSkewed =
       delays.some(({ micros }) => micros < 0) ||
@@ -42,39 +48,45 @@ export class ServerClocks {
       hasFollowerWithUncheckedClock(events, pairing, steps)
   }
 
-  /** Whether step `a` can have happened before step `b`. */
-  mayPrecede(a: TraceStep, b: TraceStep): boolean {
-    if (a.place <= b.place) return true
-    if (a.node === b.node) return false
-    if (!this.mayBeSkewed) return !this.isInOrder && a.event.at <= b.event.at
-    const lead = this.leads.get(pairKey(a.node, b.node)) ?? Number.POSITIVE_INFINITY
-    return a.event.at - lead <= b.event.at
+  /** Whether `first` can have happened before `second`, even if the causal order puts it later. */
+  mayPrecede(first: TraceStep, second: TraceStep): boolean {
+    if (first.causalPosition <= second.causalPosition) return true
+    if (first.node === second.node) return false
+    // Without skew, the order of the file is conclusive if it has one. Otherwise, the timestamps are.
+    if (!this.mayBeSkewed) return !this.isInOrder && first.event.at <= second.event.at
+    const leadMicros = this.maxLeadMicros.get(pairKey(first.node, second.node)) ?? Number.POSITIVE_INFINITY
+    return first.event.at - leadMicros <= second.event.at
   }
 }
 
 const pairKey = (ahead: number, behind: number | null): string => `${ahead} ${behind}`
 
-/** Compares positions in the file if it is in order, and otherwise timestamps. */
+/**
+ * Whether some message seems to be received before it is first sent. This compares positions in the file if the file is
+ * in order, and otherwise timestamps.
+ */
 function hasReceiptBeforeSend(
   events: readonly TraceEvent[],
-  { equals }: SendReceivePairing,
+  { equals: identicalMessages }: SendReceivePairing,
   isInOrder: boolean,
 ): boolean {
-  return equals.some(({ sent: [send], received: [receipt] }) => {
+  return identicalMessages.some(({ sent: [send], received: [receipt] }) => {
     if (send === undefined || receipt === undefined) return false
     return isInOrder ? send > receipt : (events[send] as TraceEvent).at > (events[receipt] as TraceEvent).at
   })
 }
 
-/** Only a server's messages that show as both sent and received can prove that its clock is not ahead. */
+/**
+ * Whether a leader gets replies from a follower whose clock cannot be checked. To show that the clock is not ahead, one
+ * of the follower's messages must be logged both where it is sent and where it is received.
+ */
 function hasFollowerWithUncheckedClock(
   events: readonly TraceEvent[],
-  { equals }: SendReceivePairing,
+  { equals: identicalMessages }: SendReceivePairing,
   steps: readonly TraceStep[],
 ): boolean {
-  const checkedServers = new Set(
-    equals.filter(({ received }) => received.length > 0).map(({ sent }) => events[sent[0] ?? -1]?.node),
-  )
+  const delivered = identicalMessages.filter(({ received }) => received.length > 0)
+  const checkedServers = new Set(delivered.map(({ sent }) => firstEventAmong(sent, events)?.node))
   return steps.some(
     ({ received, peer }) =>
       received?.kind === 'AppendEntriesReply' && peer !== null && !checkedServers.has(peer),
@@ -82,17 +94,20 @@ function hasFollowerWithUncheckedClock(
 }
 
 /**
- * Returns, for each received request, the time from the earliest moment at which it can have been sent, on the
- * sender's clock, to its receipt, on the receiver's. It is `Infinity` if nothing shows when it was sent.
+ * Returns the apparent delay of each received request: the time from when it can first have been sent, on the sender's
+ * clock, to its receipt, on the receiver's. The delay is `Infinity` if nothing shows when it was sent.
  */
 function measureRequestDelays(
   events: readonly TraceEvent[],
-  { equals }: SendReceivePairing,
+  { equals: identicalMessages }: SendReceivePairing,
   steps: readonly TraceStep[],
   terms: TermRecords,
 ): { readonly step: TraceStep; readonly micros: number }[] {
   const sendTimes = new Map(
-    equals.map(({ sent, received }) => [events[received[0] ?? -1], events[sent[0] ?? -1]?.at]),
+    identicalMessages.map(({ sent, received }) => [
+      firstEventAmong(received, events),
+      firstEventAmong(sent, events)?.at,
+    ]),
   )
   const proposals = steps.filter(({ event }) => event.kind === 'propose')
   const proposalTimes = new Map(proposals.map(({ term, log, event }) => [`${term} ${log?.length}`, event.at]))
@@ -101,14 +116,29 @@ function measureRequestDelays(
   )
   return requests.map((step) => {
     const { peer, messageTerm, coveredIndex, event } = step
-    const senderReachedTerm = findEarliestTimeInTerm(terms.get(peer, messageTerm).steps)
-    const lastEntryProposed = proposalTimes.get(`${messageTerm} ${coveredIndex}`)
-    const bounds = [senderReachedTerm, lastEntryProposed, sendTimes.get(event)]
-    return { step, micros: event.at - Math.max(...bounds.filter((time) => time !== undefined)) }
+    // A request cannot be sent before its sender is in the term, or before its last entry has been proposed.
+    const termStartTime = findEarliestTimeInTerm(terms.get(peer, messageTerm).steps)
+    const proposalTime = proposalTimes.get(`${messageTerm} ${coveredIndex}`)
+    const lowerBounds = [termStartTime, proposalTime, sendTimes.get(event)].filter(
+      (time) => time !== undefined,
+    )
+    const earliestSendTime = Math.max(...lowerBounds)
+    return { step, micros: event.at - earliestSendTime }
   })
 }
 
-/** A server enters a term at its timeout. If none is logged, it may have done so right after the line before. */
+/** Returns the event at the first of some positions in `events`, or `undefined` if there are no positions. */
+function firstEventAmong(
+  [position]: readonly number[],
+  events: readonly TraceEvent[],
+): TraceEvent | undefined {
+  return position === undefined ? undefined : events[position]
+}
+
+/**
+ * Returns the earliest time at which a server can have entered a term, given its transitions in that term. If the first
+ * one is a timeout, the term began then. Otherwise, it may have begun right after the server's previous line.
+ */
 function findEarliestTimeInTerm([first]: readonly TraceStep[]): number | undefined {
   return first?.event.kind === 'timeout' ? first.event.at : first?.previous?.event.at
 }

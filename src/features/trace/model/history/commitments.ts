@@ -1,13 +1,15 @@
-// A server is bound by what it has told others, even if its lines do not show its state or it restarts.
-// This file carries those commitments from each of a server's steps to the next.
+// A server is bound by the messages that it has sent, even after a restart: it must not fall below a term that it has
+// announced, or lose entries that it has acknowledged. This file tracks those commitments (promises, not committed log
+// entries) for the trace checker. It carries them from each of a server's transitions to the next, where a transition
+// is one line of the trace with the server's state before and after.
 
 import { isLeaderRequest, type RecordedEntryId } from '../events/parsed-line.ts'
 import { listNamedEntries, outcomeOf } from './logs.ts'
 import type { TraceStep } from './step.ts'
 
 /**
- * Fills in what each server had revealed, acknowledged and heard before each of its steps. Requests and replies
- * must already be paired.
+ * Fills in, for each transition, what its server had announced, acknowledged and heard from a leader before it.
+ * Requests and replies must already be paired.
  */
 export function recordCommitments(steps: readonly TraceStep[]): void {
   for (const step of steps) {
@@ -20,26 +22,33 @@ export function recordCommitments(steps: readonly TraceStep[]): void {
   }
 }
 
+/** Returns the highest term that the server has sent. PreVote messages do not count, since they do not start a term. */
 function announcedTermAfter({ announcedTerm, term, sent }: TraceStep): number {
-  // After a term has gone back, counting starts again, so that one loss is reported once.
+  // If the server has fallen back to a lower term, continue from that term, so that the fall is reported only once.
   const earlier = Math.min(announcedTerm, term ?? announcedTerm)
   const revealsTerm = sent !== null && !sent.kind.startsWith('PreVote') && sent.kind !== 'Other'
   return revealsTerm ? Math.max(earlier, sent.term ?? 0) : earlier
 }
 
+/** Whether a transition receives a leader's request that is not known to be from an earlier term. */
 function hearsFromLeader({ received, messageTerm, term }: TraceStep): boolean {
   return isLeaderRequest(received) && (messageTerm === null || messageTerm >= (term ?? 0))
 }
 
+/**
+ * Returns the last entry of the latest leader's request that the server has accepted, or `null` if there is none to
+ * use.
+ */
 function acceptedEntryAfter(step: TraceStep): RecordedEntryId | null {
   const request = findAcceptedRequest(step)
   if (request === null || !isLeaderRequest(request.received)) return step.acceptedEntry
-  // A log that the trace shows is better evidence than the request.
+  // The entry only stands in for an unknown log, so it is not needed if the trace shows the log.
   if (step.log !== null) return null
   const index = knownCoveredIndex(request)
   return listNamedEntries(request.received).find((entry) => entry.index === index) ?? null
 }
 
+/** Returns the highest index that the server has acknowledged and still stores, with the term in which it did so. */
 function acknowledgedAfter(step: TraceStep): TraceStep['acknowledged'] {
   const earlier = keepAcknowledged(step)
   const request = findAcceptedRequest(step)
@@ -49,7 +58,7 @@ function acknowledgedAfter(step: TraceStep): TraceStep['acknowledged'] {
   return { index: Math.min(index, step.log?.length ?? index), term: request.messageTerm }
 }
 
-/** Returns the part of the earlier acknowledgment that is certainly still in the log after a step. */
+/** Returns the part of the earlier acknowledgment that is certainly still in the log after a transition. */
 function keepAcknowledged({
   acknowledged,
   followsGap,
@@ -59,13 +68,17 @@ function keepAcknowledged({
   return acknowledged.index > unchangedLength ? { ...acknowledged, index: unchangedLength } : acknowledged
 }
 
-/** Returns the request to which a step's reply says yes, unless the server is known to be in another term. */
+/**
+ * Returns the transition that received the request which this one grants or accepts. Returns `null` if this one sends
+ * no such reply, or if the server is known to be in another term than the request.
+ */
 function findAcceptedRequest(step: TraceStep): TraceStep | null {
   if (outcomeOf(step.sent) !== true) return null
   const request = step.requestStep ?? step
   return step.term === null || step.term === request.messageTerm ? request : null
 }
 
+/** Returns the index up to which the server acknowledged a request, or 0 if the trace does not show how far. */
 function knownCoveredIndex({ coveredIndex }: TraceStep): number {
   return Number.isFinite(coveredIndex) ? coveredIndex : 0
 }

@@ -1,12 +1,14 @@
-// Finds where a trace may have lost lines, so that rules do not blame a program for what the trace leaves out.
+// Finds where a trace of a Raft cluster may have lost lines, so that the checker does not blame the program for what
+// the trace leaves out. The evidence is a "proof of loss": a message that one server logs as received, but that its
+// sender never logs as sent. A few proofs cast doubt only on the sender's lines in that term, and many on every line.
 
 import type { TraceEvent } from '../events/event.ts'
 import type { TraceMessage } from '../events/parsed-line.ts'
 import type { SendReceivePairing } from '../order/message-pairing.ts'
 
-/** This many messages that were received but never sent show that lines are lost throughout the run. */
+/** With this many proofs, lines are assumed to be lost throughout the run. */
 const MIN_PROOFS_OF_LOSS = 3
-/** A long run needs more proofs for that: one for this many distinct messages. */
+/** A long run needs more proofs for that assumption: one for every this many distinct messages. */
 const MESSAGES_PER_PROOF_OF_LOSS = 500
 
 /** Returns a test for whether lines of an event's server may be missing directly before the event. */
@@ -15,9 +17,11 @@ export function findGaps(
   pairing: SendReceivePairing,
 ): (event: TraceEvent) => boolean {
   const proofs = findProofsOfLoss(events, pairing)
+  const distinctMessageCount = pairing.equals.length
   const isLossyThroughout =
-    proofs.length >= Math.max(MIN_PROOFS_OF_LOSS, pairing.equals.length / MESSAGES_PER_PROOF_OF_LOSS)
+    proofs.length >= Math.max(MIN_PROOFS_OF_LOSS, distinctMessageCount / MESSAGES_PER_PROOF_OF_LOSS)
   if (isLossyThroughout) return () => true
+  // An event's own `followsGap` marks the gaps that were already noticed while the trace was read.
   if (proofs.length === 0) return ({ followsGap }) => followsGap
 
   const lossyTerms = new Set(proofs.map(({ peer, message }) => `${peer} ${message?.term}`))
@@ -29,19 +33,26 @@ export function findGaps(
  * Returns the receipts of messages that were never sent. Each proves that the sender lost a line in the message's
  * term, provided that the sender logs such messages at all and that its lines had not ended by then.
  */
-function findProofsOfLoss(events: readonly TraceEvent[], { equals }: SendReceivePairing): TraceEvent[] {
+function findProofsOfLoss(
+  events: readonly TraceEvent[],
+  { equals: identicalMessages }: SendReceivePairing,
+): TraceEvent[] {
   const loggedSends = listLoggedSends(events)
   const lastLineTimes = new Map(events.map(({ node, at }) => [node, at]))
-  return equals
+  return identicalMessages
     .filter(({ sent }) => sent.length === 0)
     .map(({ received }) => events[received[0] ?? 0] as TraceEvent)
     .filter(({ peer, message, isLoggedBeforeHandling, at }) => {
       if (isLoggedBeforeHandling || !message?.term || message.kind === 'Other') return false
-      return loggedSends.has(sendClassOf(peer, message)) && at <= (lastLineTimes.get(peer) ?? 0)
+      const wasSenderStillLogging = at <= (lastLineTimes.get(peer) ?? 0)
+      return loggedSends.has(sendClassOf(peer, message)) && wasSenderStillLogging
     })
 }
 
-/** Returns the classes of messages whose sending the trace shows. It is empty if sends cannot be paired. */
+/**
+ * Returns the classes of messages (see `sendClassOf`) whose sending the trace shows. The set is empty if some reply
+ * names no recipient, since sends then cannot be paired with receipts.
+ */
 function listLoggedSends(events: readonly TraceEvent[]): Set<string> {
   const classes = new Set<string>()
   const repliesToUnknownPeer = events.some(({ peer, reply }) => reply !== null && peer < 0)
@@ -53,7 +64,10 @@ function listLoggedSends(events: readonly TraceEvent[]): Set<string> {
   return classes
 }
 
-/** Heartbeats are a class of their own, since a program may log only the requests that carry entries. */
+/**
+ * Returns a key that is the same for all of one sender's messages of one kind. Heartbeats are a class of their own,
+ * since a program may log only the requests that carry entries.
+ */
 function sendClassOf(sender: number, message: TraceMessage): string {
   const isHeartbeat = message.kind === 'AppendEntries' && message.entries?.length === 0
   return `${sender} ${message.kind} ${isHeartbeat}`

@@ -1,6 +1,10 @@
-// Raft leaves implementations some choices. These functions infer which ones a program made, from a whole run.
+// Raft leaves implementations some choices, such as when to save state and whether to ignore candidates while there is
+// a leader. This file infers a traced program's choices, its "habits", from a whole run, so that the checker can tell a
+// legitimate variant from a bug. It reads transitions: lines of the trace, each with the server's state before and
+// after.
 
 import { max, median, min } from 'd3-array'
+import type { TraceMessage } from '../events/parsed-line.ts'
 import { isLessUpToDate, lastEntryOf, outcomeOf } from './logs.ts'
 import type { TraceStep } from './step.ts'
 
@@ -10,7 +14,10 @@ const LIVE_LEADER_HEARTBEATS = 1.5
 
 /** The choices of a program that change what its trace must look like. */
 export interface ProgramHabits {
-  /** Whether every reply has the server's term after handling the request. Many programs fill it in earlier. */
+  /**
+   * Whether every reply has the server's term after handling the request. Many programs fill in a reply's term before
+   * they adopt the request's, or leave it at 0.
+   */
   readonly hasExactReplyTerms: boolean
   /** Whether servers reply as soon as they handle a request, so that they must have saved their state by then. */
   readonly repliesAtOnce: boolean
@@ -21,8 +28,8 @@ export interface ProgramHabits {
   /** Whether servers ignore RequestVote while they believe that there is a leader (Thesis §4.2.3). */
   readonly ignoresCandidates: 'yes' | 'no' | 'maybe'
   /**
-   * The kinds of replies whose higher term a server has ignored while it was waiting for them. Other ignored
-   * replies may answer a request from an earlier term, and dropping those is a common and safe choice.
+   * The kinds of replies in which some server ignored a higher term although it was waiting for the reply. Other
+   * ignored replies may answer a request from an earlier term, and dropping those is a common and safe choice.
    */
   readonly ignoredReplyKinds: ReadonlySet<string | undefined>
   /** The median time between heartbeats in µs, or `null` without enough heartbeats or without timestamps. */
@@ -31,31 +38,18 @@ export interface ProgramHabits {
   readonly longestApplyMicros: number
 }
 
-/** Infers a program's habits from the steps of one run, whose requests and replies are already paired. */
+/** Infers a program's habits from the transitions of one run, whose requests and replies are already paired. */
 export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
   const appends = steps.filter((step) => step.received?.kind === 'AppendEntries' && step.isInOwnTerm)
-  const votes = steps.filter(({ received, accepted }) => received?.kind === 'RequestVote' && accepted)
-  // Some programs log no reply to InstallSnapshot, since it holds only a term.
-  const snapshots = steps.filter(({ received }) => received?.kind === 'InstallSnapshot')
-  const logsSnapshotReplies = snapshots.some(({ replyStep }) => replyStep !== null)
-  // The reply to a server's last request may have been cut off.
-  const requests = [...appends, ...votes, ...(logsSnapshotReplies ? snapshots : [])].filter(
-    ({ next, replyStep }) => replyStep !== null || (next !== null && !next.followsGap),
-  )
-  const repliesAtOnce =
-    requests.length > 0 &&
-    requests.every(
-      ({ event, replyStep }) => !event.isLoggedBeforeHandling && replyStep?.event.at === event.at,
-    )
+  const repliesAtOnce = inferRepliesAtOnce(steps, appends)
   const heartbeatMicros = measureHeartbeats(appends)
+  const logsMessages = steps.some(({ event }) => event.message !== null)
+  const showsOneServer = steps.every(({ node }) => node === steps[0]?.node)
   return {
     hasExactReplyTerms: steps.every(hasExactReplyTerm),
     repliesAtOnce,
     logsReplies: steps.some(({ sent }) => sent?.kind.endsWith('Reply')),
-    savesInBackground:
-      !repliesAtOnce &&
-      (steps.some(({ event }) => event.message !== null) ||
-        steps.every(({ node }) => node === steps[0]?.node)),
+    savesInBackground: !repliesAtOnce && (logsMessages || showsOneServer),
     ignoresCandidates: inferIgnoresCandidates(steps, heartbeatMicros ?? 0),
     ignoredReplyKinds: findIgnoredReplyKinds(steps),
     heartbeatMicros,
@@ -63,24 +57,48 @@ export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
   }
 }
 
-function hasExactReplyTerm({ sent, received, term, requestStep }: TraceStep): boolean {
-  const arrivesUnset =
-    received?.term === 0 && outcomeOf(received) === true && received.kind !== 'PreVoteReply'
-  if (arrivesUnset) return false
-  if (!sent?.kind.endsWith('Reply') || sent.kind === 'PreVoteReply') return true
-  return (
-    sent.term !== null &&
-    sent.term >= Math.min(requestStep?.messageTerm ?? 0, term ?? Number.POSITIVE_INFINITY)
+/**
+ * Whether the requests that can make a server save its state are all answered with the timestamp of their receipt.
+ * Those are `appends` (each AppendEntries from the receiver's own term), granted votes and snapshots.
+ */
+function inferRepliesAtOnce(steps: readonly TraceStep[], appends: readonly TraceStep[]): boolean {
+  const votes = steps.filter(({ received, accepted }) => received?.kind === 'RequestVote' && accepted)
+  // Some programs log no reply to InstallSnapshot, since it holds only a term. Their snapshots are left out.
+  const snapshots = steps.filter(({ received }) => received?.kind === 'InstallSnapshot')
+  const logsSnapshotReplies = snapshots.some(({ replyStep }) => replyStep !== null)
+  // Skip an unanswered request at the end of a server's lines or before a gap: its reply may have been cut off.
+  const requests = [...appends, ...votes, ...(logsSnapshotReplies ? snapshots : [])].filter(
+    ({ next, replyStep }) => replyStep !== null || (next !== null && !next.followsGap),
   )
+  const isAnsweredAtOnce = ({ event, replyStep }: TraceStep) =>
+    !event.isLoggedBeforeHandling && replyStep?.event.at === event.at
+  return requests.length > 0 && requests.every(isAnsweredAtOnce)
 }
 
-/** Measures the pauses before requests that are empty or repeated, since new entries are sent at once. */
+/**
+ * Returns `false` if a transition sends a reply whose term is unknown or outdated, or receives a successful reply whose
+ * term is left at 0. PreVote is exempt.
+ */
+function hasExactReplyTerm({ sent, received, term, requestStep }: TraceStep): boolean {
+  const receivesSuccessWithoutTerm =
+    received?.term === 0 && outcomeOf(received) === true && received.kind !== 'PreVoteReply'
+  if (receivesSuccessWithoutTerm) return false
+  if (!sent?.kind.endsWith('Reply') || sent.kind === 'PreVoteReply') return true
+  // A reply is outdated if its term is below both the request's and the server's.
+  const lowestExactTerm = Math.min(requestStep?.messageTerm ?? 0, term ?? Number.POSITIVE_INFINITY)
+  return sent.term !== null && sent.term >= lowestExactTerm
+}
+
+/**
+ * Returns the median time in µs between heartbeats, or `null` if there are too few. A leader sends new entries at once,
+ * so only the pauses before requests that are empty or not accepted are measured.
+ */
 function measureHeartbeats(appends: readonly TraceStep[]): number | null {
-  const latest: TraceStep[] = []
+  const latestByServer: TraceStep[] = []
   const pauses: number[] = []
   for (const step of appends) {
-    const last = latest[step.node]
-    latest[step.node] = step
+    const last = latestByServer[step.node]
+    latestByServer[step.node] = step
     const isHeartbeat = !step.entries?.length || !step.accepted
     if (!isHeartbeat || last === undefined || last.messageTerm !== step.messageTerm) continue
     const pause = step.event.at - last.event.at
@@ -90,42 +108,46 @@ function measureHeartbeats(appends: readonly TraceStep[]): number | null {
 }
 
 function measureLongestApply(steps: readonly TraceStep[]): number {
-  const measure = (apply: TraceStep) => {
-    let due = apply
-    while (due.previous?.appliedIndex === 0 && (due.previous.commit ?? 0) >= apply.appliedIndex)
-      due = due.previous
-    return apply.event.at - due.event.at
-  }
-  return (
-    max(
-      steps.filter(({ appliedIndex }) => appliedIndex > 0),
-      measure,
-    ) ?? 0
-  )
+  const applies = steps.filter(({ appliedIndex }) => appliedIndex > 0)
+  return max(applies, measureApplyDelay) ?? 0
 }
 
-/** Whether a step's server leads, or has reason to believe that another one does. */
+/**
+ * Returns how many µs an entry waited to be applied, from the first line since the last `apply` to show it committed.
+ */
+function measureApplyDelay(apply: TraceStep): number {
+  let dueSince = apply
+  while (dueSince.previous?.appliedIndex === 0 && (dueSince.previous.commit ?? 0) >= apply.appliedIndex)
+    dueSince = dueSince.previous
+  return apply.event.at - dueSince.event.at
+}
+
+/** Whether a transition's server leads, or has reason to believe that another one does. */
 export const mayKnowLeader = ({ followsGap, role, lastLeaderContact }: TraceStep): boolean =>
   followsGap || role === 'leader' || (role !== 'candidate' && lastLeaderContact !== null)
 
 /**
- * The extension shows when a candidate is ignored that would otherwise get the vote. It is ruled out if one is
- * ignored although there is no leader, or deposes a live leader other than by a leadership transfer.
+ * Infers whether servers ignore RequestVote while they believe that there is a leader (Thesis §4.2.3).
+ * - Yes, if a server that may know a leader ignores a candidate whose log deserves the vote.
+ * - No, if a server that knows no leader replies without adopting the term, which the extension does not explain.
+ * - No, if a candidate deposes a live leader, unless the run has leadership transfers, which are allowed to.
+ * - Maybe, in any other case.
  */
 function inferIgnoresCandidates(
   steps: readonly TraceStep[],
   heartbeatMicros: number,
 ): ProgramHabits['ignoresCandidates'] {
   const requests = steps.filter(({ received }) => received?.kind === 'RequestVote')
-  const ignored = requests.filter(({ ignoresTerm }) => ignoresTerm)
-  if (ignored.some((step) => mayKnowLeader(step) && refusesEligibleCandidate(step))) return 'yes'
-  if (ignored.some((step) => step.replyStep !== null && !mayKnowLeader(step))) return 'no'
+  const ignoredRequests = requests.filter(({ ignoresTerm }) => ignoresTerm)
+  if (ignoredRequests.some((step) => mayKnowLeader(step) && refusesEligibleCandidate(step))) return 'yes'
+  if (ignoredRequests.some((step) => step.replyStep !== null && !mayKnowLeader(step))) return 'no'
   if (steps.some(receivesLeadershipTransfer)) return 'maybe'
   const shortestSilence = min(requests, measureDeposedLeaderSilence)
   if (shortestSilence === undefined) return 'maybe'
   return shortestSilence > LIVE_LEADER_HEARTBEATS * heartbeatMicros ? 'maybe' : 'no'
 }
 
+/** Whether a server withholds its vote from a candidate whose log is at least as up-to-date as its own. */
 function refusesEligibleCandidate({ entryId, log, accepted }: TraceStep): boolean {
   if (entryId === null || log === null || accepted) return false
   return !isLessUpToDate(entryId, lastEntryOf(log))
@@ -135,7 +157,10 @@ function receivesLeadershipTransfer({ received }: TraceStep): boolean {
   return received?.kind === 'Other' && /timeout_?now|transfer/i.test(received.name)
 }
 
-/** If a step makes its server leave a leader's term, returns how many µs ago it last heard from that leader. */
+/**
+ * If a transition makes its server leave a leader's term, returns how many µs ago the server last heard from that
+ * leader, which is 0 for the leader itself. Otherwise returns `undefined`.
+ */
 function measureDeposedLeaderSilence(step: TraceStep): number | undefined {
   const { term, oldTerm, oldRole, lastLeaderContact, event } = step
   if (term === null || oldTerm === null || term <= oldTerm) return undefined
@@ -143,20 +168,32 @@ function measureDeposedLeaderSilence(step: TraceStep): number | undefined {
   return lastLeaderContact?.messageTerm === oldTerm ? event.at - lastLeaderContact.event.at : undefined
 }
 
+/**
+ * Returns the kinds of replies in which a server ignored a higher term while it was waiting for them. It was waiting
+ * if it still had the role that sends such requests, and every request that got this reply was from its current term.
+ */
 function findIgnoredReplyKinds(steps: readonly TraceStep[]): Set<string | undefined> {
-  const oldestRequests = new Map<string, number>()
+  const lowestRequestTerms = findLowestRequestTerms(steps)
+  const isAwaited = ({ node, peer, role, term, received }: TraceStep) => {
+    const requestingRole = received?.kind === 'RequestVoteReply' ? 'candidate' : 'leader'
+    return role === requestingRole && lowestRequestTerms.get(replyKey(peer, node, received)) === term
+  }
+  const ignoredReplies = steps.filter((step) => step.ignoresTerm && isAwaited(step))
+  return new Set(ignoredReplies.map(({ received }) => received?.kind))
+}
+
+/** Maps each `replyKey` to the lowest term among the requests that got such a reply. An unknown term counts as 0. */
+function findLowestRequestTerms(steps: readonly TraceStep[]): Map<string, number> {
+  const lowestTerms = new Map<string, number>()
   for (const { node, peer, sent, requestStep } of steps) {
     if (!sent?.kind.endsWith('Reply')) continue
-    const key = `${node} ${peer} ${sent.kind} ${sent.term}`
-    oldestRequests.set(
-      key,
-      Math.min(requestStep?.messageTerm ?? 0, oldestRequests.get(key) ?? Number.POSITIVE_INFINITY),
-    )
+    const key = replyKey(node, peer, sent)
+    const requestTerm = requestStep?.messageTerm ?? 0
+    lowestTerms.set(key, Math.min(requestTerm, lowestTerms.get(key) ?? requestTerm))
   }
-  const isAwaited = ({ node, peer, role, term, received }: TraceStep) =>
-    role === (received?.kind === 'RequestVoteReply' ? 'candidate' : 'leader') &&
-    oldestRequests.get(`${peer} ${node} ${received?.kind} ${received?.term}`) === term
-  return new Set(
-    steps.filter((step) => step.ignoresTerm && isAwaited(step)).map(({ received }) => received?.kind),
-  )
+  return lowestTerms
+}
+
+function replyKey(sender: number | null, recipient: number | null, reply: TraceMessage | null): string {
+  return `${sender} ${recipient} ${reply?.kind} ${reply?.term}`
 }

@@ -1,3 +1,7 @@
+// Indexes one run of a traced Raft cluster, so that the checker's rules can look beyond the line that they judge: what
+// each server did in each term, which entries were committed, and in which order things can have happened. Each line of
+// the trace becomes a transition, which is the line with its server's state before and after.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
@@ -12,16 +16,18 @@ import { pairRequestsWithReplies } from './replies.ts'
 import { TraceStep } from './step.ts'
 import { type TermHistory, TermRecords } from './terms.ts'
 
-/** A run's steps in causal order, indexed for the questions that rules ask. */
+/** A run's transitions, and what can be inferred from all of them together. */
 export class TraceHistory {
+  /** In causal order: a message is sent before it is received. */
   readonly steps: TraceStep[]
   readonly servers: readonly number[]
+  /** The choices that the traced program makes where Raft leaves it free, such as when it saves its state. */
   readonly habits: ProgramHabits
-  /** Each server's last step. */
+  /** Each server's last transition, indexed by server. A server that wrote no line has none. */
   readonly lastSteps: (TraceStep | undefined)[] = []
   /** The kinds of events and messages that occur, such as `apply`, `recv RequestVote` and `send PreVote`. */
   readonly recordedKinds = new Set<string>()
-  /** For each index, the term of the entry that was first committed there, and the step that showed it. */
+  /** For each index, the term of the entry that was first committed there, and the transition that showed it. */
   readonly committed = new Map<number, { readonly term: number; readonly step: TraceStep }>()
   /** The indexes that any server applies. */
   readonly appliedIndexes = new Set<number>()
@@ -32,11 +38,11 @@ export class TraceHistory {
   readonly hasTimestamps: boolean
   /** Whether some message was received more often than it was sent. */
   readonly hasDuplicates: boolean
-  /** Whether some handler wrote its line only after its reply had arrived. */
+  /** Whether some message shows as received before it shows as sent, because its sender wrote the line late. */
   readonly hasLateLines: boolean
   private readonly clocks: ServerClocks
   private readonly terms: TermRecords
-  /** The voters if the run records no configurations and seems to keep them, and otherwise `null`. */
+  /** All servers, if the run records no configurations and its membership seems not to change. Otherwise `null`. */
   private readonly fixedVoters: readonly number[] | null
 
   constructor({ events, servers, recordsMembers }: TraceRun) {
@@ -63,7 +69,7 @@ export class TraceHistory {
     this.hasOrder = this.clocks.hasOrder
     this.hasTimestamps = this.clocks.hasTimestamps
     this.hasDuplicates = hasDuplicatedMessage(pairing)
-    this.hasLateLines = this.clocks.isInOrder && !this.hasDuplicates && hasReceiptAboveItsSend(pairing)
+    this.hasLateLines = this.clocks.isInOrder && !this.hasDuplicates && logsReceiptBeforeSend(pairing)
     this.recordHeardMatches(findSendingSteps(events, pairing, steps))
   }
 
@@ -72,44 +78,59 @@ export class TraceHistory {
     return this.terms.get(node, term)
   }
 
-  /** Returns the voters in the configuration of a step's server, or `null` if they are unknown. */
+  /** Returns the voters in the configuration of a transition's server, or `null` if they are unknown. */
   votersAt({ before, after }: TraceStep): readonly number[] | null {
-    // An election is decided before the new leader can change the configuration.
+    // Judge an election by the old configuration, because it is decided before the new leader can change that.
     const isElected = before.role !== 'leader' && after.role === 'leader'
-    return (isElected ? before.members : null) ?? after.members ?? this.fixedVoters
+    if (isElected && before.members !== null) return before.members
+    return after.members ?? this.fixedVoters
   }
 
-  /** Whether the server may have led a term that no line shows. The only voter needs no messages for that. */
+  /**
+   * Whether a transition skips a term that its server may have led. A cluster's only voter wins without any messages,
+   * so no line has to show that term.
+   */
   mayHaveLedUnseen(step: TraceStep): boolean {
     const skipsTerm = (step.term ?? 0) > (step.oldTerm ?? 0) + 1
     return skipsTerm && this.isOnlyVoter(step)
   }
 
-  /** Whether the only voter leads a new term at a step. No line needs to show a restart or election before it. */
+  /**
+   * Whether a cluster's only voter enters a new term as its leader at a transition. The trace need not show the
+   * election, or a restart before it.
+   */
   electsItself(step: TraceStep): boolean {
     const { role, term, oldTerm } = step
     const entersNewTerm = oldTerm !== null && (term ?? 0) > oldTerm
     return role === 'leader' && entersNewTerm && this.isOnlyVoter(step)
   }
 
-  /** Returns the term of the entry at `index` in a leader's log, or else `UNKNOWN_ENTRY_TERM` or `BEYOND_LOG`. */
+  /**
+   * Returns the term of the entry at `index` in the log that `leader` had while it led `term`. Returns
+   * `UNKNOWN_ENTRY_TERM` if the trace does not show the entry, and `BEYOND_LOG` if the leader's final log is shorter.
+   */
   findLeaderTerm(leader: number | null, term: number | null, index: number): number {
     const logs = this.inTerm(leader, term).leaderLogs
-    const log = logs[countLeadingMatches(logs, ({ base }) => base <= index) - 1]
+    // Use the latest version of the log that had not been compacted past `index`.
+    const usableCount = countLeadingMatches(logs, ({ base }) => base <= index)
+    const log = logs[usableCount - 1]
     if (log === undefined) return UNKNOWN_ENTRY_TERM
     return index > log.length && log === logs.at(-1) ? BEYOND_LOG : findTerm(log, index)
   }
 
-  /** Returns how far a server's log can have matched that of the leader of `term` by the time of `step`. */
+  /**
+   * Returns the index up to which a server's log can have matched the log of the leader of `term`, by the time of the
+   * given transition. It is 0 if nothing shows a match.
+   */
   findMatch(node: number, term: number, step: TraceStep): number {
     const { matches } = this.inTerm(node, term)
     const earlierMatches = countLeadingMatches(matches, (match) => this.mayPrecede(match.step, step))
     return matches[earlierMatches - 1]?.index ?? 0
   }
 
-  /** Whether step `a` can have happened before step `b`, given what is known about the servers' clocks. */
-  mayPrecede(a: TraceStep, b: TraceStep): boolean {
-    return this.clocks.mayPrecede(a, b)
+  /** Whether `first` can have happened before `second`, given what is known about the servers' clocks. */
+  mayPrecede(first: TraceStep, second: TraceStep): boolean {
+    return this.clocks.mayPrecede(first, second)
   }
 
   private isOnlyVoter(step: TraceStep): boolean {
@@ -123,7 +144,7 @@ export class TraceHistory {
     if (sent !== null) this.recordedKinds.add(`send ${sent.kind}`)
   }
 
-  /** Records the entries that a step is the first to show as committed. */
+  /** Records the entries that a transition is the first to show as committed. */
   private recordCommittedEntries(step: TraceStep): void {
     const { log, commit, before, after } = step
     if (log === null || before === after) return
@@ -133,29 +154,35 @@ export class TraceHistory {
       this.committed.set(index, { term: findTerm(log, index), step })
   }
 
-  /** Fills in `heardMatches` of each term's record, which needs the clocks and so the finished records. */
+  /**
+   * Records, for each reply that a leader received, the highest index that the follower can have acknowledged to it so
+   * far. This is a separate pass because it needs the clocks, which are derived from the finished term records.
+   */
   private recordHeardMatches(sendingSteps: ReadonlyMap<TraceEvent, TraceStep>): void {
     for (const [term, { replies, heardMatches }] of this.terms.list())
       for (const [follower, receipts] of replies) {
         let highest = 0
         const matches = receipts.map((receipt) => {
-          const sentBy = sendingSteps.get(receipt.event) ?? receipt
-          highest = Math.max(highest, this.findAcknowledgedIndex(receipt, term, sentBy))
+          const latestSend = sendingSteps.get(receipt.event) ?? receipt
+          highest = Math.max(highest, this.findAcknowledgedIndex(receipt, term, latestSend))
           return highest
         })
         heardMatches.set(follower, matches)
       }
   }
 
-  /** A reply acknowledges no more than its sender had at `sentBy`, the latest step at which it can have been sent. */
-  private findAcknowledgedIndex({ received, peer }: TraceStep, term: number, sentBy: TraceStep): number {
+  /**
+   * Returns the highest index that a received AppendEntries reply can acknowledge, or 0 for a refusal or another
+   * message. That is no more than the follower had at `latestSend`, the last transition by which it must have replied.
+   */
+  private findAcknowledgedIndex({ received, peer }: TraceStep, term: number, latestSend: TraceStep): number {
     if (peer === null || received?.kind !== 'AppendEntriesReply' || received.success === false) return 0
-    const match = this.findMatch(peer, term, sentBy)
+    const match = this.findMatch(peer, term, latestSend)
     return Math.min(match, received.match ?? match)
   }
 }
 
-/** Returns a step for each event, in causal order and linked to the same server's neighboring steps. */
+/** Returns a transition for each event, in causal order and linked to the same server's neighboring transitions. */
 function createSteps(events: readonly TraceEvent[], pairing: SendReceivePairing): TraceStep[] {
   const followsGap = findGaps(events, pairing)
   const steps: TraceStep[] = []
@@ -169,7 +196,10 @@ function createSteps(events: readonly TraceEvent[], pairing: SendReceivePairing)
   return steps
 }
 
-/** Returns the step that sent each received message, where an `id` tells it exactly. */
+/**
+ * Maps events that receive a message to the transitions that sent it. Only messages with an `id` are included, since
+ * the pairing of others is a guess.
+ */
 function findSendingSteps(
   events: readonly TraceEvent[],
   { senders }: SendReceivePairing,
@@ -187,15 +217,18 @@ function findSendingSteps(
   return sendingSteps
 }
 
-function hasDuplicatedMessage({ equals }: SendReceivePairing): boolean {
-  return equals.some(({ sent, received }) => {
-    // A killed server may have sent one more of a repeated reply without writing its line.
+/** Whether some message was received more often than it was sent. */
+function hasDuplicatedMessage({ equals: identicalMessages }: SendReceivePairing): boolean {
+  return identicalMessages.some(({ sent, received }) => {
+    // Allow one extra receipt of a repeated message: its sender may have been killed before it logged the last copy.
     const unloggedSends = sent.length > 1 ? 1 : 0
     return sent.length > 0 && received.length > sent.length + unloggedSends
   })
 }
 
 /** Whether the file shows the nth receipt of some message on an earlier line than its nth send. */
-function hasReceiptAboveItsSend({ equals }: SendReceivePairing): boolean {
-  return equals.some(({ sent, received }) => received.some((position, i) => position < (sent[i] ?? 0)))
+function logsReceiptBeforeSend({ equals: identicalMessages }: SendReceivePairing): boolean {
+  return identicalMessages.some(({ sent, received }) =>
+    received.some((position, i) => position < (sent[i] ?? 0)),
+  )
 }

@@ -1,4 +1,6 @@
-// Queries on logs and messages in which some entries are compacted or have an unknown term, written as 0.
+// Queries on the Raft logs and messages that a trace shows. Unlike in a running server, an entry's term may be unknown,
+// so comparisons report only the differences that are certain. A log's `base` is its last compacted index, and its
+// `length` is its last index.
 
 import type { Log, LogEntry } from '#core/raft/model/log.ts'
 import type { RecordedEntryId, TraceMessage } from '../events/parsed-line.ts'
@@ -7,6 +9,12 @@ import type { RecordedEntryId, TraceMessage } from '../events/parsed-line.ts'
 export const UNKNOWN_ENTRY_TERM = 0
 /** Stands for the term at an index beyond the end of a leader's log. */
 export const BEYOND_LOG = -1
+
+/** Whether an entry's term is a real one, as opposed to `UNKNOWN_ENTRY_TERM` or `BEYOND_LOG`. */
+export const isKnownTerm = (term: number): boolean => term > UNKNOWN_ENTRY_TERM
+
+/** Whether the result of looking up a term in a leader's log says that the log ends before the index. */
+export const isBeyondLog = (term: number): boolean => term < UNKNOWN_ENTRY_TERM
 
 /** Returns the entry at `index`, or `undefined` if it is compacted or absent. */
 const findEntry = (log: Log, index: number): LogEntry | undefined =>
@@ -23,7 +31,7 @@ export const lastEntryOf = (log: Log): RecordedEntryId => ({
 })
 
 /** Whether two terms are both known and differ. */
-export const termsDiffer = (a: number, b: number): boolean => a > 0 && b > 0 && a !== b
+export const termsDiffer = (a: number, b: number): boolean => isKnownTerm(a) && isKnownTerm(b) && a !== b
 
 /** Whether the log certainly does not contain the entry. */
 export const lacksEntry = (log: Log, { index, term }: RecordedEntryId): boolean =>
@@ -32,7 +40,8 @@ export const lacksEntry = (log: Log, { index, term }: RecordedEntryId): boolean 
 /** Whether a log that ends with `a` is certainly less up-to-date than one that ends with `b` (§5.4.1). */
 export function isLessUpToDate(a: RecordedEntryId, b: RecordedEntryId): boolean {
   if (a.index === 0) return b.index > 0
-  return a.term > 0 && b.term > 0 && (a.term === b.term ? a.index < b.index : a.term < b.term)
+  if (!isKnownTerm(a.term) || !isKnownTerm(b.term)) return false
+  return a.term === b.term ? a.index < b.index : a.term < b.term
 }
 
 /** Returns the command of the entry at `index`, or an empty string if the trace does not show it. */
@@ -43,14 +52,17 @@ export function commandOf(log: Log, index: number): string {
 
 /** Returns the length of the prefix in which two logs are not known to differ. */
 export function countCommonEntries(a: Log, b: Log): number {
-  const shorter = Math.min(a.length, b.length)
-  if (a.buffer === b.buffer) return shorter
-  for (let index = Math.max(a.base, b.base, 1); index <= shorter; index++)
+  const shorterLength = Math.min(a.length, b.length)
+  if (a.buffer === b.buffer) return shorterLength
+  for (let index = Math.max(a.base, b.base, 1); index <= shorterLength; index++)
     if (termsDiffer(findTerm(a, index), findTerm(b, index))) return index - 1
-  return shorter
+  return shorterLength
 }
 
-/** Returns the entries that a request from a leader names: the previous one first, then the new ones. */
+/**
+ * Returns the index and term of each entry that a leader's request mentions. For AppendEntries, that is the entry at
+ * prevLogIndex and then the new ones. For InstallSnapshot, it is the snapshot's last entry.
+ */
 export function listNamedEntries(request: TraceMessage | null): RecordedEntryId[] {
   if (request?.kind === 'InstallSnapshot') return request.last === null ? [] : [request.last]
   if (request?.kind !== 'AppendEntries' || request.prev === null) return []
@@ -60,7 +72,7 @@ export function listNamedEntries(request: TraceMessage | null): RecordedEntryId[
 
 /**
  * Returns the index up to which accepting a request makes the follower's log match the leader's. It is 0 for a
- * heartbeat without prevLogIndex, and `Infinity` if a field is unknown.
+ * heartbeat without prevLogIndex, and `Infinity` (no known limit) if the trace omits a field that is needed.
  */
 export function lastCoveredIndex(request: TraceMessage | null): number {
   if (request?.kind === 'InstallSnapshot') return request.last?.index ?? Number.POSITIVE_INFINITY

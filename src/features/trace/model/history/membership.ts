@@ -1,16 +1,26 @@
+// Guesses whether servers join or leave the cluster during a traced run. The checker needs to know the voters to count
+// a majority, and a trace need not record its configurations.
+
 import type { TraceEvent } from '../events/event.ts'
 import type { TraceStep } from './step.ts'
 
+/**
+ * Matches the text of a log entry that looks like a membership change, such as `{"config":…}`,
+ * `{"type":"configuration",…}`, `ConfChange`, `add_server` or `remove peer`.
+ */
 const CONFIGURATION_COMMAND =
   /^\W*(\w+":")?config(uration)?"|conf(ig)?_?change|(add|remove)_? ?(server|node|peer|member|voter|learner)/i
 
-/** Returns the servers that first start after an entry is committed. They may be new members, or just slow. */
+/**
+ * Returns the servers that first start after an entry is committed. They may be new members, or just slow. The argument
+ * is the run's transitions in order: its lines, each with the server's state before and after.
+ */
 export function findLateServers(steps: readonly TraceStep[]): Set<number> {
-  const firstCommit = steps.findIndex(({ commit, event }) => commit && !event.starts)
-  const later = firstCommit < 0 ? [] : steps.slice(firstCommit)
-  return new Set(
-    later.filter(({ previous, event }) => previous === null && event.starts).map(({ node }) => node),
-  )
+  const firstCommitPosition = steps.findIndex(({ commit, event }) => commit && !event.starts)
+  if (firstCommitPosition === -1) return new Set()
+  const isFirstStart = ({ previous, event }: TraceStep) => previous === null && event.starts
+  const lateStarts = steps.slice(firstCommitPosition).filter(isFirstStart)
+  return new Set(lateStarts.map(({ node }) => node))
 }
 
 /**
@@ -20,7 +30,9 @@ export function findLateServers(steps: readonly TraceStep[]): Set<number> {
 export function membershipSeemsToChange(events: readonly TraceEvent[]): boolean {
   const configurations = new Set(events.map(({ after }) => after.members))
   configurations.delete(null)
-  if (configurations.size > 0) return new Set([...configurations].map(String)).size > 1
+  // Equal lists of members can be different arrays, so compare them as text.
+  const distinctConfigurations = new Set([...configurations].map(String))
+  if (distinctConfigurations.size > 0) return distinctConfigurations.size > 1
   return events.some(hasConfigurationCommand) || hasLeaderThatSkipsServer(events)
 }
 
@@ -32,15 +44,18 @@ function hasConfigurationCommand({ command, message }: TraceEvent): boolean {
 
 /** Whether a leader with committed entries sends no request to some server during its whole term. */
 function hasLeaderThatSkipsServer(events: readonly TraceEvent[]): boolean {
-  const electorates = new Map<string, { readonly asked: Set<number>; hasWon: boolean }>()
+  // For each sender and term: the servers that it sent requests to, plus itself.
+  const requestsByTerm = new Map<string, { readonly recipients: Set<number>; ledWithCommits: boolean }>()
   for (const { kind, node, peer, message, after } of events) {
     if (kind !== 'send' || (message?.kind !== 'RequestVote' && message?.kind !== 'AppendEntries')) continue
     const key = `${node} ${message.term}`
-    const electorate = electorates.get(key) ?? { asked: new Set([node]), hasWon: false }
-    electorates.set(key, electorate)
-    electorate.asked.add(peer)
-    electorate.hasWon ||= (after.commit ?? 0) > 0 && message.kind === 'AppendEntries'
+    const requests = requestsByTerm.get(key) ?? { recipients: new Set([node]), ledWithCommits: false }
+    requestsByTerm.set(key, requests)
+    requests.recipients.add(peer)
+    requests.ledWithCommits ||= (after.commit ?? 0) > 0 && message.kind === 'AppendEntries'
   }
   const servers = new Set(events.map(({ node }) => node))
-  return [...electorates.values()].some(({ asked, hasWon }) => hasWon && asked.size < servers.size)
+  return [...requestsByTerm.values()].some(
+    ({ recipients, ledWithCommits }) => ledWithCommits && recipients.size < servers.size,
+  )
 }

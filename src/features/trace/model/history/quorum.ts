@@ -1,30 +1,41 @@
-// Finds out which servers backed an election or a commitment, from their own states and from the replies that
-// arrived. The rules decide whether that was enough.
+// Counts the voters who backed a leader's decision in a traced run: those who voted for it when it took office, or
+// those who stored an entry when it committed the entry. The checker's rules then decide whether that was a majority.
+//
+// A trace can be incomplete, so a voter's support may be unknown. The evidence is in transitions (lines of the trace,
+// each with the server's state before and after): the voter's own, and those at which the leader received its replies.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { TraceHistory } from './history.ts'
 import type { TraceStep } from './step.ts'
 
-/** The voters who backed a leader's decision, by how much the trace shows. */
+/** The voters who backed a leader's decision, grouped by how certain that is and by whether the leader knew. */
 export interface SupportTally {
-  /** The number of voters. */
-  readonly servers: number
+  readonly voterCount: number
   /** The smallest number of voters that is more than half. */
   readonly majority: number
-  /** Those who backed the decision. */
+  /** The voters who certainly backed the decision. */
   readonly proven: readonly number[]
-  /** Those, and the voters about whom the trace shows too little. */
+  /** The `proven` voters, plus those about whom the trace shows too little. */
   readonly possible: readonly number[]
-  /** Those who backed the decision, and whose reply had reached the leader. */
+  /** The voters who backed the decision, and whose reply had reached the leader. */
   readonly heard: readonly number[]
-  /** Those, and the voters about whom the trace shows too little. */
+  /** The `heard` voters, plus those about whom the trace shows too little. */
   readonly possiblyHeard: readonly number[]
 }
 
-/** Whether a voter backed a decision: it did and the leader `heard` so, it did `unheard`, `none`, or `unknown`. */
+/**
+ * Whether a voter backed a decision:
+ * - `heard`: it did, and its reply had reached the leader. The leader's own support counts as heard.
+ * - `unheard`: it did, but its reply had not arrived.
+ * - `none`: it did not.
+ * - `unknown`: the trace shows too little to say.
+ */
 type Support = 'heard' | 'unheard' | 'none' | 'unknown'
 
-/** Whether a step's server gets replies in its term that name no sender, so that they cannot be counted. */
+/** Whether `count` servers are more than half of the `voters`. */
+export const isMajorityOf = (count: number, voters: readonly number[]): boolean => 2 * count > voters.length
+
+/** Whether a transition's server gets replies in its term that name no sender, so that they cannot be counted. */
 export function hasRepliesFromUnknownPeer(history: TraceHistory, { node, term }: TraceStep): boolean {
   const { grants, replies } = history.inTerm(node, term)
   return grants.has(null) || replies.has(null)
@@ -57,19 +68,19 @@ function tally(
   voters: readonly number[],
   supportOf: (voter: number) => Support,
 ): SupportTally {
-  // A late server may not be a member yet, so it counts only in the decision's favor.
+  // A server that started late may not have been a member yet. Leave it out if it did not back the decision.
   const counted = voters
     .map((voter) => ({ voter, support: supportOf(voter) }))
     .filter(({ voter, support }) => !history.lateServers.has(voter) || support !== 'none')
-  const having = (...levels: Support[]) =>
+  const votersWith = (...levels: Support[]) =>
     counted.filter(({ support }) => levels.includes(support)).map(({ voter }) => voter)
   return {
-    servers: counted.length,
+    voterCount: counted.length,
     majority: Math.floor(counted.length / 2) + 1,
-    proven: having('heard', 'unheard'),
-    possible: having('heard', 'unheard', 'unknown'),
-    heard: having('heard'),
-    possiblyHeard: having('heard', 'unknown'),
+    proven: votersWith('heard', 'unheard'),
+    possible: votersWith('heard', 'unheard', 'unknown'),
+    heard: votersWith('heard'),
+    possiblyHeard: votersWith('heard', 'unknown'),
   }
 }
 
@@ -86,35 +97,41 @@ function findVoteSupport(query: SupportQuery): Support {
   const candidate = step.node
   if (voter === candidate) return 'heard'
   const arrival = history.inTerm(candidate, term).grants.get(voter)
-  const hasArrived = arrival !== undefined && arrival.place <= step.place
+  const hasArrived = arrival !== undefined && arrival.causalPosition <= step.causalPosition
   const vote = history.inTerm(voter, term).votes.get(candidate)
-  // A reply without an exact term may be from another election, so the voter's own lines must confirm it.
+  // If the program's replies can carry an outdated term, this one may be from another election. It then counts only if
+  // the voter's own lines confirm the vote.
   if (hasArrived && (history.habits.hasExactReplyTerms || vote !== undefined)) return 'heard'
   if (vote !== undefined && history.mayPrecede(vote, step)) return 'unheard'
   return mayHaveVotedUnseen(query) ? 'unknown' : 'none'
 }
 
-/** A vote is ruled out only if the voter's lines would show it, or the candidate's would show the reply. */
+/**
+ * Whether the voter may have cast a vote that the trace does not show. That is ruled out only if the voter's lines
+ * would show the vote, or the candidate's would show the reply.
+ */
 function mayHaveVotedUnseen({ history, step, term, voter }: SupportQuery): boolean {
   const { recordedKinds } = history
   if (history.inTerm(voter, term).hasGap) return true
   const lastStep = history.lastSteps[voter]
   const wouldShowVote =
     lastStep !== undefined &&
-    lastStep.place > step.place &&
+    lastStep.causalPosition > step.causalPosition &&
     (lastStep.vote !== null || recordedKinds.has('send RequestVoteReply'))
   const mayHaveReplied =
     history.inTerm(step.node, term).grants.has(voter) || !recordedKinds.has('recv RequestVoteReply')
   return mayHaveReplied && !wouldShowVote
 }
 
+/** Says whether the voter stored entry `index` when the leader committed it, and whether the leader had heard so. */
 function findCommitSupport(query: SupportQuery, index: number): Support {
   const { history, step, term, voter } = query
   if (voter === step.node) return mayStoreEntry(step, index) ? 'heard' : 'none'
   const replies = findArrivedReplies(query)
   if (replies.acknowledgedIndex >= index) return 'heard'
   const hasEntry = history.findMatch(voter, term, step) >= index
-  const mayHaveAcknowledged = mayLackFollowerLines(query, replies) || mayPrecedeItsLine(query, replies, index)
+  const mayHaveAcknowledged =
+    mayLackFollowerLines(query, replies) || mayHaveRepliedBeforeLogging(query, replies, index)
   if (mayHaveAcknowledged) return hasEntry ? 'heard' : 'unknown'
   if (hasEntry) return 'unheard'
   return mayHaveReplicatedUnseen(query) ? 'unknown' : 'none'
@@ -135,17 +152,20 @@ interface ArrivedReplies {
 function findArrivedReplies({ history, step, term, voter }: SupportQuery): ArrivedReplies {
   const { replies, heardMatches } = history.inTerm(step.node, term)
   const arrivals = replies.get(voter) ?? []
-  const count = countLeadingMatches(arrivals, ({ place }) => place <= step.place)
+  const count = countLeadingMatches(arrivals, ({ causalPosition }) => causalPosition <= step.causalPosition)
   return { count, latest: arrivals[count - 1], acknowledgedIndex: heardMatches.get(voter)?.[count - 1] ?? 0 }
 }
 
-/** More replies than the follower has logged show that its lines are missing, or end early. */
+/**
+ * Whether some of the follower's lines may be missing. Either they have a known gap, or the leader has received more
+ * replies than the follower has logged, and the follower's lines omit replication or end early.
+ */
 function mayLackFollowerLines(query: SupportQuery, replies: ArrivedReplies): boolean {
   const { history, step, term, voter } = query
   const { matchAtReplies: loggedReplies, hasGap } = history.inTerm(voter, term)
   if (hasGap) return true
   const lastStep = history.lastSteps[voter]
-  const endsEarly = lastStep !== undefined && lastStep.place < step.place
+  const endsEarly = lastStep !== undefined && lastStep.causalPosition < step.causalPosition
   return replies.count > loggedReplies.length && (isReplicationUntraced(query) || endsEarly)
 }
 
@@ -158,24 +178,34 @@ function isReplicationUntraced({ history, voter }: SupportQuery): boolean {
 /** A line that is written after its handler's reply was sent is assumed to be at most this late. */
 const MAX_LOGGING_DELAY_MICROS = 20_000
 
-/** A handler that sends its reply before it writes its line makes the reply arrive before the entry is shown. */
-function mayPrecedeItsLine(query: SupportQuery, replies: ArrivedReplies, index: number): boolean {
+/**
+ * Whether the latest reply may acknowledge entry `index`, although the follower's line that stores the entry comes
+ * after it. That happens if a handler sends its reply first and writes its line afterward.
+ */
+function mayHaveRepliedBeforeLogging(query: SupportQuery, replies: ArrivedReplies, index: number): boolean {
   const { history, term, voter } = query
   const { latest: reply, count } = replies
   const { matches, matchAtReplies } = history.inTerm(voter, term)
-  const storing = matches[countLeadingMatches(matches, (match) => match.index < index)]?.step
+  const matchesWithoutEntry = countLeadingMatches(matches, (match) => match.index < index)
+  const storing = matches[matchesWithoutEntry]?.step
   if (reply === undefined || storing === undefined) return false
+
   // Without duplicates, the nth reply to arrive can be the nth that the follower logs.
+  const matchAtSameReply = matchAtReplies[count - 1] ?? 0
   const isAheadByCount =
-    !history.hasDuplicates && storing.place > reply.place && (matchAtReplies[count - 1] ?? 0) >= index
-  const isAheadByTime =
-    history.hasLateLines &&
-    (storing.previous?.place ?? 0) < reply.place &&
-    storing.event.at - reply.event.at < MAX_LOGGING_DELAY_MICROS
-  return isAheadByCount || isAheadByTime
+    !history.hasDuplicates && storing.causalPosition > reply.causalPosition && matchAtSameReply >= index
+  if (isAheadByCount) return true
+
+  // In a run that is known to write lines late, it is enough that the follower's next line stores the entry soon after.
+  const isFollowersNextLine = (storing.previous?.causalPosition ?? 0) < reply.causalPosition
+  const loggingDelayMicros = storing.event.at - reply.event.at
+  return history.hasLateLines && isFollowersNextLine && loggingDelayMicros < MAX_LOGGING_DELAY_MICROS
 }
 
-/** If no replies are logged, an entry can reach an untraced follower, or travel in an unrecognized message. */
+/**
+ * Whether the entry may have reached the voter without the trace showing it. That takes a trace in which leaders log no
+ * replies, and either a follower that does not log replication or messages that were not recognized.
+ */
 function mayHaveReplicatedUnseen(query: SupportQuery): boolean {
   const { recordedKinds } = query.history
   if (recordedKinds.has('recv AppendEntriesReply')) return false

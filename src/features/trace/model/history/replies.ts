@@ -1,24 +1,27 @@
-// Links each request that a server receives with the reply that it sends, which may be on a later line.
+// Links each request that a server receives in a trace with the reply that it sends, which may be on a later line. The
+// links join transitions: lines of the trace, each with the server's state before and after. Traces need not give RPCs
+// an ID, so a link is often inferred from the order of the lines, and left out where that is ambiguous.
 
 import { group } from 'd3-array'
 import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 import type { TraceStep } from './step.ts'
 
-/** Older unanswered requests are forgotten. This keeps checking linear. */
+/** Beyond this many unanswered requests in a queue, the oldest is forgotten. The limit keeps checking time linear. */
 const MAX_PENDING_REQUESTS = 250
 
-/** Sets `replyStep` and `requestStep` of a run's steps, where the pairing is unambiguous. */
+/** Sets `replyStep` and `requestStep` of a run's transitions, where the pairing is unambiguous. */
 export function pairRequestsWithReplies(steps: readonly TraceStep[]): void {
-  const repliesInTurn = everyReplyFollowsItsRequest(steps)
+  const answersLatestRequest = everyReplyFollowsItsRequest(steps)
   for (const serverSteps of group(steps, ({ node }) => node).values())
-    pairStepsOfServer(serverSteps, repliesInTurn)
+    pairStepsOfServer(serverSteps, answersLatestRequest)
 }
 
-function pairStepsOfServer(steps: readonly TraceStep[], repliesInTurn: boolean): void {
-  const pending = new PendingRequests(repliesInTurn)
+function pairStepsOfServer(steps: readonly TraceStep[], answersLatestRequest: boolean): void {
+  const pending = new PendingRequests(answersLatestRequest)
   for (const step of steps) {
     if (step.event.starts || step.followsGap) pending.clear()
-    if (step.event.reply !== null) link(step, step)
+    const hasReplyOnSameLine = step.event.reply !== null
+    if (hasReplyOnSameLine) link(step, step)
     else pending.addIfRequest(step)
     const request = pending.takeAnsweredBy(step)
     if (request !== undefined) link(request, step)
@@ -30,7 +33,7 @@ function link(request: TraceStep, reply: TraceStep): void {
   reply.requestStep = request
 }
 
-/** Returns the reply that a step sends on a `send` line of its own, or `null`. */
+/** Returns the reply that a transition sends on a `send` line of its own, or `null`. */
 function separateReplyOf({ event, sent }: TraceStep): TraceMessage | null {
   return event.kind === 'send' && sent !== null && isReplyMessage(sent) ? sent : null
 }
@@ -45,11 +48,11 @@ interface RequestQueue {
 /** The requests that one server has received and not yet answered. */
 class PendingRequests {
   private readonly queues = new Map<string, RequestQueue>()
-  /** Whether each reply answers the latest request, so that an unanswered one does not cause confusion. */
-  private readonly repliesInTurn: boolean
+  /** Whether each reply in the run answers the latest request, however many earlier ones are unanswered. */
+  private readonly answersLatestRequest: boolean
 
-  constructor(repliesInTurn: boolean) {
-    this.repliesInTurn = repliesInTurn
+  constructor(answersLatestRequest: boolean) {
+    this.answersLatestRequest = answersLatestRequest
   }
 
   clear(): void {
@@ -65,19 +68,27 @@ class PendingRequests {
     if (queue.requests.length > MAX_PENDING_REQUESTS) queue.requests.shift()
   }
 
-  /** Removes and returns the request that a `send` line answers. If it is unclear which, it drops the oldest. */
+  /**
+   * Removes and returns the request that a `send` line answers. If it is unclear which request that is, this drops the
+   * oldest one and returns `undefined`. It also returns `undefined` for a line that sends no reply.
+   */
   takeAnsweredBy(step: TraceStep): TraceStep | undefined {
     const reply = separateReplyOf(step)
     if (reply === null) return undefined
     const queue = this.queueFor(step.peer, reply.kind)
     const request = this.findAnswered(queue, reply)
-    queue.requests.splice(request === undefined ? 0 : queue.requests.indexOf(request), 1)
+    if (request === undefined) queue.requests.shift()
+    else queue.requests.splice(queue.requests.indexOf(request), 1)
     return request
   }
 
+  /**
+   * Identifies a reply's request by the best evidence available: an RPC ID, the program's habit of answering the latest
+   * request, the index that the reply acknowledges, or there being only one request to answer.
+   */
   private findAnswered({ requests, isAmbiguous }: RequestQueue, reply: TraceMessage): TraceStep | undefined {
     if (reply.rpc !== undefined) return requests.findLast(({ received }) => received?.rpc === reply.rpc)
-    if (this.repliesInTurn) return requests.at(-1)
+    if (this.answersLatestRequest) return requests.at(-1)
     if (reply.kind === 'AppendEntriesReply' && reply.match !== null)
       return requests.findLast(
         (request) => request.coveredIndex === reply.match && request.messageTerm === reply.term,
@@ -93,14 +104,17 @@ class PendingRequests {
   }
 }
 
-/** Whether all replies are on lines of their own, each before its server receives or answers anything else. */
+/**
+ * Whether every reply has a line of its own and answers the last message that its server received, with no other reply
+ * in between.
+ */
 function everyReplyFollowsItsRequest(steps: readonly TraceStep[]): boolean {
-  const latest: (TraceStep | undefined)[] = []
+  const latestByServer: (TraceStep | undefined)[] = []
   for (const step of steps) {
     if (step.event.reply !== null) return false
     const isReply = separateReplyOf(step) !== null
-    if (isReply && !canAnswer(step, latest[step.node])) return false
-    if (isReply || step.received !== null) latest[step.node] = step
+    if (isReply && !canAnswer(step, latestByServer[step.node])) return false
+    if (isReply || step.received !== null) latestByServer[step.node] = step
   }
   return true
 }
@@ -112,9 +126,11 @@ function canAnswer(reply: TraceStep, request: TraceStep | undefined): boolean {
 }
 
 /**
- * Whether a reply was built before a request arrived. A handler's reply has the server's old term or the
- * request's, or 0 if the program leaves it unset.
+ * Whether a reply was built before a request arrived, and so cannot answer it. A true answer has the term that the
+ * server had before the request or the request's own, or 0 if the program leaves the field unset.
  */
-function predates({ messageTerm: replyTerm }: TraceStep, { oldTerm, messageTerm }: TraceStep): boolean {
-  return replyTerm !== null && replyTerm > 0 && replyTerm < Math.min(oldTerm ?? 0, messageTerm ?? 0)
+function predates(reply: TraceStep, request: TraceStep): boolean {
+  const replyTerm = reply.messageTerm
+  const lowestPossibleTerm = Math.min(request.oldTerm ?? 0, request.messageTerm ?? 0)
+  return replyTerm !== null && replyTerm > 0 && replyTerm < lowestPossibleTerm
 }

@@ -1,10 +1,20 @@
+// A trace is the log that someone's Raft program wrote while it ran. The checker reads it as a series of transitions:
+// one line of the trace, with the server's state before and after. Rules judge one transition at a time.
+//
+// Programs log in different ways, which accounts for most of the special cases here:
+// - Most write a `recv` line after handling the message. etcd and CCF write it first (`isLoggedBeforeHandling`), so the
+//   effects show only on later lines.
+// - A reply is either on its request's line or on a `send` line of its own.
+// - A `state` line records a change of state without saying what caused it.
+// - A trace can have gaps, where lines may be missing.
+
 import { type TraceEvent, type TraceServerState, UNKNOWN_SERVER_STATE } from '../events/event.ts'
 import { isLeaderRequest, type RecordedEntryId, type TraceMessage } from '../events/parsed-line.ts'
 import { countCommonEntries, lastCoveredIndex, outcomeOf } from './logs.ts'
 
 /** How many earlier requests can explain a change in a format that logs state only after a batch of messages. */
 const MAX_BATCH_SIZE = 32
-/** How far to search for the lines that belong to one handler. This keeps checking linear. */
+/** How many lines to search for those that one message handler wrote. The limit keeps checking time linear. */
 const MAX_HANDLER_LINES = 500
 
 type StateField = keyof TraceServerState
@@ -12,39 +22,47 @@ const ALL_FIELDS = Object.keys(UNKNOWN_SERVER_STATE) as readonly StateField[]
 const NO_FIELDS: readonly StateField[] = []
 
 /**
- * One event as the rules see it. Unlike the event's own states, `before` and `after` hold only what is certain
- * despite missing lines. The getters are the evidence that a rule can ask for, with `null` for unknown.
+ * One line of a trace, with the server's state before and after it. Unlike the states in `event`, `before` and `after`
+ * hold only what is certain despite missing lines. The getters are the evidence that a rule can ask for, with `null`
+ * for unknown. For example, `term` is currentTerm after the line, and `oldTerm` is currentTerm before it.
  */
 export class TraceStep {
   readonly event: TraceEvent
-  /** The position in the run's causal order. */
-  readonly place: number
-  /** The same server's neighboring steps. */
+  /** The position among all servers' transitions in causal order, where a message is sent before it is received. */
+  readonly causalPosition: number
+  /** The same server's neighboring transitions. */
   readonly previous: TraceStep | null
   next: TraceStep | null = null
+  /** Whether lines of this server may be missing directly before this one. */
   readonly followsGap: boolean
   readonly before: TraceServerState
   readonly after: TraceServerState
-  /** The number of leading entries that the line leaves alone, or `Infinity` if either log is unknown. */
+  /**
+   * How many entries at the start of the log this line leaves unchanged. It is `Infinity` if the old or the new log is
+   * unknown, so that no entry counts as deleted.
+   */
   readonly unchangedLength: number
-  /** For a received request, the step that carries its reply, which can be this one. */
+  /** For a received request, the transition that carries its reply, which can be this one. */
   replyStep: TraceStep | null = null
-  /** For a line that carries a reply, the step that received the request, which can be this one. */
+  /** For a line that carries a reply, the transition that received the request, which can be this one. */
   requestStep: TraceStep | null = null
-  /** Before this line: the highest term that the server has revealed in a message. */
+  /** The highest term that the server had sent in a message before this line. */
   announcedTerm = 0
-  /** Before this line: the last entry of its log that the server has acknowledged, and in which term. */
+  /** The last log index that the server had acknowledged to a leader before this line, and that leader's term. */
   acknowledged: { readonly index: number; readonly term: number | null } | null = null
-  /** Before this line: the last entry of the latest request that it accepted. Its log is at least that recent. */
+  /**
+   * The last entry of the latest leader's request that the server had accepted before this line. It stands in for a log
+   * that the trace does not show, because the log is at least that up-to-date.
+   */
   acceptedEntry: RecordedEntryId | null = null
-  /** Before this line: the last step at which the server started or heard from a current leader. */
+  /** The latest earlier transition at which the server started or heard from a current leader. */
   lastLeaderContact: TraceStep | null = null
   /** The fields that a missing line may have changed and that no line has stated since. */
   private readonly staleFields: readonly StateField[]
 
-  constructor(event: TraceEvent, place: number, previous: TraceStep | null, followsGap: boolean) {
+  constructor(event: TraceEvent, causalPosition: number, previous: TraceStep | null, followsGap: boolean) {
     this.event = event
-    this.place = place
+    this.causalPosition = causalPosition
     this.previous = previous
     this.followsGap = followsGap
     const staleBefore = followsGap ? ALL_FIELDS : (previous?.staleFields ?? NO_FIELDS)
@@ -52,14 +70,17 @@ export class TraceStep {
       staleBefore.length === 0 ? NO_FIELDS : staleBefore.filter((field) => !event.stated.includes(field))
     this.after = forgetFields(event.after, this.staleFields)
     this.before = followsGap || previous === null ? UNKNOWN_SERVER_STATE : previous.after
-    const [old, now] = [this.before.log, this.after.log]
-    this.unchangedLength = old && now ? countCommonEntries(old, now) : Number.POSITIVE_INFINITY
+    const oldLog = this.before.log
+    const newLog = this.after.log
+    this.unchangedLength = oldLog && newLog ? countCommonEntries(oldLog, newLog) : Number.POSITIVE_INFINITY
     if (previous !== null) previous.next = this
   }
 
+  /** The server that wrote the line. */
   get node() {
     return this.event.node
   }
+  /** The server at the other end of the line's message, or `null` if there is none or the line does not name it. */
   get peer() {
     return this.event.peer < 0 ? null : this.event.peer
   }
@@ -132,12 +153,15 @@ export class TraceStep {
     return sent?.kind === 'RequestVoteReply' && sent.granted ? this.peer : null
   }
 
-  /** The index of the entry that this line applies, or 0. */
+  /** The index of the entry that this line applies, or 0 if it applies none. Log indexes start at 1. */
   get appliedIndex(): number {
     return this.event.kind === 'apply' ? Math.max(0, this.event.index ?? 0) : 0
   }
 
-  /** `true` if lines show the state after their event. etcd and CCF log a message before they handle it. */
+  /**
+   * `true` if the line shows the state after its event was handled. Otherwise it is `null` rather than `false`, so that
+   * a rule can require it like any other evidence.
+   */
   get isAfterHandling(): true | null {
     return this.event.isLoggedBeforeHandling ? null : true
   }
@@ -149,14 +173,18 @@ export class TraceStep {
 
   /** Whether the server stays in its term after receiving a message with a higher one. */
   get ignoresTerm(): boolean {
-    const offered = this.received?.term ?? 0
-    if (this.term === null || offered <= this.term) return false
+    const receivedTerm = this.received?.term ?? 0
+    if (this.term === null || receivedTerm <= this.term) return false
     const endsBeforeHandling = this.event.isLoggedBeforeHandling && this.next === null
     if (endsBeforeHandling) return false
-    return offered > (this.stateAfterHandler.term ?? offered)
+    const termAfterHandler = this.stateAfterHandler.term
+    return termAfterHandler !== null && receivedTerm > termAfterHandler
   }
 
-  /** The step that shows how this request was decided. That is its reply's if this one shows no outcome. */
+  /**
+   * The transition that shows what the server decided about the request received here. That is the reply's transition
+   * if this one shows no outcome and there is a reply, and otherwise this one.
+   */
   get decidingStep(): TraceStep {
     const { event, before, after, replyStep } = this
     const changesLater = before === after && replyStep?.after !== after
@@ -164,59 +192,73 @@ export class TraceStep {
     return showsNoOutcome ? (replyStep ?? this) : this
   }
 
-  /** Whether the server granted or accepted the request. Without a reply, a changed state can still show it. */
+  /**
+   * Whether the server granted or accepted the request received here, or `null` if that is unknown. The reply says so.
+   * If there is none, a change of state can still show acceptance.
+   */
   get accepted(): boolean | null {
     const outcome = outcomeOf(this.replyStep?.sent ?? null)
     if (outcome !== null || this.event.isLoggedBeforeHandling) return outcome
     return stateShowsAcceptance(this) ? true : null
   }
 
-  /** The index up to which the reply to this request acknowledges entries, or 0. It is `Infinity` if unknown. */
+  /**
+   * The log index up to which the server acknowledges the leader's request received here. It is 0 if the server refuses
+   * or there is no such request, and `Infinity` if the trace omits the fields that would bound it.
+   */
   get coveredIndex(): number {
     const reply = this.replyStep?.sent
     if (!isLeaderRequest(this.received) || this.accepted === false) return 0
-    const covered = lastCoveredIndex(this.received)
-    const statedMatch = reply?.kind === 'AppendEntriesReply' ? reply.match : null
-    return Math.min(covered, statedMatch ?? covered)
+    const endOfRequest = lastCoveredIndex(this.received)
+    const matchInReply = reply?.kind === 'AppendEntriesReply' ? reply.match : null
+    return Math.min(endOfRequest, matchInReply ?? endOfRequest)
   }
 
-  /** The state once this line's handler has finished. Its effects can show on the lines that follow. */
+  /**
+   * The state once this line's handler has finished. The `state`, `send` and `apply` lines that follow may come from
+   * the same handler, so their effects are included.
+   */
   get stateAfterHandler(): TraceServerState {
     let step: TraceStep = this
     for (let lines = 0; lines < MAX_HANDLER_LINES; lines++) {
       const { next } = step
       if (next === null || next.followsGap || next.event.starts) break
       const { kind, isLoggedBeforeHandling } = next.event
+      // A line that is written before the next message is handled shows what this handler left behind.
       if (kind === 'recv' && isLoggedBeforeHandling) return next.after
-      if (kind !== 'state' && kind !== 'send' && kind !== 'apply') break
+      const mayBeFromSameHandler = kind === 'state' || kind === 'send' || kind === 'apply'
+      if (!mayBeFromSameHandler) break
       step = next
     }
     return step.after
   }
 
-  /** The steps with an AppendEntries or InstallSnapshot request that could have caused this line's changes. */
+  /**
+   * The transitions that received an AppendEntries or InstallSnapshot which could have caused this line's changes. For
+   * a `recv` line written after handling, that can only be the line itself. For other lines, nearby requests count.
+   */
   get possibleCauses(): TraceStep[] {
     const { isLoggedBeforeHandling, kind } = this.event
     if (!isLoggedBeforeHandling && kind === 'recv') return isLeaderRequest(this.received) ? [this] : []
-    // A `state` line can be written inside a handler, and so before the handler's own line, or after it.
+    // A handler can write a `state` line before its own `recv` line, so the cause may also be the next message. In a
+    // format that logs messages before handling them, the cause always comes earlier, but may be any of a batch.
     const neighbors = [
       ...this.findReceipts('previous', isLoggedBeforeHandling ? MAX_BATCH_SIZE : 1),
       ...this.findReceipts('next', isLoggedBeforeHandling ? 0 : 1),
     ]
-    return (kind === 'recv' ? [this, ...neighbors] : neighbors).filter(({ received }) =>
-      isLeaderRequest(received),
-    )
+    const receipts = kind === 'recv' ? [this, ...neighbors] : neighbors
+    return receipts.filter(({ received }) => isLeaderRequest(received))
   }
 
-  /** Returns up to `count` of the server's nearest steps that receive a message. */
+  /** Returns up to `count` of the server's earlier or later transitions that receive a message, the nearest first. */
   findReceipts(direction: 'previous' | 'next', count: number): TraceStep[] {
-    const found: TraceStep[] = []
+    const receipts: TraceStep[] = []
     let step = this[direction]
-    for (let lines = 0; lines < MAX_HANDLER_LINES && step !== null && found.length < count; lines++) {
-      if (step.received !== null) found.push(step)
+    for (let lines = 0; lines < MAX_HANDLER_LINES && step !== null && receipts.length < count; lines++) {
+      if (step.received !== null) receipts.push(step)
       step = step[direction]
     }
-    return found
+    return receipts
   }
 }
 
@@ -226,7 +268,7 @@ function forgetFields(state: TraceServerState, fields: readonly StateField[]): T
   return { ...state, ...Object.fromEntries(fields.map((field) => [field, null])) }
 }
 
-/** Whether a step changes the server's state in a way that only accepting the received request explains. */
+/** Whether a transition changes the server's state in a way that only accepting the received request explains. */
 function stateShowsAcceptance({ before, after, received, peer, unchangedLength }: TraceStep): boolean {
   if (received?.kind === 'RequestVote') {
     const changesVote = before.vote !== null && before.vote !== after.vote

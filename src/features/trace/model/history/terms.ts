@@ -1,5 +1,6 @@
-// Indexes a run by server and term: who voted for whom, what each leader's log was, and how far the followers
-// had matched it. Rules that compare servers look their evidence up here.
+// Indexes a traced run of a Raft cluster by server and term: who voted for whom, what each leader's log was, and how
+// far the followers had matched it. The checker's rules that compare servers look their evidence up here. The records
+// point to transitions: lines of the trace, each with the server's state before and after.
 
 import type { Log } from '#core/raft/model/log.ts'
 import { isLeaderRequest, isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
@@ -7,29 +8,30 @@ import type { ProgramHabits } from './habits.ts'
 import { lastEntryOf } from './logs.ts'
 import type { TraceStep } from './step.ts'
 
-/** What one server did in one term. */
+/** What one server did in one term. Where a map is keyed by sender, `null` holds the messages that name none. */
 export class TermHistory {
-  /** Its steps in this term, as far as they show the term. */
+  /** The server's transitions that show it in this term. */
   readonly steps: TraceStep[] = []
   /** Whether some of its lines from this term may be missing. */
   hasGap = false
   hasLed = false
-  /** Its log as leader: the last version before each compaction. */
+  /** The server's log as leader: the last version before each compaction, and then the final one. */
   readonly leaderLogs: Log[] = []
+  /** The highest commitIndex that it can have had, which is `Infinity` if some line does not show commitIndex. */
   highestCommit = 0
-  /** Whether it deleted entries while it led, so that `leaderLogs` may not be what it had earlier. */
+  /** Whether it deleted entries while it led, so that `leaderLogs` may differ from the logs that it had earlier. */
   hasRewrittenLog = false
-  /** The first step that shows its vote for each candidate. */
+  /** The first transition that shows its vote for each candidate. An empty votedFor is filed under `NO_VOTE`. */
   readonly votes = new Map<number, TraceStep>()
-  /** The first step at which it received each server's vote. */
+  /** The first transition at which it received each server's vote, or a reply that may be one. */
   readonly grants = new Map<number | null, TraceStep>()
-  /** The steps at which it received each follower's replies. */
+  /** The transitions at which it received each follower's replies. */
   readonly replies = new Map<number | null, TraceStep[]>()
-  /** For each follower, how far the replies up to each of those steps can have acknowledged the log. */
+  /** Parallel to `replies`: the highest index that the follower can have acknowledged by each of those replies. */
   readonly heardMatches = new Map<number | null, number[]>()
-  /** How far its log may have matched the leader's, after each step that can have extended the match. */
+  /** The index up to which its log may have matched the leader's, at each transition that raised that index. */
   readonly matches: { readonly step: TraceStep; readonly index: number }[] = []
-  /** The same index at each of its replies to the leader. */
+  /** The index up to which its log may have matched the leader's, at each of its replies to the leader. */
   readonly matchAtReplies: number[] = []
 }
 
@@ -67,25 +69,28 @@ export class TermRecords {
     return this.byServer.flatMap((terms) => [...terms])
   }
 
-  private open({ node }: TraceStep, term: number): TermHistory {
+  private getOrCreate({ node }: TraceStep, term: number): TermHistory {
     this.byServer[node] ??= new Map()
     const history = this.byServer[node].get(term) ?? new TermHistory()
     this.byServer[node].set(term, history)
     return history
   }
 
-  /** The missing lines can be from any term between those of the lines around the gap. */
+  /**
+   * Marks the terms from which lines may be missing before a transition: all between those on either side of the gap.
+   */
   private recordGap(step: TraceStep): void {
     const termBefore = step.previous?.event.after.term ?? 0
     const termAfter = step.event.after.term ?? step.messageTerm ?? termBefore
-    const first = Math.max(Math.min(termBefore, termAfter), termAfter - MAX_TERMS_IN_GAP)
-    for (let term = first; term <= termAfter; term++) this.open(step, term).hasGap = true
+    const lowerTerm = Math.min(termBefore, termAfter)
+    const firstTerm = Math.max(lowerTerm, termAfter - MAX_TERMS_IN_GAP)
+    for (let term = firstTerm; term <= termAfter; term++) this.getOrCreate(step, term).hasGap = true
   }
 
   private recordState(step: TraceStep): void {
     const { term, vote, role, log, commit } = step
     if (term === null) return
-    const history = this.open(step, term)
+    const history = this.getOrCreate(step, term)
     history.steps.push(step)
     history.highestCommit = Math.max(history.highestCommit, commit ?? Number.POSITIVE_INFINITY)
     if (vote !== null) this.recordVote(step, term, vote)
@@ -93,13 +98,17 @@ export class TermRecords {
 
     history.hasLed = true
     if (log === null) return
-    if (history.leaderLogs.at(-1)?.base === log.base) history.leaderLogs.pop()
+    const supersedesLastVersion = history.leaderLogs.at(-1)?.base === log.base
+    if (supersedesLastVersion) history.leaderLogs.pop()
     history.leaderLogs.push(log)
     const deletesEntries = step.unchangedLength < (step.oldLog?.length ?? 0)
     if (step.oldRole === 'leader' && deletesEntries) history.hasRewrittenLog = true
   }
 
-  /** A log that ends with an entry of some term is a prefix of the log of that term's leader. */
+  /**
+   * Records that the server's whole log matches the log of the leader that created its last entry. By Log Matching, a
+   * log that ends with an entry of some term is a prefix of the log of that term's leader.
+   */
   private recordMatchShownByLog(step: TraceStep): void {
     const { log, before, after } = step
     if (log !== null && before !== after) this.recordMatch(step, lastEntryOf(log).term, log.length)
@@ -108,7 +117,7 @@ export class TermRecords {
   private recordReceived(step: TraceStep, message: TraceMessage): void {
     const { peer } = step
     const term = this.termOfReceived(step, message)
-    const { grants, replies } = this.open(step, term)
+    const { grants, replies } = this.getOrCreate(step, term)
     if (message.kind === 'RequestVote' && mayGrantVote(step)) this.recordVote(step, term, peer)
     if (isLeaderRequest(message)) this.recordMatch(step, term, step.coveredIndex)
     if (mayBeGrant(message) && !grants.has(peer)) grants.set(peer, step)
@@ -119,34 +128,38 @@ export class TermRecords {
     }
   }
 
-  /** A reply counts for the receiver's term if the program's replies may carry an outdated one. */
+  /**
+   * Returns the term to file a received message under. That is the message's own, except for a reply in a program whose
+   * replies can carry an outdated term. Such a reply is filed under the receiver's term.
+   */
   private termOfReceived(step: TraceStep, message: TraceMessage): number {
     const hasExactTerm = this.habits.hasExactReplyTerms || !isReplyMessage(message)
     const messageTerm = hasExactTerm ? message.term : null
     return messageTerm ?? step.term ?? UNKNOWN_TERM
   }
 
-  /** A reply counts for the term of its request. */
+  /** Records a vote or a follower's reply that the server sends, under the term of the request that it answers. */
   private recordSent(step: TraceStep, message: TraceMessage): void {
     const term = (step.requestStep ?? step).messageTerm ?? step.term ?? UNKNOWN_TERM
-    const { matches, matchAtReplies } = this.open(step, term)
+    const { matches, matchAtReplies } = this.getOrCreate(step, term)
     if (mayBeGrant(message)) this.recordVote(step, term, step.peer)
     if (isFollowerReply(message)) matchAtReplies.push(matches.at(-1)?.index ?? 0)
   }
 
   private recordVote(step: TraceStep, term: number, candidate: number | null): void {
-    const { votes } = this.open(step, term)
+    const { votes } = this.getOrCreate(step, term)
     if (candidate !== null && !votes.has(candidate)) votes.set(candidate, step)
   }
 
   private recordMatch(step: TraceStep, term: number, index: number): void {
-    const { matches } = this.open(step, term)
+    const { matches } = this.getOrCreate(step, term)
     if (index > (matches.at(-1)?.index ?? 0)) matches.push({ step, index })
   }
 }
 
-/** A RequestVote with no visible outcome may have been granted, if the trace does not show votedFor either. */
-const mayGrantVote = ({ accepted, vote }: TraceStep): boolean => accepted ?? vote === null
+/** Whether the server granted a RequestVote, or may have because the trace shows neither the outcome nor votedFor. */
+const mayGrantVote = ({ accepted, vote }: TraceStep): boolean =>
+  accepted === true || (accepted === null && vote === null)
 
 const mayBeGrant = (message: TraceMessage): boolean =>
   message.kind === 'RequestVoteReply' && message.granted !== false
