@@ -1,4 +1,8 @@
-// Finds the leaders that lost office to a timeout although they were running and within reach.
+// Finds the leaders in a traced run that were deposed by one of their own followers: the follower timed out and its
+// RequestVote reached the leader, so the leader was running and within reach. A streak of such depositions suggests
+// that heartbeats are too rare for the election timeout.
+//
+// The evidence is in transitions: lines of the trace, each with the server's state before and after.
 
 import type { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
@@ -6,11 +10,15 @@ import type { TraceStep } from '../history/step.ts'
 /** This many depositions in a row are a pattern. */
 export const MIN_DEPOSED_LEADERS = 4
 
-/** The end of a leader's term through the `timeout` of one of its followers. */
+/** The end of a leader's term because one of its followers timed out. */
 export interface Deposition {
+  /** The term that ended. */
   readonly term: number
+  /** The transition at which the follower timed out and began the next term. */
   readonly timeout: TraceStep
-  /** The follower's last request from the leader, which is RequestVote if no heartbeat arrived. */
+  /**
+   * The follower's last receipt of a message from the leader. That is the leader's RequestVote if no heartbeat arrived.
+   */
   readonly lastContact: TraceStep
 }
 
@@ -25,13 +33,17 @@ export function listDepositionStreaks(history: TraceHistory): Deposition[][] {
   const streaks: Deposition[][] = [[]]
   for (const term of ledTerms) {
     const deposition = byTerm.get(term)
+    // A leader whose term ended in any other way ends the streak.
     if (deposition === undefined) streaks.push([])
     else streaks.at(-1)?.push(deposition)
   }
   return streaks.filter((streak) => streak.length > 0)
 }
 
-/** Returns the timeout behind a step, if the step is a leader's receipt of RequestVote from one of its followers. */
+/**
+ * Returns the deposition that a transition shows, or `null`. It shows one if it is a leader's receipt of RequestVote
+ * for the next term, from a follower that began that term by timing out.
+ */
 function findDeposition(step: TraceStep, history: TraceHistory): Deposition | null {
   const { node, received, messageTerm: nextTerm, peer: follower } = step
   if (received?.kind !== 'RequestVote' || nextTerm === null) return null
@@ -42,6 +54,6 @@ function findDeposition(step: TraceStep, history: TraceHistory): Deposition | nu
   const [timeout] = history.inTerm(follower, nextTerm).steps
   if (!ledUntilThen || timeout?.event.kind !== 'timeout') return null
   const { steps } = history.inTerm(follower, term)
-  const lastContact = steps.findLast((other) => other.received !== null && other.peer === node)
+  const lastContact = steps.findLast((step) => step.received !== null && step.peer === node)
   return lastContact === undefined ? null : { term, timeout, lastContact }
 }

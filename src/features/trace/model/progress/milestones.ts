@@ -1,15 +1,23 @@
-// Finds the last moments at which a run showed signs of life: a leader reached a majority, or committed an entry.
+// Finds the last signs of progress in a traced run of a Raft cluster: a leader reached a majority, or an entry was
+// committed. The checker uses them to say whether the cluster was stuck when the run ended.
+//
+// A transition is one line of the trace, with the server's state before and after. A "contact" is a transition that
+// completes a round in which a leader has reached a majority of the voters.
 
 import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
 import { lastEntryOf } from '../history/logs.ts'
+import { isMajorityOf } from '../history/quorum.ts'
 import type { TraceStep } from '../history/step.ts'
 import { estimateElectionTimeout } from './waiting.ts'
 
-/** With fewer contacts, most of a wait for a commit may have passed without a leader. */
+/**
+ * An uncommitted entry counts as stuck only after its leader has had this many contacts. With fewer, there may have
+ * been no leader for most of the wait.
+ */
 export const MIN_CONTACTS_TO_COMMIT = 20
 
-/** A step that shows `leader` in contact with a majority of the voters. */
+/** A transition that shows `leader` in contact with a majority of the voters. */
 export interface QuorumContact {
   readonly step: TraceStep
   readonly leader: number
@@ -19,13 +27,19 @@ export interface QuorumContact {
 /** The latest signs of progress in a run. Each is `null` or empty if there was none. */
 export class Milestones {
   lastQuorum: QuorumContact | null = null
-  /** The steps that raised the highest commitIndex of the cluster, in order. */
+  /** The transitions that raised the highest commitIndex of the cluster, in order. */
   readonly commits: TraceStep[] = []
-  /** The first contact with a majority, since the last commit, of a leader that had an entry of its own to commit. */
+  /**
+   * Since when a commit has been due: the first contact after the last commit at which the leader had an uncommitted
+   * entry of its own term.
+   */
   pendingSince: TraceStep | null = null
-  /** The number of such contacts. */
+  /** How many contacts the leaders have had with such an entry since then. */
   pendingContacts = 0
-  /** The elections won since the last commit, and since a leader last kept its majority for an election timeout. */
+  /**
+   * The elections that have led to nothing: those won since the last commit, and since a leader last kept its majority
+   * for a whole election timeout.
+   */
   fruitlessWins: TraceStep[] = []
   private readonly timeoutMicros: number
   /** For each leader, the servers that it has reached in its latest term since it last had a majority. */
@@ -61,12 +75,16 @@ export class Milestones {
     this.pendingContacts = 0
   }
 
-  /** Winning an election and committing an entry both take a majority. The only voter always has one. */
+  /**
+   * Whether a leader's transition proves by itself that the leader has a majority. Winning an election and committing
+   * an entry both take one, and a cluster's only voter always has one.
+   */
   private leadsWithMajority(step: TraceStep): boolean {
     if (step.role !== 'leader') return false
     return winsElection(step) || this.commits.at(-1) === step || this.history.votersAt(step)?.length === 1
   }
 
+  /** If a transition shows a leader reaching a follower, adds the follower to that leader's current round. */
   private recordExchange(step: TraceStep): void {
     const exchange = findExchange(step)
     if (exchange === null) return
@@ -77,26 +95,35 @@ export class Milestones {
     this.rounds.set(leader, round)
     round.reached.add(follower)
     const voters = this.history.votersAt(step) ?? this.history.servers
-    const hasMajority = 2 * voters.filter((voter) => round.reached.has(voter)).length > voters.length
-    if (hasMajority) this.recordQuorum({ step, leader, term })
+    const reachedVoters = voters.filter((voter) => round.reached.has(voter))
+    if (isMajorityOf(reachedVoters.length, voters)) this.recordQuorum({ step, leader, term })
   }
 
   private recordQuorum(contact: QuorumContact): void {
     const { step, leader, term } = contact
     this.rounds.delete(leader)
     this.lastQuorum = contact
-    const [firstInTerm = step] = this.history.inTerm(step.node, term).steps
-    const isEstablished =
-      !this.history.hasTimestamps || step.event.at - firstInTerm.event.at >= this.timeoutMicros
+    const isEstablished = this.hasTermLastedOneTimeout(contact)
     if (isEstablished && !winsElection(step)) this.fruitlessWins = []
+
     const { log = null, commit = null } = this.latestSteps.get(leader) ?? {}
     if (log === null || commit === null) return
-    const hasEntryToCommit = log.length > this.commitIndex && lastEntryOf(log).term === term
-    const inheritsStuckEntry = log.length > this.commitIndex && this.pendingContacts >= MIN_CONTACTS_TO_COMMIT
-    if (hasEntryToCommit) {
+    const hasUncommittedEntry = log.length > this.commitIndex
+    if (hasUncommittedEntry && lastEntryOf(log).term === term) {
       this.pendingSince ??= step
       this.pendingContacts++
-    } else if (isEstablished && !inheritsStuckEntry) this.clearPending()
+      return
+    }
+    // This leader has no uncommitted entry of its own term, so no commit is due (§5.4.2). End the wait once the leader
+    // is established, unless it has inherited an entry that already counts as stuck.
+    const inheritsStuckEntry = hasUncommittedEntry && this.pendingContacts >= MIN_CONTACTS_TO_COMMIT
+    if (isEstablished && !inheritsStuckEntry) this.clearPending()
+  }
+
+  /** Whether a contact comes at least an election timeout into its term. Without timestamps, that is assumed. */
+  private hasTermLastedOneTimeout({ step, term }: QuorumContact): boolean {
+    const [firstInTerm = step] = this.history.inTerm(step.node, term).steps
+    return !this.history.hasTimestamps || step.event.at - firstInTerm.event.at >= this.timeoutMicros
   }
 }
 
@@ -104,7 +131,7 @@ const winsElection = ({ role, event }: TraceStep): boolean =>
   role === 'leader' && event.before.role !== 'leader'
 
 /**
- * Returns the two servers if a step shows a leader reaching a follower in its term. Not every program answers
+ * Returns the two servers if a transition shows a leader reaching a follower in its term. Not every program answers
  * heartbeats, so a request that arrives is enough.
  */
 function findExchange(step: TraceStep): { leader: number; follower: number } | null {

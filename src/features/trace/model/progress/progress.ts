@@ -1,10 +1,18 @@
-// A run can hang without breaking any rule. This file looks only at how a run ends: whether a leader is in contact
-// with a majority, whether its entries get committed and applied, and which servers are left out.
+// A Raft cluster can hang without breaking any rule. This file looks only at how a traced run ends, and tells the user
+// whether the cluster was still making progress. It asks, in this order:
+// 1. Are leaders being deposed one after another?
+// 2. Is a leader in contact with a majority? If not, why not?
+// 3. Do its entries get committed and applied?
+// 4. If all is well, are any single servers left out ("stragglers")?
+//
+// A transition is one line of the trace, with the server's state before and after. Waits are measured from a transition
+// to the end of the run, in the run's own election timeouts.
 
 import { greatest } from 'd3-array'
 import type { TraceEvent } from '../events/event.ts'
 import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
+import { isMajorityOf } from '../history/quorum.ts'
 import type { TraceStep } from '../history/step.ts'
 import { listDepositionStreaks, MIN_DEPOSED_LEADERS } from './depositions.ts'
 import { MIN_CONTACTS_TO_COMMIT, Milestones, type QuorumContact } from './milestones.ts'
@@ -27,18 +35,28 @@ export type RunProgress = { readonly lastEvents: readonly TraceEvent[] } & (
 
 /** What the end of a stalled run looks like. Each is an observation, and most can also be the network's doing. */
 export type StallSymptom =
+  /** No leader reaches a majority, but it is too early to say why. */
   | 'noLeader'
+  /** So many voters have crashed that the others are no majority. */
   | 'majorityDown'
+  /** So many voters have stopped writing lines that the others are no majority. */
   | 'majoritySilent'
+  /** There is no leader, and nobody starts an election. */
   | 'noElections'
+  /** Elections start, but too few servers exchange messages. */
   | 'electionsUnanswered'
+  /** Elections start and messages arrive, but nobody wins. */
   | 'electionsFail'
+  /** Leaders are elected, but lose office before they commit anything. */
   | 'leadersDeposed'
+  /** The leader reaches a majority, but does not commit its entry. */
   | 'uncommitted'
+  /** A majority keeps running without applying a committed entry. */
   | 'unapplied'
+  /** The last line of each server in a majority applies an entry, although more entries are committed. */
   | 'stoppedApplying'
 
-/** A lack of progress from the step `since` to the end of the run. */
+/** A lack of progress from the transition `since` to the end of the run. */
 interface Stall {
   readonly symptom: StallSymptom
   readonly since: TraceStep
@@ -52,6 +70,13 @@ interface Stall {
 /** A server that has long taken no part in the others' progress, although it logged no crash. */
 export interface Straggler {
   readonly node: number
+  /**
+   * - `silent`: it writes no lines.
+   * - `silentOrCutOff`: it writes no lines, but would write none in a partition either.
+   * - `noLeader`: it hears from no leader.
+   * - `behind`: its commitIndex stays below the leader's.
+   * - `unapplied`: it does not apply a committed entry.
+   */
   readonly symptom: 'silent' | 'silentOrCutOff' | 'noLeader' | 'behind' | 'unapplied'
   readonly since: TraceStep
   readonly wait: Wait
@@ -60,18 +85,21 @@ export interface Straggler {
 /** A shorter wait, in election timeouts, is just work in flight. */
 const NOTICEABLE_WAIT_TIMEOUTS = 2
 
-/** Many tests end with a partition on purpose, so what looks like one gets more time. */
+/** A stall that looks like a partition is excused for this many election timeouts, since many tests end with one. */
 const LONG_PARTITION_TIMEOUTS = 8
-/** A follower that has had this many requests from a leader gets less time. */
+/** A lagging follower that has had this many requests from a leader counts as a straggler after a shorter wait. */
 const MIN_REQUESTS_TO_CATCH_UP = 10
+/** How many elections in a row must be won to no effect, if the trace does not show who deposed the winners. */
+const MIN_FRUITLESS_WINS = 2 * MIN_DEPOSED_LEADERS
 
 /** The evidence about the end of a run. */
 interface RunEnd {
   readonly history: TraceHistory
   readonly milestones: Milestones
+  /** The run's first transition. */
   readonly first: TraceStep
   readonly voters: readonly number[]
-  /** The last step of each voter that has any. */
+  /** The last transition of each voter that has any. */
   readonly lastSteps: readonly TraceStep[]
   readonly waitSince: (step: TraceStep) => Wait
 }
@@ -100,7 +128,9 @@ export function assessProgress(history: TraceHistory): RunProgress {
   }
 }
 
-/** Returns `null` if the trace would not show progress even if there was some. */
+/**
+ * Collects the evidence about a run's end. Returns `null` if the trace would not show progress even if there was some.
+ */
 function gatherEvidence(history: TraceHistory): RunEnd | null {
   const [first] = history.steps
   if (first === undefined || !history.hasOrder || !wouldShowHeartbeats(history)) return null
@@ -108,39 +138,51 @@ function gatherEvidence(history: TraceHistory): RunEnd | null {
   const voters = history.votersAt(milestones.lastQuorum?.step ?? first)
   if (voters === null) return null
   const lastSteps = voters.flatMap((voter) => history.lastSteps[voter] ?? [])
-  if (2 * lastSteps.length <= voters.length) return null
+  if (!isMajorityOf(lastSteps.length, voters)) return null
   return { history, milestones, first, voters, lastSteps, waitSince: createWaitMeter(history) }
 }
 
-/** Without any requests from a leader, only a complete record of messages, or of roles, proves that there were none. */
+/**
+ * Whether a working leader would be visible in the trace. It would if the trace shows some leader's request. If it
+ * shows none, only a complete record of roles or of received messages proves that none was sent.
+ */
 function wouldShowHeartbeats({ steps, recordedKinds, servers }: TraceHistory): boolean {
   if (steps.some(({ received, peer }) => isLeaderRequest(received) && peer !== null)) return true
-  if (steps.every(({ role }) => role !== null && (role !== 'leader' || servers.length === 1))) return true
+  const hadNoHeartbeatsToSend = ({ role }: TraceStep) =>
+    role !== null && (role !== 'leader' || servers.length === 1)
+  if (steps.every(hadNoHeartbeatsToSend)) return true
   const isUnderstood = ({ received, peer, isAfterHandling }: TraceStep) =>
     received === null || (received.kind !== 'Other' && peer !== null && isAfterHandling !== null)
   return recordedKinds.has('recv') && steps.every(isUnderstood)
 }
 
-/** Being stopped is not something that a server does. */
+/** Returns the last thing that a server did itself, given its last transition. A final `crash` line is skipped. */
 const findLastAction = (last: TraceStep): TraceStep => (hasCrashed(last) ? (last.previous ?? last) : last)
 
 const hasCrashed = ({ event }: TraceStep): boolean => event.kind === 'crash'
 
+/** Whether the run went on after a transition for longer than work in flight would explain. */
 const isLongAgo = (step: TraceStep, { waitSince }: RunEnd): boolean =>
   waitSince(step).timeouts >= NOTICEABLE_WAIT_TIMEOUTS
 
-/** Whether the servers that meet a condition at their last step are too many for the rest to be a majority. */
+/** Whether so many voters meet a condition at their last transition that the other voters are no majority. */
 const blocksMajority = ({ voters, lastSteps }: RunEnd, isAffected: (last: TraceStep) => boolean): boolean =>
-  2 * lastSteps.filter(isAffected).length >= voters.length
+  !isMajorityOf(voters.length - lastSteps.filter(isAffected).length, voters)
 
-/** A test ends by stopping all servers, which is not a loss of the leader. */
+/**
+ * Whether the leader that last reached a majority still leads at the end of the run. Its crash does not count if all
+ * voters crash, because that is how a test ends.
+ */
 function isStillLeading({ step, leader, term }: QuorumContact, end: RunEnd): boolean {
   if (isLongAgo(step, end)) return false
-  if (blocksMajority(end, (last) => term !== null && last.term !== null && last.term > term)) return false
+  const isInLaterTerm = (last: TraceStep) => term !== null && last.term !== null && last.term > term
+  if (blocksMajority(end, isInLaterTerm)) return false
   const last = end.history.lastSteps[leader]
+  // If only the followers' lines show this leader, there is nothing more to check.
   if (last === undefined || !end.history.inTerm(leader, term).hasLed) return true
   if (hasCrashed(last) && !end.lastSteps.every(hasCrashed)) return false
-  return (findLastAction(last).role ?? 'leader') === 'leader'
+  const { role } = findLastAction(last)
+  return role === null || role === 'leader'
 }
 
 function createStall(symptom: StallSymptom, since: TraceStep, { waitSince }: RunEnd): Stall {
@@ -150,21 +192,27 @@ function createStall(symptom: StallSymptom, since: TraceStep, { waitSince }: Run
 
 /** Finds leaders being deposed one after another up to the end, with nothing committed meanwhile. */
 function findUnstableLeadership(end: RunEnd): Stall | null {
-  const lastCommitPlace = end.milestones.commits.at(-1)?.place ?? 0
+  const lastCommitPosition = end.milestones.commits.at(-1)?.causalPosition ?? 0
   const streak = listDepositionStreaks(end.history).at(-1) ?? []
-  const timeouts = streak.map(({ timeout }) => timeout).filter(({ place }) => place > lastCommitPlace)
+  const timeouts = streak
+    .map(({ timeout }) => timeout)
+    .filter(({ causalPosition }) => causalPosition > lastCommitPosition)
   const [first, last] = [timeouts[0], timeouts.at(-1)]
   if (first === undefined || last === undefined || timeouts.length < MIN_DEPOSED_LEADERS) return null
   const hasSettled = isLongAgo(last, end)
   return hasSettled ? null : { ...createStall('leadersDeposed', first, end), isLasting: true }
 }
 
-/** Finds the same where lost messages hide who deposed each leader, which takes more of them. */
+/**
+ * Finds elections being won one after another up to the end, with nothing committed meanwhile. Unlike
+ * `findUnstableLeadership`, this also works if lost messages hide who deposed each leader.
+ */
 function findFruitlessWins(end: RunEnd): Stall | null {
   const wins = end.milestones.fruitlessWins
   const [first, last] = [wins[0], wins.at(-1)]
-  if (first === undefined || last === undefined || wins.length < 2 * MIN_DEPOSED_LEADERS) return null
-  return end.waitSince(last).timeouts >= LONG_WAIT_TIMEOUTS ? null : createStall('leadersDeposed', first, end)
+  if (first === undefined || last === undefined || wins.length < MIN_FRUITLESS_WINS) return null
+  const hasSettled = end.waitSince(last).timeouts >= LONG_WAIT_TIMEOUTS
+  return hasSettled ? null : createStall('leadersDeposed', first, end)
 }
 
 function describeLackOfLeader(end: RunEnd): Stall {
@@ -173,7 +221,7 @@ function describeLackOfLeader(end: RunEnd): Stall {
   const isDown = (last: TraceStep) => hasCrashed(last) && isLongAgo(last, end)
   if (blocksMajority(end, isDown)) return { ...stall, symptom: 'majorityDown', mayBeIntended: true }
 
-  // A server that has only just started may be the one that the others were waiting for.
+  // The stall is not lasting if a server started recently, since the others may have been waiting for that server.
   const lastStart = end.history.steps.findLast(({ event }) => event.starts) ?? since
   if (!stall.isLasting || end.waitSince(lastStart).timeouts < LONG_WAIT_TIMEOUTS)
     return { ...stall, isLasting: false }
@@ -185,13 +233,17 @@ function describeLackOfLeader(end: RunEnd): Stall {
   }
 }
 
+/** Says why no leader has reached a majority after the transition `since`. */
 function nameLackOfLeader(since: TraceStep, end: RunEnd): StallSymptom {
-  const steps = end.history.steps.slice(since.place + 1)
+  const steps = end.history.steps.slice(since.causalPosition + 1)
   const elections = steps.filter(startsElection)
-  const halfway = elections[Math.floor(elections.length / 2)]
-  if (halfway === undefined) return 'noElections'
+  const middleElection = elections[Math.floor(elections.length / 2)]
+  if (middleElection === undefined) return 'noElections'
   if (blocksMajority(end, (last) => isSilent(last, end))) return 'majoritySilent'
-  const receipts = steps.filter(({ place, received }) => place >= halfway.place && received !== null)
+  // Judge which servers can communicate by the messages that arrive during the later half of the elections.
+  const receipts = steps.filter(
+    ({ causalPosition, received }) => causalPosition >= middleElection.causalPosition && received !== null,
+  )
   const connected = new Set(receipts.flatMap(({ node, peer }) => (node === peer ? [] : [node, peer])))
   return blocksMajority(end, ({ node }) => !connected.has(node)) ? 'electionsUnanswered' : 'electionsFail'
 }
@@ -207,7 +259,10 @@ function mayBePartition(symptom: StallSymptom, end: RunEnd): boolean {
   )
 }
 
-/** A leader has no timeouts to record, and neither has a server whose PreVote reaches nobody (Thesis §9.6). */
+/**
+ * Whether a partition could explain why a server writes no lines. A leader has no timeouts to record, and neither has a
+ * server whose PreVote reaches nobody (Thesis §9.6).
+ */
 const isSilentWhenCutOff = ({ role }: TraceStep, { recordedKinds }: TraceHistory): boolean =>
   role === null || role === 'leader' || recordedKinds.has('recv PreVote')
 
@@ -223,35 +278,45 @@ function findStuckEntry(end: RunEnd): Stall | null {
     const stall = createStall('uncommitted', pendingSince, end)
     return { ...stall, isLasting: stall.isLasting && pendingContacts >= MIN_CONTACTS_TO_COMMIT }
   }
-  const blocked = findMajorityOnset(end, (last) => findInterruptedApply(last, end))
-  if (blocked !== null) return { ...createStall('stoppedApplying', blocked, end), isLasting: true }
-  const overdue = findMajorityOnset(end, (last) => findOverdueApply(last, end))
-  return overdue === null ? null : { ...createStall('unapplied', overdue, end), isLasting: true }
+  const interruptedSince = findMajorityOnset(end, (last) => findInterruptedApply(last, end))
+  if (interruptedSince !== null)
+    return { ...createStall('stoppedApplying', interruptedSince, end), isLasting: true }
+  const overdueSince = findMajorityOnset(end, (last) => findOverdueApply(last, end))
+  return overdueSince === null ? null : { ...createStall('unapplied', overdueSince, end), isLasting: true }
 }
 
-/** Returns the latest of the servers' onsets of some condition, if a majority of them has one. */
+/**
+ * If a majority of the voters have some problem, returns the transition at which it began for the last of them.
+ * `findOnset` is given a voter's last action, and returns where that voter's problem began, or `null` if it has none.
+ */
 function findMajorityOnset(
   { lastSteps, voters }: RunEnd,
   findOnset: (last: TraceStep) => TraceStep | null,
 ): TraceStep | null {
   const onsets = lastSteps.flatMap((last) => findOnset(findLastAction(last)) ?? [])
-  return 2 * onsets.length > voters.length ? (greatest(onsets, ({ place }) => place) ?? null) : null
+  if (!isMajorityOf(onsets.length, voters)) return null
+  return greatest(onsets, ({ causalPosition }) => causalPosition) ?? null
 }
 
-/** Returns a server's last step if it applies an entry there, and has more to apply. */
+/** Returns a server's last action if it applies an entry there and has more to apply, and otherwise `null`. */
 function findInterruptedApply(last: TraceStep, end: RunEnd): TraceStep | null {
+  // Only a `crash` line can follow a last action. If the run ended soon afterward, the server had no time for more.
   const isStoppedByTest = last.next !== null && !isLongAgo(last, end)
   if (isStoppedByTest) return null
   return last.appliedIndex > 0 && findUnappliedEntry(last, end.history) !== null ? last : null
 }
 
-/** Returns the step since which a server has had a committed entry to apply, if that was too long ago. */
+/** Returns the transition since which a server has had a committed entry to apply, if that was too long ago. */
 function findOverdueApply(last: TraceStep, { history }: RunEnd): TraceStep | null {
   const unapplied = findUnappliedEntry(last, history)
-  return unapplied?.isOverdue && !unapplied.mayLackLines ? (unapplied.stepsWhileDue[0] ?? null) : null
+  if (!unapplied?.isOverdue || unapplied.mayLackLines) return null
+  return unapplied.stepsWhileDue[0] ?? null
 }
 
-/** Returns the first way in which a server has long been left out, unless it has been down for a while. */
+/**
+ * Returns the first symptom that a server has had for too long, or `null` if it has none. A server that crashed at
+ * least one election timeout before the end is no straggler.
+ */
 function findStraggler(last: TraceStep, { leader }: QuorumContact, end: RunEnd): Straggler | null {
   if (hasCrashed(last) && end.waitSince(last).timeouts >= 1) return null
   const { node } = last
@@ -260,23 +325,22 @@ function findStraggler(last: TraceStep, { leader }: QuorumContact, end: RunEnd):
   if (overdue !== null) return { node, symptom: 'unapplied', since: overdue, wait: end.waitSince(overdue) }
   if (node === leader) return null
   const onsets = [
-    [isSilentWhenCutOff(action, end.history) ? 'silentOrCutOff' : 'silent', action],
-    ['noLeader', findLastTimeWithLeader(action)],
-    ['behind', findMissedCommit(action, leader, end)],
+    { symptom: isSilentWhenCutOff(action, end.history) ? 'silentOrCutOff' : 'silent', since: action },
+    { symptom: 'noLeader', since: findLastTimeWithLeader(action) },
+    { symptom: 'behind', since: findMissedCommit(action, leader, end) },
   ] as const
-  for (const [symptom, since] of onsets) {
+  for (const { symptom, since } of onsets) {
     if (since === null) continue
     const wait = end.waitSince(since)
     const requests = listStepsSince(since, action).filter(({ received }) => isLeaderRequest(received))
-    const isLong =
-      wait.timeouts >=
-      (requests.length >= MIN_REQUESTS_TO_CATCH_UP ? NOTICEABLE_WAIT_TIMEOUTS : LONG_WAIT_TIMEOUTS)
-    if (isLong) return { node, symptom, since, wait }
+    const allowedTimeouts =
+      requests.length >= MIN_REQUESTS_TO_CATCH_UP ? NOTICEABLE_WAIT_TIMEOUTS : LONG_WAIT_TIMEOUTS
+    if (wait.timeouts >= allowedTimeouts) return { node, symptom, since, wait }
   }
   return null
 }
 
-/** Returns the last step at which a server started, stepped down as leader, or received a leader's request. */
+/** Returns the last transition at which a server started, stepped down as leader, or received a leader's request. */
 function findLastTimeWithLeader(last: TraceStep): TraceStep {
   const isInContact = ({ event, received, role, oldRole }: TraceStep) =>
     event.starts || isLeaderRequest(received) || (oldRole === 'leader' && role !== 'leader')
@@ -285,7 +349,7 @@ function findLastTimeWithLeader(last: TraceStep): TraceStep {
   return step
 }
 
-/** Returns the step since which a server's commitIndex has stood still below the leader's, if it does. */
+/** Returns the transition since which a server's commitIndex has stood still below the leader's, if it does. */
 function findMissedCommit(
   last: TraceStep,
   leader: number,
@@ -295,10 +359,10 @@ function findMissedCommit(
   if (last.commit === null || leaderCommit === null) return null
   const commit = Math.max(last.commit, last.log?.base ?? 0)
   if (commit >= leaderCommit) return null
-  const missed = milestones.commits.find((step) => (step.commit ?? 0) > commit)
-  if (missed === undefined) return null
-  const lastChange = listStepsSince(missed, last).findLast(
+  const firstMissedCommit = milestones.commits.find((step) => (step.commit ?? 0) > commit)
+  if (firstMissedCommit === undefined) return null
+  const lastChange = listStepsSince(firstMissedCommit, last).findLast(
     (step) => step.event.starts || step.commit !== step.oldCommit,
   )
-  return lastChange ?? missed
+  return lastChange ?? firstMissedCommit
 }

@@ -1,23 +1,34 @@
+// Finds a committed log entry that a server in a traced run has failed to apply to its state machine, and judges
+// whether the entry is overdue. A transition is one line of the trace, with the server's state before and after.
+
 import type { Log } from '#core/raft/model/log.ts'
 import type { TraceHistory } from '../history/history.ts'
 import { findTerm } from '../history/logs.ts'
 import type { TraceStep } from '../history/step.ts'
 
+/** An entry is overdue after this many times the heartbeat interval or the run's slowest apply, whichever is longer. */
 const OVERDUE_FACTOR = 4
+/**
+ * The server must also have written more than this many lines while the entry was due, to show that it kept running.
+ */
+const MAX_LINES_WHILE_DUE = 4
 
 /** A committed entry that a server should apply next. */
 interface UnappliedEntry {
   readonly index: number
-  /** The server's steps since it could have applied the entry. */
+  /** The server's transitions since it could have applied the entry. */
   readonly stepsWhileDue: readonly TraceStep[]
-  /** Whether the server has gone on for several heartbeats, and far longer than applying takes elsewhere in the run. */
+  /**
+   * Whether the server has gone on for several heartbeats, and far longer than applying takes elsewhere in the run. It
+   * is `false` if the heartbeat interval is unknown.
+   */
   readonly isOverdue: boolean
-  /** Whether its `apply` line may have been lost. */
+  /** Whether lines are missing from the trace, so that the entry's `apply` line may have been lost. */
   readonly mayLackLines: boolean
 }
 
 /**
- * Returns the first committed entry, other than a no-op, that a server has not applied by the step `end`. Returns
+ * Returns the first committed entry, other than a no-op, that a server has not applied by the transition `end`. Returns
  * `null` if there is none, or the trace does not show it.
  */
 export function findUnappliedEntry(end: TraceStep, history: TraceHistory): UnappliedEntry | null {
@@ -28,17 +39,18 @@ export function findUnappliedEntry(end: TraceStep, history: TraceHistory): Unapp
   if (index > Math.min(commit, log.length)) return null
   const stepsWhileDue = stepsSince.filter((step) => (step.commit ?? 0) >= index)
   const { heartbeatMicros, longestApplyMicros } = history.habits
-  const micros = end.event.at - (stepsWhileDue[0] ?? end).event.at
-  const limit = OVERDUE_FACTOR * Math.max(heartbeatMicros ?? Number.POSITIVE_INFINITY, longestApplyMicros)
+  const waitMicros = end.event.at - (stepsWhileDue[0] ?? end).event.at
+  const limitMicros =
+    OVERDUE_FACTOR * Math.max(heartbeatMicros ?? Number.POSITIVE_INFINITY, longestApplyMicros)
   return {
     index,
     stepsWhileDue,
-    isOverdue: stepsWhileDue.length > OVERDUE_FACTOR && micros > limit,
+    isOverdue: stepsWhileDue.length > MAX_LINES_WHILE_DUE && waitMicros > limitMicros,
     mayLackLines: stepsSince.some(({ followsGap }) => followsGap),
   }
 }
 
-/** Returns lastApplied as of a step, and the server's steps since it last applied an entry or started. */
+/** Returns lastApplied as of a transition, and the server's transitions since it last applied an entry or started. */
 function findLastApplied(end: TraceStep): { lastApplied: number; stepsSince: TraceStep[] } {
   const latestFirst: TraceStep[] = []
   let step = end
@@ -60,7 +72,9 @@ function findNextToApply(
   return index
 }
 
-/** The first entry of a term may be a no-op if no server applies it. */
+/**
+ * Whether an entry may be a new leader's no-op, which need not be applied: it begins a term, and no server applies it.
+ */
 function mayBeNoOp(log: Log, index: number, history: TraceHistory): boolean {
   const isFirstOfTerm = findTerm(log, index) !== findTerm(log, index - 1)
   return isFirstOfTerm && !history.appliedIndexes.has(index)

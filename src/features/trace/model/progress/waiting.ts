@@ -1,4 +1,6 @@
-// Programs differ in speed by orders of magnitude, so a wait is measured in the run's own election timeouts.
+// Measures how long a traced run went on after some transition (one line of the trace, with the server's state before
+// and after). Programs differ in speed by orders of magnitude, so a wait is measured in the run's own election
+// timeouts.
 
 import { max, quantile, sum } from 'd3-array'
 import { isLeaderRequest } from '../events/parsed-line.ts'
@@ -7,12 +9,16 @@ import type { TraceStep } from '../history/step.ts'
 
 /** A wait of this many election timeouts is too long for chance. */
 export const LONG_WAIT_TIMEOUTS = 5
+/** An election timeout is assumed to last at least this many heartbeat intervals. */
 const MIN_HEARTBEATS_PER_TIMEOUT = 3
+/** In a trace without timestamps, this many requests from a leader count as one election timeout. */
 const MAX_HEARTBEATS_PER_TIMEOUT = 10
+/** Election timeouts are randomized. This quantile of the observed ones stands for a fairly long timeout. */
+const LONG_TIMEOUT_QUANTILE = 0.75
 /** Assumed if a run shows neither timeouts nor heartbeats. */
 const DEFAULT_TIMEOUT_MICROS = 1_000_000
 
-/** A lower bound on how long a run went on after some step. */
+/** A lower bound on how long a run went on after some transition. */
 export interface Wait {
   /** It is 0 if the trace has no timestamps. */
   readonly micros: number
@@ -21,8 +27,8 @@ export interface Wait {
 }
 
 /**
- * Returns a function that measures the wait from a step to the end of its run. The servers' clocks need not agree,
- * so each is read separately, and the longest reading counts.
+ * Returns a function that measures the wait from a transition to the end of its run. The servers' clocks need not
+ * agree, so each is read separately, and the longest reading counts.
  */
 export function createWaitMeter(history: TraceHistory): (since: TraceStep) => Wait {
   const timeoutMicros = estimateElectionTimeout(history)
@@ -34,26 +40,37 @@ export function createWaitMeter(history: TraceHistory): (since: TraceStep) => Wa
   }
 }
 
-/** Lists, oldest first, the steps of one server up to `last` that do not precede `since`. */
+/** Lists, oldest first, the transitions of one server up to `last` that do not precede `since`. */
 export function listStepsSince(since: TraceStep, last: TraceStep | undefined): TraceStep[] {
   const steps: TraceStep[] = []
-  for (let step = last ?? null; step !== null && step.place >= since.place; step = step.previous)
+  let step = last ?? null
+  while (step !== null && step.causalPosition >= since.causalPosition) {
     steps.push(step)
+    step = step.previous
+  }
   return steps.reverse()
 }
 
-/** Returns the length in µs of one of a run's longer election timeouts, from the silences before them. */
+/**
+ * Estimates the length in µs of one of a run's longer election timeouts, from the silences before its `timeout` lines.
+ */
 export function estimateElectionTimeout({ steps, habits }: TraceHistory): number {
   const silences = steps.filter(({ event }) => event.kind === 'timeout').map(measurePause)
-  const byHeartbeats = MIN_HEARTBEATS_PER_TIMEOUT * (habits.heartbeatMicros ?? 0)
-  return Math.max(quantile(silences, 0.75) ?? 0, byHeartbeats) || DEFAULT_TIMEOUT_MICROS
+  const microsBySilences = quantile(silences, LONG_TIMEOUT_QUANTILE) ?? 0
+  const microsByHeartbeats = MIN_HEARTBEATS_PER_TIMEOUT * (habits.heartbeatMicros ?? 0)
+  return Math.max(microsBySilences, microsByHeartbeats) || DEFAULT_TIMEOUT_MICROS
 }
 
-/** Without timestamps, a server's timeouts and its leader's requests are the only clock. */
+/**
+ * Estimates how many election timeouts a server's transitions span in a trace without timestamps. The server's own
+ * timeouts and its leader's requests are then the only clock.
+ */
 const countTimeouts = (steps: readonly TraceStep[]): number =>
   steps.filter(({ event }) => event.kind === 'timeout').length +
   steps.filter(({ received }) => isLeaderRequest(received)).length / MAX_HEARTBEATS_PER_TIMEOUT
 
-/** Returns the µs since the server's previous line. A restarted server may have a new clock. */
+/**
+ * Returns the µs since the server's previous line. It is 0 at a start, since a restarted server may have a new clock.
+ */
 const measurePause = ({ event, previous }: TraceStep): number =>
   previous === null || event.starts ? 0 : event.at - previous.event.at
