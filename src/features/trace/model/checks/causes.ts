@@ -1,5 +1,9 @@
-// Links a violation of a property in Figure 3 to the earlier bug that explains it. Coming first is no
-// evidence: the two must be on one line, or concern the same election or the same entry.
+// Links a violation of a safety property (Figure 3 of the Raft paper) in a trace to the earlier bug that explains it,
+// so that the report can lead with the bug. For example, a server that votes twice in term 4 explains two leaders in
+// term 4.
+//
+// A finding is one violation of one of the checker's rules. Coming first does not make a finding the cause: the two
+// must be on the same line, or what the first puts at risk must overlap what the second shows to be damaged.
 
 import type { TraceFinding, TraceFindingDetails, TraceRuleId } from './finding.ts'
 
@@ -18,52 +22,61 @@ interface Damage {
   readonly committed?: Range
 }
 
+/** For some rules, a function from a finding's details and its server to the damage that the finding involves. */
 type DamageByRule = {
   readonly [Rule in TraceRuleId]?: (details: TraceFindingDetails<Rule>, node: number) => Damage
 }
 
-const inTerm = ({ term }: { term: number }): Damage => ({ terms: [term, term] })
-const storedAt = (first: number, last = first): Damage => ({
+const termDamage = ({ term }: { term: number }): Damage => ({ terms: [term, term] })
+const storageDamage = (first: number, last = first): Damage => ({
   stored: [first, last],
   committed: [first, last],
 })
-const atIndex = ({ index }: { index: number }): Damage => ({ committed: [index, index] })
-const atIndexes = ({ first, last }: { first: number; last: number }): Damage => ({ committed: [first, last] })
+const commitDamage = ({ index }: { index: number }): Damage => ({ committed: [index, index] })
+const commitRangeDamage = ({ first, last }: { first: number; last: number }): Damage => ({
+  committed: [first, last],
+})
 
-/** A vote that is cleared or not recorded does harm only through a second vote, which is a finding of its own. */
+/**
+ * What breaking each rule puts at risk. The rules about keeping and recording a vote are absent: a lost vote does harm
+ * only through a second vote, which is a finding of its own.
+ */
 const RISKS: DamageByRule = {
   TermIncreases: ({ term, oldTerm }) => ({ terms: [term, oldTerm] }),
-  VotesOncePerTerm: inTerm,
-  ElectedByMajority: ({ term }, candidate) => ({ ...inTerm({ term }), election: { candidate, term } }),
-  OnlyLeaderSendsRequests: inTerm,
-  ElectionSafety: inTerm,
+  VotesOncePerTerm: termDamage,
+  ElectedByMajority: ({ term }, candidate) => ({ ...termDamage({ term }), election: { candidate, term } }),
+  OnlyLeaderSendsRequests: termDamage,
+  ElectionSafety: termDamage,
   VotesForUpToDateLog: ({ peer, term }) => ({ election: { candidate: peer, term } }),
-  LogIsKept: atIndexes,
-  DeletesOnlyConflicts: atIndexes,
-  LeaderAppendOnly: ({ first, last }) => storedAt(first, last),
-  ConsistencyCheck: ({ prev }) => storedAt(prev.index, prev.index + 1),
-  StoresEntries: ({ entry }) => storedAt(entry.index),
-  AppendsOnlyLeaderEntries: ({ index }) => storedAt(index),
-  AppendsInOwnTerm: ({ index }) => storedAt(index),
+  LogIsKept: commitRangeDamage,
+  DeletesOnlyConflicts: commitRangeDamage,
+  LeaderAppendOnly: ({ first, last }) => storageDamage(first, last),
+  ConsistencyCheck: ({ prev }) => storageDamage(prev.index, prev.index + 1),
+  StoresEntries: ({ entry }) => storageDamage(entry.index),
+  AppendsOnlyLeaderEntries: ({ index }) => storageDamage(index),
+  AppendsInOwnTerm: ({ index }) => storageDamage(index),
   FollowerCommitIndex: ({ limit, commit }) => ({ committed: [limit + 1, commit] }),
-  CommitsOwnTerm: atIndex,
-  CommitsOnMajority: atIndex,
-  AppliesCommitted: atIndex,
-  LogMatching: atIndex,
-  LeaderCompleteness: atIndexes,
+  CommitsOwnTerm: commitDamage,
+  CommitsOnMajority: commitDamage,
+  AppliesCommitted: commitDamage,
+  LogMatching: commitDamage,
+  LeaderCompleteness: commitRangeDamage,
 }
 
+/** What a violation of each safety property shows to be damaged. */
 const SYMPTOMS: DamageByRule = {
-  ElectionSafety: inTerm,
+  ElectionSafety: termDamage,
   LogMatching: ({ term, index }) => ({ terms: [term, term], stored: [index, index] }),
   LeaderCompleteness: ({ index, term }, candidate) => ({
-    ...atIndex({ index }),
+    ...commitDamage({ index }),
     election: { candidate, term },
   }),
-  StateMachineSafety: atIndex,
+  StateMachineSafety: commitDamage,
 }
 
-/** Keeps the search linear in a run that is broken throughout. */
+/**
+ * Only this many of a run's first findings are tried as causes, so that the search stays linear in a very broken run.
+ */
 const MAX_POSSIBLE_CAUSES = 500
 
 /**
@@ -77,16 +90,17 @@ export function findRootCauses(findings: readonly TraceFinding[]): Map<TraceFind
   for (const finding of findings) {
     if (earlier[0]?.run !== finding.run) earlier = []
     const isConsequence = finding.severity === 'consequence'
-    const cause = isConsequence ? earlier.find((other) => explains(other, finding)) : undefined
+    const cause = isConsequence ? earlier.find((suspect) => explains(suspect, finding)) : undefined
     if (cause !== undefined) roots.set(finding, roots.get(cause) ?? cause)
     if (earlier.length < MAX_POSSIBLE_CAUSES) earlier.push(finding)
   }
   return roots
 }
 
-/** A repetition of the same violation is not its consequence. */
+/** Whether an earlier finding can be the cause of a consequence. A violation of the same rule is only a repetition. */
 function explains(earlier: TraceFinding, consequence: TraceFinding): boolean {
   if (earlier.rule === consequence.rule) return false
+  // A bug on the same line is taken to be the cause, except for a cleared vote, which does no harm by itself.
   if (earlier.line === consequence.line) return earlier.rule !== 'VoteIsKept'
   const risk = findDamage(RISKS, earlier)
   const symptom = findDamage(SYMPTOMS, consequence)

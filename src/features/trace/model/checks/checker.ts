@@ -1,3 +1,7 @@
+// Checks a trace, the log that someone's Raft program wrote, against the rules of Raft. Every rule is applied to every
+// transition (one line of the trace, with the server's state before and after), and each violation becomes a finding.
+// Findings that merely repeat or follow from another are then dropped, so that the user sees the cause.
+
 import type { TraceRun } from '../events/event.ts'
 import { TraceHistory } from '../history/history.ts'
 import type { TraceStep } from '../history/step.ts'
@@ -15,14 +19,19 @@ const RULES = Object.entries(TRACE_RULES).map(([id, rule]) => ({
   ...(rule as AnyRule),
   id: id as TraceRuleId,
 }))
-/** Once a server has gone back to an earlier term, the other rules would mix up that term's two lives. */
+/**
+ * The rules whose findings are kept after a server has fallen back to an earlier term. The server then goes through
+ * some terms twice, and the other rules would mix up the two occasions.
+ */
 const RULES_AFTER_TERM_LOSS: readonly TraceRuleId[] = [
   'TermIncreases',
   'VoteIsKept',
   'LogIsKept',
   'VotesOncePerTerm',
 ]
+/** How many transitions are checked between yields. */
 const STEPS_PER_SLICE = 1000
+/** How many line numbers are listed for each kind of missing evidence. */
 const MAX_UNCHECKED_LINES = 20
 
 /** Checks each run of a normalized trace against the rules in Figures 2, 3 and 13 of the Raft paper. */
@@ -43,33 +52,34 @@ export function* checkTraceIncrementally({
   const findings: TraceFinding[][] = []
   const progress: RunProgress[] = []
   const uncheckedSteps = new UncheckedSteps()
-  for (const [run, events] of runs.entries()) {
-    const history = new TraceHistory(events)
-    const found: PlacedFinding[] = []
+  for (const [run, traceRun] of runs.entries()) {
+    const history = new TraceHistory(traceRun)
+    const runFindings: PlacedFinding[] = []
     for (const step of history.steps) {
-      if (step.place % STEPS_PER_SLICE === 0) yield
-      checkStep(step, { history, run, found, uncheckedSteps })
+      if (step.causalPosition % STEPS_PER_SLICE === 0) yield
+      checkStep(step, { history, run, runFindings, uncheckedSteps })
     }
-    found.sort((a, b) => a.place - b.place)
-    findings.push(removeExplained(found.filter((finding) => !hasSpecificWarning(finding, found))))
+    runFindings.sort((a, b) => a.place - b.place)
+    const withoutRepeats = runFindings.filter((finding) => !hasSpecificWarning(finding, runFindings))
+    findings.push(removeExplained(withoutRepeats))
     progress.push(progressAtEnd(history))
   }
   return { findings: findings.flat(), unchecked: uncheckedSteps.list(), progress }
 }
 
-/** A finding with its position in the causal order of its run. */
+/** A finding with its sort key, `place`: its position in the causal order of its run. */
 type PlacedFinding = TraceFinding & { readonly place: number }
 
 /** The run that is being checked, and the results so far. */
 interface RunCheck {
   readonly history: TraceHistory
   readonly run: number
-  readonly found: PlacedFinding[]
+  readonly runFindings: PlacedFinding[]
   readonly uncheckedSteps: UncheckedSteps
 }
 
-/** Applies every rule to one step, and records the results. */
-function checkStep(step: TraceStep, { history, run, found, uncheckedSteps }: RunCheck): void {
+/** Applies every rule to one transition, and records the results. */
+function checkStep(step: TraceStep, { history, run, runFindings, uncheckedSteps }: RunCheck): void {
   const { message } = step.event
   if (message?.kind === 'Other' && !message.isKnown) uncheckedSteps.add(step, 'messageType')
   for (const rule of RULES) {
@@ -79,7 +89,7 @@ function checkStep(step: TraceStep, { history, run, found, uncheckedSteps }: Run
     const { at = step, server = at.node, isSafeVariant = false } = result
     const severity = isSafeVariant ? 'warning' : rule.severity
     const details = result.details as TraceFinding['details']
-    found.push({
+    runFindings.push({
       rule: rule.id,
       severity,
       line: at.event.line,
@@ -91,33 +101,42 @@ function checkStep(step: TraceStep, { history, run, found, uncheckedSteps }: Run
   }
 }
 
+/** Checks one rule at one transition, if the rule applies there and the trace shows all the evidence that it needs. */
 function applyRule(rule: AnyRule, step: TraceStep, history: TraceHistory): RuleResult<object> {
   if (!rule.when(step)) return holds()
-  const unknown = rule.needs.find((need) => step[need] === null)
-  if (unknown !== undefined) return unchecked(explainUnknown(unknown, step))
+  const unknownEvidence = rule.needs.find((need) => step[need] === null)
+  if (unknownEvidence !== undefined) return unchecked(explainUnknown(unknownEvidence, step))
   return rule.check(step as StepWith<StepEvidence>, history)
 }
 
-/** Collects the steps at which rules could not be checked, by the evidence that was missing. */
+/** Collects the transitions at which rules could not be checked, by the evidence that was missing. */
 class UncheckedSteps {
-  private readonly items = new Map<MissingEvidence, UncheckedRules>()
+  private readonly byEvidence = new Map<MissingEvidence, UncheckedRules>()
+  /** The last transition counted for each kind of evidence, so that several rules do not count the same one again. */
   private readonly lastCounted = new Map<MissingEvidence, TraceStep>()
 
   add(step: TraceStep, missing: MissingEvidence, rule?: TraceRuleId): void {
-    const item = this.items.get(missing) ?? { missing, rules: [], lines: [], count: 0 }
-    this.items.set(missing, item)
-    if (rule !== undefined && !item.rules.includes(rule)) item.rules.push(rule)
+    const summary = this.byEvidence.get(missing) ?? { missing, rules: [], lines: [], count: 0 }
+    this.byEvidence.set(missing, summary)
+    if (rule !== undefined && !summary.rules.includes(rule)) summary.rules.push(rule)
     if (this.lastCounted.get(missing) === step) return
     this.lastCounted.set(missing, step)
-    if (++item.count <= MAX_UNCHECKED_LINES) item.lines.push(step.event.line)
+    summary.count++
+    if (summary.count <= MAX_UNCHECKED_LINES) summary.lines.push(step.event.line)
   }
 
   list(): UncheckedRules[] {
-    return [...this.items.values()].map((item) => ({ ...item, lines: item.lines.toSorted((a, b) => a - b) }))
+    return [...this.byEvidence.values()].map((summary) => ({
+      ...summary,
+      lines: summary.lines.toSorted((a, b) => a - b),
+    }))
   }
 }
 
-/** Keeps only the first problem on a line, and drops what a lost term makes unreliable. */
+/**
+ * Drops the findings of a run that an earlier one explains or makes unreliable. Only the first problem on each line is
+ * kept. Once a server has lost a term, only consequences and `RULES_AFTER_TERM_LOSS` are kept.
+ */
 function removeExplained(findings: readonly TraceFinding[]): TraceFinding[] {
   const problemLines = new Set<number>()
   let hasLostTerm = false
@@ -126,13 +145,13 @@ function removeExplained(findings: readonly TraceFinding[]): TraceFinding[] {
     if (severity !== 'problem') return true
     hasLostTerm ||= rule === 'TermIncreases'
     if (problemLines.has(line)) return false
-    // Clearing votedFor explains nothing else that the same handler does wrong.
+    // A cleared votedFor does not hide the line's next problem, because it explains nothing else that goes wrong there.
     if (rule !== 'VoteIsKept') problemLines.add(line)
     return true
   })
 }
 
-/** The rules that describe a stall more precisely than its symptom does. */
+/** For each symptom of a stalled cluster, the rules that describe it more precisely. */
 const SPECIFIC_RULES: { readonly [Symptom in StallSymptom]?: readonly TraceRuleId[] } = {
   electionsFail: ['ElectionsSucceed'],
   leadersDeposed: ['LeadersStayInOffice'],
@@ -142,23 +161,37 @@ const SPECIFIC_RULES: { readonly [Symptom in StallSymptom]?: readonly TraceRuleI
 
 /** Whether a general warning about progress only repeats a more specific one from the same run. */
 function hasSpecificWarning({ details }: TraceFinding, findings: readonly TraceFinding[]): boolean {
-  const hasAny = (rules: readonly TraceRuleId[] = []) => findings.some((other) => rules.includes(other.rule))
+  const hasAny = (rules: readonly TraceRuleId[] = []) => findings.some(({ rule }) => rules.includes(rule))
   if ('symptom' in details) return hasAny(SPECIFIC_RULES[details.symptom])
-  return 'obstacle' in details && details.obstacle === 'rejected' && hasAny(['NextIndexBacksOff'])
+  const followerKeepsRejecting = 'obstacle' in details && details.obstacle === 'rejected'
+  return followerKeepsRejecting && hasAny(['NextIndexBacksOff'])
 }
 
-/** A handler that applies entries writes their lines before its own, which shows the cause of a bad one. */
+/** Added to a transition's position to sort a finding after that transition's findings, but before the next one's. */
+const JUST_AFTER = 0.5
+
+/**
+ * Returns the sort key of a finding, which is usually the position of its transition. A handler that applies entries
+ * writes the `apply` lines before its own line, which is the one that shows the bug. So a consequence on such an
+ * `apply` line is sorted after the handler's line, to come after its cause.
+ */
 function placeFinding(step: TraceStep, severity: TraceFinding['severity']): number {
-  if (severity !== 'consequence') return step.place
-  let end = step
-  while (end.next !== null && end.appliedIndex > (step.commit ?? 0)) end = end.next
-  return end === step ? step.place : end.place + 0.5
+  if (severity !== 'consequence') return step.causalPosition
+  let handlerLine = step
+  while (handlerLine.next !== null && handlerLine.appliedIndex > (step.commit ?? 0))
+    handlerLine = handlerLine.next
+  return handlerLine === step ? step.causalPosition : handlerLine.causalPosition + JUST_AFTER
 }
 
-const CURRENT_VALUES = { oldTerm: 'term', oldRole: 'role', oldCommit: 'commit', oldLog: 'log' } as const
+/** The field of a server's state that each kind of evidence about the previous state comes from. */
+const STATE_FIELD_OF = { oldTerm: 'term', oldRole: 'role', oldCommit: 'commit', oldLog: 'log' } as const
 
-/** Tells a field that the trace never shows from one that is unknown here because a line is missing. */
+/**
+ * Says why some evidence is unknown at a transition. If the line itself has a value for the field, the cause is a
+ * missing previous line. Otherwise, the trace lacks the field.
+ */
 function explainUnknown(need: StepEvidence, { event }: TraceStep): MissingEvidence {
-  const field = CURRENT_VALUES[need as keyof typeof CURRENT_VALUES] ?? need
-  return (event.after[field] ?? null) === null ? field : 'previousLine'
+  const field = STATE_FIELD_OF[need as keyof typeof STATE_FIELD_OF] ?? need
+  const lineHasField = (event.after[field] ?? null) !== null
+  return lineHasField ? 'previousLine' : field
 }

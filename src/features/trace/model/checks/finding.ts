@@ -1,3 +1,6 @@
+// The results of checking a trace, the log that someone's Raft program wrote, against the rules of Raft. A trace holds
+// one or more runs, each the life of one cluster.
+
 import type { RunProgress } from '../progress/progress.ts'
 import type { MissingEvidence } from './rules/evidence.ts'
 import type { TRACE_RULES } from './rules/rules.ts'
@@ -14,9 +17,15 @@ export type TraceFindingDetails<Rule extends TraceRuleId> = Extract<
 /** A departure from one of Raft's rules, attributed to a server and a line. */
 export interface TraceFinding<Rule extends TraceRuleId = TraceRuleId> {
   readonly rule: Rule
-  /** A `consequence` is a problem that an earlier problem in the same run can explain. */
+  /**
+   * - `problem`: the server broke a rule that Raft's safety depends on.
+   * - `consequence`: a safety property is violated, which an earlier problem in the same run can explain.
+   * - `warning`: the behavior departs from the paper or hinders progress, but may be safe.
+   */
   readonly severity: 'problem' | 'consequence' | 'warning'
+  /** The line of the trace that shows the violation, counting from 1. */
   readonly line: number
+  /** The server at fault, as an index into `ParsedTrace.names`. */
   readonly node: number
   /** The index into `ParsedTrace.runs`. */
   readonly run: number
@@ -28,8 +37,9 @@ export interface UncheckedRules {
   readonly missing: MissingEvidence
   /** Empty if the lines were not understood, so that any rule may be affected. */
   readonly rules: TraceRuleId[]
-  /** The first few of the `count` lines. */
+  /** The numbers of the first few affected lines. */
   readonly lines: number[]
+  /** How many lines are affected in all. */
   count: number
 }
 

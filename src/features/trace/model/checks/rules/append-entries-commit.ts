@@ -1,4 +1,9 @@
-// Figure 2 of the Raft paper, "AppendEntries RPC", step 5: how a request changes a follower's commitIndex.
+// Checks that a follower in a trace raises its commitIndex no further than its leader's request allows (Figure 2 of the
+// Raft paper, "AppendEntries RPC", step 5).
+//
+// The rule judges a transition: one line of the trace, with the server's state before and after. The new commitIndex
+// may show on the request's own line or on a `state` line, which names no cause. So the rule first looks for the
+// requests that may be responsible, and then reports a commitIndex that none of them allows.
 
 import { max } from 'd3-array'
 import type { TraceHistory } from '../../history/history.ts'
@@ -11,13 +16,15 @@ import { findSnapshotRequest } from './install-snapshot.ts'
 import { changes, defineRule, MAX_HANDLER_MICROS, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
+/** What a violation reports about the request if none was found. */
 const NO_REQUEST = { peer: null, leaderCommit: null }
 
 /**
  * 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry), and no higher.
  *
- * A follower may also commit what a snapshot covers, or act on a request later. A cluster's only voter may have led a
- * term that no line shows. Going further is only a warning where the log is known to match the leader's.
+ * A follower may also commit what a snapshot covers, or act on a request later. A cluster's only voter is excused if it
+ * may have led a term that no line shows. Going beyond the request's last entry is only a warning if it stays within
+ * leaderCommit, and within the part of the log that is known to match the leader's.
  */
 const followerCommitIndex = defineRule({
   section: '§5.3',
@@ -37,7 +44,7 @@ const followerCommitIndex = defineRule({
     const limit = max(requests, findCommitLimit) ?? 0
     if (commit <= limit) return holds()
 
-    const [{ peer, leaderCommit } = NO_REQUEST] = requests
+    const { peer, leaderCommit } = requests[0] ?? NO_REQUEST
     return violates(
       { commit, limit, peer, leaderCommit },
       { isSafeVariant: knowsEntryIsCommitted(step, leaderCommit, history) },
@@ -47,7 +54,7 @@ const followerCommitIndex = defineRule({
 
 /**
  * Returns the index up to which a server's snapshot proves that entries are committed. A snapshot from another
- * server counts, but one that the server may have taken itself at this step does not.
+ * server counts, but one that the server may have taken itself at this transition does not.
  */
 function findTrustedSnapshotIndex(step: TraceStep, history: TraceHistory): number {
   const mayBeOwnSnapshot = isStateLineWithoutInstall(step, history) && !step.event.isLoggedBeforeHandling
@@ -55,7 +62,7 @@ function findTrustedSnapshotIndex(step: TraceStep, history: TraceHistory): numbe
   return Math.max(snapshot ?? 0, log?.base ?? 0)
 }
 
-/** Whether a step is a `state` line that certainly installs no snapshot from another server. */
+/** Whether a transition is a `state` line that certainly installs no snapshot from another server. */
 function isStateLineWithoutInstall(step: TraceStep, history: TraceHistory): boolean {
   const { event, log, oldLog } = step
   if (event.kind !== 'state' || oldLog === null) return false
@@ -64,8 +71,8 @@ function isStateLineWithoutInstall(step: TraceStep, history: TraceHistory): bool
 }
 
 /**
- * Lists the steps that received a leader's request which may have raised commitIndex, the likeliest first. The
- * `possibleCauses` are the step's own request or, for other lines, the nearest ones before and after it.
+ * Lists the transitions that received a leader's request which may have raised commitIndex, the likeliest first. The
+ * `possibleCauses` are the transition's own request or, for other lines, the nearest ones before and after it.
  */
 function listRequestsBehindCommit(step: TraceStep, history: TraceHistory): TraceStep[] {
   const nearby = isStateLineWithoutInstall(step, history)
@@ -74,15 +81,16 @@ function listRequestsBehindCommit(step: TraceStep, history: TraceHistory): Trace
   return nearby.length > 0 ? nearby : listDeferredRequest(step)
 }
 
-/** Whether a request was handled before a step, or its handler may have written the step's line before its own. */
+/** Whether a request was handled before a `state` line, or its handler may have written that line before its own. */
 function mayHaveArrivedBy(request: TraceStep, step: TraceStep, history: TraceHistory): boolean {
-  const handlersMayBeSlow = appliesInHandlers(history) // They then wait for the state machine.
+  // A handler that applies entries has to wait for the state machine, so its own line can come any time later.
+  const handlersMayBeSlow = appliesInHandlers(history)
   return request.event.at - step.event.at <= MAX_HANDLER_MICROS || handlersMayBeSlow
 }
 
 /**
  * Lists the leader's last request, if any, since a background thread may act on it later. Lists nothing if the
- * step is handling a reply.
+ * transition is handling a reply.
  */
 function listDeferredRequest({ lastLeaderContact, received }: TraceStep): TraceStep[] {
   if (received?.kind.endsWith('Reply')) return []
@@ -90,7 +98,7 @@ function listDeferredRequest({ lastLeaderContact, received }: TraceStep): TraceS
 }
 
 /**
- * Whether commitIndex can rise at a step without a leader's request. A candidate can win and commit between two
+ * Whether commitIndex can rise at a transition without a leader's request. A candidate can win and commit between two
  * lines, and etcd starts with committed entries.
  */
 function mayCommitWithoutRequest({ oldRole, event }: TraceStep): boolean {

@@ -1,16 +1,22 @@
-// Figure 2 of the Raft paper, "AppendEntries RPC", step 2: which requests a follower accepts.
-// `prev` is the entry that a request names with prevLogIndex and prevLogTerm.
+// Checks which AppendEntries requests a follower in a trace accepts (Figure 2 of the Raft paper, "AppendEntries RPC",
+// step 2). `prev` is the entry that a request names with prevLogIndex and prevLogTerm.
+//
+// Each rule judges a transition: one line of the trace, with the server's state before (`oldLog`) and after (`log`). A
+// rule holds wherever a correct program could have written the line, and `isSafeVariant` makes a violation a warning.
 
 import type { Log } from '#core/raft/model/log.ts'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
-import { findTerm, lacksEntry } from '../../history/logs.ts'
+import { findTerm, isKnownTerm, lacksEntry } from '../../history/logs.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
 import { defineRule, receives } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
-/** Whether a step receives an AppendEntries, other than a heartbeat without prevLogIndex, which claims nothing. */
+/**
+ * Whether a transition receives an AppendEntries. A heartbeat without prevLogIndex does not count: it has nothing to
+ * check.
+ */
 export function namesPreviousEntry(step: TraceStep): boolean {
   const isBareHeartbeat = step.entryId === null && step.entries?.length === 0
   return receives(step, 'AppendEntries') && !isBareHeartbeat
@@ -19,8 +25,8 @@ export function namesPreviousEntry(step: TraceStep): boolean {
 /**
  * 2. Reply false if the log has no entry at prevLogIndex whose term matches prevLogTerm.
  *
- * A follower may report success for only the part of its log before `prev`, and it may have gained `prev` since
- * its previous line.
+ * Success without `prev` is excused in two cases: the reply acknowledges only the part of the log before `prev`, or the
+ * follower may have gained `prev` since its previous line.
  */
 const consistencyCheck = defineRule({
   section: '§5.3',
@@ -66,6 +72,7 @@ function mayHaveGainedPrevUnseen(step: StepWith<'entryId'>, logAfter: Log): bool
   return event.isLoggedBeforeHandling || isInSnapshot || mayBeOwnNoOp
 }
 
+/** Whether a request has no entries and changes neither the log nor commitIndex. */
 function isHeartbeatWithoutEffect(step: TraceStep, logBefore: Log, logAfter: Log): boolean {
   return step.entries?.length === 0 && logBefore === logAfter && step.commit === step.oldCommit
 }
@@ -115,8 +122,7 @@ function isFromEarlierTerm({ messageTerm, term, replyStep }: StepWith<'messageTe
 
 /** Whether a log is known to contain `prev`. Every log matches at index 0. */
 function certainlyMatches(log: Log, prev: RecordedEntryId): boolean {
-  const isTermKnown = prev.term > 0
-  return prev.index === 0 || (isTermKnown && prev.term === findTerm(log, prev.index))
+  return prev.index === 0 || (isKnownTerm(prev.term) && prev.term === findTerm(log, prev.index))
 }
 
 /**

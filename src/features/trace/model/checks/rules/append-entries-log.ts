@@ -1,11 +1,16 @@
-// Figure 2 of the Raft paper, "AppendEntries RPC", steps 3 and 4: how a request changes a follower's log.
-// A request "names" the entry at prevLogIndex and those that it carries, or the last entry of its snapshot.
+// Checks how a leader's request changes a follower's log in a trace (Figure 2 of the Raft paper, "AppendEntries RPC",
+// steps 3 and 4). A request "names" the entry at prevLogIndex and those that it carries, or its snapshot's last entry.
+//
+// Each rule judges a transition: one line of the trace, with the server's state before (`oldLog`) and after (`log`).
+// `unchangedLength` counts the entries that the two logs share, and a log's `base` is its last compacted index. A trace
+// can omit things, so a rule reports a violation only once it has ruled out the innocent explanations.
 
 import { max } from 'd3-array'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import {
   findTerm,
+  isBeyondLog,
   lacksEntry,
   lastCoveredIndex,
   lastEntryOf,
@@ -20,7 +25,7 @@ import { findSnapshotRequest } from './install-snapshot.ts'
 import { changes, defineRule } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
-/** Whether a request that caused a step's change would show in the trace, and would have been understood. */
+/** Whether a request that caused a transition's change would show in the trace, and would have been understood. */
 export function showsRequests(step: TraceStep, history: TraceHistory): boolean {
   const latestMessage = step.received ?? step.previous?.received
   return history.recordedKinds.has('recv AppendEntries') && latestMessage?.kind !== 'Other'
@@ -29,7 +34,7 @@ export function showsRequests(step: TraceStep, history: TraceHistory): boolean {
 /**
  * 3. Delete entries only if they conflict with the leader's. Figure 13 says the same of snapshots.
  *
- * A restart that was not logged may lose entries that the server had not acknowledged yet.
+ * A deletion is excused if a restart that was not logged may have lost entries that the server had not acknowledged.
  */
 const deletesOnlyConflicts = defineRule({
   section: '§5.3',
@@ -56,14 +61,14 @@ const deletesOnlyConflicts = defineRule({
   },
 })
 
-/** A step that removes or replaces the end of its server's log. */
+/** A transition that removes or replaces the end of its server's log. */
 interface Deletion {
   readonly step: StepWith<'log' | 'oldLog'>
   /** The first deleted entry that the snapshot does not cover, or the last deleted one if it covers them all. */
   readonly first: number
-  /** The steps that received a leader's request which may have caused the deletion. */
+  /** The transitions that received a leader's request which may have caused the deletion. */
   readonly requests: readonly TraceStep[]
-  /** The likeliest of those. */
+  /** The likeliest of the `requests`, if there are any. */
   readonly request: TraceStep | undefined
   /** The entries that those requests name. */
   readonly namedEntries: readonly RecordedEntryId[]
@@ -110,7 +115,10 @@ function mayBeLostInUnloggedRestart(deletion: Deletion, history: TraceHistory): 
   return wereUnacknowledged(deletion, history) && (wereUncommitted(deletion) || endsAboveCommit)
 }
 
-/** Whether a follower's acknowledgment would show on its own lines. A run may end before any is sent. */
+/**
+ * Whether a follower's acknowledgments would show on its own lines. If none does, they are still assumed to, as long as
+ * the program logs its other replies and no leader received one: the run may have ended before any was sent.
+ */
 function showsAcknowledgments({ recordedKinds, habits }: TraceHistory): boolean {
   if (recordedKinds.has('send AppendEntriesReply')) return true
   return habits.logsReplies && !recordedKinds.has('recv AppendEntriesReply')
@@ -126,8 +134,8 @@ function wereUnacknowledged({ step, first }: Deletion, history: TraceHistory): b
 }
 
 /**
- * Whether the deleted entries were beyond the server's commitIndex before the step. If the step is not the
- * request's own, it may hide a restart, so being beyond the commitIndex after it is enough.
+ * Whether the deleted entries were beyond the server's commitIndex before the transition. A line other than the
+ * request's own may hide a restart, which resets commitIndex, so there the commitIndex after the transition counts too.
  */
 function wereUncommitted({ step, first, request }: Deletion): boolean {
   if (first > (step.oldCommit ?? 0)) return true
@@ -143,8 +151,7 @@ function deletesUnneededEntries(deletion: Deletion, history: TraceHistory): bool
   if (!wereUncommitted(deletion)) return false
   if (request === undefined) return wereUnacknowledged(deletion, history)
   const termInLeaderLog = history.findLeaderTerm(request.peer, request.messageTerm, first)
-  const isBeyondLeaderLog = termInLeaderLog < 0
-  return isBeyondLeaderLog || termsDiffer(termInLeaderLog, findTerm(step.oldLog, first))
+  return isBeyondLog(termInLeaderLog) || termsDiffer(termInLeaderLog, findTerm(step.oldLog, first))
 }
 
 type DeletionTrigger = 'installSnapshot' | 'compaction' | 'appendEntries' | 'election' | 'other'
@@ -178,7 +185,8 @@ const storesEntries = defineRule({
   check(step): RuleResult<StorageFault> {
     const { peer, log } = step
     const logsUntilReply = [log, step.stateAfterHandler.log ?? log, step.replyStep?.log ?? log]
-    const isNeverStored = (entry: RecordedEntryId) => logsUntilReply.every((each) => lacksEntry(each, entry))
+    const isNeverStored = (entry: RecordedEntryId) =>
+      logsUntilReply.every((version) => lacksEntry(version, entry))
     const [prev, ...newEntries] = listNamedEntries(step.received)
     if (prev === undefined || isNeverStored(prev)) return holds()
 
@@ -194,6 +202,7 @@ const storesEntries = defineRule({
   },
 })
 
+/** Whether a transition overwrites an entry at or before `index`, which means that the request had a conflict there. */
 function replacesEntryUpTo({ oldLog, unchangedLength }: TraceStep, index: number): boolean {
   return oldLog !== null && unchangedLength < Math.min(oldLog.length, index)
 }
@@ -201,7 +210,8 @@ function replacesEntryUpTo({ oldLog, unchangedLength }: TraceStep, index: number
 /**
  * 4. A follower appends nothing but the entries of a leader's request.
  *
- * It may have appended as leader between two lines, or have received the entries along with a snapshot.
+ * Other entries are excused if the server may have appended them as leader between two lines, or have received them
+ * along with a snapshot.
  */
 const appendsOnlyLeaderEntries = defineRule({
   section: '§5.3',

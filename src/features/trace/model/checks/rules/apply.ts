@@ -1,22 +1,30 @@
-// Figure 2 of the Raft paper: "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]".
+// Checks how the servers in a trace apply entries to their state machines. Figure 2 of the Raft paper says: "If
+// commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]".
+//
+// The rules judge transitions: lines of the trace, each with the server's state before and after. An `apply` line has
+// the entry's index as `appliedIndex`, which is 0 on other lines. Programs often apply entries on another thread, or in
+// the middle of a message handler, so `apply` lines can be out of order with the server's other lines.
 
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 import { defineRule, oncePerRun } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
-/** How many of a restarted server's lines can come before an `apply` line from its previous life. */
+/** How many of a restarted server's lines can come before a late `apply` line from before its restart. */
 const MAX_OVERTAKING_LINES = 100
-/** An `apply` line may belong to the next line's handler unless it is this many times closer to the previous line. */
+/**
+ * An `apply` line may have been written by the next line's handler, unless its timestamp is more than this many times
+ * closer to the previous line's.
+ */
 const MAX_HANDLER_DELAY_RATIO = 100
 
-/** A server's nearest steps before and after a series of `apply` steps. */
+/** A server's nearest transitions before and after a series of `apply` transitions. */
 interface Neighbors {
   readonly previous: TraceStep | null
   next: TraceStep | null
 }
 
-/** The neighbors of each `apply` step. The steps of one series share the same object. */
+/** The neighbors of each `apply` transition. The transitions of one series share the same object. */
 const neighborsOfApplies = oncePerRun(({ steps }) => {
   const neighbors = new Map<TraceStep | null, Neighbors>()
   for (const step of steps.filter(({ event }) => event.kind === 'apply')) {
@@ -52,8 +60,11 @@ function isFromBeforeRestart({ event, previous }: TraceStep): boolean {
 /**
  * Apply an entry only once it is committed.
  *
- * The new commitIndex may show only on the line after the `apply` lines, so being ahead of it is not enough. The
- * entry must stay uncommitted, or have just come from a leader that had not committed it.
+ * An `apply` line that is ahead of commitIndex proves nothing yet, because the new commitIndex may show only on the
+ * line after the `apply` lines. It takes one more piece of evidence:
+ * - The entry is still uncommitted on that line.
+ * - The entry has just come from a leader that had not committed it, and the program does not apply inside handlers.
+ * - The trace shows no messages, and a follower's lines end without the commit.
  */
 const appliesCommitted = defineRule({
   section: '§5.3',
@@ -91,7 +102,7 @@ function isStillUncommittedAt(next: TraceStep | null, index: number): boolean {
   return index > Math.max(next.commit, next.stateAfterHandler.commit ?? 0)
 }
 
-/** Whether a step accepts, or replies to, a request that covers entry `index` but whose leaderCommit does not. */
+/** Whether a transition accepts, or replies to, a request that covers entry `index` but whose leaderCommit does not. */
 function acceptsAsUncommitted(step: TraceStep | null, index: number): boolean {
   const request = step?.requestStep ?? step
   if (request === null || request.leaderCommit === null) return false
@@ -134,7 +145,7 @@ const appliesInOrder = defineRule({
     const goesBack = index <= lastIndex
     const stepsSince = listStepsAfter(lastApply, step)
     if (stepsSince.some(({ followsGap }) => followsGap)) return unchecked('previousLine')
-    if (goesBack && stepsSince.some((other) => mayHideRestart(other, index))) return unchecked('previousLine')
+    if (goesBack && stepsSince.some((step) => mayHideRestart(step, index))) return unchecked('previousLine')
 
     const snapshotIndexes = listRestorableSnapshots({ lastApply, apply: step, stepsSince }, history)
     if (goesBack) return violates({ index, lastIndex }, { isSafeVariant: startsOver(index, snapshotIndexes) })
@@ -143,10 +154,10 @@ const appliesInOrder = defineRule({
   },
 })
 
-/** For each server, the last `apply` step checked since it started. */
+/** For each server, the last `apply` transition checked since it started. */
 const lastApplies = oncePerRun((): (TraceStep | undefined)[] => [])
 
-/** Remembers an `apply` step, or forgets the last one at a restart. Returns the one remembered until now. */
+/** Remembers an `apply` transition, or forgets the last one at a restart. Returns the one remembered until now. */
 function swapLastApply(step: TraceStep, history: TraceHistory): TraceStep | undefined {
   const byServer = lastApplies(history)
   const lastApply = byServer[step.node]
@@ -154,7 +165,7 @@ function swapLastApply(step: TraceStep, history: TraceHistory): TraceStep | unde
   return lastApply
 }
 
-/** Lists a server's steps after `start`, up to and including `end`, the latest first. */
+/** Lists a server's transitions after `start`, up to and including `end`, the latest first. */
 function listStepsAfter(start: TraceStep, end: TraceStep): TraceStep[] {
   const steps: TraceStep[] = []
   for (let step: TraceStep | null = end; step !== null && step !== start; step = step.previous)
@@ -163,17 +174,18 @@ function listStepsAfter(start: TraceStep, end: TraceStep): TraceStep[] {
 }
 
 /**
- * Whether a fall of commitIndex at a step may be due to a restart that was not logged. It is not if the server
+ * Whether a fall of commitIndex at a transition may be due to a restart that was not logged. It is not if the server
  * copied a lower leaderCommit and then applied the entry right after it, because a restarted server would apply
  * its log from the start.
  */
 function mayHideRestart({ commit, oldCommit, leaderCommit, log }: TraceStep, appliedIndex: number): boolean {
   if (commit === null || oldCommit === null || commit >= oldCommit) return false
   const skipsCommittedEntries = log !== null && commit > log.base && appliedIndex === commit + 1
-  return !(commit === leaderCommit && skipsCommittedEntries)
+  const copiesLeaderCommit = commit === leaderCommit
+  return !(copiesLeaderCommit && skipsCommittedEntries)
 }
 
-/** Two successive `apply` steps of a server, and its steps after the first up to the second. */
+/** Two successive `apply` transitions of a server, and its transitions after the first up to the second. */
 interface SuccessiveApplies {
   readonly lastApply: TraceStep
   readonly apply: TraceStep
@@ -181,19 +193,20 @@ interface SuccessiveApplies {
 }
 
 /**
- * Lists the indexes to which restoring a snapshot may have moved lastApplied. The snapshot's line can come before
- * or after the next entry's, and one whose index the trace omits is assumed to fit.
+ * Lists the indexes to which restoring a snapshot may have moved lastApplied between two `apply` lines. The snapshot
+ * can also show just after the second one. A received snapshot whose index the trace omits is assumed to end right
+ * before the entry that the second line applies.
  */
 function listRestorableSnapshots(
   { lastApply, apply, stepsSince }: SuccessiveApplies,
   history: TraceHistory,
 ): number[] {
   const { next } = findNeighbors(apply, history)
-  const held = [lastApply, apply, next].map((step) => step?.after.snapshot ?? 0)
-  const received = stepsSince
+  const storedSnapshots = [lastApply, apply, next].map((step) => step?.after.snapshot ?? 0)
+  const receivedSnapshots = stepsSince
     .filter((step) => step.received?.kind === 'InstallSnapshot')
     .map(({ entryId }) => entryId?.index ?? apply.appliedIndex - 1)
-  return [...held, ...received]
+  return [...storedSnapshots, ...receivedSnapshots]
 }
 
 /**

@@ -1,4 +1,8 @@
-// Figure 2 of the Raft paper: "Rules for Servers: Candidates".
+// Checks the elections in a trace against Figure 2 of the Raft paper, "Rules for Servers: Candidates".
+//
+// Each rule judges a transition: one line of the trace, with the server's state before (`oldTerm`, `oldRole`) and after
+// (`term`, `role`). `when` selects the transitions, and `needs` lists what the trace must show for `check` to run. One
+// handler can write several lines, so its full effect may show only in `stateAfterHandler`.
 
 import { group } from 'd3-array'
 import { NO_VOTE } from '../../events/event.ts'
@@ -13,7 +17,7 @@ import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
  * On conversion to candidate, and at each election timeout, increment currentTerm. The new term may show on a
- * neighboring line, and a server may become a candidate first and start its election in a second step.
+ * neighboring line, and a server may become a candidate first and start its election only later.
  */
 const electionIncrementsTerm = defineRule({
   section: '§5.2',
@@ -30,7 +34,7 @@ const electionIncrementsTerm = defineRule({
 })
 
 /**
- * Whether the handler of a step changes currentTerm. A handler can show its new term on its own line, on a later
+ * Whether the handler of a transition changes currentTerm. A handler can show its new term on its own line, on a later
  * one, or on a `state` line just before.
  */
 function handlerChangesTerm({ term, oldTerm, previous, stateAfterHandler }: StepWith<'term'>): boolean {
@@ -38,6 +42,7 @@ function handlerChangesTerm({ term, oldTerm, previous, stateAfterHandler }: Step
   return term !== oldTerm || stateAfterHandler.term !== term || hasJustChanged
 }
 
+/** Whether a candidate certainly begins an election at a transition, rather than just taking the role. */
 function startsElection({ oldRole, next, event }: TraceStep, history: TraceHistory): boolean {
   const hasWonPreVote = oldRole === 'pre-candidate'
   const asksForVotesNext = next?.sent?.kind === 'RequestVote'
@@ -68,6 +73,7 @@ const votesForItself = defineRule({
     const { steps, hasGap: mayLackLines } = history.inTerm(node, term)
     if (steps.some(({ vote }) => vote === node) || candidatesAskThemselves(history)) return holds()
     const asksForVotes = voteRequests(history).get(node)?.has(term) ?? false
+    // If the term has only one line, and that is not the timeout, the vote may have been due on the next one.
     const mayEndBeforeVote = steps.length === 1 && steps[0]?.event.kind !== 'timeout'
     if (!asksForVotes || mayEndBeforeVote) return holds()
     if (mayLackLines) return unchecked('previousLine')
@@ -76,7 +82,7 @@ const votesForItself = defineRule({
   },
 })
 
-/** The steps that send or receive RequestVote, by candidate and term. */
+/** The transitions that send or receive RequestVote, by candidate and term. */
 const voteRequests = oncePerRun(({ steps }) =>
   group(
     steps.filter(({ event }) => event.message?.kind === 'RequestVote'),
@@ -89,13 +95,16 @@ const candidatesAskThemselves = oncePerRun(({ steps }) =>
   steps.some(({ event, node, peer }) => event.message?.kind === 'RequestVote' && peer === node),
 )
 
-/** Whether a candidate with an empty votedFor refuses a rival whose log would deserve the vote. */
+/**
+ * Whether the program treats being a candidate as having voted for itself, which is safe. That shows when a candidate
+ * with an empty votedFor refuses a rival whose log would deserve the vote.
+ */
 const roleStandsInForVote = oncePerRun(({ steps }) =>
   steps.some((step) => {
-    const { role, vote, accepted, isInOwnTerm, entryId: theirs, log } = step
+    const { role, vote, accepted, isInOwnTerm, entryId: rivalsLastEntry, log } = step
     const refusesRival = receives(step, 'RequestVote') && isInOwnTerm && accepted === false
     if (!refusesRival || role !== 'candidate' || vote !== NO_VOTE) return false
-    return theirs !== null && log !== null && !isLessUpToDate(theirs, lastEntryOf(log))
+    return rivalsLastEntry !== null && log !== null && !isLessUpToDate(rivalsLastEntry, lastEntryOf(log))
   }),
 )
 
@@ -123,8 +132,10 @@ const electedByMajority = defineRule({
     if (voters === null) return unchecked('members')
     if (hasRepliesFromUnknownPeer(history, step)) return unchecked('peer')
     const votes = tallyVotes(history, step, { term, voters })
-    const { servers, majority, proven, possible, heard, possiblyHeard } = votes
-    const details = { term, servers, keptRole: oldRole === 'leader' && messageTerm === term }
+    // `proven` voters certainly cast their vote, and `heard` ones also had their reply arrive. `possible` and
+    // `possiblyHeard` add the voters about whom the trace shows too little.
+    const { voterCount, majority, proven, possible, heard, possiblyHeard } = votes
+    const details = { term, servers: voterCount, keptRole: oldRole === 'leader' && messageTerm === term }
     if (possible.length < majority)
       return violates({ ...details, supporters: proven, isAheadOfReplies: false })
     if (proven.length < majority) return unchecked('otherServers')
@@ -135,7 +146,7 @@ const electedByMajority = defineRule({
 })
 
 /**
- * Whether every vote that a new leader counted must be in the trace by this step. A win can be logged before the
+ * Whether every vote that a new leader counted must be in the trace by this transition. A win can be logged before the
  * replies that it counted, unless it is on the line that handles the last one.
  */
 function followsAllCountedVotes(step: TraceStep, history: TraceHistory): boolean {
@@ -143,7 +154,10 @@ function followsAllCountedVotes(step: TraceStep, history: TraceHistory): boolean
   return receives(step, 'RequestVoteReply') && !step.event.isLoggedBeforeHandling && !mayLackLines
 }
 
-/** Only a candidate becomes leader. One line may cover a whole election, and a lone voter needs none. */
+/**
+ * Only a candidate becomes leader. A follower that leads a new term is excused, since one line may cover a whole
+ * election. So is a cluster's only voter, which needs no election.
+ */
 const electedAsCandidate = defineRule({
   section: '§5.2',
   severity: 'warning',

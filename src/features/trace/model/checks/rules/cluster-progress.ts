@@ -1,4 +1,8 @@
-// Why a whole cluster is unavailable (§5.6). A partition or a lossy network can look the same, so these are warnings.
+// Rules that find out why the cluster in a trace, or one of its servers, has stopped working (§5.6). A partition or a
+// lossy network can look the same as a bug, so these are warnings.
+//
+// Each rule is tied to a transition: one line of the trace, with the server's state before and after. A rule about the
+// whole run selects the run's first transition, and one about a server selects its last, so that each is checked once.
 
 import { median } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
@@ -13,13 +17,13 @@ import { holds, unchecked, violates } from './rule-result.ts'
 /** Whether a run's cluster was making progress at its last line. */
 export const progressAtEnd = oncePerRun(assessProgress)
 
-const isFirstStepOfRun = ({ place }: TraceStep): boolean => place === 0
+const isFirstStepOfRun = ({ causalPosition }: TraceStep): boolean => causalPosition === 0
 
 /**
  * A cluster is available as long as a majority of its servers are running and can communicate (§2).
  *
  * The evidence is a run whose last several election timeouts pass without a leader that reaches a majority, or
- * without its entries being committed and applied. `crash` lines or a short partition can explain that.
+ * without its entries being committed and applied. It is not reported if `crash` lines or a short partition explain it.
  */
 const clusterMakesProgress = defineRule({
   section: '§5.6',
@@ -38,9 +42,10 @@ const clusterMakesProgress = defineRule({
 /**
  * A follower or candidate that hears nothing for an election timeout starts an election.
  *
- * The evidence is a server that logs no crash, but writes no line for five timeouts while the others make progress. If
- * they do not, `ClusterMakesProgress` reports it. A leader that is cut off has nothing to record, nor has a server
- * with PreVote. So a leader counts only if it fell silent just as it had to step down.
+ * The evidence is a server that logs no crash, but writes no line for five timeouts while the others make progress. (If
+ * they make none, `ClusterMakesProgress` reports that instead.) A leader or a server with PreVote also writes nothing
+ * when it is merely cut off, so its silence is excused. The exception is a leader that fell silent just as it was sent
+ * a higher term, and so had to step down.
  */
 const serverKeepsRunning = defineRule({
   section: '§5.2',
@@ -50,7 +55,8 @@ const serverKeepsRunning = defineRule({
   check({ node }, history) {
     const progress = progressAtEnd(history)
     if (progress.status !== 'progressing') return holds()
-    const straggler = progress.stragglers.find((each) => each.node === node)
+    // A straggler is a server that has long taken no part in the others' progress.
+    const straggler = progress.stragglers.find((straggler) => straggler.node === node)
     if (straggler === undefined) return holds()
     const { symptom, since, wait } = straggler
     const wasLeader = since.role === 'leader'
@@ -60,7 +66,7 @@ const serverKeepsRunning = defineRule({
   },
 })
 
-/** Whether, after a leader's last step, another server answers one of its requests with a higher term. */
+/** Whether, after a leader's last transition, another server answers one of its requests with a higher term. */
 function isSentHigherTerm(last: TraceStep, history: TraceHistory): boolean {
   const { term } = last
   const replies = listRepliesAfter(last, history)
@@ -82,23 +88,30 @@ const serverReceivesMessages = defineRule({
   when: ({ next }) => next === null,
   needs: [],
   check(end, history) {
-    let lastReceipt: TraceStep = end
-    while (lastReceipt.previous !== null && lastReceipt.received === null && !lastReceipt.event.starts)
-      lastReceipt = lastReceipt.previous
+    const lastReceipt = findLastReceiptOrStart(end)
     const replies = listRepliesAfter(lastReceipt, history).filter(({ sent }) =>
       history.recordedKinds.has(`recv ${sent?.kind}`),
     )
     const lastReply = replies.at(-1)
     if (lastReply === undefined || replies.length < MIN_UNHEARD_REPLIES || !history.hasOrder) return holds()
     const waitSince = createWaitMeter(history)
-    const timeouts = waitSince(replies[0] ?? lastReply).timeouts - waitSince(lastReply).timeouts
-    return timeouts < LONG_WAIT_TIMEOUTS ? holds() : violates({ count: replies.length }, { at: lastReceipt })
+    const firstReply = replies[0] ?? lastReply
+    const timeoutsSpanned = waitSince(firstReply).timeouts - waitSince(lastReply).timeouts
+    if (timeoutsSpanned < LONG_WAIT_TIMEOUTS) return holds()
+    return violates({ count: replies.length }, { at: lastReceipt })
   },
 })
 
-/** Lists the later steps at which other servers reply to a step's server. */
-const listRepliesAfter = ({ node, place }: TraceStep, { steps }: TraceHistory): TraceStep[] =>
-  steps.slice(place).filter(({ peer, requestStep }) => peer === node && requestStep !== null)
+/** Returns a server's latest transition up to `end` that receives a message or starts it, or else its first. */
+function findLastReceiptOrStart(end: TraceStep): TraceStep {
+  let step = end
+  while (step.previous !== null && step.received === null && !step.event.starts) step = step.previous
+  return step
+}
+
+/** Lists the later transitions at which other servers reply to a transition's server. */
+const listRepliesAfter = ({ node, causalPosition }: TraceStep, { steps }: TraceHistory): TraceStep[] =>
+  steps.slice(causalPosition).filter(({ peer, requestStep }) => peer === node && requestStep !== null)
 
 /**
  * A leader sends heartbeats often enough to keep its followers from timing out: broadcastTime ≪ electionTimeout.
@@ -127,6 +140,9 @@ const leadersStayInOffice = defineRule({
   },
 })
 
+/**
+ * The streaks of leaders that were deposed by their followers, each keyed by the timeout that deposed its first leader.
+ */
 const streaksByFirstTimeout = oncePerRun(
   (history) => new Map(listDepositionStreaks(history).map((streak) => [streak[0]?.timeout, streak])),
 )

@@ -1,14 +1,18 @@
-// Why elections produce no leader (§5.2). A single failure can be chance, so the rule waits for a streak.
+// Finds out why the elections in a trace produce no leader (§5.2). A single failure can be chance, so the rule waits
+// for a streak of failed terms. It reads transitions: lines of the trace, each with the server's state before and
+// after.
 
 import { greatest, group } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf } from '../../history/logs.ts'
+import { isMajorityOf } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, violates } from './rule-result.ts'
 
+/** How many elections of a streak must fail for the same cause before the streak is reported. */
 const MIN_FAILED_ELECTIONS = 6
 
 /**
@@ -30,13 +34,11 @@ const electionsSucceed = defineRule({
     const continuesStreak = failures.has(term - 1)
     if (continuesStreak) return holds()
 
-    const streak: FailedElection[] = []
-    for (let next = failures.get(term); next !== undefined; next = failures.get(term + streak.length))
-      streak.push(next)
-    const withCommonestCause =
-      greatest(group(streak, ({ cause }) => cause).values(), ({ length }) => length) ?? streak
+    const streak = listStreakFrom(term, failures)
+    const byCause = group(streak, ({ cause }) => cause)
+    const withCommonestCause = greatest(byCause.values(), ({ length }) => length) ?? streak
     if (withCommonestCause.length < MIN_FAILED_ELECTIONS) return holds()
-    const [{ cause, firstRequest } = failure] = withCommonestCause
+    const { cause, firstRequest } = withCommonestCause[0] ?? failure
     return violates(
       { cause, term, count: streak.length, countWithCause: withCommonestCause.length },
       { at: firstRequest, server: firstRequest.peer ?? candidate },
@@ -44,7 +46,17 @@ const electionsSucceed = defineRule({
   },
 })
 
-/** The RequestVote messages of one term that reached other servers in time. */
+/** Lists the failed elections of successive terms, from `firstTerm` up to the first term that has none. */
+function listStreakFrom(firstTerm: number, failures: ReadonlyMap<number, FailedElection>): FailedElection[] {
+  const streak: FailedElection[] = []
+  for (;;) {
+    const failure = failures.get(firstTerm + streak.length)
+    if (failure === undefined) return streak
+    streak.push(failure)
+  }
+}
+
+/** The RequestVote messages of one term that reached other servers before those had moved on to a later term. */
 interface Election {
   readonly term: number
   readonly firstRequest: TraceStep
@@ -54,12 +66,19 @@ interface Election {
 }
 
 type FailureCause =
+  /** Several candidates divided the votes. */
   | 'splitVote'
+  /** A candidate received a majority of the votes in time, but did not become leader. */
   | 'majorityIgnored'
+  /** The same, but some of the replies carried an earlier term. */
   | 'outdatedVotes'
+  /** The deciding votes arrived after the candidate had moved on to a later term. */
   | 'lateVotes'
+  /** A server refused its vote without adopting the candidate's term. */
   | 'termIgnored'
+  /** A server refused its vote because the candidate's log was less up-to-date. */
   | 'outdatedCandidate'
+  /** A server voted for nobody, although the candidate's log deserved the vote. */
   | 'refused'
 
 interface FailedElection {
@@ -108,7 +127,7 @@ function listElections(steps: readonly TraceStep[]): Election[] {
   return [...elections.values()]
 }
 
-/** Whether a step receives another server's RequestVote, and has not yet moved on to a later term. */
+/** Whether a transition receives another server's RequestVote, and has not yet moved on to a later term. */
 function receivesTimelyVoteRequest(step: TraceStep): step is StepWith<'messageTerm' | 'peer'> {
   const { messageTerm, peer, node, term } = step
   if (!receives(step, 'RequestVote') || messageTerm === null || peer === null) return false
@@ -120,12 +139,12 @@ function findFailureCause(election: Election, history: TraceHistory): FailureCau
   const { term, receivers } = election
   const candidates = [...election.candidates]
   const voters = history.votersAt(election.firstRequest) ?? history.servers
-  const isMajority = (count: number) => 2 * count > voters.length
+  const isMajority = (count: number) => isMajorityOf(count, voters)
   const participants = new Set([...candidates, ...receivers])
   if (!isMajority(participants.size)) return null
-  const winner = candidates.find((node) => isMajority(countVotesCast(node, term, history)))
-  if (winner !== undefined)
-    return explainUnusedVotes(history.inTerm(winner, term).grants.values(), term, isMajority)
+  const rightfulWinner = candidates.find((node) => isMajority(countVotesCast(node, term, history)))
+  if (rightfulWinner !== undefined)
+    return explainUnusedVotes(history.inTerm(rightfulWinner, term).grants.values(), term, isMajority)
   const abstention = election.refusals.find(
     (step) => step.ignoresTerm || !takesPart(step.node, election, history),
   )
@@ -134,7 +153,9 @@ function findFailureCause(election: Election, history: TraceHistory): FailureCau
   return hasRivals ? 'splitVote' : null
 }
 
-/** Says why a candidate for which a majority voted did not win, given the steps at which it received those votes. */
+/**
+ * Says why a candidate for which a majority voted did not win, given the transitions at which it received those votes.
+ */
 function explainUnusedVotes(
   grants: Iterable<TraceStep>,
   term: number,
@@ -158,21 +179,24 @@ function takesPart(server: number, { term, candidates }: Election, history: Trac
   return [...candidates].some((candidate) => candidate === server || votes.has(candidate))
 }
 
-/** Says why a server voted for nobody. One that still has a leader may ignore candidates (Thesis §4.2.3). */
+/**
+ * Says why a server voted for nobody. Returns `null` if the trace does not show why, or if the server may have been
+ * right to ignore candidates because it still had a leader (Thesis §4.2.3).
+ */
 function explainAbstention(refusal: TraceStep, { habits }: TraceHistory): FailureCause | null {
-  const { ignoresTerm, entryId: theirs, log } = refusal
+  const { ignoresTerm, entryId: candidatesLastEntry, log } = refusal
   if (ignoresTerm) return habits.ignoresCandidates === 'no' ? 'termIgnored' : null
-  if (theirs === null || log === null) return null
-  return isLessUpToDate(theirs, lastEntryOf(log)) ? 'outdatedCandidate' : 'refused'
+  if (candidatesLastEntry === null || log === null) return null
+  return isLessUpToDate(candidatesLastEntry, lastEntryOf(log)) ? 'outdatedCandidate' : 'refused'
 }
 
 /** Counts the servers that voted for a candidate, including itself, whether or not their replies arrived. */
 function countVotesCast(candidate: number, term: number, history: TraceHistory): number {
-  const votedForIt = (voter: number) =>
+  const votedForCandidate = (voter: number) =>
     voter === candidate ||
     history.inTerm(voter, term).votes.has(candidate) ||
     history.inTerm(candidate, term).grants.has(voter)
-  return history.servers.filter(votedForIt).length
+  return history.servers.filter(votedForCandidate).length
 }
 
 /** The rule about failed elections. */

@@ -1,5 +1,9 @@
-// When election timers are reset (§5.2). A single occurrence can be chance, so each rule waits for a pattern.
-// Durations are measured against the trace's own heartbeats and timeouts.
+// Checks when the servers in a trace reset their election timers (§5.2). A trace does not show timers, so the rules
+// infer resets from when timeouts occur, measured against the run's own heartbeats and timeouts. A single odd timeout
+// can be chance, so each rule looks for supporting evidence.
+//
+// A transition is one line of the trace, with the server's state before and after. Its `lastLeaderContact` is the
+// latest earlier transition at which the server started or heard from a current leader. All times are in µs.
 
 import { extent } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
@@ -34,7 +38,10 @@ const heartbeatResetsTimer = defineRule({
   },
 })
 
-/** Whether a timer that the request before the last one had reset could have expired by the time of a timeout. */
+/**
+ * Whether a timeout may have lost a race with the leader's last request. That is possible if the timer, as reset by the
+ * request before that one, could have expired by `timeoutAt`.
+ */
 function mayHaveExpiredFirst(lastContact: TraceStep, timeoutAt: number, history: TraceHistory): boolean {
   const range = timeoutRange(history)
   const earlier = lastContact.lastLeaderContact
@@ -46,7 +53,7 @@ const timeoutRange = oncePerRun(({ steps }) =>
   measureTimeouts(listTimerWaits(steps).filter(({ start }) => !isLeaderRequest(start.received))),
 )
 
-/** Whether, until this step, the server was following a leader that it had heard from in its current term. */
+/** Whether, until this transition, the server was following a leader that it had heard from in its current term. */
 function followedLeader({ lastLeaderContact, oldRole, oldTerm }: TraceStep): boolean {
   if (oldRole === 'candidate' || lastLeaderContact === null) return false
   return lastLeaderContact.messageTerm === (oldTerm ?? lastLeaderContact.term)
@@ -68,8 +75,12 @@ function hadSteadyHeartbeats(lastContact: TraceStep, timeoutAt: number, interval
   return true
 }
 
+/** How many undisturbed timeouts a run needs for their range to be trusted. */
 const MIN_TIMEOUT_SAMPLES = 3
-/** How many postponed timeouts form a pattern. A single one does if this many refusals postponed it very far. */
+/**
+ * How many postponed timeouts form a pattern. A single timeout is enough if it was postponed very far, by at least this
+ * many refused requests.
+ */
 const MIN_POSTPONEMENTS = 3
 /**
  * How many times the longest measured timeout a wait must last to count as postponed, or as postponed very far.
@@ -112,30 +123,35 @@ interface TimeoutRange {
   readonly longest: number
 }
 
-/** By `step`, a server had waited `micros` and refused `count` requests, though timeouts take at most `longest`. */
+/** A wait that lasted too long, as if refusing requests had reset the server's timer. */
 interface PostponedTimeout {
+  /** The transition that shows it: the late timeout, or else the last refusal. */
   readonly step: TraceStep
+  /** How long the server had waited by then. */
   readonly micros: number
+  /** How many requests it had refused. */
   readonly count: number
+  /** The run's longest undisturbed timeout, for comparison. */
   readonly longest: number
 }
 
-/** The postponed timeouts of a run by the step that shows them, or none if they form no pattern. */
+/** The postponed timeouts of a run by the transition that shows them, or none if they form no pattern. */
 const postponedTimeouts = oncePerRun(({ steps, recordedKinds }): Map<TraceStep, PostponedTimeout> => {
   const waits = listTimerWaits(steps)
   const range = measureTimeouts(waits)
-  // A PreVote that fails resets the timer without a `timeout` line.
+  // Waits cannot be measured in a run with PreVote, where a failed round resets the timer without a `timeout` line.
   if (range === null || recordedKinds.has('recv PreVote')) return new Map()
-  // After the run's last timeout, a test may have stopped the timers.
-  const lastTimeoutPlace = steps.findLast(({ event }) => event.kind === 'timeout')?.place ?? 0
+  // Ignore the waits that begin after the run's last timeout, since a test may have stopped the timers by then.
+  const lastTimeoutPosition = steps.findLast(({ event }) => event.kind === 'timeout')?.causalPosition ?? 0
   const postponed = waits
-    .filter(({ start }) => start.place < lastTimeoutPlace)
+    .filter(({ start }) => start.causalPosition < lastTimeoutPosition)
     .map((wait) => findPostponement(wait, range))
     .filter((timeout) => timeout !== null)
   if (!formsPattern(postponed)) return new Map()
   return new Map(postponed.map((timeout) => [timeout.step, timeout]))
 })
 
+/** Divides each server's transitions into waits. A new wait begins wherever a correct server may reset its timer. */
 function listTimerWaits(steps: readonly TraceStep[]): TimerWait[] {
   const waits: TimerWait[] = []
   const currentWaits = new Map<number, TimerWait>()
@@ -151,7 +167,7 @@ function listTimerWaits(steps: readonly TraceStep[]): TimerWait[] {
   return waits
 }
 
-/** Whether a correct server may reset its election timer at a step, or has none that the trace can follow. */
+/** Whether a correct server may reset its election timer at a transition, or has none that the trace can follow. */
 function mayResetTimer(step: TraceStep): boolean {
   const { event, received, role, oldRole } = step
   const startsElection = event.kind === 'timeout' || (role === 'candidate' && step.term !== step.oldTerm)
@@ -161,7 +177,7 @@ function mayResetTimer(step: TraceStep): boolean {
   return startsElection || changesRoleByItself || hasNoKnownTimer || heedsRequest
 }
 
-/** Whether a step denies a vote, or receives a request from the leader of an earlier term. */
+/** Whether a transition denies a vote, or receives a request from the leader of an earlier term. */
 function refusesRequest(step: TraceStep): boolean {
   if (receives(step, 'RequestVote')) return step.accepted === false
   const { received, messageTerm, term } = step
@@ -198,7 +214,10 @@ function findPostponement(wait: TimerWait, range: TimeoutRange): PostponedTimeou
  * process was paused.
  */
 function mayHaveBeenPaused({ start, refusals }: TimerWait, { longest }: TimeoutRange): boolean {
-  return refusals.some(({ event }, i) => event.at - (refusals[i - 1] ?? start).event.at > longest)
+  return refusals.some((refusal, i) => {
+    const silenceStart = refusals[i - 1] ?? start
+    return refusal.event.at - silenceStart.event.at > longest
+  })
 }
 
 /** Whether `end` is a timeout that came just when it would if the refusal had reset the timer. */

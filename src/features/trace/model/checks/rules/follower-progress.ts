@@ -1,5 +1,10 @@
-// Rules that find out why committed entries do not reach a server's state machine (§5.3). A single delay proves
-// nothing, so each rule reports only a pattern that lasts.
+// Rules that find out why committed entries do not reach a server's state machine in a trace (§5.3). An entry can get
+// stuck at four points: the follower does not store it, the leader does not say that it is committed, the follower
+// ignores that, or the server does not apply it. A single delay proves nothing, so each rule reports only a pattern
+// that lasts.
+//
+// A transition is one line of the trace, with the server's state before and after. `next` is the same server's next
+// transition, so a rule that selects `next === null` looks back from the end of the server's lines.
 
 import { extent, least } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
@@ -42,8 +47,8 @@ const followerLearnsCommit = defineRule({
 const missedChancesByServer = oncePerRun(() => new Map<number, TraceStep[]>())
 
 /**
- * Adds a step to its server's series of missed chances, or starts a new series if commitIndex has changed.
- * @returns The length of the series, and whether this step is the one that makes it count as stuck.
+ * Adds a transition to its server's series of missed chances, or starts a new series if commitIndex has changed.
+ * @returns The length of the series, and whether this transition is the one that makes it count as stuck.
  */
 function recordMissedChance(step: StepWith<'commit'>, history: TraceHistory) {
   const byServer = missedChancesByServer(history)
@@ -61,8 +66,8 @@ const UNUSUAL_DELAY_FACTOR = 2
 /**
  * If commitIndex > lastApplied, apply the next entry. This is checked when a server stops or the run ends.
  *
- * No-ops need not be applied, and the server must have handled many events since it committed the entry, or have
- * taken far longer than any server took for another entry.
+ * No-ops need not be applied. Another entry is reported if it has waited far longer than any applied entry did, and the
+ * server has gone on for several heartbeats or handled many events since it committed the entry.
  */
 const appliesCommittedEntries = defineRule({
   section: '§5.3',
@@ -113,7 +118,10 @@ const followerCatchesUp = defineRule({
   },
 })
 
-/** Lists the leader's requests among a follower's steps since its log last changed or prevLogIndex reached a new low. */
+/**
+ * Lists the leader's requests that a follower has received since the last progress. Progress is a change in the
+ * follower's log, or the rejection of a lower prevLogIndex than any before, which shows the leader backing up.
+ */
 function listRequestsWithoutProgress(steps: readonly TraceStep[]): TraceStep[] {
   const requests = listStepsSinceLogChanged(steps).filter(
     (step) => isLeaderRequest(step.received) && step.isInOwnTerm,
@@ -124,7 +132,7 @@ function listRequestsWithoutProgress(steps: readonly TraceStep[]): TraceStep[] {
   return lowestRejection === undefined ? requests : requests.slice(requests.indexOf(lowestRejection))
 }
 
-/** Lists a server's steps after the last one that changed its log, or all of them if none did. */
+/** Lists a server's transitions after the last one that changed its log, or all of them if none did. */
 function listStepsSinceLogChanged(steps: readonly TraceStep[]): readonly TraceStep[] {
   const lastChange = steps.findLast(
     ({ log, oldLog, unchangedLength }) =>
@@ -148,17 +156,18 @@ function lacksCommittedEntry(request: TraceStep, { committed }: TraceHistory): b
   })
 }
 
+/** What keeps a lagging follower from getting the entries that it lacks. */
 type Obstacle = 'snapshotIgnored' | 'snapshotNotSent' | 'rejected' | 'entriesIgnored' | 'entriesNotSent'
 
 /** Names what keeps a follower from catching up, given the requests that made no progress. */
 function nameObstacle(requests: readonly TraceStep[], needsSnapshot: boolean): Obstacle {
   if (requests.some((request) => receives(request, 'InstallSnapshot'))) return 'snapshotIgnored'
   if (needsSnapshot) return 'snapshotNotSent'
+  // Skip the first request, which may be the rejection that still counted as progress.
   const later = requests.slice(1)
   if (later.some(({ accepted }) => accepted === false)) return 'rejected'
-  return later.some(({ accepted, entries }) => accepted === null && entries?.length)
-    ? 'entriesIgnored'
-    : 'entriesNotSent'
+  const leavesEntriesUnanswered = later.some(({ accepted, entries }) => accepted === null && entries?.length)
+  return leavesEntriesUnanswered ? 'entriesIgnored' : 'entriesNotSent'
 }
 
 /**
@@ -176,15 +185,12 @@ const leaderSendsCommit = defineRule({
     const index = Math.max(commit, log.base) + 1
     const committed = history.committed.get(index)
     if (committed?.step.term !== term || lacksEntry(log, { index, term: committed.term })) return holds()
-    const requests = history
+    const laterInTerm = history
       .inTerm(follower, term)
-      .steps.filter(
-        (step) =>
-          comesBefore(committed.step, step) &&
-          step.received !== null &&
-          step.isInOwnTerm &&
-          step.leaderCommit !== null,
-      )
+      .steps.filter((step) => comesBefore(committed.step, step))
+    const requests = laterInTerm.filter(
+      ({ received, isInOwnTerm, leaderCommit }) => received !== null && isInOwnTerm && leaderCommit !== null,
+    )
     const [first] = requests
     const wasCommitSent = requests.some(({ leaderCommit }) => leaderCommit !== null && leaderCommit >= index)
     if (first === undefined || wasCommitSent) return holds()

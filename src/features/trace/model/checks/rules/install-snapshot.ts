@@ -1,4 +1,8 @@
-// Figure 13 of the Raft paper. `RejectsStaleTerm` and `DeletesOnlyConflicts` cover its steps 1 and 6.
+// Checks the snapshots that the servers in a trace take and install (§7 and Figure 13 of the Raft paper). The rules
+// `RejectsStaleTerm` and `DeletesOnlyConflicts`, in other files, cover the figure's steps 1 and 6.
+//
+// The rule judges a transition: one line of the trace, with the server's state before (`oldLog`) and after (`log`). A
+// log's `base` and `baseTerm` are the index and term of the last entry that its snapshot covers.
 
 import { rollup } from 'd3-array'
 import type { TraceHistory } from '../../history/history.ts'
@@ -9,6 +13,11 @@ import { holds, type RuleResult, violates } from './rule-result.ts'
 
 /** What is wrong with a snapshot. */
 type SnapshotFault = {
+  /**
+   * - `wrongTerm`: lastIncludedTerm is not the term of the entry at lastIncludedIndex.
+   * - `keptAfterConflict`: the snapshot conflicts with the old log, but the server kept the entries after it.
+   * - `uncommitted`: the server took a snapshot of entries that it had not committed.
+   */
   readonly fault: 'wrongTerm' | 'keptAfterConflict' | 'uncommitted'
   /** The snapshot's lastIncludedIndex and lastIncludedTerm. */
   readonly index: number
@@ -18,10 +27,10 @@ type SnapshotFault = {
 }
 
 /**
- * A snapshot covers only committed entries, and records the last one's term (§7).
- * 7. A follower that installs a snapshot which conflicts with its log discards the entire log.
+ * A snapshot covers only committed entries, and records the last one's term (§7). A follower that installs a snapshot
+ * which conflicts with its log discards the entire log (Figure 13, step 7).
  *
- * A leader's snapshot may be ahead of the follower's commitIndex.
+ * A snapshot from the leader may be ahead of the follower's commitIndex, so only a server's own are compared with that.
  */
 const snapshotIsCommitted = defineRule({
   section: '§7',
@@ -39,7 +48,7 @@ const snapshotIsCommitted = defineRule({
     const trueTerm = isFromLeader ? (request.entryId?.term ?? UNKNOWN_ENTRY_TERM) : termInOldLog
     if (termsDiffer(term, trueTerm)) return violates({ fault: 'wrongTerm', index, term, other: trueTerm })
 
-    // Check only on the request's own line. On a later one, the entries after the snapshot may be new ones.
+    // Look for kept entries only on the request's own line. On a later line, entries after the snapshot may be new.
     const keepsLaterEntries = request === step && log.length > index
     if (keepsLaterEntries && termsDiffer(term, termInOldLog))
       return violates({ fault: 'keptAfterConflict', index, term, other: termInOldLog })
@@ -49,7 +58,11 @@ const snapshotIsCommitted = defineRule({
   },
 })
 
-/** Returns the InstallSnapshot request whose snapshot a step installs. The handler may have returned long ago. */
+/**
+ * Returns the transition that received the InstallSnapshot whose snapshot this transition installs, or `undefined` if
+ * there is none. A program may install a snapshot long after its handler has returned, so the request need not be
+ * nearby.
+ */
 export function findSnapshotRequest(step: TraceStep, history: TraceHistory): TraceStep | undefined {
   const snapshotIndex = step.log?.base
   const keepsSnapshot = snapshotIndex === step.oldLog?.base
@@ -57,16 +70,16 @@ export function findSnapshotRequest(step: TraceStep, history: TraceHistory): Tra
 
   const nearby = step.possibleCauses.find((cause) => mayOfferSnapshot(cause, snapshotIndex))
   if (nearby !== undefined) return nearby
-  const first = firstSnapshotRequests(history).get(snapshotKey(step.node, snapshotIndex))
-  return first !== undefined && comesBefore(first, step) ? first : undefined
+  const firstRequest = firstSnapshotRequests(history).get(snapshotKey(step.node, snapshotIndex))
+  return firstRequest !== undefined && comesBefore(firstRequest, step) ? firstRequest : undefined
 }
 
-/** Whether a step receives a snapshot that ends at `index`, or whose end the trace omits. */
+/** Whether a transition receives a snapshot that ends at `index`, or whose end the trace omits. */
 function mayOfferSnapshot(step: TraceStep, index: number | undefined): boolean {
   return receives(step, 'InstallSnapshot') && (step.entryId === null || step.entryId.index === index)
 }
 
-/** The first step at which each server received each snapshot. */
+/** The first transition at which each server received each snapshot. */
 const firstSnapshotRequests = oncePerRun(({ steps }) =>
   rollup(
     steps.filter((step) => receives(step, 'InstallSnapshot')),

@@ -1,3 +1,6 @@
+// Decides when a symptom in a trace, such as a refused request, has repeated for long enough to report a server as
+// stuck.
+
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
 
@@ -8,8 +11,11 @@ const MIN_HEARTBEATS = 4
 /** Replaces `MIN_REPEATS` for work that programs often leave to a background thread, which needs more time. */
 export const MIN_BACKGROUND_REPEATS = 2 * MIN_REPEATS
 
-/** Whether steps of one server are numerous and far enough apart not to be one burst of messages. */
+/**
+ * Whether a symptom has occurred at least `minCount` times, and over too long a time to be one burst of messages. The
+ * first argument lists one server's transitions (lines of the trace) that show the symptom, oldest first.
+ */
 export function isStuck(steps: readonly TraceStep[], minCount: number, { habits }: TraceHistory): boolean {
-  const duration = (steps.at(-1)?.event.at ?? 0) - (steps[0]?.event.at ?? 0)
-  return steps.length >= minCount && duration >= MIN_HEARTBEATS * (habits.heartbeatMicros ?? 0)
+  const durationMicros = (steps.at(-1)?.event.at ?? 0) - (steps[0]?.event.at ?? 0)
+  return steps.length >= minCount && durationMicros >= MIN_HEARTBEATS * (habits.heartbeatMicros ?? 0)
 }

@@ -1,8 +1,20 @@
-// Figure 2 of the Raft paper: "Rules for Servers: Leaders".
+// Checks what the leaders in a trace append, send and commit (Figure 2 of the Raft paper, "Rules for Servers:
+// Leaders").
+//
+// Each rule judges a transition: one line of the trace, with the server's state before (`oldCommit`, `oldLog`) and
+// after (`commit`, `log`). `history.inTerm` gives all that a server did in one term. A rule holds wherever a correct
+// program could have written the line, and is `unchecked` where the trace shows too little to tell.
 
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
-import { findTerm, listNamedEntries, termsDiffer, UNKNOWN_ENTRY_TERM } from '../../history/logs.ts'
+import {
+  findTerm,
+  isBeyondLog,
+  isKnownTerm,
+  listNamedEntries,
+  termsDiffer,
+  UNKNOWN_ENTRY_TERM,
+} from '../../history/logs.ts'
 import { hasRepliesFromUnknownPeer, tallyCopies } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
@@ -30,12 +42,13 @@ const appendsInOwnTerm = defineRule({
  * value, and not an unknown term.
  */
 const showsEntryTerms = oncePerRun(({ steps }) =>
-  steps.some(({ log }) => log !== null && findTerm(log, log.length) > 0),
+  steps.some(({ log }) => log !== null && isKnownTerm(findTerm(log, log.length))),
 )
 
 /**
- * Only a term's leader sends AppendEntries and InstallSnapshot in it. A deposed leader that is still sending must not
- * put its new term into a request. The sender's own lines have to show that it was a follower throughout that term.
+ * Only a term's leader sends AppendEntries and InstallSnapshot in it. This catches a deposed leader that is still
+ * sending and puts its new term into a request. It is reported only if the sender's own lines show that it entered that
+ * term from being leader, and was a follower throughout the term.
  */
 const onlyLeaderSendsRequests = defineRule({
   section: '§5.2',
@@ -54,8 +67,9 @@ const onlyLeaderSendsRequests = defineRule({
 })
 
 /**
- * Send AppendEntries with the leader's own entries and commitIndex. A request is checked where it is sent, or
- * else where it is received. The leader may be further along than its lines have shown.
+ * Send AppendEntries with the leader's own entries and commitIndex. A request is checked on the line that sends it or,
+ * if the trace has no such lines, on the one that receives it. The check allows for the leader being further along than
+ * its lines have shown.
  */
 const requestMatchesLeader = defineRule({
   section: '§5.3',
@@ -64,7 +78,8 @@ const requestMatchesLeader = defineRule({
   needs: ['messageTerm', 'peer'],
   check(step, history) {
     const { received, messageTerm } = step
-    const [leader, follower] = received ? [step.peer, step.node] : [step.node, step.peer]
+    const leader = received ? step.peer : step.node
+    const follower = received ? step.node : step.peer
     const { hasLed, hasRewrittenLog, hasGap: mayLackLines } = history.inTerm(leader, messageTerm)
     const isLeadersLogKnown = hasLed && !hasRewrittenLog
     const isCheckedAtSender = received !== null && history.recordedKinds.has(`send ${received.kind}`)
@@ -91,11 +106,10 @@ interface RequestMismatch {
 function findForeignEntry(step: StepWith<'messageTerm'>, history: TraceHistory): RequestMismatch | null {
   const { sender: leader, messageTerm: leaderTerm, event } = step
   for (const { index, term } of listNamedEntries(event.message)) {
-    const own = history.findLeaderTerm(leader, leaderTerm, index)
+    const termInLeaderLog = history.findLeaderTerm(leader, leaderTerm, index)
     // The leader may have appended entries that none of its lines show, but only with its own term.
-    const isBeyondShownLog = own < 0
-    if (termsDiffer(term, isBeyondShownLog ? leaderTerm : own))
-      return { fault: 'entry', index, value: term, own }
+    const expectedTerm = isBeyondLog(termInLeaderLog) ? leaderTerm : termInLeaderLog
+    if (termsDiffer(term, expectedTerm)) return { fault: 'entry', index, value: term, own: termInLeaderLog }
   }
   return null
 }
@@ -103,14 +117,18 @@ function findForeignEntry(step: StepWith<'messageTerm'>, history: TraceHistory):
 /** Returns the request's leaderCommit if it is higher than the leader's commitIndex can have been. */
 function findExcessiveCommit(step: StepWith<'messageTerm'>, history: TraceHistory): RequestMismatch | null {
   const leaderCommit = step.leaderCommit ?? 0
-  const own = findHighestPossibleCommit(step, history)
-  return leaderCommit > own ? { fault: 'commit', index: leaderCommit, value: 0, own } : null
+  const highestCommit = findHighestPossibleCommit(step, history)
+  if (leaderCommit > highestCommit)
+    return { fault: 'commit', index: leaderCommit, value: 0, own: highestCommit }
+  return null
 }
 
 /** Returns how high the leader's commitIndex can have been when it built the request, which may be `Infinity`. */
 function findHighestPossibleCommit(step: StepWith<'messageTerm'>, history: TraceHistory): number {
   const { sender: leader, messageTerm, received } = step
   const { steps, highestCommit } = history.inTerm(leader, messageTerm)
+  // In a program that sends without delay, a `send` line shows the state from which the request was built. Otherwise,
+  // the request may date from any time in the leader's term.
   const isSentAtOnce = received === null && step.term === messageTerm && history.habits.repliesAtOnce
   const shownCommit = isSentAtOnce ? (step.commit ?? highestCommit) : highestCommit
   const latestSource = isSentAtOnce ? step : steps.findLast(({ role }) => role === 'leader')
@@ -144,7 +162,7 @@ const commitsOwnTerm = defineRule({
   },
 })
 
-/** Whether a leader's commitIndex rises at a step, or may do so. */
+/** Whether a leader's commitIndex rises at a transition, or may do so. */
 function commitsAsLeader(step: TraceStep): boolean {
   const { role, commit, oldCommit } = step
   const mayLead = role === null || role === 'leader' || mayStepDownAfterCommitting(step)
@@ -185,8 +203,8 @@ function commitsOnlySnapshot({ commit, before }: StepWith<'commit'>): boolean {
 function knowsAllStoreEntry(step: StepWith<'commit'>, history: TraceHistory): boolean {
   const voters = history.votersAt(step) ?? history.servers
   const copies = tallyCopies(history, step, { term: leaderTermOf(step), index: step.commit, voters })
-  const known = followsAllCountedReplies(step, history) ? copies.possiblyHeard : copies.possible
-  return known.length === copies.servers
+  const knownCopies = followsAllCountedReplies(step, history) ? copies.possiblyHeard : copies.possible
+  return knownCopies.length === copies.voterCount
 }
 
 /**
@@ -218,6 +236,7 @@ type CommitShortfall = {
   readonly isAheadOfReplies: boolean
 }
 
+/** Checks that a majority of the `voters` stored the entry that a leader commits, and had acknowledged it. */
 function checkCopies(
   step: StepWith<'commit'>,
   voters: readonly number[],
@@ -225,7 +244,9 @@ function checkCopies(
 ): RuleResult<CommitShortfall> {
   const index = step.commit
   const copies = tallyCopies(history, step, { term: leaderTermOf(step), index, voters })
-  const { servers, majority, proven, possible, heard, possiblyHeard } = copies
+  // `proven` voters certainly stored the entry, and `heard` ones also had their reply arrive. `possible` and
+  // `possiblyHeard` add the voters about whom the trace shows too little.
+  const { voterCount: servers, majority, proven, possible, heard, possiblyHeard } = copies
   if (possible.length < majority)
     return violates({ index, servers, supporters: proven, isAheadOfReplies: false })
   if (proven.length < majority) return unchecked('otherServers')
@@ -235,7 +256,7 @@ function checkCopies(
 }
 
 /**
- * Whether every reply that the leader counted must be in the trace by this step. Some programs log a new
+ * Whether every reply that the leader counted must be in the trace by this transition. Some programs log a new
  * commitIndex before the replies that led to it.
  */
 function followsAllCountedReplies(step: TraceStep, history: TraceHistory): boolean {

@@ -1,10 +1,16 @@
-// Why a leader does not replicate or commit entries (§5.3). Each rule waits for a pattern that lasts.
+// Rules that find out why a leader in a trace does not replicate or commit entries (§5.3): it never lowers nextIndex
+// after a refusal, never sends an entry, or never commits one that a majority stores. A single delay proves nothing, so
+// each rule waits for a pattern that lasts.
+//
+// The rules read transitions: lines of the trace, each with the server's state before and after. In a transition,
+// `node` is the server that wrote the line, and `peer` is the other end of its message.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Log } from '#core/raft/model/log.ts'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry, lastCoveredIndex, outcomeOf } from '../../history/logs.ts'
+import { isMajorityOf } from '../../history/quorum.ts'
 import type { TraceStep } from '../../history/step.ts'
 import type { StepWith } from './evidence.ts'
 import { isStuck, MIN_BACKGROUND_REPEATS, MIN_REPEATS } from './is-stuck.ts'
@@ -27,6 +33,7 @@ const nextIndexBacksOff = defineRule({
     const mismatch = unresolvedMismatches(history).get(mismatchKey(leader, follower, messageTerm))
     if (mismatch?.refusals[0] !== step) return holds()
     const { refusals, informedRetries } = mismatch
+    // Of `MIN_REPEATS` refused requests, all but the first can be retries.
     const leaderKnew = informedRetries >= MIN_REPEATS - 1
     if (!leaderKnew || !isStuck(refusals, MIN_REPEATS, history)) return holds()
     return violates({ follower, index: prev?.index ?? 0, count: refusals.length }, { server: leader })
@@ -37,9 +44,9 @@ const nextIndexBacksOff = defineRule({
 interface Mismatch {
   readonly refusals: TraceStep[]
   readonly prevLogIndex: number
-  /** How many refusals the leader has received. */
+  /** How many of the refusals the leader has received. */
   heardRefusals: number
-  /** How many of the refused requests it sent although it had heard of earlier refusals. */
+  /** How many of the refused requests the leader sent although it had heard of earlier refusals. */
   informedRetries: number
 }
 
@@ -95,19 +102,23 @@ function recordRequest(mismatches: Mismatches, step: StepWith<'entryId'>, histor
   if (isInformedRetry(mismatch, history)) mismatch.informedRetries++
 }
 
-/** Whether the follower accepts a request or, failing that, its log matches. Returns `null` if a step does not show. */
+/**
+ * Whether the follower accepts a request or, if the outcome is unknown, whether its log matches at prevLogIndex.
+ * Returns `null` if the transition shows neither, or is the sender's.
+ */
 function matchesFollowerLog({ received, accepted, log, entryId: prev }: StepWith<'entryId'>): boolean | null {
   if (received === null) return null
   if (accepted !== null) return accepted
   return log === null ? null : !lacksEntry(log, prev)
 }
 
+/** Whether a request responds to a mismatch as it should, with a lower prevLogIndex or a snapshot. */
 function backsOff({ event, entryId: prev }: StepWith<'entryId'>, mismatch: Mismatch | undefined): boolean {
   return event.message?.kind === 'InstallSnapshot' || prev.index < (mismatch?.prevLogIndex ?? 0)
 }
 
 /**
- * Whether a step receives an AppendEntries from the server's own term. A request from another term is refused for
+ * Whether a transition receives an AppendEntries from the server's own term. A request from another term is refused for
  * its term, not for the log.
  */
 function receivesCurrentAppendEntries(step: TraceStep): boolean {
@@ -126,8 +137,8 @@ function isInformedRetry({ heardRefusals, informedRetries }: Mismatch, history: 
 /**
  * A leader sends its entries to the followers, and commits those of its own term that a majority stores.
  *
- * Each term is checked once, by the first entry of that term that the leader never committed. It is at fault only
- * if successful replies kept arriving.
+ * Each term is checked once, by looking at the first entry of that term that the leader never committed. The leader is
+ * at fault only if successful replies kept arriving.
  */
 const leaderMakesProgress = defineRule({
   section: '§5.3',
@@ -144,13 +155,16 @@ const leaderMakesProgress = defineRule({
     if (index === null) return holds()
 
     const repliesByCause = listRepliesWhileStalled({ leader, term, index, voters }, history)
-    const cause = STALL_CAUSES.find((each) => isStuck(repliesByCause[each], MIN_BACKGROUND_REPEATS, history))
+    const cause = STALL_CAUSES.find((cause) =>
+      isStuck(repliesByCause[cause], MIN_BACKGROUND_REPEATS, history),
+    )
     if (cause === undefined) return holds()
     const [firstReply = lastAsLeader, ...laterReplies] = repliesByCause[cause]
     return violates({ cause, index, count: laterReplies.length }, { at: firstReply })
   },
 })
 
+/** A leader either does not commit an entry that a majority stores, or does not send the entry at all. */
 const STALL_CAUSES = ['uncommitted', 'unsent'] as const
 
 /** An entry that a leader appended in its own term and never committed. */
@@ -176,7 +190,7 @@ function findEntryOfTerm(log: Log, term: number, afterIndex: number): number | n
 function listRepliesWhileStalled(entry: StalledEntry, history: TraceHistory) {
   const { leader, voters } = entry
   const isMajority = (servers: ReadonlySet<number>) =>
-    2 * voters.filter((voter) => servers.has(voter)).length > voters.length
+    isMajorityOf(voters.filter((voter) => servers.has(voter)).length, voters)
   const waiting = new Set(isEverSent(entry, history) ? [] : listWaitingFollowers(entry, history))
   const replying = new Set([leader])
   const acknowledging = new Set([leader])
@@ -204,7 +218,7 @@ function listWaitingFollowers({ term, index, voters }: StalledEntry, history: Tr
   })
 }
 
-/** A leader's step that receives a follower's reply. */
+/** A leader's transition that receives a follower's reply. */
 interface Reply {
   readonly step: TraceStep
   readonly follower: number
@@ -235,7 +249,8 @@ function certainlyAcknowledges(reply: Reply, { term, index }: StalledEntry, hist
   const { matchAtReplies } = history.inTerm(reply.follower, term)
   const sentWithoutEntry = countLeadingMatches(matchAtReplies, (match) => match < index)
   const matchIndex = history.findMatch(reply.follower, term, reply.step)
-  return reply.ordinal > sentWithoutEntry && Number.isFinite(matchIndex) && matchIndex >= index
+  const isMatchKnown = Number.isFinite(matchIndex)
+  return reply.ordinal > sentWithoutEntry && isMatchKnown && matchIndex >= index
 }
 
 /** The rules about entries that get stuck at their leader. */

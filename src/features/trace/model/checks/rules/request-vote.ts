@@ -1,4 +1,8 @@
-// Figure 2 of the Raft paper: "RequestVote RPC".
+// Checks how the servers in a trace ask for votes and grant them (Figure 2 of the Raft paper, "RequestVote RPC").
+//
+// Each rule judges a transition: one line of the trace, with the server's state before and after. `node` is the server
+// that wrote the line, and `peer` is the other end of its message. Some traces show votes only as messages and others
+// only in votedFor, so the rules use whichever evidence there is. `isSafeVariant` makes a violation only a warning.
 
 import { NO_VOTE } from '../../events/event.ts'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
@@ -27,27 +31,27 @@ const requestVoteMatchesLog = defineRule({
   check(step, history) {
     const { messageTerm: term, entryId: claimed } = step
     const candidate = step.received ? step.peer : step.node
-    const earlierSenders = noteRequest(history, `${term} ${claimed.index} ${claimed.term}`, candidate)
+    const earlierSenders = recordRequest(history, `${term} ${claimed.index} ${claimed.term}`, candidate)
     if (earlierSenders.includes(candidate)) return holds()
     const candidacy = findOnlyCandidacy(candidate, term, history)
     if (candidacy === null) return holds()
     if (candidacy.log === null) return unchecked('log')
     if (!claimsTermForEmptyLog(step) && matchesSomeLogOfCandidate(step, history)) return holds()
-    const own = lastEntryOf(candidacy.log)
+    const actual = lastEntryOf(candidacy.log)
     return violates(
-      { own, claimed },
-      { at: step.received ? candidacy : step, isSafeVariant: cannotWinExtraVotes(step, own) },
+      { own: actual, claimed },
+      { at: step.received ? candidacy : step, isSafeVariant: cannotWinExtraVotes(step, actual) },
     )
   },
 })
 
-/** A step that sends or receives RequestVote. Its `entryId` holds lastLogIndex and lastLogTerm. */
+/** A transition that sends or receives RequestVote. Its `entryId` holds lastLogIndex and lastLogTerm. */
 type VoteRequestStep = StepWith<'messageTerm' | 'entryId'>
 
-/** Records that a candidate sent a request with certain arguments, and returns those that did so before. */
-const noteRequest = createRunMemory()
+/** Records that a candidate sent a request with certain arguments, and returns the candidates that did so before. */
+const recordRequest = createRunMemory()
 
-/** Returns the step at which a server entered a term as candidate, unless it may have done so twice. */
+/** Returns the transition at which a server entered a term as candidate, unless it may have done so twice. */
 function findOnlyCandidacy(candidate: number, term: number, history: TraceHistory): TraceStep | null {
   const { steps, hasGap } = history.inTerm(candidate, term)
   const [first] = steps
@@ -71,7 +75,7 @@ function matchesSomeLogOfCandidate(step: VoteRequestStep, history: TraceHistory)
   const { steps } = history.inTerm(sender, messageTerm)
   const possibleSources = step.received
     ? [...steps, steps.at(-1)?.next]
-    : steps.filter(({ place }) => place <= step.place)
+    : steps.filter(({ causalPosition }) => causalPosition <= step.causalPosition)
   return possibleSources.some((source) => {
     if (!source?.log) return false
     const last = lastEntryOf(source.log)
@@ -83,14 +87,14 @@ function matchesSomeLogOfCandidate(step: VoteRequestStep, history: TraceHistory)
  * Whether a wrong lastLogIndex or lastLogTerm is harmless. A wrong claim misleads voters only if it overstates the
  * log. In the first term, all logs are still empty.
  */
-function cannotWinExtraVotes(step: VoteRequestStep, own: RecordedEntryId): boolean {
+function cannotWinExtraVotes(step: VoteRequestStep, actual: RecordedEntryId): boolean {
   if (claimsTermForEmptyLog(step)) return step.messageTerm === 1
-  return !isLessUpToDate(own, step.entryId)
+  return !isLessUpToDate(actual, step.entryId)
 }
 
 /**
- * Grant a vote only if votedFor is null or candidateId. A candidate votes for itself. Only binding votes count,
- * since a crash may undo a vote that nobody has been told about.
+ * Grant a vote only if votedFor is null or candidateId. A candidate votes for itself. Only binding votes count: those
+ * that another server may have learned of. A crash may safely undo any other vote.
  */
 const votesOncePerTerm = defineRule({
   section: '§5.2',
@@ -103,7 +107,7 @@ const votesOncePerTerm = defineRule({
     if (vote === null) return mayFollowUnseenCrash(step, history) ? unchecked('previousLine') : holds()
     const { voter, candidate, term } = vote
     if (candidate === null || term === null) return holds()
-    const earlierCandidates = noteVote(history, `${voter} ${term}`, candidate)
+    const earlierCandidates = recordVote(history, `${voter} ${term}`, candidate)
     const [first] = earlierCandidates
     if (first === undefined || earlierCandidates.includes(candidate)) return holds()
     return violates(
@@ -131,9 +135,9 @@ interface ShownVote {
 }
 
 /** Records a vote under its voter and term, and returns the candidates that were recorded there before. */
-const noteVote = createRunMemory()
+const recordVote = createRunMemory()
 
-/** Returns the vote that a step shows, unless a crash could still undo it because nobody has been told. */
+/** Returns the vote that a transition shows, or `null` if there is none or a crash could still safely undo it. */
 function findBindingVote(step: TraceStep, history: TraceHistory): ShownVote | null {
   const { node, peer, term, role } = step
   if (step.sentVote !== null) return findSentVote(step, history)
@@ -146,7 +150,7 @@ function findBindingVote(step: TraceStep, history: TraceHistory): ShownVote | nu
 }
 
 /**
- * Returns the vote that a step sends, or `null` if its term is uncertain. Many programs fill in a reply's term
+ * Returns the vote that a transition sends, or `null` if its term is uncertain. Many programs fill in a reply's term
  * before they adopt the request's, so a reply alone may not show the term of the vote.
  */
 function findSentVote(step: TraceStep, { habits }: TraceHistory): ShownVote | null {
@@ -156,7 +160,7 @@ function findSentVote(step: TraceStep, { habits }: TraceHistory): ShownVote | nu
   return { voter: node, candidate: sentVote, term: (requestStep ?? step).messageTerm ?? step.term }
 }
 
-/** Whether a step receives a vote that the voter's own lines do not show, either as a reply or in votedFor. */
+/** Whether a transition receives a vote that the voter's own lines do not show, either as a reply or in votedFor. */
 function receivesUntracedVote({ received, peer }: TraceStep, history: TraceHistory): boolean {
   if (received?.kind !== 'RequestVoteReply' || !received.granted) return false
   const votersLastStep = peer === null ? undefined : history.lastSteps[peer]
@@ -164,13 +168,15 @@ function receivesUntracedVote({ received, peer }: TraceStep, history: TraceHisto
   return !showsVotedFor && !history.recordedKinds.has('send RequestVoteReply')
 }
 
-/** Whether the server votes at this step, in a trace that may not show the message which announces the vote. */
+/** Whether the server votes at this transition, in a trace that may not show the message which announces the vote. */
 function showsVoteOnlyInState(step: TraceStep, { habits, recordedKinds }: TraceHistory): boolean {
   const { node, role, vote, before, event } = step
-  const isNewInEtcdState = event.isLoggedBeforeHandling && vote !== before.vote && vote !== NO_VOTE
-  if (isNewInEtcdState) return true
+  // In formats that log a message before handling it, such as etcd's, any new value of votedFor counts.
+  const hasNewVote = vote !== before.vote && vote !== NO_VOTE
+  if (event.isLoggedBeforeHandling && hasNewVote) return true
   const startsElection = event.kind === 'timeout' && role === 'candidate' && vote === node
   if (!habits.logsReplies) return startsElection || grantsVoteInOwnTerm(step)
+  // Replies show the votes for others. Without `send` lines, only the state shows a candidate's vote for itself.
   return startsElection && !recordedKinds.has('send') && habits.repliesAtOnce
 }
 
@@ -179,14 +185,17 @@ function grantsVoteInOwnTerm(step: TraceStep): boolean {
 }
 
 /**
- * Whether a server may have lost state during a step's term: lines are missing, it restarts, or it enters the term
- * for a second time.
+ * Whether a server may have lost state during a transition's term: lines are missing, it restarts, or it enters the
+ * term for a second time.
  */
 function mayHaveCrashedInTerm({ node, term }: TraceStep, history: TraceHistory): boolean {
   const { steps, hasGap } = history.inTerm(node, term)
-  return (
-    hasGap || steps.some(({ event, previous }, i) => i > 0 && (event.starts || previous !== steps[i - 1]))
-  )
+  if (hasGap) return true
+  return steps.some(({ event, previous }, i) => {
+    if (i === 0) return false
+    const returnsFromAnotherTerm = previous !== steps[i - 1]
+    return event.starts || returnsFromAnotherTerm
+  })
 }
 
 /**
@@ -218,14 +227,20 @@ const votesForUpToDateLog = defineRule({
   check(step, history) {
     const isGranted = step.accepted ?? candidateReceivesGrant(step, history)
     if (!isGranted) return unchecked('accepted')
-    const theirs = findCandidatesLastEntry(step, history)
-    if (theirs === null) return unchecked('entryId')
-    const own = findVotersLastEntry(step)
-    if (own === null) return unchecked('log')
+    const candidatesLast = findCandidatesLastEntry(step, history)
+    if (candidatesLast === null) return unchecked('entryId')
+    const votersLast = findVotersLastEntry(step)
+    if (votersLast === null) return unchecked('log')
     const isLogKnown = step.log !== null
-    if (isLessUpToDate(theirs, own) && !mayRepeatValidVote(step, theirs, history))
+    if (isLessUpToDate(candidatesLast, votersLast) && !mayRepeatValidVote(step, candidatesLast, history))
       return violates(
-        { peer: step.peer, term: step.messageTerm ?? step.term, own, theirs, isLogKnown },
+        {
+          peer: step.peer,
+          term: step.messageTerm ?? step.term,
+          own: votersLast,
+          theirs: candidatesLast,
+          isLogKnown,
+        },
         { at: step.decidingStep },
       )
     return isLogKnown ? holds() : unchecked('log')
@@ -236,15 +251,17 @@ const votesForUpToDateLog = defineRule({
 function candidateReceivesGrant(step: StepWith<'peer'>, history: TraceHistory): boolean {
   const { node: voter, peer: candidate, messageTerm, event } = step
   if (history.recordedKinds.has('send RequestVoteReply')) return false
-  // A grant that arrived may answer a later copy of the request, unless votedFor agrees.
-  const votedForDisagrees =
-    !event.isLoggedBeforeHandling && (step.stateAfterHandler.vote ?? candidate) !== candidate
-  if (votedForDisagrees) return false
+  // If votedFor shows that this request was not granted, a grant that arrived must answer a later copy of it.
+  const votedFor = event.isLoggedBeforeHandling ? null : step.stateAfterHandler.vote
+  if (votedFor !== null && votedFor !== candidate) return false
   const arrival = history.inTerm(candidate, messageTerm).grants.get(voter)
   return arrival !== undefined && outcomeOf(arrival.received) === true
 }
 
-/** Returns the request's lastLogIndex and lastLogTerm, or else the entry with which the candidate began. */
+/**
+ * Returns the request's lastLogIndex and lastLogTerm. If the trace omits them, returns the last entry that the
+ * candidate had when it began the election, or `null` if that is unknown too.
+ */
 function findCandidatesLastEntry(step: TraceStep, history: TraceHistory): RecordedEntryId | null {
   if (step.entryId !== null) return step.entryId
   if (step.event.isLoggedBeforeHandling) return null
@@ -265,11 +282,15 @@ function findVotersLastEntry({ log, acceptedEntry }: TraceStep): RecordedEntryId
  * Whether the server has already voted for this candidate in this term, and may have been right to. Repeating a
  * vote is safe even if the log has grown since.
  */
-function mayRepeatValidVote(step: StepWith<'peer'>, theirs: RecordedEntryId, history: TraceHistory): boolean {
+function mayRepeatValidVote(
+  step: StepWith<'peer'>,
+  candidatesLast: RecordedEntryId,
+  history: TraceHistory,
+): boolean {
   const firstVote = history.inTerm(step.node, step.messageTerm).votes.get(step.peer)
   if (firstVote === undefined || !comesBefore(firstVote, step)) return false
-  const ownAtFirstVote = findVotersLastEntry(firstVote)
-  return ownAtFirstVote === null || !isLessUpToDate(theirs, ownAtFirstVote)
+  const lastAtFirstVote = findVotersLastEntry(firstVote)
+  return lastAtFirstVote === null || !isLessUpToDate(candidatesLast, lastAtFirstVote)
 }
 
 /** Record a granted vote in votedFor. It may show only on a later line of the same handler. */
@@ -291,8 +312,8 @@ export const showsVotes = oncePerRun(({ steps }) =>
 )
 
 /**
- * If votedFor is null or candidateId, and the candidate's log is at least as up-to-date, grant the vote. A
- * server that is no follower may refuse it, as may one that knows the term's leader or waits for one.
+ * If votedFor is null or candidateId, and the candidate's log is at least as up-to-date, grant the vote. A refusal is
+ * excused if the server is not a follower, knows the term's leader, or may be protecting a leader.
  */
 const grantsVote = defineRule({
   section: '§5.2',
@@ -300,10 +321,10 @@ const grantsVote = defineRule({
   when: (step) => receives(step, 'RequestVote') && step.accepted === false && step.isInOwnTerm,
   needs: ['messageTerm', 'term', 'vote', 'entryId', 'log', 'peer', 'isAfterHandling'],
   check(step, history) {
-    const { term, entryId: theirs, peer } = step
-    const own = lastEntryOf(step.log)
-    if (!canCompareLogs(own, theirs)) return unchecked('entryId')
-    if (isLessUpToDate(theirs, own)) return holds()
+    const { term, entryId: candidatesLast, peer } = step
+    const votersLast = lastEntryOf(step.log)
+    if (!canCompareLogs(votersLast, candidatesLast)) return unchecked('entryId')
+    if (isLessUpToDate(candidatesLast, votersLast)) return holds()
     if (hasNoUseForCandidate(step) || mayWaitForLeader(step, history)) return holds()
     if (mayBeReplyToEarlierRequest(step)) return holds()
     if (hasVotedForAnother(step, history)) return holds()
@@ -315,9 +336,9 @@ const grantsVote = defineRule({
  * Whether the trace shows enough to tell which log is more up-to-date. Unless one log is empty, that takes the
  * terms of both last entries.
  */
-function canCompareLogs(own: RecordedEntryId, theirs: RecordedEntryId): boolean {
+function canCompareLogs(votersLast: RecordedEntryId, candidatesLast: RecordedEntryId): boolean {
   const hasUnknownTerm = ({ index, term }: RecordedEntryId) => index > 0 && term === UNKNOWN_ENTRY_TERM
-  return own.index <= 0 || !(hasUnknownTerm(own) || hasUnknownTerm(theirs))
+  return votersLast.index <= 0 || !(hasUnknownTerm(votersLast) || hasUnknownTerm(candidatesLast))
 }
 
 /** Whether a server campaigns or leads itself, or has heard from this term's leader. It then need not vote. */
@@ -343,9 +364,10 @@ function mayBeReplyToEarlierRequest({ replyStep, event, next }: TraceStep): bool
   return replyStep?.event.at !== event.at && replyStep !== next
 }
 
-function hasVotedForAnother({ node, term, peer, place }: TraceStep, history: TraceHistory): boolean {
+function hasVotedForAnother({ node, term, peer, causalPosition }: TraceStep, history: TraceHistory): boolean {
   return [...history.inTerm(node, term).votes].some(
-    ([candidate, voteStep]) => candidate !== NO_VOTE && candidate !== peer && voteStep.place <= place,
+    ([candidate, voteStep]) =>
+      candidate !== NO_VOTE && candidate !== peer && voteStep.causalPosition <= causalPosition,
   )
 }
 

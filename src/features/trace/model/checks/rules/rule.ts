@@ -1,3 +1,7 @@
+// How to write a rule for the trace checker, which looks for departures from Raft in the log of someone's program. A
+// rule judges one transition at a time: one line of the trace, with the server's state before and after. It can also
+// consult the history, an index of the whole run.
+
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceStep } from '../../history/step.ts'
@@ -8,17 +12,23 @@ import type { RuleResult } from './rule-result.ts'
 export interface TraceRule<Needs extends StepEvidence, Details> {
   /** Where the paper states the rule. */
   readonly section: PaperSection
-  /** A `consequence` is a safety property that a correct server can violate because of another server's bug. */
+  /**
+   * A `problem` endangers safety, and a `warning` does not. A `consequence` is a safety property that a correct server
+   * can violate because of another server's bug.
+   */
   readonly severity: 'problem' | 'consequence' | 'warning'
-  /** Selects the steps to which the rule applies. They are checked in causal order. */
+  /** Selects the transitions to which the rule applies. They are checked in causal order. */
   readonly when: (step: TraceStep) => boolean
-  /** At a step where any of these is unknown, the rule is suspended and listed as not checked. */
+  /** The values of a transition that `check` relies on. Where one is unknown, the rule is listed as not checked. */
   readonly needs: readonly Needs[]
-  /** Checks a step that `when` has selected. */
+  /** Checks a transition that `when` has selected. */
   check(step: StepWith<Needs>, history: TraceHistory): RuleResult<Details>
 }
 
-/** How long a handler is assumed to take at most, from a `state` line that it writes to its own line. */
+/**
+ * A message handler may log a change on a `state` line before it writes the `recv` line for the message. The two lines
+ * are assumed to be at most this far apart.
+ */
 export const MAX_HANDLER_MICROS = 1000
 
 /** Infers a rule's types, so that the evidence it needs is not nullable in its check. */
@@ -28,7 +38,7 @@ export const defineRule = <const Needs extends StepEvidence, Details extends obj
 
 /**
  * Memoizes `create` for each run. Rules use this to compute a lookup table only once, or to keep mutable state
- * from one step to the next.
+ * from one transition to the next.
  */
 export function oncePerRun<Value>(
   create: (history: TraceHistory) => Value,
@@ -53,27 +63,29 @@ export function createRunMemory(): (history: TraceHistory, key: string, value: n
   }
 }
 
-/** Whether step `a` comes before step `b` in the run's causal order. */
-export const comesBefore = (a: TraceStep, b: TraceStep): boolean => a.place < b.place
+/** Whether `first` comes before `second` in the run's causal order, where a message is sent before it is received. */
+export const comesBefore = (first: TraceStep, second: TraceStep): boolean =>
+  first.causalPosition < second.causalPosition
 
-/** Whether a step receives a message of one of these kinds. */
+/** Whether a transition receives a message of one of these kinds. */
 export const receives = ({ received }: TraceStep, ...kinds: readonly string[]): boolean =>
   received !== null && kinds.includes(received.kind)
 
-/** Whether a field of a running server's state changes at a step, or is unknown there. */
-export const changes = (
+/**
+ * Whether a field of the server's state changes at a transition, or is unknown there and so may change. A server's
+ * first line, and its `start`, `crash` and `apply` lines, never count.
+ */
+export function changes(
   { before, after, event, previous }: TraceStep,
   field: keyof TraceStep['after'],
-): boolean =>
-  (after[field] === null || after[field] !== before[field]) &&
-  previous !== null &&
-  !event.starts &&
-  event.kind !== 'crash' &&
-  event.kind !== 'apply'
+): boolean {
+  if (previous === null || event.starts || event.kind === 'crash' || event.kind === 'apply') return false
+  return after[field] === null || after[field] !== before[field]
+}
 
-/** Whether a server starts again at a step. */
+/** Whether a server starts again at a transition. */
 export const restarts = ({ event, previous }: TraceStep): boolean => event.starts && previous !== null
 
-/** Whether a server becomes leader at a step, or may do so. */
+/** Whether a server becomes leader at a transition, or may do so. */
 export const becomesLeader = (step: TraceStep): boolean =>
-  (step.role ?? 'leader') === 'leader' && (changes(step, 'role') || changes(step, 'term'))
+  (step.role === null || step.role === 'leader') && (changes(step, 'role') || changes(step, 'term'))

@@ -14,7 +14,10 @@ import { REQUEST_VOTE_RULES } from './request-vote.ts'
 import { SAFETY_RULES } from './safety.ts'
 import { STATE_RULES } from './state.ts'
 
-/** Every rule that traces are checked against. When one line breaks several, the first is the likeliest cause. */
+/**
+ * Every rule of Raft that a trace (the log of someone's Raft program) is checked against, by name. The order matters:
+ * when one line has several problems, only the first is reported, so likelier causes come first.
+ */
 export const TRACE_RULES = {
   ...STATE_RULES,
   ...REQUEST_VOTE_RULES,

@@ -1,4 +1,9 @@
-// Figure 3 of the Raft paper: the properties that hold at all times.
+// Checks a trace against the five properties that Raft guarantees at all times (Figure 3 of the Raft paper).
+//
+// Each rule sees the run's transitions in order: lines of the trace, each with the server's state before and after.
+// Most rules remember what earlier transitions showed, in tables that `oncePerRun` and `createRunMemory` keep for each
+// run, and compare the current one with that. A violation with the severity `consequence` may stem from another
+// server's bug. In a violation's details, `other` is the server that this one conflicts with.
 
 import { extent } from 'd3-array'
 import type { Log } from '#core/raft/model/log.ts'
@@ -32,10 +37,10 @@ const electionSafety = defineRule({
     if (!requestsShowLeaders && !showsTerm) return unchecked('term')
     if (leadership === null) return holds()
     const { leader, term } = leadership
-    const earlierLeaders = noteLeader(history, `${term}`, leader)
-    const [other] = earlierLeaders
-    if (other === undefined || earlierLeaders.includes(leader)) return holds()
-    return violates({ other, term }, { server: leader })
+    const earlierLeaders = recordLeader(history, `${term}`, leader)
+    const [firstLeader] = earlierLeaders
+    if (firstLeader === undefined || earlierLeaders.includes(leader)) return holds()
+    return violates({ other: firstLeader, term }, { server: leader })
   },
 })
 
@@ -44,7 +49,9 @@ interface Leadership {
   readonly term: number
 }
 
-/** Returns the server that a step shows as leader: the sender of its AppendEntries, or else its own. */
+/**
+ * Returns the leader that a transition shows: the sender of its AppendEntries, or else its own server if that leads.
+ */
 function findLeadership({ event, sender, messageTerm, node, role, term }: TraceStep): Leadership | null {
   if (event.message?.kind === 'AppendEntries' && messageTerm !== null)
     return sender === null ? null : { leader: sender, term: messageTerm }
@@ -52,7 +59,7 @@ function findLeadership({ event, sender, messageTerm, node, role, term }: TraceS
 }
 
 /** Records that a server leads a term, and returns the servers that were seen leading it before. */
-const noteLeader = createRunMemory()
+const recordLeader = createRunMemory()
 
 /** A leader never overwrites or deletes entries in its log. */
 const leaderAppendOnly = defineRule({
@@ -88,10 +95,11 @@ const logMatching = defineRule({
   needs: ['log'],
   check(step, history) {
     const { log } = step
-    for (let index = noteLog(step, history); index <= log.length; index++) {
+    const firstNewIndex = recordLog(step, history)
+    for (let index = firstNewIndex; index <= log.length; index++) {
       const term = findTerm(log, index)
       const isTermKnown = term !== UNKNOWN_ENTRY_TERM
-      const firstCopy = noteEntry(step, index, history)
+      const firstCopy = recordEntry(step, index, history)
       if (firstCopy === null || !isTermKnown) continue
       const differsBefore = termsDiffer(findTerm(log, index - 1), findTerm(firstCopy.log, index - 1))
       if (differsBefore || commandsDiffer(log, firstCopy.log, index))
@@ -104,18 +112,20 @@ const logMatching = defineRule({
 const latestLogsByServer = oncePerRun(() => new Map<number, Log>())
 
 /** Remembers a server's log, and returns the index of the first entry that is new in it. */
-function noteLog({ node, log }: StepWith<'log'>, history: TraceHistory): number {
+function recordLog({ node, log }: StepWith<'log'>, history: TraceHistory): number {
   const previousLog = latestLogsByServer(history).get(node)
   latestLogsByServer(history).set(node, log)
   const knownLength = previousLog === undefined ? 0 : countCommonEntries(previousLog, log)
   return Math.max(knownLength, log.base) + 1
 }
 
-/** The step whose log first held each entry, keyed by index and term. */
+/** The transition whose log first held each entry, keyed by index and term. */
 const firstCopies = oncePerRun(() => new Map<string, StepWith<'log'>>())
 
-/** Remembers an entry of a step's log, and returns the earlier step that first showed it, if there is one. */
-function noteEntry(step: StepWith<'log'>, index: number, history: TraceHistory): StepWith<'log'> | null {
+/**
+ * Remembers an entry of a transition's log, and returns the earlier transition that first showed it, if there is one.
+ */
+function recordEntry(step: StepWith<'log'>, index: number, history: TraceHistory): StepWith<'log'> | null {
   const key = `${index} ${findTerm(step.log, index)}`
   const firstCopy = firstCopies(history).get(key) ?? null
   if (firstCopy === null) firstCopies(history).set(key, step)
@@ -137,22 +147,24 @@ const leaderCompleteness = defineRule({
   needs: ['role', 'term', 'log', 'commit'],
   check(step, history) {
     const { node, term, log } = step
-    const isAlreadyChecked = noteWinner(history, `${term}`, node).includes(node)
+    const isAlreadyChecked = recordWinner(history, `${term}`, node).includes(node)
     if (isAlreadyChecked) return holds()
     const lacking = [...history.committed].filter(([index, { step: commitStep, term: entryTerm }]) => {
       const isFromEarlierTerm = commitStep.term !== null && commitStep.term < term
       const wasCommittedBefore = isFromEarlierTerm && comesBefore(commitStep, step)
       return wasCommittedBefore && lacksEntry(log, { index, term: entryTerm })
     })
-    if (lacking[0] === undefined) return holds()
-    const [index, { step: commitStep }] = lacking[0]
-    const [first = index, last = index] = extent(lacking, ([each]) => each)
+    const [example] = lacking
+    if (example === undefined) return holds()
+    // Report one of the missing entries, the server that committed it, and the range of all of them.
+    const [index, { step: commitStep }] = example
+    const [first = index, last = index] = extent(lacking, ([lackingIndex]) => lackingIndex)
     return violates({ term, index, other: commitStep.node, first, last })
   },
 })
 
 /** Records that a server has won a term, and returns the servers that were seen winning it before. */
-const noteWinner = createRunMemory()
+const recordWinner = createRunMemory()
 
 /** No two servers commit or apply different entries at the same index. */
 const stateMachineSafety = defineRule({
@@ -164,7 +176,10 @@ const stateMachineSafety = defineRule({
     step.appliedIndex > 0 ? checkAppliedCommand(step, history) : checkCommittedEntries(step, history),
 })
 
-/** Two servers' commands or entry terms at one index, with this server's first. */
+/**
+ * What two servers have at one index: different commands or different entry terms. In each pair, this server's comes
+ * first.
+ */
 type Divergence = { readonly other: number; readonly index: number } & (
   | { readonly commands: readonly [string, string]; readonly terms: null }
   | { readonly commands: null; readonly terms: readonly [number, number] }

@@ -1,4 +1,10 @@
-// Figure 2 of the Raft paper: "State", and the rule about terms in "Rules for Servers: All Servers".
+// Checks how the servers in a trace handle terms, and what they keep across a restart (Figure 2 of the Raft paper:
+// "State", and the rule about terms in "Rules for Servers: All Servers").
+//
+// Each rule judges a transition: one line of the trace, with the server's state before (`oldTerm`) and after (`term`).
+// A crash may lose state that the server had not yet revealed in a message, so the rules ask what it had sent: its
+// `announcedTerm`, its votes and its acknowledgments. They also allow for `habits`, the choices that this program was
+// seen to make, such as saving in the background. `isSafeVariant` makes a violation only a warning.
 
 import { NO_VOTE } from '../../events/event.ts'
 import { mayKnowLeader } from '../../history/habits.ts'
@@ -29,14 +35,14 @@ const termIncreases = defineRule({
 
 /** Whether the server is now in a lower term than one of its earlier messages had. */
 function fallsBelowAnnouncedTerm({ term, announcedTerm, event }: StepWith<'term'>): boolean {
-  // etcd logs a message when it is queued, which is before the term is saved.
+  // etcd logs a message when it is queued, before the term is saved. After a restart, it may never have been sent.
   const mayHaveCrashedBeforeSending = event.starts && event.isLoggedBeforeHandling
   return term < announcedTerm && !mayHaveCrashedBeforeSending
 }
 
 /**
  * Whether a crash may have lost a term that was not saved yet. A correct server may show a term before it has
- * saved it, as long as it has told no other server.
+ * saved it, as long as it has not sent the term to another server.
  */
 function mayHaveLostUnsavedTerm(step: TraceStep, history: TraceHistory): boolean {
   if (history.habits.savesInBackground || wasUnannouncedCandidate(step, history)) return true
@@ -53,7 +59,7 @@ function wasUnannouncedCandidate(step: TraceStep, { recordedKinds }: TraceHistor
   return oldRole === 'candidate' && announcedTerm < (oldTerm ?? 0) && recordedKinds.has('send RequestVote')
 }
 
-/** Whether a step is a `start` line or lowers commitIndex, which only a restart should do. */
+/** Whether a transition is a `start` line or lowers commitIndex, which only a restart should do. */
 function seemsRestarted({ event, commit, oldCommit }: TraceStep): boolean {
   return event.starts || (commit !== null && commit < (oldCommit ?? 0))
 }
@@ -84,13 +90,15 @@ const voteIsKept = defineRule({
 })
 
 /**
- * Whether the vote for `candidate` had to be on disk before this step. A vote is saved before it is sent. A
+ * Whether the vote for `candidate` had to be on disk before this transition. A vote is saved before it is sent. A
  * program that replies at once also saves its own vote at once.
  */
 function mustHaveSavedVote(step: TraceStep, candidate: number, history: TraceHistory): boolean {
   if (candidate === step.node && history.habits.repliesAtOnce) return true
   const { steps } = history.inTerm(step.node, step.term)
-  return steps.some((other) => comesBefore(other, step) && other.sentVote === candidate && other.isInOwnTerm)
+  return steps.some(
+    (sending) => comesBefore(sending, step) && sending.sentVote === candidate && sending.isInOwnTerm,
+  )
 }
 
 /**
@@ -101,16 +109,16 @@ function canDoWithoutVote(step: TraceStep, candidate: number, history: TraceHist
   const isUnusedOwnVote = candidate === step.node && !history.inTerm(step.node, step.term).hasLed
   if (isUnusedOwnVote) return true
   if (step.event.starts) return mayHaveStoppedWhileSaving(step, 'vote', history)
+  if (step.role === 'leader') return true
   const leaderRequests = [...step.possibleCauses, step.lastLeaderContact]
-  return (
-    step.role === 'leader' ||
-    leaderRequests.some((request) => request?.received && request.isInOwnTerm && request.term === step.term)
+  return leaderRequests.some(
+    (request) => request?.received && request.isInOwnTerm && request.term === step.term,
   )
 }
 
 /**
  * votedFor is the candidate that received the vote in the current term, so a new term begins without one. The
- * server may at once vote for the same candidate again, or note that term's leader there.
+ * server may at once vote for the same candidate again, or store the new term's leader in votedFor.
  */
 const newTermClearsVote = defineRule({
   section: '§5.2',
@@ -123,10 +131,12 @@ const newTermClearsVote = defineRule({
   },
 })
 
+/** Whether a server adopts a message's higher term, but leaves its vote from the old term in votedFor. */
 function keepsVoteIntoNewTerm(step: TraceStep): boolean {
   const { node, peer, term, oldTerm, vote, role, before, received } = step
   const adoptsTerm = received !== null && term !== null && oldTerm !== null && term > oldTerm
   if (!adoptsTerm || vote === null || vote === NO_VOTE) return false
+  // The same value can be a new vote: for itself if the server campaigns, or for the sender of the message.
   const mayBeNewVote = vote === node ? role !== 'follower' : vote === peer
   return vote === before.vote && vote === step.stateAfterHandler.vote && !mayBeNewVote
 }
@@ -145,8 +155,9 @@ const disregardsOldVotes = oncePerRun((history) =>
 )
 
 /**
- * The log is persistent: a server saves entries before it acknowledges them. A crash may lose the others if the
- * program saves in the background. One that replies at once does not seem to, so there such a loss is a warning.
+ * The log is persistent: a server saves entries before it acknowledges them. A crash may lose unacknowledged entries if
+ * the program saves in the background. A program that replies at once seems to save at once too, so in such a program
+ * the loss of those entries is a warning.
  */
 const logIsKept = defineRule({
   section: 'Fig. 2',
@@ -169,15 +180,16 @@ function losesAcknowledgedEntry({ unchangedLength: keptLength, acknowledged }: T
   return keptLength < (acknowledged?.index ?? 0)
 }
 
-/** Whether a step loses an acknowledged or committed entry, which a leader may have counted toward a majority. */
+/** Whether a transition loses an acknowledged or committed entry, which a leader may have counted toward a majority. */
 function losesCountedEntry(step: TraceStep): boolean {
   const losesCommittedEntry = step.unchangedLength < (step.oldCommit ?? 0)
   return losesAcknowledgedEntry(step) || losesCommittedEntry
 }
 
 /**
- * Whether the lost vote or entries date from the last step before a restart, whose message never arrived. A server
- * can be stopped after it has logged a change and its message, but before it saves and sends them.
+ * Whether the lost vote or entries date from the server's last transition before a restart, and that transition's
+ * message never arrived. A server can be stopped after it has logged a change and its message, but before it saves the
+ * change and sends the message.
  */
 function mayHaveStoppedWhileSaving(restart: TraceStep, lost: 'vote' | 'log', history: TraceHistory): boolean {
   const lastStep = restart.previous
@@ -186,11 +198,8 @@ function mayHaveStoppedWhileSaving(restart: TraceStep, lost: 'vote' | 'log', his
   const changedVote = lastStep.before.vote !== lastStep.vote
   const wroteLostEntries =
     lastStep.log !== lastStep.oldLog && lastStep.unchangedLength <= restart.unchangedLength
-  return (
-    wouldShowArrival &&
-    (lost === 'vote' ? changedVote : wroteLostEntries) &&
-    !mayHaveArrived(lastStep, history)
-  )
+  const wroteWhatWasLost = lost === 'vote' ? changedVote : wroteLostEntries
+  return wouldShowArrival && wroteWhatWasLost && !mayHaveArrived(lastStep, history)
 }
 
 /** Whether the peer received a reply that can be the one which `sending` sent. */
@@ -300,9 +309,9 @@ const repliesWithCurrentTerm = defineRule({
   needs: ['term', 'messageTerm', 'peer', 'isAfterHandling'],
   check(step, history) {
     const { term, messageTerm, peer, replyStep, next } = step
-    const mayAnswerEarlierRequest =
-      replyStep !== step && (replyStep !== next || next?.event.at !== step.event.at)
-    if (!replyStep?.sent || mayAnswerEarlierRequest) return holds()
+    // Judge only a reply on the same line, or on the next with the same time. Others may answer an earlier request.
+    const repliesAtOnce = replyStep === step || (replyStep === next && next?.event.at === step.event.at)
+    if (!replyStep?.sent || !repliesAtOnce) return holds()
     const { term: replyTerm, kind } = replyStep.sent
     const isSenderBehind = messageTerm < term
     const isLeftUnset = replyTerm === 0 && !isSenderBehind && !fillsInTermTooEarly(history)
@@ -311,7 +320,10 @@ const repliesWithCurrentTerm = defineRule({
   },
 })
 
-/** Whether some reply has the term, other than 0, that its server left while handling the request. */
+/**
+ * Whether the program fills in a reply's term before it adopts the request's. That shows in a reply that carries the
+ * term which its server has just left. Term 0 does not count, since it may mean that the field is unset.
+ */
 const fillsInTermTooEarly = oncePerRun(({ steps }) =>
   steps.some(
     ({ event, term, oldTerm }) =>
