@@ -1,3 +1,7 @@
+// The "Find a violation" dialog. The user picks what to look for, and workers simulate random scenarios until one
+// fails. That *counterexample* is then *shrunk*: the faults and commands that it does not need are removed. A *bug* is
+// a rule of Raft that the user has broken on purpose. The search itself is in violation-search.ts.
+
 import { Play, Radar, Square } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { useStore } from 'zustand'
@@ -44,11 +48,13 @@ export function FindViolationDialog() {
   // Results refer to the settings with which the search started, which may have changed since.
   const input = useSearchState((state) => state.input)
   const bugNames = input?.bugNames ?? activeBugNames
-  const sessions = useThrottledRunState(
+  const hasClientSessions = useThrottledRunState(
     ({ frame, scenario }) => (frame?.settings ?? scenario.settings).sessions,
   )
   const kind = useSearchState((state) => state.kind)
   const isBusy = kind === 'searching' || kind === 'shrinking'
+  const showsSessionsNote = !hasClientSessions && target !== 'recovery' && !dependsOnSessions(target)
+  // Closing the dialog cancels the search.
   useEffect(() => () => resetViolationSearch(run), [run])
   const changeTarget = (next: ViolationSearchTarget) => {
     setTarget(next)
@@ -90,9 +96,9 @@ export function FindViolationDialog() {
           </p>
         )}
         <OptionalFaultPicker chosen={optionalFaults} disabled={isBusy} onChange={changeFaults} />
-        <SearchStatus hasBugs={bugNames.length > 0} isBest={target === 'best'} />
+        <SearchStatus hasBugs={bugNames.length > 0} showsTargets={target === 'best'} />
         <SearchMetrics />
-        {!sessions && target !== 'recovery' && !dependsOnSessions(target) && (
+        {showsSessionsNote && (
           <p className="find-note">
             {bugNames.length === 0
               ? t(
@@ -123,18 +129,25 @@ function SearchButton({ kind, onStart }: { kind: ViolationSearchState['kind']; o
   )
 }
 
+/** Whether the target is a guarantee to clients that holds only with client sessions (§8). */
 const dependsOnSessions = (target: ViolationSearchTarget): boolean =>
   target === 'ExactlyOnce' || target === 'Linearizability'
 
 /** How many broken Raft rules a long list shows before "and N more". */
 const MAX_LISTED_RULES = 4
+/** How many of the remaining rules the "and N more" item names. Its tooltip names all of them. */
+const MAX_NAMED_IN_OVERFLOW = 2
 
 function BugList({ names }: { names: readonly string[] }) {
   const heading = t('Bugs in this cluster')
-  const [first, rest] =
-    names.length > MAX_LISTED_RULES + 1
-      ? [names.slice(0, MAX_LISTED_RULES), names.slice(MAX_LISTED_RULES)]
-      : [names, []]
+  // "And 1 more" would take as much space as the rule that it replaces.
+  const listedCount = names.length > MAX_LISTED_RULES + 1 ? MAX_LISTED_RULES : names.length
+  const listed = names.slice(0, listedCount)
+  const overflow = names.slice(listedCount)
+  const overflowSummary =
+    overflow.length > MAX_NAMED_IN_OVERFLOW
+      ? [...overflow.slice(0, MAX_NAMED_IN_OVERFLOW), t('other rules')]
+      : overflow
   return (
     <section className="find-unsafe-rules" aria-label={heading}>
       <h3>{heading}</h3>
@@ -144,16 +157,16 @@ function BugList({ names }: { names: readonly string[] }) {
         </p>
       ) : (
         <ul>
-          {first.map((name) => (
+          {listed.map((name) => (
             <li key={name} className="notice bad">
               {name}
             </li>
           ))}
-          {rest.length > 0 && (
-            <li className="notice bad" title={rest.join('\n')}>
+          {overflow.length > 0 && (
+            <li className="notice bad" title={overflow.join('\n')}>
               {t('and {count} more: {rules}', {
-                count: rest.length,
-                rules: formatList(rest.length > 2 ? [...rest.slice(0, 2), t('other rules')] : rest),
+                count: overflow.length,
+                rules: formatList(overflowSummary),
               })}
             </li>
           )}
@@ -170,6 +183,7 @@ interface TargetSelectProps {
   readonly onChange: (target: ViolationSearchTarget) => void
 }
 
+/** The menu of what to look for. `best` stands for the kinds of violation that the enabled bugs are known to cause. */
 function TargetSelect({ value, hasBugs, disabled, onChange }: TargetSelectProps) {
   const id = useId()
   const options = (ids: readonly SafetyPropertyId[]) =>
@@ -201,7 +215,7 @@ function TargetSelect({ value, hasBugs, disabled, onChange }: TargetSelectProps)
 }
 
 /** Describes the search's progress or result, and any worker failure. */
-function SearchStatus({ hasBugs, isBest }: { hasBugs: boolean; isBest: boolean }) {
+function SearchStatus({ hasBugs, showsTargets }: { hasBugs: boolean; showsTargets: boolean }) {
   const state = useSearchState((current) => current)
   return (
     <>
@@ -211,7 +225,7 @@ function SearchStatus({ hasBugs, isBest }: { hasBugs: boolean; isBest: boolean }
           describeOptionalFaults(state.kind === 'stopped' ? (state.input?.optionalFaults ?? []) : []),
         )}
       </p>
-      {isBest && <TargetProperties {...state} />}
+      {showsTargets && <TargetProperties {...state} />}
       {state.workerError !== null && (
         <p className="notice">
           {state.workerError} {state.kind === 'searching' && t('The other workers are still searching.')}
@@ -237,7 +251,7 @@ function TargetProperties({ kind, targets }: ViolationSearchState) {
 }
 
 function describeStatus(
-  { kind, input, tried, found, workers }: ViolationSearchState,
+  { kind, input, tried, shrinkProgress, workers }: ViolationSearchState,
   hasBugs: boolean,
 ): string {
   const isRecovery = input?.wanted === 'recovery'
@@ -249,46 +263,20 @@ function describeStatus(
         t(/* id: searching */ 'Searching with {workers, plural, one {# worker} other {# workers}}.', {
           workers,
         }),
-        isRecovery
-          ? t('No failure to recover so far.')
-          : hasBugs
-            ? t('Nothing found so far. For some rules, the search takes a while.')
-            : t(/* id: noViolationYet */ 'No violation so far. A search cannot prove that none exists.'),
+        describeNothingFoundYet({ isRecovery, hasBugs }),
       )
     case 'shrinking':
       return joinSentences(
         describeSearchEffort(tried),
-        found === null
+        shrinkProgress === null
           ? t('Minimizing the counterexample.')
           : t('Minimizing the counterexample: {from} → {to} interventions.', {
-              from: found.from,
-              to: found.to,
+              from: shrinkProgress.from,
+              to: shrinkProgress.to,
             }),
       )
     case 'stopped':
-      if (isRecovery)
-        return joinSentences(
-          t(
-            /* id: recoverySearchStopped */ 'No failure to recover in {tried}. This is not a proof: the result covers only the scenarios that were tried.',
-            { tried: formatStats(tried) },
-          ),
-          hasBugs
-            ? t(
-                /* id: searchMissesDelays */ 'The search does not report a bug that only delays progress, or that blocks it only until the network heals. To see such harm, use “Show the harm” under “Break a rule”.',
-              )
-            : '',
-        )
-      return hasBugs
-        ? t(
-            'Nothing found in {tried}. That does not prove that the cluster is safe. Keep searching, or look for a different violation.',
-            { tried: formatStats(tried) },
-          )
-        : t(
-            /* id: searchStopped */ 'No violation in {tried}. This is not a proof: the result covers only the scenarios that were tried.',
-            {
-              tried: formatStats(tried),
-            },
-          )
+      return describeStoppedSearch(tried, { isRecovery, hasBugs })
     case 'failed':
       return t(/* id: searchWorkersFailed */ 'The search stopped after {tried} because all workers failed.', {
         tried: formatStats(tried),
@@ -298,17 +286,59 @@ function describeStatus(
   }
 }
 
+interface SearchCircumstances {
+  /** Whether the search looks for a cluster that does not recover, instead of a safety violation. */
+  readonly isRecovery: boolean
+  readonly hasBugs: boolean
+}
+
+function describeNothingFoundYet({ isRecovery, hasBugs }: SearchCircumstances): string {
+  if (isRecovery) return t('No failure to recover so far.')
+  if (hasBugs) return t('Nothing found so far. For some rules, the search takes a while.')
+  return t(/* id: noViolationYet */ 'No violation so far. A search cannot prove that none exists.')
+}
+
+/** Says what it means that the user stopped the search before it found anything. */
+function describeStoppedSearch(
+  tried: ViolationSearchStats,
+  { isRecovery, hasBugs }: SearchCircumstances,
+): string {
+  if (isRecovery)
+    return joinSentences(
+      t(
+        /* id: recoverySearchStopped */ 'No failure to recover in {tried}. This is not a proof: the result covers only the scenarios that were tried.',
+        { tried: formatStats(tried) },
+      ),
+      hasBugs
+        ? t(
+            /* id: searchMissesDelays */ 'The search does not report a bug that only delays progress, or that blocks it only until the network heals. To see such harm, use “Show the harm” under “Break a rule”.',
+          )
+        : '',
+    )
+  return hasBugs
+    ? t(
+        'Nothing found in {tried}. That does not prove that the cluster is safe. Keep searching, or look for a different violation.',
+        { tried: formatStats(tried) },
+      )
+    : t(
+        /* id: searchStopped */ 'No violation in {tried}. This is not a proof: the result covers only the scenarios that were tried.',
+        {
+          tried: formatStats(tried),
+        },
+      )
+}
+
 /** Shows the number of scenarios and events searched so far, and the search rate. */
 function SearchMetrics() {
   const kind = useSearchState((state) => state.kind)
   const { scenarioCount, eventCount, seconds } = useSearchState((state) => state.tried)
   if (kind === 'idle') return null
-  const rate = seconds > 0 ? Math.round(scenarioCount / seconds) : 0
+  const scenariosPerSecond = seconds > 0 ? Math.round(scenarioCount / seconds) : 0
   return (
     <dl className="find-stats">
       <Metric name={tInContext('count', 'scenarios')} value={formatInteger(scenarioCount)} />
       <Metric name={tInContext('count', 'events')} value={formatInteger(eventCount)} />
-      <Metric name={tInContext('scenarios', 'per second')} value={formatInteger(rate)} />
+      <Metric name={tInContext('scenarios', 'per second')} value={formatInteger(scenariosPerSecond)} />
       <Metric name={tInContext('elapsed', 'seconds')} value={seconds.toFixed(1)} />
     </dl>
   )

@@ -8,10 +8,15 @@ interface OptionalFaultPickerProps {
   readonly onChange: (chosen: readonly OptionalFaultGroup[]) => void
 }
 
-/** A collapsed checklist of the faults that the search tries only on request. */
+/** A collapsed checklist in the "Find a violation" dialog, with the faults that the search tries only on request. */
 export function OptionalFaultPicker({ chosen, disabled, onChange }: OptionalFaultPickerProps) {
-  const toggle = (toggled: OptionalFaultGroup) =>
-    onChange(OPTIONAL_FAULT_GROUPS.filter((group) => chosen.includes(group) !== (group === toggled)))
+  const toggle = (toggled: OptionalFaultGroup) => {
+    const next = new Set(chosen)
+    if (next.has(toggled)) next.delete(toggled)
+    else next.add(toggled)
+    // Keep the order of the checklist, whatever the order of the clicks.
+    onChange(OPTIONAL_FAULT_GROUPS.filter((group) => next.has(group)))
+  }
   return (
     <details className="find-faults">
       <summary>

@@ -15,13 +15,18 @@ export function FindViolationButton() {
   )
 }
 
-/** Button that starts a guided explanation of the safety violation at event index `event`. */
+/**
+ * Button that starts a guided explanation of the safety violation at event index `event`. The code for that is
+ * downloaded on the first click. If the violation turns out to have no explanation, the button is disabled.
+ */
 export function ExplainViolationButton({ event }: { event: number }) {
   const run = useRun()
   const [isUnavailable, setUnavailable] = useState(false)
   const showExplanation = async () => {
     const module = await import('#services/lesson-player/explain-violation.ts').catch(notifyChunkLoadError)
-    if (module) setUnavailable(!(await module.explainViolation(run, event)))
+    if (!module) return
+    const isExplained = await module.explainViolation(run, event)
+    setUnavailable(!isExplained)
   }
   return (
     <Button small disabled={isUnavailable} onClick={() => void showExplanation()}>

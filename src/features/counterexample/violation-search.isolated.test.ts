@@ -149,11 +149,11 @@ describe('counterexample search', () => {
     worker(1).respond({ kind: 'done' })
     expect(getViolationSearchStore(run).getState()).toMatchObject({
       kind: 'shrinking',
-      found: { from: 12, to: 12 },
+      shrinkProgress: { from: 12, to: 12 },
     })
     expect(workers.map(({ requests }) => requests.at(-1)?.kind)).toEqual(['shrink', 'upTo', 'search'])
     worker(0).respond({ kind: 'shrinking', size: 7 })
-    expect(getViolationSearchStore(run).getState().found).toEqual({ from: 12, to: 7 })
+    expect(getViolationSearchStore(run).getState().shrinkProgress).toEqual({ from: 12, to: 7 })
   })
 
   test('opens a partly shrunk counterexample when stopped', () => {

@@ -1,3 +1,11 @@
+// Runs the search behind the "Find a violation" dialog, and keeps the state that the dialog shows.
+//
+// 1. A pool of workers simulates a numbered sequence of random scenarios. Of n workers, each takes every nth scenario.
+// 2. When one finds a failing scenario (a *counterexample*), the others go on only with lower numbers.
+// 3. The worker with the lowest failing number *shrinks* its counterexample, by removing the *interventions* (scripted
+//    faults and client commands) that the failure does not need.
+// 4. The result replaces the user's scenario, as a short lesson whose steps show how the failure happens.
+
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
@@ -44,21 +52,26 @@ interface SearchInput {
   readonly optionalFaults: readonly OptionalFaultGroup[]
   readonly servers: number
   readonly settings: Settings
+  /** Each server's clock rate, where 1000 is normal speed. */
   readonly clocks: readonly number[]
-  /** The names of the Raft rules that the user has deliberately broken, one per line. */
+  /** The names of the Raft rules that the user has deliberately broken. */
   readonly bugNames: readonly string[]
 }
 
 /** The status and progress of a counterexample search, as shown in its dialog. */
 export interface ViolationSearchState {
+  /** `stopped` means that the user gave up before anything was found, and `failed` that all workers failed. */
   readonly kind: 'idle' | 'searching' | 'shrinking' | 'stopped' | 'failed'
+  /** `null` while idle. */
   readonly input: SearchInput | null
   /** The kinds of violation being searched for, or `null` for all of them. */
   readonly targets: readonly SearchableViolationKind[] | null
   readonly tried: ViolationSearchStats
-  readonly found: ShrinkProgress | null
+  /** `null` until shrinking begins. */
+  readonly shrinkProgress: ShrinkProgress | null
   /** The number of workers started. */
   readonly workers: number
+  /** The error message of the worker that failed last, if any did. */
   readonly workerError: string | null
 }
 
@@ -68,7 +81,7 @@ const IDLE: ViolationSearchState = {
   input: null,
   targets: null,
   tried: EMPTY_STATS,
-  found: null,
+  shrinkProgress: null,
   workers: 0,
   workerError: null,
 }
@@ -89,10 +102,11 @@ export const getViolationSearchStore = (run: Run) => getSearchSession(run).state
 
 const STATS_INTERVAL_MS = 150
 
+/** A counterexample that a worker has found. The scenario itself stays in that worker until it has been shrunk. */
 interface Candidate {
   readonly workerIndex: number
-  readonly scenario: number
-  readonly size: number
+  readonly scenarioIndex: number
+  readonly interventionCount: number
 }
 
 /**
@@ -104,23 +118,25 @@ class SearchCoordinator {
   private readonly store: ReturnType<typeof getViolationSearchStore>
   private readonly pool: WorkerPool<ViolationSearchRequest>
   private readonly statsByWorker = new Map<number, { scenarioCount: number; eventCount: number }>()
+  /** The indexes of the workers that are still searching. */
   private readonly activeWorkers = new Set<number>()
   /** Totals carried over from earlier searches when the user resumes after stopping. */
   private readonly previousStats: ViolationSearchStats
   private candidates: Candidate[] = []
+  /** The candidate that is being shrunk. */
   private winner: Candidate | null = null
   private readonly startedAt = performance.now()
   /** Duration of the search phase, excluding shrinking. `null` until that phase ends. */
-  private seconds: number | null = null
+  private searchSeconds: number | null = null
   private readonly timer: ReturnType<typeof setInterval>
 
-  constructor(run: Run, input: SearchInput, before: ViolationSearchStats, seed: number) {
+  constructor(run: Run, input: SearchInput, previousStats: ViolationSearchStats, seed: number) {
     const { wanted, optionalFaults, settings, clocks } = input
     const size = workerPoolSize()
     this.run = run
     this.store = getViolationSearchStore(run)
-    this.previousStats = before
-    this.store.setState({ ...IDLE, kind: 'searching', input, tried: before, workers: size })
+    this.previousStats = previousStats
+    this.store.setState({ ...IDLE, kind: 'searching', input, tried: previousStats, workers: size })
     this.timer = setInterval(() => this.publishStats(), STATS_INTERVAL_MS)
     for (let workerIndex = 0; workerIndex < size; workerIndex++) this.activeWorkers.add(workerIndex)
     this.pool = startWorkerPool<ViolationSearchRequest, ViolationSearchWorkerMessage>({
@@ -149,13 +165,13 @@ class SearchCoordinator {
   stop(): void {
     clearInterval(this.timer)
     this.pool.stop()
-    this.seconds ??= this.elapsedSeconds()
+    this.searchSeconds ??= this.elapsedSeconds()
     this.publishStats()
   }
 
   /** Opens the best counterexample so far without further shrinking. Returns false if there is none. */
   acceptBest(): boolean {
-    const best = this.winner ?? this.best()
+    const best = this.winner ?? this.findEarliestCandidate()
     if (best === undefined) return false
     if (this.winner === null) this.startShrinking(best)
     this.pool.post(best.workerIndex, { kind: 'stopShrinking' })
@@ -168,11 +184,11 @@ class SearchCoordinator {
 
   private publishStats(): void {
     let { scenarioCount, eventCount } = this.previousStats
-    for (const part of this.statsByWorker.values()) {
-      scenarioCount += part.scenarioCount
-      eventCount += part.eventCount
+    for (const workerStats of this.statsByWorker.values()) {
+      scenarioCount += workerStats.scenarioCount
+      eventCount += workerStats.eventCount
     }
-    const seconds = this.previousStats.seconds + (this.seconds ?? this.elapsedSeconds())
+    const seconds = this.previousStats.seconds + (this.searchSeconds ?? this.elapsedSeconds())
     this.store.setState({ tried: { scenarioCount, eventCount, seconds } })
   }
 
@@ -183,13 +199,13 @@ class SearchCoordinator {
       case 'progress':
         return void this.statsByWorker.set(workerIndex, report)
       case 'found':
-        this.candidates.push({ workerIndex, scenario: report.scenario, size: report.size })
+        this.candidates.push({ workerIndex, scenarioIndex: report.scenario, interventionCount: report.size })
         return this.markIdle(workerIndex)
       case 'done':
         return this.markIdle(workerIndex)
       case 'shrinking': {
-        const from = this.winner?.size ?? report.size
-        return this.store.setState({ found: { from, to: report.size } })
+        const from = this.winner?.interventionCount ?? report.size
+        return this.store.setState({ shrinkProgress: { from, to: report.size } })
       }
       case 'shrunk':
         stopCoordinator(this.run)
@@ -205,38 +221,44 @@ class SearchCoordinator {
   }
 
   private handleWorkerFailure(workerIndex: number, message: string): void {
+    // Ignore a failure that is reported after this search has been stopped or replaced.
     if (getSearchSession(this.run).coordinator !== this) return
     this.store.setState({ workerError: message })
+    // The worker's counterexample, if it had one, is lost with it.
     this.candidates = this.candidates.filter((candidate) => candidate.workerIndex !== workerIndex)
     if (this.winner?.workerIndex === workerIndex) this.winner = null
     this.markIdle(workerIndex)
   }
 
   /**
-   * Once all workers have finished, picks the counterexample with the lowest scenario index and starts
-   * simplifying it.
+   * Limits the active workers to the scenarios before the earliest counterexample. Once all of them have finished,
+   * starts shrinking that counterexample.
    */
   private pickWinner(): void {
-    const best = this.best()
+    const best = this.findEarliestCandidate()
     if (best === undefined) {
       if (this.activeWorkers.size > 0) return
+      // A worker searches until there is a counterexample, so only failures can have left none.
       stopCoordinator(this.run)
       return this.store.setState({ kind: 'failed' })
     }
     for (const workerIndex of this.activeWorkers)
-      this.pool.post(workerIndex, { kind: 'upTo', scenario: best.scenario })
+      this.pool.post(workerIndex, { kind: 'upTo', scenario: best.scenarioIndex })
     if (this.activeWorkers.size === 0 && this.winner === null) this.startShrinking(best)
   }
 
-  private best(): Candidate | undefined {
-    return this.candidates.toSorted((a, b) => a.scenario - b.scenario)[0]
+  private findEarliestCandidate(): Candidate | undefined {
+    return this.candidates.toSorted((a, b) => a.scenarioIndex - b.scenarioIndex)[0]
   }
 
   private startShrinking(best: Candidate): void {
     this.winner = best
-    this.seconds = this.elapsedSeconds()
+    this.searchSeconds = this.elapsedSeconds()
     this.publishStats()
-    this.store.setState({ kind: 'shrinking', found: { from: best.size, to: best.size } })
+    this.store.setState({
+      kind: 'shrinking',
+      shrinkProgress: { from: best.interventionCount, to: best.interventionCount },
+    })
     this.pool.post(best.workerIndex, { kind: 'shrink' })
   }
 }
@@ -255,8 +277,9 @@ export function startViolationSearch(
 ): void {
   stopCoordinator(run)
   const input = { ...captureCluster(run), wanted, optionalFaults }
-  const { kind, input: last, tried } = getViolationSearchStore(run).getState()
-  const isContinuation = kind === 'stopped' && dequal(last, input)
+  const { kind, input: lastInput, tried } = getViolationSearchStore(run).getState()
+  // "Keep searching" with the same input adds to the totals so far.
+  const isContinuation = kind === 'stopped' && dequal(lastInput, input)
   const search = getSearchSession(run)
   search.coordinator = new SearchCoordinator(run, input, isContinuation ? tried : EMPTY_STATS, search.seed++)
 }
@@ -277,12 +300,16 @@ function captureCluster(run: Run): Omit<SearchInput, 'wanted' | 'optionalFaults'
 /** Lists how a counterexample differs from the user's cluster, for example "no-op off and 3 servers". */
 function describeDifferences(
   { servers, settings }: SearchInput,
-  found: CounterexampleScenario['scenario'],
+  counterexample: CounterexampleScenario['scenario'],
 ): string {
-  const other = diffSettings(settings, found.settings)
-  const changed = Object.keys(other).length === 0 ? [] : [describeSettingsChange(other)]
-  const size = t('{count, plural, one {# server} other {# servers}}', { count: found.servers })
-  return formatList([...changed, ...(found.servers === servers ? [] : [size])])
+  const differences: string[] = []
+  const changedSettings = diffSettings(settings, counterexample.settings)
+  if (Object.keys(changedSettings).length > 0) differences.push(describeSettingsChange(changedSettings))
+  if (counterexample.servers !== servers)
+    differences.push(
+      t('{count, plural, one {# server} other {# servers}}', { count: counterexample.servers }),
+    )
+  return formatList(differences)
 }
 
 /** Stops the search and opens the best counterexample so far. If there is none, the statistics stay visible. */
@@ -305,13 +332,14 @@ function openCounterexample(
   { scenario }: CounterexampleScenario,
   link: string | null,
 ): Promise<void> {
-  const { tried, found, input } = getViolationSearchStore(run).getState()
+  const { tried, shrinkProgress, input } = getViolationSearchStore(run).getState()
   const start = beforeEventsAt(0 as Micros)
   const text =
-    found === null || input === null
+    shrinkProgress === null || input === null
       ? ''
-      : formatIntroduction(tried, found, input, describeDifferences(input, scenario))
-  const steps = [{ ...start, text, targets: [], shows: [], question: null, notes: '' }, ...scenario.steps]
+      : formatIntroduction(tried, shrinkProgress, input, describeDifferences(input, scenario))
+  const introduction = { ...start, text, targets: [], shows: [], question: null, notes: '' }
+  const steps = [introduction, ...scenario.steps]
   closeDialog()
   pausePlayback(run)
   return openScenario(

@@ -1,4 +1,8 @@
-import { createSearchJob, type SearchJob, type ShrinkSteps } from './search-job.ts'
+// The worker's side of "Find a violation". The workers share one numbered sequence of random scenarios, and each tries
+// those with index `first`, `first + stride`, and so on, until one fails. If the page picks this worker's failing
+// scenario (its *counterexample*), the worker *shrinks* it, by removing the faults and commands that it does not need.
+
+import { createSearchJob, type SearchJob, type ShrinkAttempts } from './search-job.ts'
 import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './search-messages.ts'
 
 type Task = Extract<ViolationSearchRequest, { kind: 'search' }>
@@ -16,9 +20,10 @@ export class CounterexampleSearcher {
   private readonly clock: () => number
   private task: Task | null = null
   private job: SearchJob | null = null
-  /** Exclusive upper bound on the scenario indexes to search. */
-  private end = Number.POSITIVE_INFINITY
-  private shrinking: ShrinkSteps | null = null
+  /** Exclusive upper bound on the scenario indexes to search. There is none until another worker finds a failure. */
+  private endIndex = Number.POSITIVE_INFINITY
+  /** The shrinking in progress, or `null` if there is none. */
+  private shrinking: ShrinkAttempts | null = null
   private isSearchDone = false
   private shouldStopShrinking = false
 
@@ -32,7 +37,7 @@ export class CounterexampleSearcher {
 
   handleRequest(request: ViolationSearchRequest): void {
     if (request.kind === 'search') this.startSearch(request)
-    else if (request.kind === 'upTo') this.end = request.scenario
+    else if (request.kind === 'upTo') this.endIndex = request.scenario
     else if (request.kind === 'stopShrinking') this.shouldStopShrinking = true
     else this.beginShrinking()
   }
@@ -42,8 +47,9 @@ export class CounterexampleSearcher {
     if (this.shrinking !== null) return this.shrinkSlice(this.shrinking)
     const { job, task, isSearchDone } = this
     if (job === null || task === null || isSearchDone) return false
-    this.isSearchDone = !this.searchSlice(job, task)
-    return !this.isSearchDone
+    const hasMoreWork = this.searchSlice(job, task)
+    this.isSearchDone = !hasMoreWork
+    return hasMoreWork
   }
 
   private startSearch(task: Task): void {
@@ -52,15 +58,18 @@ export class CounterexampleSearcher {
     this.post({ kind: 'started', targets: this.job.targets })
   }
 
+  /** Tries scenarios for one time slice and reports the progress. Returns whether the search must continue. */
   private searchSlice({ search }: SearchJob, { first, stride }: Task): boolean {
     const deadline = this.clock() + SLICE_MS
-    const remaining = () =>
-      Math.max(0, Math.ceil((this.end - first) / stride) - search.progress().scenarioCount)
+    // This worker's share is the number of indexes `first`, `first + stride`, … that lie below `endIndex`.
+    const share = Math.ceil((this.endIndex - first) / stride)
+    const remaining = () => Math.max(0, share - search.progress().scenarioCount)
     do search.step(Math.min(SCENARIOS_PER_CLOCK_CHECK, remaining()))
     while (search.progress().found === null && remaining() > 0 && this.clock() < deadline)
     const { scenarioCount, eventCount, found } = search.progress()
     this.post({ kind: 'progress', scenarioCount, eventCount })
     if (found !== null) {
+      // The search stops at a counterexample, so that is the last scenario tried.
       const scenario = first + (scenarioCount - 1) * stride
       this.post({ kind: 'found', scenario, size: found.setup.script.length })
     } else if (remaining() === 0) {
@@ -73,13 +82,15 @@ export class CounterexampleSearcher {
     this.shrinking = this.job?.shrink() ?? null
   }
 
-  private shrinkSlice(steps: ShrinkSteps): boolean {
+  /** Shrinks for one time slice and reports the progress, or the result. Returns whether shrinking must continue. */
+  private shrinkSlice(attempts: ShrinkAttempts): boolean {
     const deadline = this.clock() + SLICE_MS
-    let step = steps.next()
-    while (step.done !== true && !this.shouldStopShrinking && this.clock() < deadline) step = steps.next()
-    const { size, publish } = step.value
+    let attempt = attempts.next()
+    const canContinue = () => attempt.done !== true && !this.shouldStopShrinking
+    while (canContinue() && this.clock() < deadline) attempt = attempts.next()
+    const { size, publish } = attempt.value
     this.post({ kind: 'shrinking', size })
-    if (step.done !== true && !this.shouldStopShrinking) return true
+    if (canContinue()) return true
     this.shrinking = null
     this.job = null
     void publish().then((result) => this.post({ kind: 'shrunk', size, ...result }))

@@ -1,4 +1,5 @@
 // The main module of a counterexample search worker. Each search starts its own pool of them.
+// The worker searches in short time slices, so that it can receive the page's requests in between.
 
 import { CounterexampleSearcher } from './counterexample-searcher.ts'
 import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './search-messages.ts'
@@ -7,8 +8,9 @@ const searcher = new CounterexampleSearcher((report: ViolationSearchWorkerMessag
   self.postMessage(report),
 )
 
-// A MessageChannel yields to the page's messages between slices without the minimum delay of a timer.
+// Posting a message to this channel schedules the next slice. Unlike `setTimeout`, that has no minimum delay.
 const scheduler = new MessageChannel()
+/** Whether a slice is already scheduled. */
 let isWorking = false
 scheduler.port1.onmessage = () => {
   isWorking = searcher.runSlice()

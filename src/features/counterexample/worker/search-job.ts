@@ -1,4 +1,6 @@
-// Gives the search for a violation and the search for a failure to recover one interface.
+// "Find a violation" has two searches through random scenarios: one for a safety violation, and one for a cluster that
+// does not recover after its faults stop. This file wraps both in one interface, so that the worker treats them alike.
+// Either finds a *counterexample*, which is then *shrunk* by removing the faults and commands that it does not need.
 
 import { getSearchHints, listViolationKindsExpectedFromBugs } from '#analysis/search/bugs.ts'
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
@@ -12,22 +14,22 @@ import {
 import { buildRecoveryScenario, encodeRecoveryLink } from '#content/counterexample/recovery-scenario.ts'
 import { listActiveBugs } from '#core/scenario/bugs/catalog.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
-import type { ViolationSearchRequest } from './search-messages.ts'
+import type { ViolationSearchRequest, ViolationSearchTarget } from './search-messages.ts'
 
-/** One worker's search, and the way to shrink what it finds. */
+/** One worker's search, and the function that shrinks what it finds. */
 export interface SearchJob {
   readonly search: CounterexampleSearch | RecoverySearch
   /** The kinds of violation that it looks for, or `null` if it does not look for particular ones. */
   readonly targets: readonly SearchableViolationKind[] | null
   /** Starts shrinking the counterexample. Returns `null` if none has been found. */
-  shrink(): ShrinkSteps | null
+  shrink(): ShrinkAttempts | null
 }
 
 /** Yields the smallest counterexample so far after each attempt to shrink it, and returns the last one. */
-export type ShrinkSteps = Generator<ShrinkStep, ShrinkStep>
+export type ShrinkAttempts = Generator<SmallestCounterexample, SmallestCounterexample>
 
-interface ShrinkStep {
-  /** The number of interventions. */
+interface SmallestCounterexample {
+  /** The number of interventions, which are the faults and commands in its script. */
   readonly size: number
   /** Builds the scenario and its link, which is `null` if the scenario cannot be encoded. */
   publish(): Promise<{ readonly found: CounterexampleScenario; readonly link: string | null }>
@@ -37,6 +39,7 @@ interface ShrinkStep {
 export function createSearchJob(task: Extract<ViolationSearchRequest, { kind: 'search' }>): SearchJob {
   const { settings, clocks, wanted, seed, first, stride, optionalFaults } = task
   const bugs = listActiveBugs(settings, clocks)
+  // The counterexample is named after the rule that the user has broken, if there is exactly one.
   const title = bugs.length === 1 ? (bugs[0]?.label ?? '') : ''
   const extraFaults = bugs.flatMap((bug) => getSearchHints(bug).extraFaults)
   const options = { settings, seed, first, stride, extraFaults, optionalFaults }
@@ -45,7 +48,7 @@ export function createSearchJob(task: Extract<ViolationSearchRequest, { kind: 's
     const shrink = () => {
       const { found } = search.progress()
       if (found === null) return null
-      return toSteps(
+      return toShrinkAttempts(
         shrinkRecoveryFailureStepwise(found, options),
         title,
         buildRecoveryScenario,
@@ -54,13 +57,12 @@ export function createSearchJob(task: Extract<ViolationSearchRequest, { kind: 's
     }
     return { search, targets: null, shrink }
   }
-  const targets =
-    wanted === 'any' ? null : wanted === 'best' ? listViolationKindsExpectedFromBugs(bugs) : [wanted]
+  const targets = listTargets(wanted, bugs)
   const search = new CounterexampleSearch({ ...options, wanted: targets })
   const shrink = () => {
     const { found } = search.progress()
     if (found === null) return null
-    return toSteps(
+    return toShrinkAttempts(
       shrinkCounterexampleStepwise(found, options),
       title,
       buildCounterexampleScenario,
@@ -70,20 +72,31 @@ export function createSearchJob(task: Extract<ViolationSearchRequest, { kind: 's
   return { search, targets, shrink }
 }
 
-function* toSteps<Found extends { readonly setup: SimulationConfig }>(
-  steps: Generator<Found, Found>,
+/** Returns the kinds of violation to look for, or `null` for all of them. */
+function listTargets(
+  wanted: Exclude<ViolationSearchTarget, 'recovery'>,
+  bugs: ReturnType<typeof listActiveBugs>,
+): readonly SearchableViolationKind[] | null {
+  if (wanted === 'any') return null
+  if (wanted === 'best') return listViolationKindsExpectedFromBugs(bugs)
+  return [wanted]
+}
+
+/** Wraps each result of either search's shrinker with its size and a function that turns it into a scenario. */
+function* toShrinkAttempts<Found extends { readonly setup: SimulationConfig }>(
+  shrinker: Generator<Found, Found>,
   title: string,
   build: (best: Found, title: string) => CounterexampleScenario,
   encode: (best: Found, scenario: CounterexampleScenario) => Promise<string>,
-): ShrinkSteps {
+): ShrinkAttempts {
   for (;;) {
-    const { done, value: best } = steps.next()
+    const { done, value: best } = shrinker.next()
     const publish = async () => {
       const found = build(best, title)
       return { found, link: await encode(best, found).catch(() => null) }
     }
-    const step = { size: best.setup.script.length, publish }
-    if (done === true) return step
-    yield step
+    const smallest = { size: best.setup.script.length, publish }
+    if (done === true) return smallest
+    yield smallest
   }
 }

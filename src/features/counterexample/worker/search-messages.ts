@@ -1,3 +1,7 @@
+// The messages between the "Find a violation" dialog and its workers, which share one numbered sequence of random
+// scenarios. A scenario that fails is a *counterexample*. *Shrinking* it removes the *interventions* (scripted faults
+// and client commands) that the failure does not need.
+
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
 import type { OptionalFaultGroup } from '#analysis/search/optional-faults.ts'
 import type { CounterexampleScenario } from '#content/counterexample/counterexample-scenario.ts'
@@ -17,6 +21,7 @@ export type ViolationSearchRequest =
       /** Each server's clock rate, where 1000 is normal speed. */
       readonly clocks: readonly number[]
       readonly wanted: ViolationSearchTarget
+      /** The kinds of fault that the user has asked for besides the usual ones. */
       readonly optionalFaults: readonly OptionalFaultGroup[]
       readonly seed: number
       /** This worker tries the scenarios with index `first`, `first + stride`, and so on. */
@@ -25,9 +30,9 @@ export type ViolationSearchRequest =
     }
   /** Another worker found a violation at this scenario index, so only lower indexes remain to be searched. */
   | { readonly kind: 'upTo'; readonly scenario: number }
-  /** Tells the worker that its counterexample was chosen, so it should simplify it and report the result. */
+  /** Tells the worker that its counterexample was chosen, so it should shrink it and report the result. */
   | { readonly kind: 'shrink' }
-  /** Tells the worker to stop simplifying its counterexample and report the best result so far. */
+  /** Tells the worker to stop shrinking its counterexample and report the best result so far. */
   | { readonly kind: 'stopShrinking' }
 
 /** A message from a counterexample search worker to the page. Counts are cumulative. */
@@ -35,6 +40,7 @@ export type ViolationSearchWorkerMessage =
   /** The search has started. `targets` lists the targeted kinds of violation, or is `null` for all of them. */
   | { readonly kind: 'started'; readonly targets: readonly SearchableViolationKind[] | null }
   | { readonly kind: 'progress'; readonly scenarioCount: number; readonly eventCount: number }
+  /** The scenario with index `scenario` is a counterexample. `size` is its number of interventions. */
   | { readonly kind: 'found'; readonly scenario: number; readonly size: number }
   /** The worker has searched its share of the remaining scenarios without finding a violation. */
   | { readonly kind: 'done' }
