@@ -1,3 +1,6 @@
+// Renders a section of the trace documentation inside the "Check your Raft" page. The Markdown is split into blocks at
+// build time, so only inline markup is parsed here.
+
 import { Copy } from 'lucide-react'
 import { Fragment, type ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -63,23 +66,24 @@ function Block({ block }: { block: MarkdownBlock }) {
 const INLINE_MARKUP = /(`[^`]+`|\*\*.+?\*\*|\*[^*`]+\*|\[[^\]`]+\]\([^)]+\))/
 
 /**
- * Translates a message and renders its inline Markdown. A catalog cannot inject markup: HTML is shown as text,
- * and a link must lead to an address that the English links to.
+ * Translates English text and renders its inline Markdown. A translation cannot inject markup: HTML is shown as text,
+ * and a link becomes plain text unless the English links to the same address.
  */
-function renderMessage(message: string): ReactNode {
+function renderMessage(english: string): ReactNode {
   const renderSpan = (span: string): ReactNode => {
     if (span.startsWith('`')) return <code>{span.slice(1, -1)}</code>
     if (span.startsWith('**')) return <strong>{render(span.slice(2, -2))}</strong>
     if (span.startsWith('*')) return <em>{span.slice(1, -1)}</em>
+    // What remains is a link, `[label](href)`.
     const [label, href] = span.slice(1, -1).split('](')
-    return message.includes(`](${href})`) ? <a href={href}>{label}</a> : label
+    return english.includes(`](${href})`) ? <a href={href}>{label}</a> : label
   }
-  // `split` puts the matches at the odd positions.
+  // `split` returns plain text at the even positions, and the matches of the pattern's group at the odd ones.
   const render = (text: string): ReactNode =>
     text
       .split(INLINE_MARKUP)
       .map((part, i) => <Fragment key={i}>{i % 2 === 0 ? part : renderSpan(part)}</Fragment>)
-  return render(translateMarkdown(message))
+  return render(translateMarkdown(english))
 }
 
 async function copy(code: string): Promise<void> {

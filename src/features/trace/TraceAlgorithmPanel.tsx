@@ -1,3 +1,6 @@
+// The Algorithm tab beside the playback of a *trace*, which is the event log of the user's own Raft implementation. The
+// checker's findings are *problems*, which violate a safety rule, or less serious *warnings*.
+
 import { useMemo } from 'react'
 import { RULE_IDS, RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -11,7 +14,10 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { formatTraceLines } from './model/text/summary.ts'
 import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
 
-/** The rules of basic Raft. A trace does not say which extensions its program implements. */
+/**
+ * The rules of basic Raft: those that need no setting to enable them, except for membership changes and leadership
+ * transfer. A trace does not say which extensions its program implements.
+ */
 const BASIC_RULES = RULE_IDS.filter(
   (id) => RULE_TEXT[id].isEnabled === undefined && !/^(membership|transfer)\./.test(id),
 )
@@ -21,8 +27,11 @@ export function TraceAlgorithmPanel() {
   const run = useRun()
   const { playback } = useTrace()
   const problem = useCurrentTraceProblem()
-  const [first] = useTraceProblems()
-  const broken = problem?.algorithmRule ?? null
+  const [firstFinding] = useTraceProblems()
+  const brokenRule = problem?.algorithmRule ?? null
+  // An extension's rule is listed only while it is the broken one.
+  const rules =
+    brokenRule === null || BASIC_RULES.includes(brokenRule) ? BASIC_RULES : [...BASIC_RULES, brokenRule]
   const line = problem === null ? '' : formatTraceLines(playback.metadata, [problem.line])
   const results = useMemo(() => {
     const byRule = new Map<RuleId, readonly RuleResult[]>()
@@ -41,10 +50,12 @@ export function TraceAlgorithmPanel() {
                 /* id: traceLacksRules */ 'A trace does not record which rules your program evaluated, so only violations are marked.',
               )}
             </p>
-            {first !== undefined && (
+            {firstFinding !== undefined && (
               <p className="algorithm-actions">
-                <button type="button" onClick={() => seekToEvent(run, first.eventCount)}>
-                  {first.severity === 'problem' ? t('Go to the first problem') : t('Go to the first warning')}
+                <button type="button" onClick={() => seekToEvent(run, firstFinding.eventCount)}>
+                  {firstFinding.severity === 'problem'
+                    ? t('Go to the first problem')
+                    : t('Go to the first warning')}
                 </button>
               </p>
             )}
@@ -57,7 +68,7 @@ export function TraceAlgorithmPanel() {
                 : t('{line} has a warning', { line })}
             </h2>
             <p>{problem.sentence}</p>
-            {broken === null && (
+            {brokenRule === null && (
               <p>
                 {tRich('This finding does not correspond to any single rule below. See {citation}.', {
                   citation: <PaperSectionLink rule={problem.section} />,
@@ -67,11 +78,7 @@ export function TraceAlgorithmPanel() {
           </>
         )}
       </div>
-      <RuleList
-        rules={broken === null || BASIC_RULES.includes(broken) ? BASIC_RULES : [...BASIC_RULES, broken]}
-        results={results}
-        deciding={broken}
-      />
+      <RuleList rules={rules} results={results} deciding={brokenRule} />
     </div>
   )
 }

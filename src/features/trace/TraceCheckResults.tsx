@@ -1,3 +1,6 @@
+// The report on a *trace* (the event log of the user's own Raft implementation) as a plain page. It replaces the usual
+// playback when the trace has no events, or more servers than can be drawn.
+
 import { useEffect, useRef } from 'react'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -21,7 +24,7 @@ import type { SeekableTraceProblem, TraceCheckResult } from './worker/protocol.t
 /** Shows the result of checking a trace that cannot be played back. */
 export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; result: TraceCheckResult }) {
   const { servers, events: eventCount, problems, warnings } = result
-  const [first, ...others] = problems
+  const [firstProblem, ...otherProblems] = problems
   const summaryRef = useRef<HTMLParagraphElement>(null)
   // The control that opened the trace is gone, so move the focus here for screen reader and keyboard users.
   useEffect(() => summaryRef.current?.focus({ preventScroll: true }), [])
@@ -42,31 +45,15 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
         </p>
       )}
       <MissingTraceFields result={result} />
-      {first === undefined ? (
+      {firstProblem === undefined ? (
         <section className="card trace-card">
           <TraceOutcome result={result} Heading="h2" />
         </section>
       ) : (
-        <ProblemCard problem={first} result={result} isFirst />
+        <ProblemCard problem={firstProblem} result={result} isFirst />
       )}
-      {[
-        { title: t('Other problems'), findings: others },
-        { title: t('Warnings'), findings: warnings },
-      ].map(({ title, findings }) =>
-        findings.length === 0 ? null : (
-          <section key={title} className="trace-others" aria-label={title}>
-            <h2>{title}</h2>
-            {findings.map((problem) => (
-              <ProblemCard
-                key={`${problem.line} ${problem.sentence}`}
-                problem={problem}
-                result={result}
-                isFirst={false}
-              />
-            ))}
-          </section>
-        ),
-      )}
+      <ProblemSection title={t('Other problems')} findings={otherProblems} result={result} />
+      <ProblemSection title={t('Warnings')} findings={warnings} result={result} />
       <TraceProgress result={result} Heading="h2" />
       <UncheckedTraceParts result={result} Heading="h2" />
       {eventCount === 0 ? <TraceFormatGuide /> : <TraceConventionsForm trace={trace} result={result} />}
@@ -74,19 +61,42 @@ export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; resul
   )
 }
 
+interface ProblemSectionProps {
+  readonly title: string
+  readonly findings: readonly SeekableTraceProblem[]
+  readonly result: TraceCheckResult
+}
+
+function ProblemSection({ title, findings, result }: ProblemSectionProps) {
+  if (findings.length === 0) return null
+  return (
+    <section className="trace-others" aria-label={title}>
+      <h2>{title}</h2>
+      {findings.map((problem) => (
+        <ProblemCard
+          key={`${problem.line} ${problem.sentence}`}
+          problem={problem}
+          result={result}
+          isFirst={false}
+        />
+      ))}
+    </section>
+  )
+}
+
 interface ProblemCardProps {
   readonly problem: SeekableTraceProblem
   readonly result: TraceCheckResult
-  /** Whether this is the trace's earliest problem, which is displayed larger. */
+  /** Whether this is the problem to investigate first, which is displayed larger. */
   readonly isFirst: boolean
 }
 
 /** Shows one problem with its trace excerpt, a debugging hint and its consequences. */
 function ProblemCard({ problem, result, isFirst }: ProblemCardProps) {
-  const { line, detail, hint, again, then } = problem
-  // The worker sends line texts only for the first few consequences.
-  const shown = then.filter((other) => result.texts.has(other.line))
-  const more = then.length - shown.length
+  const { line, detail, hint, again: repeatedLines, then: consequences } = problem
+  // List only the consequences whose lines can be quoted. The worker sends the text of just the first few.
+  const listed = consequences.filter((consequence) => result.texts.has(consequence.line))
+  const omittedCount = consequences.length - listed.length
   const Heading = isFirst ? 'h2' : 'h3'
   return (
     <article
@@ -100,26 +110,26 @@ function ProblemCard({ problem, result, isFirst }: ProblemCardProps) {
       {detail !== '' && <p>{detail}</p>}
       <TraceExcerpt line={line} result={result} field={problem.field} />
       <p className="trace-hint">{hint}</p>
-      {again.length > 0 && (
-        <p>{t('Later occurrences: {lines}.', { lines: formatTraceLines(result, again) })}</p>
+      {repeatedLines.length > 0 && (
+        <p>{t('Later occurrences: {lines}.', { lines: formatTraceLines(result, repeatedLines) })}</p>
       )}
-      {then.length > 0 && (
+      {consequences.length > 0 && (
         <section className="trace-consequences" aria-label={t('Consequences')}>
           <p>{t('This led to:')}</p>
-          {shown.map((other) => (
-            <details key={`${other.line} ${other.sentence}`}>
+          {listed.map((consequence) => (
+            <details key={`${consequence.line} ${consequence.sentence}`}>
               <summary>
-                <LineSummary result={result} summary={other} />
+                <LineSummary result={result} summary={consequence} />
               </summary>
-              <TraceExcerpt line={other.line} result={result} />
+              <TraceExcerpt line={consequence.line} result={result} />
               <p>
                 {tRich('What Raft guarantees: {citation}', {
-                  citation: <PaperSectionLink rule={other.section} />,
+                  citation: <PaperSectionLink rule={consequence.section} />,
                 })}
               </p>
             </details>
           ))}
-          {more > 0 && <p>{t('… and {count, number} more', { count: more })}</p>}
+          {omittedCount > 0 && <p>{t('… and {count, number} more', { count: omittedCount })}</p>}
         </section>
       )}
     </article>

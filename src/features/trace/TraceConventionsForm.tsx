@@ -1,3 +1,7 @@
+// Raft implementations differ in their *conventions*, such as whether log indexes start at 0 or 1, and in their names
+// for messages, fields and roles. The checker infers these from a trace. In this form, the user corrects wrong guesses.
+// The corrections are called a *mapping*, and can be saved as a file for the command line's `--mapping` option.
+
 import { type ReactNode, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -16,17 +20,21 @@ import { formatTraceConvention, formatTraceLines, TRACE_CONVENTION_LABELS } from
 import { type LoadedTrace, startTraceCheck } from './state/trace-check.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
 
+/** The conventions that have a single value, such as the first log index. */
 const SETTINGS = Object.keys(TRACE_CONVENTION_CHOICES) as (keyof typeof TRACE_CONVENTION_CHOICES)[]
+/** The conventions that map each of the program's own names to what it means. */
 const NAME_TABLES = Object.keys(TRACE_NAME_CHOICES) as (keyof typeof TRACE_NAME_CHOICES)[]
 
 /** Shows the conventions with which a trace was read, and lets the user override them and check it again. */
 export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; result: TraceCheckResult }) {
   const { conventions, runStarts } = result
-  const applied = trace.request.mapping
-  const [mapping, setMapping] = useState(applied)
-  const check = (mapping: TraceMapping) => startTraceCheck(trace.name, { ...trace.request, mapping })
-  const emptyReason = Object.keys(mapping).length === 0 ? t('Change a convention first.') : null
-  const isOverridden = Object.keys(applied).length > 0
+  const appliedMapping = trace.request.mapping
+  const [mapping, setMapping] = useState(appliedMapping)
+  const checkWith = (next: TraceMapping) => startTraceCheck(trace.name, { ...trace.request, mapping: next })
+  const disabledReason = Object.keys(mapping).length === 0 ? t('Change a convention first.') : null
+  const isOverridden = Object.keys(appliedMapping).length > 0
+  // Corrections that have been applied can be undone only by checking the trace again.
+  const reset = () => (isOverridden ? checkWith({}) : setMapping({}))
   const download = () =>
     downloadFile('mapping.json', `${JSON.stringify(mapping, null, 2)}\n`, 'application/json')
   return (
@@ -72,25 +80,21 @@ export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; re
         )
       })}
       <div className="button-row">
-        <Button small variant="primary" disabledReason={emptyReason} onClick={() => check(mapping)}>
+        <Button small variant="primary" disabledReason={disabledReason} onClick={() => checkWith(mapping)}>
           {t('Check again')}
         </Button>
-        <Button
-          small
-          disabledReason={emptyReason}
-          onClick={() => (isOverridden ? check({}) : setMapping({}))}
-        >
+        <Button small disabledReason={disabledReason} onClick={reset}>
           {t('Reset')}
         </Button>
         <Button
           small
-          disabledReason={emptyReason}
+          disabledReason={disabledReason}
           title={t('Save your changes as a file for --mapping')}
           onClick={download}
         >
           {t('Download mapping')}
         </Button>
-        <OpenMappingButton onOpen={check} />
+        <OpenMappingButton onOpen={checkWith} />
       </div>
     </details>
   )
@@ -106,6 +110,10 @@ interface ChoiceFieldProps {
   readonly onChange: (value: Choice) => void
 }
 
+/** What `indexOf` returns for an unrecognized name, and therefore the value of its placeholder option. */
+const UNRECOGNIZED_INDEX = -1
+
+/** A labeled menu. Choices can be numbers or booleans, so each option's value is its index in `choices`. */
 function ChoiceField({ label, choices, value, onChange }: ChoiceFieldProps) {
   return (
     <label>
@@ -115,7 +123,7 @@ function ChoiceField({ label, choices, value, onChange }: ChoiceFieldProps) {
         value={choices.indexOf(value)}
         onChange={({ target }) => onChange(choices[Number(target.value)] ?? null)}
       >
-        {value === null && <option value={-1}>{formatTraceConvention(null)}</option>}
+        {value === null && <option value={UNRECOGNIZED_INDEX}>{formatTraceConvention(null)}</option>}
         {choices.map((choice, i) => (
           <option key={String(choice)} value={i} translate="no">
             {formatTraceConvention(choice)}

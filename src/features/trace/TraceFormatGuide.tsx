@@ -1,3 +1,6 @@
+// Shows the two documents on traces inside the "Check your Raft" page. A *trace* is the event log that the user's own
+// Raft implementation writes for the checker. A build plugin splits each Markdown file into sections at its headings.
+
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -6,11 +9,12 @@ import { sections as guide } from '../../../docs/your-own-raft.md'
 import { MarkdownSectionBody } from './MarkdownSectionBody.tsx'
 import { translateMarkdown } from './markdown-section.ts'
 
-const [INTRODUCTION, CALLS, ...LANGUAGES] = guide
+// The guide has an introduction, then "Where to record events", and then one section for each programming language.
+const [INTRODUCTION, WHERE_TO_RECORD, ...LANGUAGES] = guide
 
 /** Explains how to make a Raft implementation write a trace, with sample code in several languages. */
 export function TraceFormatGuide() {
-  const [chosen, choose] = useState(LANGUAGES[0])
+  const [chosenLanguage, setChosenLanguage] = useState(LANGUAGES[0])
   return (
     <section className="trace-guide" aria-label={t('How to write a trace')}>
       {INTRODUCTION !== undefined && (
@@ -21,16 +25,20 @@ export function TraceFormatGuide() {
       )}
       <nav className="button-row trace-languages" aria-label={t('Programming languages')}>
         {LANGUAGES.map((language) => (
-          <Button key={language.title} aria-pressed={language === chosen} onClick={() => choose(language)}>
+          <Button
+            key={language.title}
+            aria-pressed={language === chosenLanguage}
+            onClick={() => setChosenLanguage(language)}
+          >
             {translateMarkdown(language.title)}
           </Button>
         ))}
       </nav>
-      {chosen !== undefined && <MarkdownSectionBody section={chosen} />}
-      {CALLS !== undefined && (
+      {chosenLanguage !== undefined && <MarkdownSectionBody section={chosenLanguage} />}
+      {WHERE_TO_RECORD !== undefined && (
         <>
-          <h3>{translateMarkdown(CALLS.title)}</h3>
-          <MarkdownSectionBody section={CALLS} />
+          <h3>{translateMarkdown(WHERE_TO_RECORD.title)}</h3>
+          <MarkdownSectionBody section={WHERE_TO_RECORD} />
         </>
       )}
       <details>

@@ -7,17 +7,21 @@ import { unloadTraceFile } from './state/trace-check.ts'
 import { useTraceFilePicker } from './TracePicker.tsx'
 import { useTrace } from './trace-context.ts'
 
-/** The site header with the trace's name and size, and buttons that open another trace or close it. */
+/**
+ * The site header during the playback of a trace, which is the event log of the user's own Raft implementation. It
+ * shows the trace's name and size, with buttons that close it or open another.
+ */
 export function TraceHeader() {
   const { name, playback, result } = useTrace()
-  const { input, choose } = useTraceFilePicker()
+  const { input: hiddenFileInput, choose: openFileDialog } = useTraceFilePicker()
   const { names, eventCount } = playback.metadata
-  const runs = result?.runStarts.length ?? 1
-  const subject = (
+  // A trace can hold several runs of the cluster. They are counted once the check has finished.
+  const runCount = result?.runStarts.length ?? 1
+  const title = (
     <>
       <div className="trace-title">
         <h1 title={name}>{name}</h1>
-        <p>{formatTraceSize(names.length, eventCount, runs)}</p>
+        <p>{formatTraceSize(names.length, eventCount, runCount)}</p>
       </div>
       <Button variant="quiet" label={t('Close the trace')} onClick={unloadTraceFile}>
         <X aria-hidden="true" />
@@ -25,9 +29,9 @@ export function TraceHeader() {
     </>
   )
   return (
-    <SiteHeader subject={subject}>
-      {input}
-      <Button variant="primary" aria-label={t('Open another trace')} onClick={choose}>
+    <SiteHeader subject={title}>
+      {hiddenFileInput}
+      <Button variant="primary" aria-label={t('Open another trace')} onClick={openFileDialog}>
         <FolderOpen className="narrow-only" aria-hidden="true" />
         <span className="wide-only">{t('Open another trace')}</span>
       </Button>

@@ -1,3 +1,7 @@
+// The "Check your Raft" page. A *trace* is the event log that the user's own Raft implementation writes. Once one is
+// open, the page plays it back. Until then, or if it cannot be played, the page shows a file picker with the format
+// guide, the progress or a plain report.
+
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
@@ -19,7 +23,7 @@ const PAGE_TITLE = t('Check your Raft')
 export function TracePage() {
   const check = useStore(traceCheckStore, (state) => state.check)
   usePasteTrace()
-  // A trace can be dropped onto a presentation, and this page has no present mode.
+  // Leave present mode, which this page lacks. It is still on if the user dropped the trace onto a presentation.
   useEffect(() => stopPresenting(), [])
   if (check.kind === 'open' && check.playback !== null)
     return (
@@ -34,7 +38,7 @@ export function TracePage() {
         {check.kind === 'running' ? (
           <Progress name={check.name} fractionRead={check.fractionRead} />
         ) : (
-          <TracePicker isFirst={check.kind === 'none'} />
+          <TracePicker isFirstTrace={check.kind === 'none'} />
         )}
         {check.kind === 'open' && check.result !== null && (
           <TraceCheckResults trace={check} result={check.result} />
@@ -53,15 +57,15 @@ export function TracePage() {
   )
 }
 
+/** Shows how much of the trace has been read. After that, the bar is indeterminate until the check ends. */
 function Progress({ name, fractionRead }: { name: string; fractionRead: number }) {
+  const isReading = fractionRead < 1
   return (
     <section className="trace-open" aria-label={t('Progress')}>
       <p>
-        {fractionRead < 1
-          ? t('Reading {name}', { name })
-          : t('Checking {name} against the rules of Raft', { name })}
+        {isReading ? t('Reading {name}', { name }) : t('Checking {name} against the rules of Raft', { name })}
       </p>
-      <progress aria-label={t('Reading progress')} {...(fractionRead < 1 ? { value: fractionRead } : {})} />
+      <progress aria-label={t('Reading progress')} {...(isReading ? { value: fractionRead } : {})} />
       <Button onClick={unloadTraceFile}>{t('Stop')}</Button>
     </section>
   )

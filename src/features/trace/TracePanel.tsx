@@ -1,3 +1,10 @@
+// The Trace tab beside the playback of a *trace*, which is the event log of the user's own Raft implementation. It
+// quotes the lines at the playhead, explains what the checker found there, and ends with the result for the whole
+// trace.
+//
+// A *finding* is a problem, which violates a safety rule, or a less serious warning. A playback position is an
+// `eventCount`: the number of trace events played so far.
+
 import { useEffect, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -25,14 +32,12 @@ export function TracePanel() {
   const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
   const problem = useCurrentTraceProblem()
   const findings = useTraceProblems()
-  // Keep showing the last problem while the user steps back through its causes.
-  const [last, setLast] = useState(problem)
-  if (problem !== null && problem !== last) setLast(problem)
-  const followed = problem ?? (last !== null && eventCount < last.eventCount ? last : null)
+  const explainedProblem = useExplainedProblem(problem, eventCount)
   const { playback, result } = useTrace()
+  // The lines of several files are numbered as one sequence. This finds the file, and the line number within it.
   const locate = (line: number) => locateTraceLine(playback.metadata, line)
-  const describeLocation = (merged: number, server: number) => {
-    const { file, line } = locate(merged)
+  const describeLocation = (mergedLine: number, server: number) => {
+    const { file, line } = locate(mergedLine)
     const values = { file, line: formatInteger(line), server: formatServerName(server) }
     return playback.metadata.files.length > 1
       ? tRich('Line <b>{line}</b> of {file}, written by <b>{server}</b>', values)
@@ -40,12 +45,15 @@ export function TracePanel() {
   }
   const lines = useLines(eventCount)
   const currentLine = lines.find((line) => line.eventCount === eventCount)
-  const rows = lines.map(({ line, text, eventCount: at }) => ({
+  const rows = lines.map(({ line, text, eventCount: lineEventCount }) => ({
     number: locate(line).line,
     text,
     isCurrent: line === currentLine?.line,
-    onSelect: at === null ? undefined : () => seekToEvent(run, at),
+    onSelect: lineEventCount === null ? undefined : () => seekToEvent(run, lineEventCount),
   }))
+  const otherFindingsHere = findings.filter(
+    (finding) => finding !== problem && finding.eventCount === eventCount,
+  )
   return (
     <div className="panel trace-panel">
       {result !== null && <MissingTraceFields result={result} />}
@@ -54,7 +62,7 @@ export function TracePanel() {
           ? t('The beginning of your trace')
           : describeLocation(currentLine.line, currentLine.server)}
       </p>
-      {followed !== null && <p className="trace-hint">{followed.hint}</p>}
+      {explainedProblem !== null && <p className="trace-hint">{explainedProblem.hint}</p>}
       <div data-violation={problem?.severity}>
         <TraceLines rows={rows} finding={problem} />
       </div>
@@ -68,24 +76,39 @@ export function TracePanel() {
           {t('Earlier entries that the trace does not show are drawn as a snapshot.')}
         </p>
       )}
-      {followed !== null && <ProblemDetails problem={followed} eventCount={eventCount} />}
-      {findings
-        .filter((other) => other !== problem && other.eventCount === eventCount)
-        .map(({ sentence, detail, hint, severity }) => (
-          <p key={sentence}>
-            {severity === 'warning' ? (
-              tRich('Warning: <b>{finding}</b>', { finding: sentence })
-            ) : (
-              <b>{sentence}</b>
-            )}{' '}
-            {joinSentences(detail, hint)}
-          </p>
-        ))}
+      {explainedProblem !== null && <ProblemDetails problem={explainedProblem} eventCount={eventCount} />}
+      {otherFindingsHere.map(({ sentence, detail, hint, severity }) => (
+        <p key={sentence}>
+          {severity === 'warning' ? (
+            tRich('Warning: <b>{finding}</b>', { finding: sentence })
+          ) : (
+            <b>{sentence}</b>
+          )}{' '}
+          {joinSentences(detail, hint)}
+        </p>
+      ))}
       <CheckSummary />
     </div>
   )
 }
 
+/**
+ * Returns the problem to explain: the one at the playhead or else, while the playhead is before it, the one that was
+ * there last. Its explanation thus stays visible while the user steps back through its causes.
+ */
+function useExplainedProblem(
+  currentProblem: SeekableTraceProblem | null,
+  eventCount: number,
+): SeekableTraceProblem | null {
+  const [lastProblem, setLastProblem] = useState(currentProblem)
+  if (currentProblem !== null) {
+    if (currentProblem !== lastProblem) setLastProblem(currentProblem)
+    return currentProblem
+  }
+  return lastProblem !== null && eventCount < lastProblem.eventCount ? lastProblem : null
+}
+
+/** Fetches the trace's lines around a playback position from the worker. Returns the previous lines until then. */
 function useLines(eventCount: number): readonly TraceFileLine[] {
   const run = useRun()
   const [lines, setLines] = useState<readonly TraceFileLine[]>([])
@@ -112,11 +135,11 @@ interface ProblemDetailsProps {
 /** Shows a problem's repetitions, consequences and causes. */
 function ProblemDetails({ problem, eventCount }: ProblemDetailsProps) {
   const { metadata } = useTrace().playback
-  const { again, consequences } = problem
+  const { again: repeatedLines, consequences } = problem
   return (
     <>
-      {again.length > 0 && (
-        <p>{t('Later occurrences: {lines}.', { lines: formatTraceLines(metadata, again) })}</p>
+      {repeatedLines.length > 0 && (
+        <p>{t('Later occurrences: {lines}.', { lines: formatTraceLines(metadata, repeatedLines) })}</p>
       )}
       {consequences.length > 0 && (
         <section aria-label={t('Consequences')}>

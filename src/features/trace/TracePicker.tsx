@@ -1,3 +1,6 @@
+// The ways to open a *trace*, the event log of the user's own Raft implementation, on the "Check your Raft" page:
+// choosing files, pasting, or loading the example.
+
 import { ClipboardPaste, FolderOpen } from 'lucide-react'
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -9,12 +12,15 @@ import { checkTraceFiles, startTraceCheck } from './state/trace-check.ts'
 
 const EXAMPLE_TRACE_NAME = t('Example')
 
-/** Buttons that open a trace from a file, the clipboard or the built-in example. */
-export function TracePicker({ isFirst }: { isFirst: boolean }) {
+/**
+ * Buttons that open a trace from a file, the clipboard or the built-in example. `isFirstTrace` means that no trace has
+ * been opened, and makes the picker larger, with an introduction and the example.
+ */
+export function TracePicker({ isFirstTrace }: { isFirstTrace: boolean }) {
   const { input, choose } = useTraceFilePicker()
   return (
-    <section className="trace-open" data-first={isFirst || undefined} aria-label={t('Open a trace')}>
-      {isFirst && (
+    <section className="trace-open" data-first={isFirstTrace || undefined} aria-label={t('Open a trace')}>
+      {isFirstTrace && (
         <p>
           {tRich(
             '<b>Open a trace from your Raft implementation.</b> See which rule is violated first, and on which line. You can also open one file per server, or gzipped files.',
@@ -23,13 +29,13 @@ export function TracePicker({ isFirst }: { isFirst: boolean }) {
       )}
       <div className="button-row">
         {input}
-        <Button variant={isFirst ? 'primary' : 'plain'} onClick={choose}>
-          <FolderOpen aria-hidden="true" /> {isFirst ? t('Open a trace') : t('Open another trace')}
+        <Button variant={isFirstTrace ? 'primary' : 'plain'} onClick={choose}>
+          <FolderOpen aria-hidden="true" /> {isFirstTrace ? t('Open a trace') : t('Open another trace')}
         </Button>
         <Button onClick={() => void checkClipboard()}>
           <ClipboardPaste aria-hidden="true" /> {t('Paste')}
         </Button>
-        {isFirst && (
+        {isFirstTrace && (
           <Button onClick={() => startTraceCheck(EXAMPLE_TRACE_NAME, { files: 'example', mapping: {} })}>
             {t('Try an example')}
           </Button>
@@ -58,6 +64,7 @@ function checkText(text: string): void {
 
 /** Loads and checks the trace on the clipboard, or shows a toast if the browser denies access. */
 async function checkClipboard(): Promise<void> {
+  // `undefined` means that the browser lacks the API, and `null` that it refused.
   const text = await navigator.clipboard?.readText?.().catch(() => null)
   if (text === undefined || text === null)
     showToast(t('The browser blocked access to the clipboard. Paste into this page, or open a file instead.'))

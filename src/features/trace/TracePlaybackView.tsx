@@ -1,3 +1,7 @@
+// Plays back a *trace*, the event log of the user's own Raft implementation. It reuses the simulator's layout, the
+// `Workbench`, with its *ring* (the diagram of servers and messages) and timeline, and fills in its own header, caption
+// and side tabs.
+
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { DisplayFormatScope } from '#ui/cluster/DisplayFormatScope.tsx'
@@ -33,6 +37,7 @@ const PANELS: SidePanelTabs = [
 
 /** Plays back a recorded trace in the cluster diagram and timeline, next to the lines of the trace file. */
 export function TracePlaybackView({ trace }: { trace: PlayableTrace }) {
+  // Show server names, log indexes and terms as the user's program writes them.
   const { names, numbering } = trace.playback.metadata
   return (
     <DisplayFormatScope format={{ serverNames: names, numbering }}>
@@ -84,15 +89,21 @@ function TraceWorkbench() {
 
 /** How wide a typical message appears on the timeline when a trace is opened. */
 const MESSAGE_WIDTH_PX = 12
+/** The point of the timeline that stays in place while it zooms. */
+const LEFT_EDGE_X = 0
 
 /** Zooms the timeline so that a typical message is `MESSAGE_WIDTH_PX` wide. Restores the zoom on unmount. */
 function useZoomToLatency(latencyMicros: number): void {
   useEffect(() => {
-    const { microsPerPixel, start } = timelineCamera
-    if (latencyMicros > 0) timelineCamera.zoom((microsPerPixel * MESSAGE_WIDTH_PX) / latencyMicros, 0)
+    const { microsPerPixel: savedMicrosPerPixel, start: savedStart } = timelineCamera
+    // A latency of 0 means that it is unknown.
+    if (latencyMicros > 0) {
+      const zoomFactor = (savedMicrosPerPixel * MESSAGE_WIDTH_PX) / latencyMicros
+      timelineCamera.zoom(zoomFactor, LEFT_EDGE_X)
+    }
     return () => {
-      timelineCamera.zoom(timelineCamera.microsPerPixel / microsPerPixel, 0)
-      timelineCamera.start = start
+      timelineCamera.zoom(timelineCamera.microsPerPixel / savedMicrosPerPixel, LEFT_EDGE_X)
+      timelineCamera.start = savedStart
     }
   }, [latencyMicros])
 }

@@ -10,7 +10,10 @@ import { useTrace } from './trace-context.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
 import '#ui/cluster/safety/safety.css'
 
-/** Shows what the checker established about each safety property in Figure 3 of the Raft paper. */
+/**
+ * Lists the safety properties in Figure 3 of the Raft paper, each with the checker's verdict on the open trace, which
+ * is the event log of the user's own Raft implementation.
+ */
 export function TraceSafetyPanel() {
   const { result } = useTrace()
   if (result === null) return <p className="panel">{t('The trace is still being checked.')}</p>
@@ -40,10 +43,9 @@ function PropertyRow({ id, result }: { id: SafetyPropertyId; result: TraceCheckR
   const run = useRun()
   const { name, statement, section } = SAFETY_PROPERTY_TEXT[id]
   const violation = result.violations.find(({ rule }) => rule === id)
-  const gap =
-    result.notChecked.find(({ rules }) => rules.length === 0 || rules.some((rule) => rule === id))?.hint ??
-    (result.unreadableLines > 0 ? t('Some lines could not be read.') : undefined)
-  const state = violation !== undefined ? 'broken' : gap !== undefined ? 'unknown' : 'holds'
+  const uncheckedReason = explainIncompleteCheck(id, result)
+  const stateWithoutViolation = uncheckedReason === null ? 'holds' : 'unknown'
+  const state = violation === undefined ? stateWithoutViolation : 'broken'
   return (
     <li data-state={state}>
       <span className="safety-state">{STATE_LABELS[state]}</span>
@@ -61,9 +63,19 @@ function PropertyRow({ id, result }: { id: SafetyPropertyId; result: TraceCheckR
             {formatTraceLines(result, [violation.line])}
           </button>
         )}
-        {state === 'unknown' && <p className="safety-explanation">{gap}</p>}
+        {state === 'unknown' && <p className="safety-explanation">{uncheckedReason}</p>}
       </div>
       <PaperSectionLink className="safety-section" rule={section} />
     </li>
   )
+}
+
+/** Says what the trace lacks for a full check of a property, or returns `null` if it lacks nothing. */
+function explainIncompleteCheck(id: SafetyPropertyId, result: TraceCheckResult): string | null {
+  // An item without rules stands for lines that were not understood, which may affect any rule.
+  const unchecked = result.notChecked.find(
+    ({ rules }) => rules.length === 0 || rules.some((rule) => rule === id),
+  )
+  if (unchecked !== undefined) return unchecked.hint
+  return result.unreadableLines > 0 ? t('Some lines could not be read.') : null
 }

@@ -1,6 +1,12 @@
+// The "Check your Raft" page shows parts of the project's Markdown documentation, translated like the rest of the UI.
+// This file defines the form in which it imports them.
+
 import { tInContext } from '#core/i18n/translate.ts'
 
-/** Keeps short table cells and headings, such as "Go", apart from labels with the same English. */
+/**
+ * The translation context of all documentation text. It lets a short heading or table cell, such as "Go", be
+ * translated differently from a UI label with the same English.
+ */
 export const MARKDOWN_MESSAGE_CONTEXT = 'documentation'
 
 /** Translates a heading or other text of a `MarkdownSection`. */

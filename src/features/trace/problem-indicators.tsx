@@ -1,3 +1,8 @@
+// Points out the checker's findings during the playback of a *trace*, the event log of the user's own Raft
+// implementation: in the caption bar, in a status chip, and on the timeline. A *finding* is a problem, which violates a
+// safety rule, or a less serious warning. A playback position is an `eventCount`: the number of trace events played so
+// far.
+
 import { Check, CircleHelp, TriangleAlert, X } from 'lucide-react'
 import { useRef } from 'react'
 import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
@@ -22,14 +27,7 @@ import '#ui/cluster/timeline/violation-markers.css'
 
 /** Describes the current event or rule violation, with a button that seeks to the next problem. */
 export function TraceProblemBar() {
-  const run = useRun()
-  const { result } = useTrace()
   const problem = useCurrentTraceProblem()
-  const problems = useTraceProblems().toSorted((a, b) => a.eventCount - b.eventCount)
-  const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
-  const next =
-    problems.find((candidate) => candidate.eventCount > eventCount) ??
-    problems.find((candidate) => candidate.eventCount !== eventCount)
   return (
     <section
       className="live-caption"
@@ -41,20 +39,38 @@ export function TraceProblemBar() {
       {problem !== null && (
         <Button onClick={() => showInPanel('.safety-violation:not(:empty)')}>{t('How it happened')}</Button>
       )}
-      {result === null ? (
-        <p className="trace-checking" role="status">
-          {t('Checking against the rules of Raft…')}
-        </p>
-      ) : problems.length === 0 ? (
-        <Button onClick={() => showInPanel('.trace-verdict')}>
-          {RESULT_LABELS[getTraceOutcome(result)] ?? t('See what was not checked')}
-        </Button>
-      ) : next === undefined ? null : (
-        <Button onClick={() => seekToEvent(run, next.eventCount)}>
-          {SEEK_LABELS[next.severity][problems.length === 1 ? 'only' : 'next']}
-        </Button>
-      )}
+      <NextFindingButton />
     </section>
+  )
+}
+
+/** Seeks to the next finding. If the trace has none, it opens the overall result instead. */
+function NextFindingButton() {
+  const run = useRun()
+  const { result } = useTrace()
+  const findings = useTraceProblems().toSorted((a, b) => a.eventCount - b.eventCount)
+  const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
+  if (result === null)
+    return (
+      <p className="trace-checking" role="status">
+        {t('Checking against the rules of Raft…')}
+      </p>
+    )
+  if (findings.length === 0)
+    return (
+      <Button onClick={() => showInPanel('.trace-verdict')}>
+        {RESULT_LABELS[getTraceOutcome(result)] ?? t('See what was not checked')}
+      </Button>
+    )
+  // After the last finding, wrap around to the first, unless the playhead is already there.
+  const next =
+    findings.find((finding) => finding.eventCount > eventCount) ??
+    findings.find((finding) => finding.eventCount !== eventCount)
+  if (next === undefined) return null
+  return (
+    <Button onClick={() => seekToEvent(run, next.eventCount)}>
+      {SEEK_LABELS[next.severity][findings.length === 1 ? 'only' : 'next']}
+    </Button>
   )
 }
 
@@ -73,22 +89,22 @@ export function TraceOutcomeChip() {
   const { result } = useTrace()
   if (result === null) return null
   const chips = {
-    problems: [
-      'bad',
-      X,
-      t('{count, plural, one {# problem} other {# problems}}', { count: result.problems.length }),
-    ],
-    warnings: [
-      'warn',
-      TriangleAlert,
-      t('{count, plural, one {# warning} other {# warnings}}', { count: result.warnings.length }),
-    ],
-    stalled: ['warn', TriangleAlert, t('Stalled at the end')],
-    empty: ['partial', CircleHelp, t('Not checked')],
-    partial: ['partial', CircleHelp, t('Partly checked')],
-    clean: ['good', Check, t('No problems')],
+    problems: {
+      tone: 'bad',
+      Icon: X,
+      text: t('{count, plural, one {# problem} other {# problems}}', { count: result.problems.length }),
+    },
+    warnings: {
+      tone: 'warn',
+      Icon: TriangleAlert,
+      text: t('{count, plural, one {# warning} other {# warnings}}', { count: result.warnings.length }),
+    },
+    stalled: { tone: 'warn', Icon: TriangleAlert, text: t('Stalled at the end') },
+    empty: { tone: 'partial', Icon: CircleHelp, text: t('Not checked') },
+    partial: { tone: 'partial', Icon: CircleHelp, text: t('Partly checked') },
+    clean: { tone: 'good', Icon: Check, text: t('No problems') },
   } as const
-  const [tone, Icon, text] = chips[getTraceOutcome(result)]
+  const { tone, Icon, text } = chips[getTraceOutcome(result)]
   return (
     <button
       type="button"
@@ -105,7 +121,7 @@ export function TraceOutcomeChip() {
 function showInPanel(selector: string): void {
   const find = (part: string) => document.querySelector(`.trace-panel ${part}`)
   openAndScrollToSidePanel('trace')
-  // Wait a frame, since the trace panel may not be mounted yet.
+  // Wait for the next animation frame, since the trace panel may not be mounted yet.
   requestAnimationFrame(() => smoothScrollIntoView(find(selector) ?? find('.trace-location'), 'nearest'))
 }
 
@@ -130,11 +146,15 @@ function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem }) {
   )
 }
 
-/** Marks each finding on the timeline with a vertical line and a ring on the lane of the server that wrote its line. */
+/** The timeline's height in its style sheet, which is assumed until it has been measured. */
+const DEFAULT_TIMELINE_HEIGHT_PX = 190
+
+/** Marks each finding on the timeline with a vertical line and a circle on the row of the server that logged it. */
 export function TraceProblemMarkers() {
   const run = useRun()
   const { playback, result } = useTrace()
   const findings = useTraceProblems()
+  // Also mark the first violation of each safety property in Figure 3, unless a finding already marks its line.
   const violations = (result?.violations ?? [])
     .filter(({ line }) => !findings.some((finding) => finding.line === line))
     .map((violation) => ({
@@ -144,9 +164,10 @@ export function TraceProblemMarkers() {
     }))
   const servers = useRunState(({ scenario }) => scenario.servers)
   const box = useRef<HTMLDivElement>(null)
-  const { height } = useElementSize(box, { height: 190 })
+  const { height } = useElementSize(box, { height: DEFAULT_TIMELINE_HEIGHT_PX })
+  // Moves each marker to the time in its `data-at` attribute, and unhides it while that time is in view.
   useTimelineMarkerPositions(box)
-  const layout = computeTimelineLayout(height, servers, false)
+  const layout = computeTimelineLayout(height, servers)
   return (
     <div className="violation-marks" ref={box}>
       {[...violations, ...findings].map(({ line, sentence, at, server, eventCount, severity }) => (

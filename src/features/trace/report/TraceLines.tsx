@@ -1,3 +1,6 @@
+// Shows a few consecutive lines of a *trace*, the event log of the user's own Raft implementation. A line is usually a
+// JSON object, which is hard to read, so it gets a title such as "S2 received RequestVote from S3".
+
 import { t } from '#core/i18n/translate.ts'
 import { formatInteger } from '#ui/components/format.ts'
 import { describeTraceLine, type TraceLineFields } from './line-fields.ts'
@@ -7,6 +10,7 @@ interface Row {
   /** The line's number within its file. */
   readonly number: number
   readonly text: string
+  /** Whether this is the line in question. The others are its context. */
   readonly isCurrent: boolean
   /** Makes the line a button. */
   readonly onSelect?: (() => void) | undefined
@@ -14,7 +18,7 @@ interface Row {
 
 interface Props {
   readonly rows: readonly Row[]
-  /** The finding on the current line, if there is one, with the field to highlight. */
+  /** Set if the checker found a problem or warning on the current line. `field` names the field to highlight. */
   readonly finding?: { readonly field: string | null } | null
 }
 

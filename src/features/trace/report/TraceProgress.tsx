@@ -1,3 +1,7 @@
+// The "How the run ended" section of the report on a *trace*, the event log of the user's own Raft implementation. A
+// trace can hold several *runs* of the cluster. The section covers the last one, and the first few earlier ones that
+// hung.
+
 import { Fragment, type ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { tRich } from '#ui/components/rich-message.ts'
@@ -6,6 +10,7 @@ import type { SeekableLineNote, TraceCheckResult } from '../worker/protocol.ts'
 
 interface Props {
   readonly result: TraceCheckResult
+  /** The element for the heading, whose level depends on where the section is shown. */
   readonly Heading: 'h2' | 'h4'
   /** Draws sentences about lines of the trace. The default is a plain list. */
   readonly renderLines?: (lines: readonly SeekableLineNote[]) => ReactNode
@@ -27,10 +32,10 @@ export function TraceProgress({ result, Heading, renderLines }: Props) {
   return (
     <section className="trace-run-end" aria-label={t('How the run ended')}>
       <Heading>{t('How the run ended')}</Heading>
-      {result.progress.map(({ run, status, sentence, since, lastActions }) => (
+      {result.progress.map(({ run, status, sentence, since: stalledSince, lastActions }) => (
         <Fragment key={run}>
           <p>{sentence}</p>
-          {since.length > 0 && render(since)}
+          {stalledSince.length > 0 && render(stalledSince)}
           <details open={status === 'stalled'}>
             <summary>{t('What each server did last')}</summary>
             {render(lastActions)}

@@ -1,13 +1,16 @@
+// Sections of the report on a *trace*, the event log of the user's own Raft implementation. Both the panel beside the
+// playback and the plain report page use them.
+
 import { CircleCheck } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { formatRuleNames } from '../model/text/not-checked.ts'
 import { formatTraceLines, getTraceOutcome, TRACE_OUTCOME_TEXT } from '../model/text/summary.ts'
-
 import type { TraceCheckResult } from '../worker/protocol.ts'
 
 interface Props {
   readonly result: TraceCheckResult
+  /** The element for the heading, whose level depends on where the section is shown. */
   readonly Heading: 'h2' | 'h3' | 'h4'
 }
 
@@ -37,7 +40,10 @@ export const formatTraceSize = (servers: number, eventCount: number, runs: numbe
     ...(runs > 1 ? [t('{count, plural, one {# run} other {# runs}}', { count: runs })] : []),
   ].join(' · ')
 
-/** Names the essential fields that a trace lacks. It belongs above the findings, which it makes incomplete. */
+/**
+ * Names the essential fields that a trace lacks, which are those that many rules need. Place it above the findings, so
+ * that the reader knows that they are incomplete.
+ */
 export function MissingTraceFields({ result }: Pick<Props, 'result'>) {
   const items = result.notChecked.filter(({ isEssential }) => isEssential)
   if (items.length === 0) return null
@@ -63,14 +69,18 @@ export function MissingTraceFields({ result }: Pick<Props, 'result'>) {
 }
 
 /** This many unreadable lines are always shown. The others start out collapsed. */
-const FEW_LINES = 3
+const ALWAYS_SHOWN_LINES = 3
 
-/** Lists the other rules that could not be checked and the lines that could not be read, each with the reason. */
+/**
+ * Lists the rules that could not be checked and the lines that could not be read, each with the reason. It leaves out
+ * what `MissingTraceFields` reports.
+ */
 export function UncheckedTraceParts({ result, Heading }: Props) {
-  const { unreadable, unreadableLines } = result
+  const { unreadable, unreadableLines: unreadableCount } = result
   const notChecked = result.notChecked.filter(({ isEssential }) => !isEssential)
   if (notChecked.length + unreadable.length === 0) return null
-  const more = unreadableLines - unreadable.length
+  // `unreadable` is cut short if there are very many.
+  const omittedCount = unreadableCount - unreadable.length
   const items = unreadable.map(({ line, why }) => (
     <li key={`${line} ${why}`}>
       {tRich('<b>{line}:</b> {text}', { line: formatTraceLines(result, [line]), text: why })}
@@ -88,18 +98,18 @@ export function UncheckedTraceParts({ result, Heading }: Props) {
         <>
           <p>
             {t(/* id: unreadableLines */ '{count, plural, one {# line} other {# lines}} could not be read.', {
-              count: unreadableLines,
+              count: unreadableCount,
             })}
           </p>
-          <ul className="bullets">{items.slice(0, FEW_LINES)}</ul>
+          <ul className="bullets">{items.slice(0, ALWAYS_SHOWN_LINES)}</ul>
         </>
       )}
-      {unreadable.length > FEW_LINES && (
+      {unreadable.length > ALWAYS_SHOWN_LINES && (
         <details>
           <summary>{t('Show more')}</summary>
           <ul className="bullets">
-            {items.slice(FEW_LINES)}
-            {more > 0 && <li>{t('… and {count, number} more', { count: more })}</li>}
+            {items.slice(ALWAYS_SHOWN_LINES)}
+            {omittedCount > 0 && <li>{t('… and {count, number} more', { count: omittedCount })}</li>}
           </ul>
         </details>
       )}

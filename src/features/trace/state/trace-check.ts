@@ -1,3 +1,7 @@
+// Holds the state of the "Check your Raft" page, and opens and closes its *trace*: the event log of the user's own Raft
+// implementation. A worker parses the trace and then checks it against Raft's rules. Playback can begin as soon as it
+// is parsed: the same worker feeds a `Run`, the object through which the UI otherwise plays a simulation.
+
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
@@ -11,6 +15,7 @@ import { setHasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { notifyChunkLoadError, selectSidePanelTab } from '#services/ui-state/ui-store.ts'
 import type {
   TraceCheckResult,
+  TraceFileData,
   TraceMetadata,
   TraceWorkerRequest,
   TraceWorkerResponse,
@@ -28,7 +33,7 @@ type TraceCheckState =
 export interface LoadedTrace {
   readonly kind: 'open'
   readonly name: string
-  /** What was checked, kept so that it can be checked again with another mapping. */
+  /** What was checked, kept so that it can be checked again after the user corrects how it is interpreted. */
   readonly request: TraceWorkerRequest
   /** The run that plays the trace back, or `null` if the trace has no events or too many servers to draw. */
   readonly playback: { readonly run: Run; readonly metadata: TraceMetadata } | null
@@ -41,12 +46,14 @@ export const traceCheckStore = createErrorIsolatingStore<{ readonly check: Trace
   check: { kind: 'none' },
 })
 
+// Changing the language reloads the page, which would lose the trace. This makes the language switch ask first.
 traceCheckStore.subscribe(({ check }) =>
   setHasVolatileWork('trace', check.kind === 'running' || check.kind === 'open'),
 )
 
 type TracePort = WorkerPort<TraceWorkerRequest, TraceWorkerResponse>
 
+/** The worker of the current trace, or `null` if no trace is open. */
 let worker: TracePort | null = null
 
 const setCheck = (check: TraceCheckState) => traceCheckStore.setState({ check })
@@ -54,7 +61,9 @@ const setCheck = (check: TraceCheckState) => traceCheckStore.setState({ check })
 /** Checks one or more files as a single trace, such as one file per server. Does nothing if there are none. */
 export function checkTraceFiles(...chosen: readonly File[]): void {
   const files = chosen.map((data) => ({ name: data.name, data }))
-  const [first] = files.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+  // Sort by name, with `2.log` before `10.log`.
+  files.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+  const [first] = files
   if (first === undefined) return
   const name =
     files.length === 1
@@ -78,15 +87,17 @@ export function startTraceCheck(name: string, request: TraceWorkerRequest): void
   port.onerror = () => fail(name)
   // In WebKit, the workers of a page opened from disk cannot read any Blob, so the page reads it for them.
   if (request.files !== 'example' && location.protocol === 'file:')
-    Promise.all(
-      request.files.map(async ({ name, data }) => ({
-        name,
-        data: data instanceof Blob ? await data.arrayBuffer() : data,
-      })),
-    )
+    Promise.all(request.files.map(readIntoMemory))
       .then((files) => port.postMessage({ ...request, files }, [playback.port2]))
-      .catch(() => worker === port && fail(name))
+      .catch(() => {
+        const isStillOpen = worker === port
+        if (isStillOpen) fail(name)
+      })
   else port.postMessage(request, [playback.port2])
+}
+
+async function readIntoMemory({ name, data }: TraceFileData): Promise<TraceFileData> {
+  return { name, data: data instanceof Blob ? await data.arrayBuffer() : data }
 }
 
 function handleResponse(
@@ -102,20 +113,9 @@ function handleResponse(
     case 'parsed': {
       selectSidePanelTab('trace')
       const { metadata } = response
-      return setCheck({
-        kind: 'open',
-        name,
-        request,
-        playback: {
-          metadata,
-          run: createRecordedRun(
-            name,
-            metadata,
-            connectFrameSource(() => playbackPort),
-          ),
-        },
-        result: null,
-      })
+      const engine = connectFrameSource(() => playbackPort)
+      const run = createRecordedRun(name, metadata, engine)
+      return setCheck({ kind: 'open', name, request, playback: { metadata, run }, result: null })
     }
     case 'checked': {
       const playback = check.kind === 'open' ? check.playback : null
@@ -144,16 +144,25 @@ export function unloadTraceFile(): void {
   setCheck({ kind: 'none' })
 }
 
-/** Returns settings that tell the playback schedule a trace's time scale. `latencyMicros` is 0 if unknown. */
+/** A trace's election timeout is assumed to be at least this many times its message latency. */
+const MIN_LATENCIES_PER_ELECTION_TIMEOUT = 10
+
+/**
+ * Returns simulation settings with a trace's time scale, from which playback derives its speed.
+ * @param latencyMicros The median message latency, or 0 if it is unknown.
+ */
 function estimateSettings(latencyMicros: number): Settings {
   const { settings } = DEFAULT_SCENARIO
   if (latencyMicros === 0) return settings
   const latency = Math.ceil(latencyMicros) as Micros
-  const electionTimeoutMin = Math.max(settings.electionTimeoutMin, 10 * latency) as Micros
+  const electionTimeoutMin = Math.max(
+    settings.electionTimeoutMin,
+    MIN_LATENCIES_PER_ELECTION_TIMEOUT * latency,
+  ) as Micros
   return { ...settings, latencyMin: latency, latencyMax: latency, electionTimeoutMin }
 }
 
-/** Creates a paused run that plays back a trace from `engine`. */
+/** Creates a paused run that plays back a trace from `engine`, the connection to its worker. */
 function createRecordedRun(
   name: string,
   { names, eventCount, latencyMicros }: TraceMetadata,

@@ -1,26 +1,35 @@
+// Explains how something came about in a *trace*, the event log of the user's own Raft implementation. A trace does not
+// record causes, so they are inferred: a receipt is caused by its send, and a send by what the sender did before.
+//
+// A *transition* is one line of the trace, with the server's state before and after. The functions here identify a
+// transition, or its event, by its index in playback order.
+
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
 import type { TraceEvent } from '../model/events/event.ts'
 import { isReplyMessage } from '../model/events/parsed-line.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'
 import type { TraceReplay } from '../model/replay/replay.ts'
 
+/** How many of the latest crashes an explanation includes. */
 const MAX_CRASHES = 6
+/** The index that stands for no transition, here and in the results of `TraceReplay`. */
+const NOT_FOUND = -1
 
 /**
- * Returns the events that led to a trace event, oldest first. They also cover recent crashes,
- * and explain why the server last changed its log or vote.
+ * Returns the events that led to a trace event, oldest first: its chain of causes, the chain behind its server's last
+ * change of log or vote, and recent crashes. The event and that change are marked as milestones.
  */
 export function findTraceEventCauses(replay: TraceReplay, event: number): CausalEvent[] {
-  const anchors = [event, lastChangeBefore(replay, event)]
+  const milestones = [event, lastChangeBefore(replay, event)]
   const steps = new Set([
-    ...anchors.flatMap((anchor) => chainTo(replay, anchor)),
+    ...milestones.flatMap((milestone) => chainTo(replay, milestone)),
     ...recentCrashes(replay, event),
   ])
   return [...steps]
     .sort((a, b) => a - b)
     .map((step) => {
       const link = toCausalEvent(replay, step)
-      return anchors.includes(step) ? { ...link, isMilestone: true } : link
+      return milestones.includes(step) ? { ...link, isMilestone: true } : link
     })
 }
 
@@ -30,7 +39,9 @@ export const findTraceCausalChain = (replay: TraceReplay, event: number): Causal
 
 function toCausalEvent(replay: TraceReplay, step: number): CausalEvent {
   const at = replay.timeOf(step)
-  const skip = step + 1 - replay.stepsBy(at - 1)
+  // Several transitions can share a time. `skip` is this one's place among them, counted from 1.
+  const countBeforeThatTime = replay.stepsBy(at - 1)
+  const skip = step + 1 - countBeforeThatTime
   return {
     event: step,
     at,
@@ -43,21 +54,24 @@ function toCausalEvent(replay: TraceReplay, step: number): CausalEvent {
 /** Returns `event` followed by its transitive causes, newest first. */
 function chainTo(replay: TraceReplay, event: number): number[] {
   const chain: number[] = []
-  for (let step = event; step >= 0 && !chain.includes(step); step = causeOf(replay, step)) chain.push(step)
+  for (let step = event; step !== NOT_FOUND && !chain.includes(step); step = causeOf(replay, step))
+    chain.push(step)
   return chain
 }
 
-/** Returns the index of the trace event that directly caused the given one, or -1 if it is unknown. */
+/** Returns the transition that directly caused the given one, or `NOT_FOUND`. */
 function causeOf(replay: TraceReplay, step: number): number {
   const { events, senders } = replay.timeline
   const { kind, message, node, peer, after } = events[step] as TraceEvent
   if (kind === 'recv') return senders[step] as number
-  if (kind !== 'send' || message === null) return -1
-  // A reply is caused by its request; a request, by a change of the sender's log, role or term.
+  if (kind !== 'send' || message === null) return NOT_FOUND
+  // A reply is caused by its request, which is taken to be the last message received from that peer.
   if (isReplyMessage(message))
     return replay.lastStep(node, step, (earlier) => earlier.kind === 'recv' && earlier.peer === peer)
+  // A request with entries is caused by the last change to the sender's log.
   if (message.kind === 'AppendEntries' && (message.entries?.length ?? 0) > 0)
     return replay.lastStep(node, step, (earlier) => earlier.before.log !== earlier.after.log)
+  // Any other request is caused by the sender's entering its current role and term.
   return replay.lastStep(
     node,
     step,
@@ -65,9 +79,7 @@ function causeOf(replay: TraceReplay, step: number): number {
   )
 }
 
-/**
- * Returns the index of the last trace event before `event` that changed the same server's log or vote, or -1.
- */
+/** Returns the same server's last transition before `event` that changed its log or cast a vote, or `NOT_FOUND`. */
 function lastChangeBefore(replay: TraceReplay, event: number): number {
   const { node } = replay.timeline.events[event] as TraceEvent
   return replay.lastStep(node, event, ({ before, after }) => {
@@ -76,6 +88,7 @@ function lastChangeBefore(replay: TraceReplay, event: number): number {
   })
 }
 
+/** Returns the last few crashes before `event`, ignoring any earlier runs of the cluster in the same trace. */
 function recentCrashes(replay: TraceReplay, event: number): number[] {
   const start = replay.runStartOf(event)
   const crashes = replay.statusChanges.filter(

@@ -1,3 +1,6 @@
+// Generates the trace behind "Try an example" on the "Check your Raft" page. It simulates a cluster with a deliberate
+// bug, and logs its events as a user's own implementation would.
+
 import { millis, serverId } from '#core/base/ids.ts'
 import { buildScenario, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
 import { advanceWorldTo, afterEventsAt } from '#core/simulation/history/position.ts'
@@ -22,15 +25,20 @@ const FAULTY_SCENARIO = buildScenario({
   servers: 3,
   settings: { ...LONG_CLIENT_TIMEOUTS, voteWithoutComparing: true },
   script: [
+    // S1 starts the first election, and then receives a command.
     scriptItemAtMs(10, expireElectionTimer(1)),
     scriptItemAtMs(60, clientRequest(1, buildPutCommand('x', '1'))),
+    // S3 is cut off, so it misses the second command.
     scriptItemAtMs(200, isolateServer(3)),
     scriptItemAtMs(220, clientRequest(1, buildPutCommand('x', '4'))),
+    // S3 reconnects, and starts an election before it can catch up.
     scriptItemAtMs(330, HEAL_NETWORK),
     scriptItemAtMs(331, expireElectionTimer(3)),
   ],
   view: { ...afterEventsAt(millis(0)), selection: { kind: 'server', server: serverId(1) } },
 })
+
+const TRACE_DURATION = millis(500)
 
 /** Returns an NDJSON trace of a three-server cluster that ignores the election restriction (Raft §5.4.1). */
 export function generateExampleTrace(): string {
@@ -38,7 +46,7 @@ export function generateExampleTrace(): string {
   const lines: string[] = []
   const writer = new TraceWriter(world, (line) => lines.push(`${JSON.stringify(line)}\n`))
   world.observer = writer
-  advanceWorldTo(world, millis(500))
+  advanceWorldTo(world, TRACE_DURATION)
   writer.end()
   return lines.join('')
 }

@@ -1,3 +1,10 @@
+// The worker behind the "Check your Raft" page. It handles one *trace*, the event log of the user's Raft
+// implementation:
+//
+// 1. Parse the files, reporting progress.
+// 2. Start answering playback requests on the port that came with the request, so that the user can already watch.
+// 3. Check the trace against Raft's rules, and send the result.
+
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { createWorkerRequestHandler } from '#engine/worker/dispatcher.ts'
 import { TraceReplay } from '../model/replay/replay.ts'
@@ -8,22 +15,22 @@ import { buildTraceCheckResult, checkTraceAsync, parseTraceFiles } from './trace
 
 const respond = (response: TraceWorkerResponse) => self.postMessage(response)
 
-self.onmessage = async ({ data: job, ports: [port] }: MessageEvent<TraceWorkerRequest>) => {
+self.onmessage = async ({ data: request, ports: [playbackPort] }: MessageEvent<TraceWorkerRequest>) => {
   try {
     const files =
-      job.files === 'example'
+      request.files === 'example'
         ? [{ name: '', data: new TextEncoder().encode(generateExampleTrace()).buffer }]
-        : job.files
-    const { trace, lines } = await parseTraceFiles(files, job.mapping, (fractionRead) =>
+        : request.files
+    const { trace, lines } = await parseTraceFiles(files, request.mapping, (fractionRead) =>
       respond({ kind: 'progress', fractionRead }),
     )
     const { names, events } = trace
-    // Larger clusters are still checked, but do not fit on the ring.
+    // Larger clusters are still checked, but do not fit in the cluster diagram.
     const canPlay = events.length > 0 && names.length <= MAX_SERVERS
     const session = canPlay ? new TraceReplaySession(new TraceReplay(trace), lines) : null
-    if (session !== null && port !== undefined) {
-      port.onmessage = createWorkerRequestHandler(session, (reply) => port.postMessage(reply))
-      respond({ kind: 'parsed', metadata: session.summary })
+    if (session !== null && playbackPort !== undefined) {
+      playbackPort.onmessage = createWorkerRequestHandler(session, (reply) => playbackPort.postMessage(reply))
+      respond({ kind: 'parsed', metadata: session.metadata })
     }
     const verdict = await checkTraceAsync(trace)
     const result = buildTraceCheckResult(trace, verdict, lines, session?.positionOf.bind(session))

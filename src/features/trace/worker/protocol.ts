@@ -1,3 +1,6 @@
+// The messages between the "Check your Raft" page and its worker, which parses and checks a *trace*: the event log of
+// the user's own Raft implementation. Line numbers start at 1, and run on from one file of a trace to the next.
+
 import type { Numbering } from '#core/base/display-format.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import type { SafetyPropertyId } from '#core/check/properties.ts'
@@ -10,6 +13,7 @@ import type { LineNote, ReportedProgress } from '../model/text/run-progress.ts'
 export interface TraceWorkerRequest {
   /** The files to merge into one trace, or the built-in example. */
   readonly files: readonly TraceFileData[] | 'example'
+  /** The user's corrections to the conventions that are inferred from the trace, such as its first log index. */
   readonly mapping: TraceMapping
 }
 
@@ -33,6 +37,7 @@ export type TraceWorkerResponse =
 export interface TraceMetadata extends Pick<ParsedTrace, 'files'> {
   /** The servers' display names. */
   readonly names: readonly string[]
+  /** How the traced program numbers its log entries and terms. */
   readonly numbering: Numbering
   readonly eventCount: number
   /** The median message latency, or 0 if unknown. */
@@ -45,13 +50,14 @@ export interface TraceMetadata extends Pick<ParsedTrace, 'files'> {
 
 /** The checker's report, extended with the playback positions and line texts that the UI needs. */
 export interface TraceCheckResult extends TraceReport, Pick<ParsedTrace, 'files'> {
-  /** The first line of each run. */
+  /** The first line of each run. A trace can hold several runs of the cluster, one after another. */
   readonly runStarts: readonly number[]
   /** The first violation of each property in Figure 3 of the Raft paper that is violated. */
   readonly violations: readonly (TraceLinePosition & {
     readonly rule: SafetyPropertyId
     readonly line: number
   })[]
+  /** Whether the cluster was still making progress when its runs ended. */
   readonly progress: readonly ReportedProgress<SeekableLineNote>[]
   readonly warnings: readonly SeekableTraceProblem[]
   readonly problems: readonly SeekableTraceProblem[]
@@ -65,6 +71,7 @@ export interface TraceCheckResult extends TraceReport, Pick<ParsedTrace, 'files'
 export interface TraceLinePosition {
   /** The number of trace events up to and including the line's. */
   readonly eventCount: number
+  /** The time of the line's event, counted from the start of the trace. */
   readonly at: Micros
   readonly server: ServerId
 }

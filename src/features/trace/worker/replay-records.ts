@@ -1,3 +1,11 @@
+// Converts a *trace*, the event log of the user's own Raft implementation, to the data that the simulator's views draw:
+// the *records* for the timeline (messages, and *facts* that say what happened in an event), and the messages in
+// flight.
+//
+// A *transition* is one line of the trace, with the server's state before and after, and is identified by its index in
+// playback order. A `ReplayMessage` names the transitions that `sent` it, at which it `arrived`, and `after` which it
+// is in flight. A message's *serial* is its index in send order.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
@@ -32,16 +40,20 @@ const EVENTS_PER_DEADLINE_CHECK = 50
 
 /** Caches the facts and messages that the timeline shows for the part of a trace near the playhead. */
 export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
+  /** The messages whose outcome changed after they were recorded. It stays empty, since a trace never changes. */
   readonly changed = new Set<number>()
+  /** The index of the next transition to record. */
   end: number
   private readonly replay: TraceReplay
   /** The serial number of the next message to record. */
   private nextSerial: number
 
+  /** Creates a cache that begins a little before `position`, a number of trace events. `fillAround` fills it. */
   constructor(replay: TraceReplay, position: number) {
     super()
     this.replay = replay
-    this.completeFromEvent = this.end = Math.max(0, position - EVENTS_BEFORE)
+    this.end = Math.max(0, position - EVENTS_BEFORE)
+    this.completeFromEvent = this.end
     this.statusChanges.push(...replay.statusChanges)
     this.nextSerial = countLeadingMatches(replay.messages, ({ after }) => after < this.end)
     // Include earlier messages that are still in flight at the start of the window.
@@ -51,10 +63,10 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
 
   /** Whether these records cover `position` (an event count) or can be extended to cover it. */
   isNear(position: number): boolean {
-    return (
-      position <= this.end + EVENTS_AFTER &&
-      (this.completeFromEvent === 0 || position >= this.completeFromEvent + MIN_EVENTS_BEFORE)
-    )
+    const isWithinReach = position <= this.end + EVENTS_AFTER
+    const hasEnoughHistory =
+      this.completeFromEvent === 0 || position >= this.completeFromEvent + MIN_EVENTS_BEFORE
+    return isWithinReach && hasEnoughHistory
   }
 
   /**
@@ -75,6 +87,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
     return true
   }
 
+  /** Records a transition's facts, except the least important ones, and the messages that it puts in flight. */
   private writeStep(step: number): void {
     for (const fact of deriveReplayFacts(this.replay, step))
       if (factImportance(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, step, fact))
@@ -88,14 +101,18 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   }
 }
 
+/** The `cause` of an event that receives no message, or whose message has no logged sender. */
+const NO_CAUSE = -1
+
 /** Returns a record of a fact with the index, time and cause of the trace event in which it happened. */
 const toFactRecord = (replay: TraceReplay, event: number, fact: FactRecord['fact']): FactRecord => ({
   event,
   at: replay.timeOf(event),
-  cause: replay.timeline.senders[event] ?? -1,
+  cause: replay.timeline.senders[event] ?? NO_CAUSE,
   fact,
 })
 
+/** How many consecutive messages form a block, which a lookup can skip as a whole. */
 const BLOCK_SIZE = 64
 
 /** Looks up which messages of a replayed trace are in flight at a given position. */
@@ -125,18 +142,19 @@ export class InFlightMessageIndex {
     time: number,
   ): { readonly flights: readonly InFlightMessage[]; readonly until: number } {
     const { messages } = this.replay
-    const sent = countLeadingMatches(messages, ({ after }) => after < eventCount)
+    const sentCount = countLeadingMatches(messages, ({ after }) => after < eventCount)
     const flightsBySerial = new Map<number, InFlightMessage>()
     let until = Number.POSITIVE_INFINITY
-    for (let block = 0; block * BLOCK_SIZE < sent; block++) {
+    for (let block = 0; block * BLOCK_SIZE < sentCount; block++) {
       if ((this.blockEndTimes[block] ?? 0) < time) continue
-      for (let i = block * BLOCK_SIZE; i < Math.min(sent, (block + 1) * BLOCK_SIZE); i++) {
-        const message = messages[i] as ReplayMessage
+      const blockEnd = Math.min(sentCount, (block + 1) * BLOCK_SIZE)
+      for (let serial = block * BLOCK_SIZE; serial < blockEnd; serial++) {
+        const message = messages[serial] as ReplayMessage
         if (hasLeftNetwork(message, eventCount, time)) continue
         until = Math.min(until, findNextChangeTime(message, time))
         if (message.sentAt > time) continue
-        const inFlight = this.cache.get(i) ?? toInFlightMessage(this.replay, i)
-        if (inFlight !== null) flightsBySerial.set(i, inFlight)
+        const inFlight = this.cache.get(serial) ?? toInFlightMessage(this.replay, serial)
+        if (inFlight !== null) flightsBySerial.set(serial, inFlight)
       }
     }
     this.cache = flightsBySerial
@@ -144,14 +162,18 @@ export class InFlightMessageIndex {
   }
 }
 
-/** A message leaves with the event that receives it or, if none does, at its estimated time. */
-const hasLeftNetwork = ({ arrived, endsAt }: ReplayMessage, eventCount: number, time: number): boolean =>
-  arrived < 0 ? endsAt <= time : arrived < eventCount
+// A `ReplayMessage` has -1 for a transition that the trace does not contain. The time of that end is an estimate.
+const isSendingLogged = ({ sent }: ReplayMessage): boolean => sent >= 0
+const isArrivalLogged = ({ arrived }: ReplayMessage): boolean => arrived >= 0
+
+/** A message leaves the network with the event that receives it or, if none does, at its estimated time. */
+const hasLeftNetwork = (message: ReplayMessage, eventCount: number, time: number): boolean =>
+  isArrivalLogged(message) ? message.arrived < eventCount : message.endsAt <= time
 
 /** Returns when a message next enters or leaves the network without a trace event, in µs, or `Infinity`. */
-function findNextChangeTime({ sentAt, arrived, endsAt }: ReplayMessage, time: number): number {
-  if (sentAt > time) return sentAt
-  return arrived < 0 ? endsAt : Infinity
+function findNextChangeTime(message: ReplayMessage, time: number): number {
+  if (message.sentAt > time) return message.sentAt
+  return isArrivalLogged(message) ? Infinity : message.endsAt
 }
 
 /**
@@ -159,9 +181,8 @@ function findNextChangeTime({ sentAt, arrived, endsAt }: ReplayMessage, time: nu
  * unsupported.
  */
 function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
-  const { from, to, said, request, sent, arrived, sentAt, endsAt, after } = replay.messages[
-    serial
-  ] as ReplayMessage
+  const traced = replay.messages[serial] as ReplayMessage
+  const { from, to, said, request, sentAt, endsAt, after } = traced
   const message = toPeerMessage(
     said,
     request,
@@ -170,8 +191,7 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
     replay.recording.logs,
   )
   if (message === null) return null
-  const isUnsent = sent < 0
-  const isLost = arrived < 0
+  const isLost = !isArrivalLogged(traced)
   return {
     at: Math.round(endsAt) as Micros,
     name: { from: message.from, to: message.to, n: serial + 1, copy: 0 },
@@ -182,8 +202,9 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
     seq: serial,
     copies: 0,
     legAt: Math.round(sentAt) as Micros,
-    // A message whose sending was not logged appears halfway, and one that never arrives ends halfway.
-    legFrom: isUnsent ? MESSAGE_PROGRESS_AT_ARRIVAL / 2 : 0,
+    // A message whose sending was not logged appears halfway along its path.
+    legFrom: isSendingLogged(traced) ? 0 : MESSAGE_PROGRESS_AT_ARRIVAL / 2,
+    // A message that never arrives vanishes halfway, so it moves as if its flight took twice as long.
     arrivesAt: Math.round(isLost ? 2 * endsAt - sentAt : endsAt) as Micros,
     lossPlace: 0,
     lost: isLost ? 'Loss' : null,
@@ -194,8 +215,9 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
 function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord | null {
   const inFlight = toInFlightMessage(replay, serial)
   if (inFlight === null) return null
-  const { sent, arrived } = replay.messages[serial] as ReplayMessage
+  const traced = replay.messages[serial] as ReplayMessage
   const record = toMessageRecord(inFlight)
-  if (arrived < 0) return { ...record, lost: null, unseen: 'arrival' }
-  return sent < 0 ? { ...record, unseen: 'sending' } : record
+  // The trace cannot show whether a message was lost or its arrival was not logged, so the record does not say.
+  if (!isArrivalLogged(traced)) return { ...record, lost: null, unseen: 'arrival' }
+  return isSendingLogged(traced) ? record : { ...record, unseen: 'sending' }
 }

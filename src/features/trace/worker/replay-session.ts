@@ -1,3 +1,10 @@
+// Plays back a *trace*, the event log of the user's own Raft implementation, through the same requests that the page
+// sends to a simulation. The main one asks for a *frame*: the state of the cluster at one playback position.
+//
+// A *transition* is one line of the trace, with the server's state before and after, and is identified by its index in
+// playback order. A position is an `eventCount`, the number of transitions played, so the latest is `eventCount - 1`.
+// A `node` is a server's index, counted from 0. *Facts* are structured notes of what happened in a transition.
+
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import {
   type LogIndex,
@@ -40,25 +47,29 @@ import type { TraceLineStore } from './trace-file.ts'
 /** The wall-clock time that one frame request may spend on converting trace events to timeline records. */
 const TIME_BUDGET_MS = 15
 const MAX_MESSAGES_PER_FRAME = 600
+/** The event index with which a response says that there is no such event. */
+const NO_EVENT = -1
+/** The rate of an accurate clock, in thousandths. */
+const NORMAL_CLOCK_RATE = 1000
 
 /** Plays back a recorded trace in the worker, answering the UI's requests as a simulation would. */
 export class TraceReplaySession implements TraceWorkerApi {
   private readonly replay: TraceReplay
   private readonly flights: InFlightMessageIndex
-  private readonly sync = new RunRecordsBatcher()
+  private readonly batcher = new RunRecordsBatcher()
   private readonly clock: () => number
   private records: TraceTimelineCache
-  private readonly file: TraceLineStore
+  private readonly lineStore: TraceLineStore
 
-  constructor(replay: TraceReplay, file: TraceLineStore, clock = () => performance.now()) {
+  constructor(replay: TraceReplay, lineStore: TraceLineStore, clock = () => performance.now()) {
     this.replay = replay
-    this.file = file
+    this.lineStore = lineStore
     this.flights = new InFlightMessageIndex(replay)
     this.records = new TraceTimelineCache(replay, 0)
     this.clock = clock
   }
 
-  get summary(): TraceMetadata {
+  get metadata(): TraceMetadata {
     const { recording, timeline, medianLatency, length } = this.replay
     return {
       names: shortenServerNames(recording.names),
@@ -71,58 +82,59 @@ export class TraceReplaySession implements TraceWorkerApi {
     }
   }
 
+  /** Returns the playback position just after a line's transition, and the server that wrote the line. */
   positionOf(line: number): TraceLinePosition {
     const eventCount = this.replay.stepsThroughLine(line)
     const server = nodeIndexToServerId(this.replay.timeline.events[eventCount - 1]?.node ?? 0)
     return { eventCount, at: this.replay.timeOf(eventCount - 1), server }
   }
 
+  /** Returns the chain of causes of an event, or the fuller explanation of a violation at that event. */
   causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
     const find = of === 'event' ? findTraceCausalChain : findTraceEventCauses
     return { links: find(this.replay, event) }
   }
 
+  /** Returns the lines of the file around the latest transition played, or around the first if none has been. */
   async lines({ eventCount }: WorkerRequestParams['lines']): Promise<WorkerResponseMap['lines']> {
     const { replay } = this
     const { line } = replay.timeline.events[Math.max(0, eventCount - 1)] ?? { line: 1 }
-    const texts = this.file.readLines(replay.recording, listLinesAround(replay.recording, line))
-    const lines = [...texts].map(([near, text]): TraceFileLine => {
-      const eventCount = replay.stepsThroughLine(near)
-      const event = replay.timeline.events[eventCount - 1]
+    const texts = this.lineStore.readLines(replay.recording, listLinesAround(replay.recording, line))
+    const lines = [...texts].map(([nearbyLine, text]): TraceFileLine => {
+      const lineEventCount = replay.stepsThroughLine(nearbyLine)
+      const event = replay.timeline.events[lineEventCount - 1]
       return event === undefined
-        ? { line: near, text, server: null, eventCount: null }
-        : { line: near, text, server: nodeIndexToServerId(event.node), eventCount }
+        ? { line: nearbyLine, text, server: null, eventCount: null }
+        : { line: nearbyLine, text, server: nodeIndexToServerId(event.node), eventCount: lineEventCount }
     })
     return { lines }
   }
 
+  /** Returns the frame at a position. What a trace does not record, such as cut links and clients, is left empty. */
   frame({ position, window, lastDelta }: WorkerRequestParams['frame']): Frame {
     const { replay } = this
-    const { times } = replay.timeline
     const eventCount = this.stepsAt(position)
-    const end = replay.timeOf(times.length - 1)
-    const at = eventCount === 0 ? (0 as Micros) : replay.timeOf(eventCount - 1)
-    const time = position.kind === 'time' ? (Math.max(at, Math.min(position.at, end)) as Micros) : at
-    if (!this.records.isNear(eventCount)) this.records = new TraceTimelineCache(replay, eventCount)
-    const deadline = this.clock() + TIME_BUDGET_MS
-    const isFilled = this.records.fillAround(eventCount, () => this.clock() >= deadline)
-    const delta = this.sync.next(this.records, lastDelta)
-    const { flights, until } = this.flights.at(eventCount, time)
-    const first = firstVisibleIndex(replay, eventCount, window)
-    const next = eventCount < times.length ? replay.timeOf(eventCount) : Number.POSITIVE_INFINITY
-    const facts = eventCount === 0 ? [] : deriveReplayFacts(replay, eventCount - 1)
+    const traceEndsAt = replay.timeOf(replay.length - 1)
+    const lastEventAt = eventCount === 0 ? ZERO : replay.timeOf(eventCount - 1)
+    const nextEventAt = eventCount < replay.length ? replay.timeOf(eventCount) : Number.POSITIVE_INFINITY
+    // A requested time can lie between two events, but not past the end of the trace.
+    const requestedTime = position.kind === 'time' ? Math.min(position.at, traceEndsAt) : lastEventAt
+    const time = Math.max(lastEventAt, requestedTime) as Micros
+    const recordDelta = this.collectRecords(eventCount, lastDelta, traceEndsAt)
+    const { flights, until: flightsChangeAt } = this.flights.at(eventCount, time)
+    const firstLogIndex = firstVisibleIndex(replay, eventCount, window)
     return {
       epoch: RECORDED_TRACE_EPOCH,
       eventCount,
       time,
       reached: true,
-      until: Math.min(next, Math.ceil(until)) as Micros,
-      eventCountNow: eventCount === 0 ? 0 : eventCount - replay.stepsBy(at - 1),
+      until: Math.min(nextEventAt, Math.ceil(flightsChangeAt)) as Micros,
+      eventCountNow: eventCount === 0 ? 0 : eventCount - replay.stepsBy(lastEventAt - 1),
       committed: replay.committedBy(eventCount),
-      at,
+      at: lastEventAt,
       scriptDone: 0,
       servers: replay.ids.map((_, node) =>
-        buildRecordedServerFrame(replay, node, eventCount, first, window.columns),
+        buildRecordedServerFrame(replay, node, eventCount, firstLogIndex, window.columns),
       ),
       inFlightMessages: flights.slice(0, MAX_MESSAGES_PER_FRAME),
       inFlightCount: flights.length,
@@ -131,40 +143,50 @@ export class TraceReplaySession implements TraceWorkerApi {
       topology: FLAT_TOPOLOGY,
       clients: [],
       settings: BASIC_CLUSTER_SETTINGS,
-      firstLogIndex: first,
-      lastEvent:
-        facts.length === 0
-          ? null
-          : {
-              event: eventCount - 1,
-              at,
-              cause: replay.timeline.senders[eventCount - 1] ?? -1,
-              facts,
-            },
+      firstLogIndex,
+      lastEvent: describeLastEvent(replay, eventCount),
       changes: listRecordedChanges(replay, eventCount - 1),
       end: null,
       violation: null,
       safety: NO_SAFETY_SUMMARY,
-      recordDelta: { ...delta, knownTo: end, unfinished: !isFilled || delta.upTo < this.records.end },
+      recordDelta,
     }
   }
 
+  /**
+   * Returns the next batch of the messages and facts that the timeline draws around a position.
+   * @param lastDelta The number of the last batch that the page received.
+   */
+  private collectRecords(eventCount: number, lastDelta: number, traceEndsAt: Micros): Frame['recordDelta'] {
+    if (!this.records.isNear(eventCount)) this.records = new TraceTimelineCache(this.replay, eventCount)
+    const deadline = this.clock() + TIME_BUDGET_MS
+    const isFilled = this.records.fillAround(eventCount, () => this.clock() >= deadline)
+    const batch = this.batcher.next(this.records, lastDelta)
+    return { ...batch, knownTo: traceEndsAt, unfinished: !isFilled || batch.upTo < this.records.end }
+  }
+
+  /** Returns the number of transitions that have been played at a position. */
   private stepsAt(position: RunPosition): number {
     const { replay } = this
     if (position.kind === 'events') return Math.max(0, Math.min(replay.length, position.eventCount))
     const { at, eventCountAtTime } = position
     if (eventCountAtTime === undefined) return replay.stepsBy(at)
+    // Count all transitions before that time, and at most `eventCountAtTime` of those at exactly that time.
     return Math.min(replay.stepsBy(at), replay.stepsBy(at - 1) + eventCountAtTime)
   }
 
+  /** Returns the position just after the next or previous event of a kind, searching from the event count `from`. */
   find({ what, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {
     const { replay } = this
     const searchedTo = replay.timeOf(replay.length - 1)
-    for (let step = direction === 1 ? from : from - 2; step >= 0 && step < replay.length; step += direction)
+    // Going backward, skip the transition at `from - 1`, which would lead to the current position again.
+    const start = direction === 1 ? from : from - 2
+    for (let step = start; step >= 0 && step < replay.length; step += direction)
       if (this.isLandmark(what, step)) return { eventCount: step + 1, searchedTo }
     return { eventCount: null, searchedTo }
   }
 
+  /** Whether a transition is of the kind to jump to. `act` stands for an outside action on the cluster. */
   private isLandmark(what: WorkerRequestParams['find']['what'], step: number): boolean {
     const facts = deriveReplayFacts(this.replay, step)
     switch (what) {
@@ -177,26 +199,27 @@ export class TraceReplaySession implements TraceWorkerApi {
       case 'act':
         return facts.some(({ kind }) => kind === 'ServerCrashed' || kind === 'ServerRestarted')
       default:
-        // A trace does not record which rules the program evaluated.
+        // Any other value names a rule of Raft. A trace does not record which rules the program evaluated.
         return false
     }
   }
 
+  /** Finds the transition that put the entry at `index` into a server's log: the last one that changed its term. */
   origin({ eventCount, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
     const node = server - 1
-    const entryIn = ({ log }: TraceServerState) =>
+    const entryTermIn = ({ log }: TraceServerState) =>
       log === null || index > log.length ? undefined : log.buffer[index - 1 - log.base]?.term
-    const entry = entryIn(this.replay.serverAt(node, eventCount).state)
+    const entryTerm = entryTermIn(this.replay.serverAt(node, eventCount).state)
     for (let step = eventCount - 1; step >= 0; step--) {
       const event = this.replay.timeline.events[step]
-      if (event?.node === node && entryIn(event.before) !== entry) return { event: step }
+      if (event?.node === node && entryTermIn(event.before) !== entryTerm) return { event: step }
     }
-    return { event: -1 }
+    return { event: NO_EVENT }
   }
 }
 
 const NONE: readonly never[] = []
-/** The page takes a trace's safety status from the checker's report, so frames make no claim. */
+/** The page takes a trace's safety status from the checker's report, so frames carry an empty summary. */
 const NO_SAFETY_SUMMARY: SafetyCheckSummary = {
   heldPropertyCount: 0,
   notes: NONE,
@@ -214,10 +237,21 @@ const ZERO = 0 as Micros
 function firstVisibleIndex(replay: TraceReplay, eventCount: number, { first, columns }: LogWindow): LogIndex {
   if (first !== 'head') return first
   const lengths = replay.ids.map((_, node) => replay.serverAt(node, eventCount).state.log?.length ?? 0)
-  return logIndex(Math.max(1, ...lengths.map((length) => length + 2 - columns)))
+  // The view follows the longest log, and leaves one empty column after it.
+  const lastVisibleIndex = Math.max(...lengths) + 1
+  return logIndex(Math.max(1, lastVisibleIndex - columns + 1))
 }
 
-/** Lists the variables that a trace event changed. A value that was or is unknown does not count as changed. */
+/** Returns the latest of `eventCount` transitions with its facts, or `null` if there is none or it has no facts. */
+function describeLastEvent(replay: TraceReplay, eventCount: number): Frame['lastEvent'] {
+  if (eventCount === 0) return null
+  const event = eventCount - 1
+  const facts = deriveReplayFacts(replay, event)
+  if (facts.length === 0) return null
+  return { event, at: replay.timeOf(event), cause: replay.timeline.senders[event] ?? NO_EVENT, facts }
+}
+
+/** Lists the variables that a transition changed. A value that was or is unknown does not count as changed. */
 function listRecordedChanges(replay: TraceReplay, step: number): VariableChange[] {
   const event = replay.timeline.events[step]
   if (event === undefined) return []
@@ -235,6 +269,8 @@ function listRecordedChanges(replay: TraceReplay, step: number): VariableChange[
 /**
  * Builds a server's display state after `eventCount` trace events.
  * Fields that traces do not record, such as timers and disks, get neutral defaults.
+ * @param first The index of the first log entry to include.
+ * @param columns How many entries to include at most.
  */
 function buildRecordedServerFrame(
   replay: TraceReplay,
@@ -264,7 +300,7 @@ function buildRecordedServerFrame(
     lastTerm: lastTerm(log),
     electionDue: NEVER,
     electionSetAt: ZERO,
-    clockRate: 1000,
+    clockRate: NORMAL_CLOCK_RATE,
     peers: NONE,
     store: NONE,
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),

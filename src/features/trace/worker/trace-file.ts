@@ -1,3 +1,7 @@
+// The trace worker's handling of a *trace*, the event log of the user's own Raft implementation: parsing its files,
+// checking it, and preparing the result for the page. It also keeps the text of the lines, so that the page can quote
+// them. Line numbers start at 1, and run on from one file of a trace to the next.
+
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'
 import { checkTraceIncrementally } from '../model/checks/checker.ts'
@@ -12,10 +16,12 @@ import type { SeekableTraceProblem, TraceCheckResult, TraceFileData, TraceLinePo
 
 /** For each problem, the maximum number of follow-on violations that get an excerpt of the trace. */
 const MAX_CONSEQUENCES = 10
+/** How many unreadable lines the result lists. The others are only counted. */
 const MAX_UNREADABLE_LINES = 100
 /** How long the checker runs before it yields to the event loop. */
 const TIME_SLICE_MS = 30
 const CHUNK_BYTES = 1_000_000
+/** The position given to every line of a trace that cannot be played back. */
 const START_POSITION: TraceLinePosition = { eventCount: 0, at: 0 as Micros, server: serverId(1) }
 
 /** Parses files as one trace and keeps their text. Calls `onProgress` with the fraction read (0 to 1). */
@@ -25,15 +31,15 @@ export async function parseTraceFiles(
   onProgress: (fractionRead: number) => void,
 ): Promise<{ readonly trace: ParsedTrace; readonly lines: TraceLineStore }> {
   const sizeOf = ({ data }: TraceFileData) => (data instanceof Blob ? data.size : data.byteLength)
-  const total = files.reduce((sum, file) => sum + sizeOf(file), 0)
-  let done = 0
+  const totalBytes = files.reduce((sum, file) => sum + sizeOf(file), 0)
+  let bytesRead = 0
   async function* readChunks(file: TraceFileData) {
     for (let start = 0; start < sizeOf(file); start += CHUNK_BYTES) {
       const part = file.data.slice(start, start + CHUNK_BYTES)
       const bytes = new Uint8Array(part instanceof Blob ? await part.arrayBuffer() : part)
       yield bytes
-      done += bytes.length
-      onProgress(done / total)
+      bytesRead += bytes.length
+      onProgress(bytesRead / totalBytes)
     }
   }
   const lines = new TraceLineStore()
@@ -67,28 +73,28 @@ export function buildTraceCheckResult(
   lines: TraceLineStore,
   positionOf: (line: number) => TraceLinePosition = () => START_POSITION,
 ): TraceCheckResult {
-  // Use the same server names as the ring.
+  // Use the same short server names as the cluster diagram.
   const report = buildTraceReport({ ...trace, names: shortenServerNames(trace.names) }, verdict)
-  const withEvents = <Note extends LineNote>(note: Note) => ({
+  const withEventCount = <Note extends LineNote>(note: Note) => ({
     ...note,
     eventCount: positionOf(note.line).eventCount,
   })
-  const locate = (finding: ReportedTraceProblem, severity: SeekableTraceProblem['severity']) => ({
+  const withPosition = (finding: ReportedTraceProblem, severity: SeekableTraceProblem['severity']) => ({
     ...finding,
     ...positionOf(finding.line),
     severity,
-    consequences: finding.then.map(withEvents),
+    consequences: finding.then.map(withEventCount),
   })
   return {
     ...report,
     files: trace.files,
     runStarts: trace.runs.map(({ events }) => events[0]?.line ?? 1),
-    problems: report.problems.map((problem) => locate(problem, 'problem')),
-    warnings: report.warnings.map((warning) => locate(warning, 'warning')),
+    problems: report.problems.map((problem) => withPosition(problem, 'problem')),
+    warnings: report.warnings.map((warning) => withPosition(warning, 'warning')),
     progress: report.progress.map((run) => ({
       ...run,
-      since: run.since.map(withEvents),
-      lastActions: run.lastActions.map(withEvents),
+      since: run.since.map(withEventCount),
+      lastActions: run.lastActions.map(withEventCount),
     })),
     violations: FIGURE_3_PROPERTIES.flatMap((rule) => {
       const line = verdict.findings.find((finding) => finding.rule === rule)?.line
@@ -98,55 +104,74 @@ export function buildTraceCheckResult(
     unreadableLines: report.unreadable.length,
     texts: lines.readLines(
       trace,
-      linesToShow(report).flatMap((line) => listLinesAround(trace, line)),
+      listQuotedLines(report).flatMap((line) => listLinesAround(trace, line)),
     ),
   }
 }
 
-const linesToShow = ({ problems, warnings }: TraceReport): number[] =>
-  [...problems, ...warnings].flatMap(({ line, then }) => [
+/** Returns the line of each problem and warning, and the lines of its first few consequences. */
+const listQuotedLines = ({ problems, warnings }: TraceReport): number[] =>
+  [...problems, ...warnings].flatMap(({ line, then: consequences }) => [
     line,
-    ...then.slice(0, MAX_CONSEQUENCES).map((other) => other.line),
+    ...consequences.slice(0, MAX_CONSEQUENCES).map((consequence) => consequence.line),
   ])
 
 /** The number of characters to which a trace line is truncated for display. */
 const MAX_LINE_LENGTH = 2000
-const BLOCK_LINES = 200
+const LINES_PER_BLOCK = 200
+
+/** The text of one file, as far as it has been read. */
+interface StoredFile {
+  /** Its complete lines, in blocks. */
+  readonly blocks: LineBlock[]
+  completeLineCount: number
+  /** The text after the last newline. */
+  unfinishedLine: string
+}
+
+interface LineBlock {
+  /** The number of lines in the file before this block. */
+  readonly firstOffset: number
+  /** The lines, joined with newlines and encoded as UTF-8, which keeps them outside the JavaScript heap. */
+  readonly bytes: Uint8Array
+}
 
 /** Keeps the beginning of each line of a trace's files for display, since gzip data cannot be reread by line. */
 export class TraceLineStore {
-  /** Each file's whole lines in blocks of UTF-8, outside the JavaScript heap, and its unfinished last line. */
-  private readonly files: { blocks: { first: number; bytes: Uint8Array }[]; count: number; rest: string }[] =
-    []
+  private readonly files: StoredFile[] = []
 
   /** Appends text, which may end in the middle of a line, to the file with the given index. */
-  write(text: string, index: number): void {
-    this.files[index] ??= { blocks: [], count: 0, rest: '' }
-    const file = this.files[index]
-    const lines = (file.rest + text).split('\n').map((line) => line.slice(0, MAX_LINE_LENGTH))
-    file.rest = lines.pop() ?? ''
-    for (let i = 0; i < lines.length; i += BLOCK_LINES) {
-      const bytes = new TextEncoder().encode(lines.slice(i, i + BLOCK_LINES).join('\n'))
-      file.blocks.push({ first: file.count + i, bytes })
+  write(text: string, fileIndex: number): void {
+    this.files[fileIndex] ??= { blocks: [], completeLineCount: 0, unfinishedLine: '' }
+    const file = this.files[fileIndex]
+    const lines = (file.unfinishedLine + text).split('\n').map((line) => line.slice(0, MAX_LINE_LENGTH))
+    file.unfinishedLine = lines.pop() ?? ''
+    for (let i = 0; i < lines.length; i += LINES_PER_BLOCK) {
+      const bytes = new TextEncoder().encode(lines.slice(i, i + LINES_PER_BLOCK).join('\n'))
+      file.blocks.push({ firstOffset: file.completeLineCount + i, bytes })
     }
-    file.count += lines.length
+    file.completeLineCount += lines.length
   }
 
   /** Returns the text of each requested line of `trace` (1-based), omitting lines that do not exist. */
   readLines(trace: Pick<ParsedTrace, 'files'>, lines: readonly number[]): Map<number, string> {
     const texts = new Map<number, string>()
     for (const line of lines) {
-      const index = trace.files.findLastIndex(({ firstLine }) => firstLine <= line)
-      const text = this.readLine(index, line - (trace.files[index]?.firstLine ?? 1))
+      const fileIndex = trace.files.findLastIndex(({ firstLine }) => firstLine <= line)
+      const text = this.readLine(fileIndex, line - (trace.files[fileIndex]?.firstLine ?? 1))
       if (text !== undefined) texts.set(line, text.replace(/\r$/, ''))
     }
     return texts
   }
 
-  private readLine(index: number, offset: number): string | undefined {
-    const file = this.files[index]
-    if (offset === file?.count) return file.rest || undefined
-    const block = file?.blocks.findLast(({ first }) => first <= offset)
-    return block && new TextDecoder().decode(block.bytes).split('\n')[offset - block.first]
+  /** Returns a file's line at a 0-based offset, or `undefined` if there is none. */
+  private readLine(fileIndex: number, offset: number): string | undefined {
+    const file = this.files[fileIndex]
+    if (file === undefined) return undefined
+    // A file that ends with a newline has no further line after it.
+    if (offset === file.completeLineCount) return file.unfinishedLine === '' ? undefined : file.unfinishedLine
+    const block = file.blocks.findLast(({ firstOffset }) => firstOffset <= offset)
+    if (block === undefined) return undefined
+    return new TextDecoder().decode(block.bytes).split('\n')[offset - block.firstOffset]
   }
 }
