@@ -1,3 +1,7 @@
+// One half of the *What if* view, in which the user's original simulation (a *run*) plays beside a changed copy, the
+// *variant*. From top to bottom, a pane has a header, the *ring* (the diagram of servers and messages), the logs or the
+// timeline, and a caption.
+
 import { Settings, Undo2, Unlink } from 'lucide-react'
 import { useCallback, useMemo, useRef } from 'react'
 import { useStore } from 'zustand'
@@ -52,11 +56,16 @@ const PANE_LABELS = [
   },
 ] as const
 
-/** Shows the cluster, logs, timeline and outcome of one of the two compared runs. */
+/**
+ * Shows the cluster, logs, timeline and outcome of one of the two compared runs. Where the page provides `onExplore`,
+ * as a lesson does, the header offers to open the variant in the simulator. Otherwise, it offers to keep either run.
+ */
 export function ComparisonPane({ side, shows, logPosition, onExplore, isHomework }: Props) {
   const comparison = useRunComparison()
   const isVariant = side === 1
   const hasLogs = shows === 'logs' || shows === 'both'
+  const hasTimeline = shows === 'timeline' || shows === 'both'
+  const canOpenInSimulator = isVariant && !isHomework
   const labels = PANE_LABELS[side]
   const { text, originalText } = useWhatIfChangeSummary()
   const marks = useCallback((scene: RingScene) => <RingDifferenceMarkers scene={scene} side={side} />, [side])
@@ -74,7 +83,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore, isHomework
         <h2>{labels.name}</h2>
         <span className="what-if-change">{isVariant ? text : originalText}</span>
         {isVariant && <InterventionToolbar />}
-        {onExplore === null ? (
+        {onExplore === null && (
           <Button
             small
             className="what-if-keep"
@@ -83,17 +92,15 @@ export function ComparisonPane({ side, shows, logPosition, onExplore, isHomework
           >
             {t('Keep this')}
           </Button>
-        ) : (
-          isVariant &&
-          !isHomework && (
-            <Button
-              small
-              className="what-if-keep"
-              onClick={() => onExplore(getScenarioForExport(comparison.variant))}
-            >
-              {t('Open in simulator')}
-            </Button>
-          )
+        )}
+        {onExplore !== null && canOpenInSimulator && (
+          <Button
+            small
+            className="what-if-keep"
+            onClick={() => onExplore(getScenarioForExport(comparison.variant))}
+          >
+            {t('Open in simulator')}
+          </Button>
         )}
       </header>
       <div className="what-if-ring">
@@ -105,7 +112,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore, isHomework
             <ComparedLogs label={labels.logs} position={logPosition} />
           </PanelErrorBoundary>
         )}
-        {(shows === 'timeline' || shows === 'both') && (
+        {hasTimeline && (
           <div className="what-if-time">
             <PanelErrorBoundary name={t('The timeline')}>
               <Timeline label={labels.timeline}>{isVariant && <InterventionDragHandles />}</Timeline>
@@ -125,7 +132,7 @@ function ComparedLogs({ label, position }: { label: string; position: LogScrollP
   const longest = Math.max(useStore(original.state, longestLog), useStore(variant.state, longestLog))
   const differences = useRunDifferences(({ now }) => now.entries)
   const box = useRef<HTMLDivElement>(null)
-  // The font size of present mode depends on the size of the window.
+  // Render again after a resize, because the font size of present mode depends on the size of the window.
   useElementSize(box, {})
   const minFontSize = presenting ? presentationMinFontSize() : undefined
   return (
@@ -138,9 +145,7 @@ function ComparedLogs({ label, position }: { label: string; position: LogScrollP
 const longestLog = ({ frame }: RunState): number =>
   Math.max(0, ...(frame?.servers ?? []).map(({ lastIndex }) => lastIndex))
 
-/**
- * The `[headline, detail]` captions of the original and what-if panes, shown until the user makes a change.
- */
+/** The `[headline, detail]` captions of the original and what-if panes, shown until the user makes a change. */
 const PLACEHOLDERS = [
   [t('This side stays unchanged.'), ''],
   [t('Try a change here.'), t('Select a server, a message, or an action below.')],
@@ -149,10 +154,11 @@ const PLACEHOLDERS = [
 function OutcomeCaption({ side }: { side: 0 | 1 }) {
   const outcome = useComparedRunOutcomeText(side)
   const { text } = useWhatIfChangeSummary()
-  const [first, rest] = text === '' ? PLACEHOLDERS[side] : outcome
+  const hasChanges = text !== ''
+  const [headline, detail] = hasChanges ? outcome : PLACEHOLDERS[side]
   return (
     <p className="what-if-caption">
-      <b>{first}</b> {rest}
+      <b>{headline}</b> {detail}
     </p>
   )
 }

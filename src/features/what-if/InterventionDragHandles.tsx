@@ -1,3 +1,6 @@
+// In the *What if* view, the user changes a copy of the simulation by adding *interventions*, such as a crash. Each one
+// gets a handle on that copy's timeline, which moves it to another time with the pointer or the arrow keys.
+
 import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react'
 import { describeIntervention } from '#content/narration/interventions.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -10,7 +13,10 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { useWhatIfChangeSummary } from './hooks.ts'
 import { rescheduleIntervention } from './state/actions.ts'
 
-const KEY_STEP_MICROS = 1000
+/** How far each arrow key moves an intervention, in µs of simulated time. */
+const KEY_OFFSET_MICROS: Readonly<Record<string, number>> = { ArrowLeft: -1000, ArrowRight: 1000 }
+const SHIFT_KEY_FACTOR = 10
+const MICROS_PER_MS = 1000
 
 /** Timeline handles for dragging the what-if interventions to other times. The run updates during the drag. */
 export function InterventionDragHandles() {
@@ -33,10 +39,11 @@ function Handle({ item }: { item: ScriptItem }) {
     rescheduleIntervention(run, item, Math.max(0, Math.round(at)) as Micros, coalesce)
   useDrag(handle, (x, coalesce) => move(timelineCamera.timeAt(x), coalesce))
   const onKey = (event: KeyboardEvent) => {
-    const by = event.key === 'ArrowRight' ? KEY_STEP_MICROS : event.key === 'ArrowLeft' ? -KEY_STEP_MICROS : 0
-    if (by === 0) return
+    const offset = KEY_OFFSET_MICROS[event.key]
+    if (offset === undefined) return
     event.preventDefault()
-    move(item.at + by * (event.shiftKey ? 10 : 1), event.repeat)
+    // The moves of a key that is held down are undone together.
+    move(item.at + offset * (event.shiftKey ? SHIFT_KEY_FACTOR : 1), event.repeat)
   }
   return (
     <div
@@ -47,7 +54,7 @@ function Handle({ item }: { item: ScriptItem }) {
       tabIndex={0}
       aria-label={t('Intervention time: {intervention}', { intervention: describeIntervention(item.act) })}
       aria-valuemin={0}
-      aria-valuenow={item.at / 1000}
+      aria-valuenow={item.at / MICROS_PER_MS}
       aria-valuetext={`${formatMillisWithoutUnit(item.at)} ms`}
       title={t('Drag to change the time')}
       onKeyDown={onKey}
@@ -63,9 +70,10 @@ function useDrag(
   handle: RefObject<HTMLElement | null>,
   onDrag: (x: number, coalesce: boolean) => void,
 ): void {
-  const latest = useRef(onDrag)
+  // Each move renders a new `onDrag`. The listeners read it from a ref, so that they can stay for the whole drag.
+  const latestOnDrag = useRef(onDrag)
   useEffect(() => {
-    latest.current = onDrag
+    latestOnDrag.current = onDrag
   })
   useEffect(() => {
     const element = handle.current
@@ -84,7 +92,7 @@ function useDrag(
       event.stopPropagation()
       const track = element.parentElement?.getBoundingClientRect()
       if (track === undefined || !element.hasPointerCapture(event.pointerId)) return
-      latest.current(event.clientX - track.left, hasMoved)
+      latestOnDrag.current(event.clientX - track.left, hasMoved)
       hasMoved = true
     })
     return () => controller.abort()

@@ -1,3 +1,6 @@
+// In the *What if* view, two simulations (*runs*) play side by side, each on its own *ring*: the diagram of servers and
+// messages. This file draws ≠ signs and outlines on a ring wherever the two runs differ.
+
 import type { ServerDiffField } from '#analysis/compare/state-diff.ts'
 import { describeServerDifferences } from '#content/narration/what-if.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -9,11 +12,13 @@ import { useRunState } from '#ui/hooks/run-context.ts'
 import { useRunDifferences } from './hooks.ts'
 
 interface Props {
+  /** The shapes that the ring currently draws. */
   readonly scene: RingScene
+  /** 0 for the original run, 1 for the what-if run. */
   readonly side: 0 | 1
 }
 
-/** More signs than this would bury the messages, and so many cut links are plain to see without them. */
+/** If more links than this differ, none is marked. The signs would cover the messages, and the cuts are obvious. */
 const MAX_LINK_MARKS = 4
 
 /** Marks the servers and links that differ between the original and what-if runs, and while paused, the messages. */
@@ -40,6 +45,9 @@ export function RingDifferenceMarkers({ scene: { layout, messages }, side }: Pro
   )
 }
 
+/** Places a server's ≠ sign at the upper left of its disc. */
+const SERVER_MARK_OFFSET = { x: -SERVER_DISC_RADIUS * 0.98, y: -SERVER_DISC_RADIUS * 0.92 }
+
 /** A ≠ sign next to a server, with a tooltip that lists how it differs between the two compared runs. */
 function ServerMark({
   id,
@@ -54,7 +62,7 @@ function ServerMark({
   if (position === undefined) return null
   return (
     <g transform={formatSvgTransform(position, layout.scale)}>
-      <g transform={`translate(${-SERVER_DISC_RADIUS * 0.98} ${-SERVER_DISC_RADIUS * 0.92})`}>
+      <g transform={`translate(${SERVER_MARK_OFFSET.x} ${SERVER_MARK_OFFSET.y})`}>
         <NotEqualSign title={describeServerDifferences(aspects)} />
       </g>
     </g>
@@ -63,19 +71,22 @@ function ServerMark({
 
 /** How far a network link's ≠ sign is drawn from the icon that marks the link as cut. */
 const LINK_MARK_OFFSET_PX = 21
+/** A link's ≠ sign shrinks with the ring, but not below this scale. */
+const MIN_LINK_MARK_SCALE = 0.7
 
+/** A ≠ sign on the link between two servers, a little past its midpoint. */
 function LinkMark({ from, to, layout }: { from: number; to: number; layout: RingLayout }) {
-  const [a, b] = [layout.servers[from - 1], layout.servers[to - 1]]
-  if (a === undefined || b === undefined) return null
-  const [dx, dy] = [b.x - a.x, b.y - a.y]
-  const fraction = 0.5 + LINK_MARK_OFFSET_PX / (Math.hypot(dx, dy) || 1)
+  const start = layout.servers[from - 1]
+  const end = layout.servers[to - 1]
+  if (start === undefined || end === undefined) return null
+  const dx = end.x - start.x
+  const dy = end.y - start.y
+  // Avoid dividing by zero if the two servers coincide.
+  const length = Math.hypot(dx, dy) || 1
+  const fraction = 0.5 + LINK_MARK_OFFSET_PX / length
+  const position = { x: start.x + dx * fraction, y: start.y + dy * fraction }
   return (
-    <g
-      transform={formatSvgTransform(
-        { x: a.x + dx * fraction, y: a.y + dy * fraction },
-        Math.max(0.7, layout.scale),
-      )}
-    >
+    <g transform={formatSvgTransform(position, Math.max(MIN_LINK_MARK_SCALE, layout.scale))}>
       <NotEqualSign title={t(/* id: linkCutInOneRun */ 'This link is cut in only one of the two runs.')} />
     </g>
   )

@@ -1,3 +1,10 @@
+// The *What if* page. Two simulations (*runs*) play side by side on one clock: the user's `original`, and a `variant`
+// with a change such as a crash. Playback controls act on the original, which the variant follows. Edits go to the
+// variant.
+//
+// A comparison starts in one of two ways. The user picks "What if…" from a menu, or a *step* (one page) of a lesson
+// asks a what-if question. When such a step is presented, the comparison looks like one of the lesson's slides.
+
 import { ChartGantt, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { type PropsWithChildren, useState } from 'react'
 import { useStore } from 'zustand'
@@ -64,7 +71,7 @@ export function WhatIfView({ whatIf, ...options }: Props) {
   )
 }
 
-/** Homework keeps the commands that play the runs or act on them. */
+/** The only commands that work in a homework assignment: those that play the runs or act on them. */
 const HOMEWORK_COMMANDS = BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter((id) =>
   /^(time|tool|cluster|page)\./.test(id),
 )
@@ -81,13 +88,14 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
   usePresentationZoom()
   const activity = usePresenterActivity()
   const question = useUiState(() => (presenting ? getAskedQuestion(comparison) : null))
+  // The scroll position and its setter, which both panes share so that their logs stay aligned.
   const logPosition = useState<number | null>(null)
-  const hasRoomForBoth = useMediaQuery('(min-width: 901px) and (min-height: 860px)') && !presenting
+  const fitsLogsAndTimeline = useMediaQuery('(min-width: 901px) and (min-height: 860px)') && !presenting
   const [prefersTimeline, setPrefersTimeline] = useState(false)
-  // As on its slide, a step that is not about the logs leaves the room to the rings.
-  const stepShowsLogs = useCurrentStep()?.shows.includes('logs')
-  const history = prefersTimeline ? 'timeline' : question === null || stepShowsLogs ? 'logs' : 'nothing'
-  const shows = hasRoomForBoth ? 'both' : history
+  const stepShowsLogs = useCurrentStep()?.shows.includes('logs') ?? false
+  // A presented question shows the logs only if its slide does, which leaves more space for the cluster diagrams.
+  const wantsLogs = question === null || stepShowsLogs
+  const shows = chooseHistoryViews({ fitsLogsAndTimeline, prefersTimeline, wantsLogs })
   return (
     <div
       className={presenting ? 'what-if presenting presentation' : 'what-if'}
@@ -118,7 +126,7 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
           </section>
         </RunContext>
         <ComparisonFooter>
-          {!hasRoomForBoth && (
+          {!fitsLogsAndTimeline && (
             <Button
               variant="quiet"
               className="what-if-timeline-toggle"
@@ -141,9 +149,20 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
   )
 }
 
+/** Decides what each pane shows below its cluster diagram. */
+function chooseHistoryViews(options: {
+  fitsLogsAndTimeline: boolean
+  prefersTimeline: boolean
+  wantsLogs: boolean
+}): 'both' | 'timeline' | 'logs' | 'nothing' {
+  if (options.fitsLogsAndTimeline) return 'both'
+  if (options.prefersTimeline) return 'timeline'
+  return options.wantsLogs ? 'logs' : 'nothing'
+}
+
 type WhatIfQuestion = Extract<Question, { kind: 'what if' }>
 
-/** Returns the lesson's question that the comparison answers, or `null` if the user has started it. */
+/** Returns the lesson's question that the comparison answers, or `null` if the user started the comparison. */
 function getAskedQuestion({ original }: RunComparison): WhatIfQuestion | null {
   const question = getCurrentStep(getLessonStore(original).getState())?.question
   return question?.kind === 'what if' && activeComparison()?.title === question.text ? question : null
@@ -152,14 +171,14 @@ function getAskedQuestion({ original }: RunComparison): WhatIfQuestion | null {
 /** Heads a presented comparison like a slide: with the question and, once both runs have played, the explanation. */
 function QuestionHeading({ question: { text, reply, until } }: { question: WhatIfQuestion }) {
   const hasPlayed = useRunState(({ frame }) => (frame?.time ?? 0) >= until)
-  const [title, rest] = hasPlayed && reply !== '' ? splitOffTitle(reply) : [text, '']
+  const [title, body] = hasPlayed && reply !== '' ? splitOffTitle(reply) : [text, '']
   return (
     <header className="what-if-question" aria-live="polite">
       <h1>
         <MarkupText text={title} />
       </h1>
       <p>
-        <MarkupText text={rest} />
+        <MarkupText text={body} />
       </p>
     </header>
   )
@@ -249,9 +268,8 @@ function DifferenceButtons() {
   const comparison = useRunComparison()
   const times = useRunDifferences((differences) => differences.times)
   const now = useRunState(({ frame }) => frame?.time ?? 0)
-  const next = times.find((at) => at > now)
   const [first] = times
-  const goal = first !== undefined && now < first ? first : next
+  const next = times.find((at) => at > now)
   return (
     <span className="what-if-jumps">
       {first !== undefined && now > first && (
@@ -261,21 +279,19 @@ function DifferenceButtons() {
       )}
       <Button
         disabledReason={
-          goal === undefined ? t('No further differences so far. Keep playing to look for more.') : null
+          next === undefined ? t('No further differences so far. Keep playing to look for more.') : null
         }
-        onClick={() => goal !== undefined && pauseAtTime(comparison.original, goal)}
+        onClick={() => next !== undefined && pauseAtTime(comparison.original, next)}
       >
-        {goal === first ? t('First difference') : t('Next difference')}
-        {goal !== undefined && <small className="tabular">{formatMillisWithoutUnit(goal)} ms</small>}
+        {next === first ? t('First difference') : t('Next difference')}
+        {next !== undefined && <small className="tabular">{formatMillisWithoutUnit(next)} ms</small>}
         <ChevronRight aria-hidden="true" />
       </Button>
     </span>
   )
 }
 
-/**
- * Returns the what-if view's command bindings. Playback commands go to the original run, which drives both.
- */
+/** Returns the what-if view's command bindings. Playback commands go to the original run, which drives both. */
 const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => [
   ...createPresentationKeyBindings(
     () => advanceComparison(comparison),
@@ -291,19 +307,24 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
   })),
   {
     id: 'page.cancel',
+    // Leave the comparison only if there is no tool, selection or dialog to cancel first.
     enabled: () => !hasActiveRingToolOrSelection(comparison.variant) && uiStore.getState().dialog === null,
     run: () => cancelRunComparison(comparison),
   },
 ]
 
-/** Handles a presenter's "Next". In a lesson, it skips to the end that the step has set, and then goes on. */
+/**
+ * Handles a presenter's "Next". Outside a lesson, it goes to the next difference. In a lesson, it skips to the time at
+ * which the comparison ends if the runs are still playing toward it, and otherwise returns to the lesson.
+ */
 function advanceComparison(comparison: RunComparison): void {
   const { original } = comparison
   if (getLessonStore(original).getState().lesson.steps.length === 0) return goToNextDifference(comparison)
   const until = activeComparison()?.until ?? 0
-  const isOnItsWay = original.state.getState().playing && original.player.now < until
-  if (isOnItsWay) return pauseAtTime(comparison.original, until)
-  // If the runs were cut short, the step's slide still has to give the explanation.
+  const isPlayingToEnd = original.state.getState().playing && original.player.now < until
+  if (isPlayingToEnd) return pauseAtTime(comparison.original, until)
+  // Once the runs have played to the end, the heading has shown the explanation, so go on to the next step. If they
+  // were stopped early, stay on this step, whose slide gives the explanation.
   const isExplained = getAskedQuestion(comparison) !== null && original.player.now >= until
   cancelRunComparison(comparison)
   if (isExplained) void jumpToStep(original, getLessonStore(original).getState().index + 1)

@@ -1,3 +1,6 @@
+// The menu items that start a *What if* comparison, in which a changed copy of the user's simulation (a *run*) plays
+// beside the original. The change is an *intervention*, such as a crash or a lost message.
+
 import { Split } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -13,17 +16,18 @@ import type { FeatureMessageAction, ServerAction } from '#ui/extensions/registry
 /** Starts a what-if comparison. If an intervention is given, it is applied to the what-if run. */
 export function tryWhatIf(run: Run, intervention?: Intervention): void {
   const autoplay = isPlayingOn(run) || isPresenting()
-  // Hold the current time until the second run has started.
+  // Stay at the current time until the second run has started.
   pausePlayback(run)
-  const page = currentRoute().kind
-  // The second run starts at the displayed frame, which must not be one that a seek shows on its way.
+  const pageAtStart = currentRoute().kind
+  // The second run starts from the displayed state of the cluster, so wait until any seek has reached its target.
   run.withSettledFrame(() => {
-    if (currentRoute().kind === page)
-      startComparison(intervention === undefined ? {} : { intervention, autoplay })
+    // The user may have gone to another page in the meantime.
+    if (currentRoute().kind !== pageAtStart) return
+    startComparison(intervention === undefined ? {} : { intervention, autoplay })
   })
 }
 
-/** One comparison is open at a time, and the speaker window cannot show any. */
+/** Only one comparison can be open at a time, and the window with a presenter's notes cannot show one. */
 const canStartComparison = (): boolean => activeComparison() === null && currentRoute().kind !== 'speaker'
 
 /** Returns the action that compares the run with a copy in which a message is dropped, if a comparison can start. */
@@ -39,10 +43,10 @@ export function listWhatIfActionsForMessage(
 /** Returns the "What if it …" submenu of faults to try on `server`, or an empty list if no comparison can start. */
 export function listWhatIfActionsForServer(run: Run, server: ServerViewModel): readonly ServerAction[] {
   if (!canStartComparison()) return []
-  const onSelect = listPossibleServerInterventions(server).map(([label, act]) => ({
+  const submenu = listPossibleServerInterventions(server).map(([label, intervention]) => ({
     label,
     checked: null,
-    onSelect: () => tryWhatIf(run, act),
+    onSelect: () => tryWhatIf(run, intervention),
   }))
-  return [{ kind: 'what if', label: t('What if it …'), disabledReason: null, onSelect }]
+  return [{ kind: 'what if', label: t('What if it …'), disabledReason: null, onSelect: submenu }]
 }

@@ -21,7 +21,9 @@ export const whatIfFeatureModule: FeatureModule = {
       onCancel: endComparison,
     }),
   },
+  // The "What if …" items in the menus of a server and of a message.
   serverActions: listWhatIfActionsForServer,
   messageActions: listWhatIfActionsForMessage,
+  // Reopens a comparison after the page is reloaded.
   restoreSession: restoreSavedRunComparison,
 }

@@ -1,3 +1,6 @@
+// React hooks for the *What if* view, in which two simulations (*runs*) play side by side: the user's `original`, and a
+// `variant` with changed settings or *interventions* (scripted actions, such as a crash).
+
 import { dequal } from 'dequal'
 import { createContext, useContext, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
@@ -43,6 +46,7 @@ export function useRunDifferences<T>(selector: (differences: RunDifferencesSoFar
 /** Returns a value computed from the two compared runs. Re-renders at a limited rate when it changes. */
 function useComparedRunsSelector<T>(selector: () => T): T {
   const { original, variant } = useRunComparison()
+  // The selector reads both runs, so subscribe to both. The first subscription only triggers renders.
   useStore(getThrottledRunStores(original).throttled, useDeep(selector))
   return useStore(getThrottledRunStores(variant).throttled, useDeep(selector))
 }
@@ -76,15 +80,16 @@ export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string
   const divergedAt = useRunDifferences(({ times }) => times[0])
   const minorDifference = useRunDifferences(({ now }) => describeMinorRunDifference(now))
   return useComparedRunsSelector(() => {
-    const both = describeComparisonOutcomes(original, variant, divergedAt, lags)
-    const [headline, detail] = both[side]
-    const hasSameOutcome =
-      divergedAt !== undefined && divergedAt <= original.player.now && dequal(both[0], both[1])
-    return [headline, hasSameOutcome && detail === '' ? minorDifference : detail] as const
+    const outcomes = describeComparisonOutcomes(original, variant, divergedAt, lags)
+    const [headline, detail] = outcomes[side]
+    const hasDiverged = divergedAt !== undefined && divergedAt <= original.player.now
+    // If the runs differ but their captions would not show it, mention a minor difference instead.
+    const needsDetail = hasDiverged && dequal(outcomes[0], outcomes[1]) && detail === ''
+    return [headline, needsDetail ? minorDifference : detail] as const
   })
 }
 
-interface DiffDescription {
+interface ChangeSummary {
   /** The change phrased as a question, such as "What if S1 crashes?", or the name of the second scenario. */
   readonly question: string
   /** The what-if change as a statement, such as "At 300.0 ms: S1 crashes". Empty if nothing has changed. */
@@ -96,16 +101,17 @@ interface DiffDescription {
 }
 
 /** Describes what the user has changed in the what-if scenario, and lists the interventions they added. */
-export function useWhatIfChangeSummary(): DiffDescription {
+export function useWhatIfChangeSummary(): ChangeSummary {
   const { original, variant } = useRunComparison()
   const originalScenario = useStore(original.state, ({ scenario }) => scenario)
   const variantScenario = useStore(variant.state, ({ scenario }) => scenario)
   return useMemo(() => {
     const change = diffScenarios(originalScenario, variantScenario)
-    // No single question describes a variant with a script of its own, such as another ending of Figure 8.
-    const isOwnStory = change.left.length > 0 && variantScenario.name !== originalScenario.name
+    // A variant that has its own name and omits some of the original's script is a scenario in itself, such as
+    // another ending of Figure 8. No single question describes it, so its name is the title.
+    const isSeparateScenario = change.left.length > 0 && variantScenario.name !== originalScenario.name
     return {
-      question: isOwnStory ? formatScenarioTitle(variantScenario.name) : formatWhatIfQuestion(change),
+      question: isSeparateScenario ? formatScenarioTitle(variantScenario.name) : formatWhatIfQuestion(change),
       text: describeWhatIfChanges(change),
       originalText: describeSettingsBeforeWhatIf(change.originalSettings),
       interventions: change.added,
@@ -116,6 +122,7 @@ export function useWhatIfChangeSummary(): DiffDescription {
 /** The interventions that a what-if scenario adds or leaves out, and the settings that it changes. */
 interface ScenarioDiff {
   readonly added: readonly ScriptItem[]
+  /** The original's interventions that the what-if scenario leaves out. */
   readonly left: readonly ScriptItem[]
   /** The initial settings that differ between the two scenarios, with their what-if values. */
   readonly settings: Partial<Settings>

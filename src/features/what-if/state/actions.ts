@@ -1,11 +1,15 @@
+// What the user can do in the *What if* view, in which two simulations (*runs*) play side by side on one clock: the
+// `original`, and a `variant` with the user's changes.
+
 import type { Draft } from 'immer'
 import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from '#analysis/compare/script-diff.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { toRunPosition, toStoredPosition } from '#core/simulation/history/position.ts'
+import { afterEventsAt, toRunPosition, toStoredPosition } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { editScenario, undoEdit } from '#services/actions/edit.ts'
 import { pausePlayback, seekToTime, stepPlaybackByEvent } from '#services/actions/playback.ts'
 import { setSelection } from '#services/selection/selection.ts'
@@ -26,14 +30,16 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   const { frame: variantFrame, scenario } = variant.state.getState()
   if (frame === null || variantFrame === null) return
   const { name, seed, servers, settings, initial, script } = scenario
-  const divergesAt = findScriptItemsOnlyInFirstRun(scenario, original.state.getState().scenario)[0]?.at ?? 0
+  const [firstAddedItem] = findScriptItemsOnlyInFirstRun(scenario, original.state.getState().scenario)
+  // If the variant adds nothing to the script, assume that it differs from the start, as with other settings.
+  const divergesAt = firstAddedItem?.at ?? 0
   editScenario(
     original,
     original.player.currentPosition(frame),
     variant.player.currentPosition(variantFrame),
     (draft: Draft<Scenario>) => {
       Object.assign(draft, { name, seed, servers, settings, initial, script })
-      // Steps after the divergence describe a history that no longer happens.
+      // Drop the scenario's explanatory steps from there on, since they describe a history that no longer happens.
       draft.steps = draft.steps.filter(({ at }) => at < divergesAt)
     },
   )
@@ -44,27 +50,42 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   })
 }
 
-/** Pauses and seeks to the next (1) or previous (-1) event in either run. */
+/**
+ * Pauses and seeks to the next (1) or previous (-1) event in either run. Only the original can be moved by events, so
+ * an event of the variant is reached by seeking the shared clock to its time.
+ */
 export function stepComparedRunsByEvent({ original, variant }: RunComparison, by: 1 | -1): void {
-  const [originalFrame, variantFrame] = [original.state.getState().frame, variant.state.getState().frame]
+  const originalFrame = original.state.getState().frame
+  const variantFrame = variant.state.getState().frame
   if (originalFrame === null || variantFrame === null) return
   pausePlayback(original)
-  if (by === 1)
-    return variantFrame.until < originalFrame.until
-      ? seekToTime(original, variantFrame.until)
-      : stepPlaybackByEvent(original, 1)
-  if (variantFrame.at > originalFrame.at) return seekToTime(original, variantFrame.at - 1)
-  // Going to the original's previous event would also take back the what-if run's events since then.
-  const isOnlyLatestEvent = originalFrame.at > variantFrame.at && originalFrame.eventCountNow === 1
-  return isOnlyLatestEvent ? seekToTime(original, originalFrame.at - 1) : stepPlaybackByEvent(original, -1)
+  if (by === 1) goToNextEvent(original, originalFrame, variantFrame)
+  else goToPreviousEvent(original, originalFrame, variantFrame)
 }
 
-/** Moves a script item to time `at`. With `coalesce`, the move joins the previous undo step. */
+/** A frame is a run's displayed state. Its `until` is the time of that run's next event. */
+function goToNextEvent(original: Run, originalFrame: Frame, variantFrame: Frame): void {
+  if (variantFrame.until < originalFrame.until) seekToTime(original, variantFrame.until)
+  else stepPlaybackByEvent(original, 1)
+}
+
+/** Takes back the latest event of either run. A frame's `at` is the time of its run's latest event, in µs. */
+function goToPreviousEvent(original: Run, originalFrame: Frame, variantFrame: Frame): void {
+  if (variantFrame.at > originalFrame.at) return seekToTime(original, variantFrame.at - 1)
+  // If the original's latest event is the only one at its time, seek to just before that time. Going back to the
+  // original's previous event would also take back all of the variant's events since then.
+  const isOnlyLatestEvent = originalFrame.at > variantFrame.at && originalFrame.eventCountNow === 1
+  if (isOnlyLatestEvent) seekToTime(original, originalFrame.at - 1)
+  else stepPlaybackByEvent(original, -1)
+}
+
+/** Moves a script item to time `at`. With `coalesce`, the move is undone together with the previous edit. */
 export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, coalesce: boolean): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null || at === item.at || !scenario.script.includes(item)) return
   const { seekTarget } = run.player
-  // While the user drags, the previous move may still be on its way back to the playhead's position.
+  // Each move simulates the run again, up to the playhead. During a drag, the previous move's seek may not have
+  // finished, so use its target instead of the position that it has reached.
   const position =
     seekTarget?.kind === 'time' ? toStoredPosition(seekTarget) : run.player.currentPosition(frame)
   const script = rescheduleScriptItem(scenario.script, item, at)
@@ -73,7 +94,7 @@ export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, c
     position,
     position,
     (draft) => void Object.assign(draft, { script }),
-    toRunPosition({ ...position, skip: null }),
+    toRunPosition(afterEventsAt(position.at)),
     coalesce,
   )
 }

@@ -1,3 +1,6 @@
+// Builds the link that shares a *What if* comparison. Its URL fragment holds two encoded scenarios with a separator
+// between them: the user's original, and the variant with the what-if changes.
+
 import { encodeScenarioLink, fitsShareUrlLimit } from '#core/scenario/link.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
@@ -16,10 +19,12 @@ async function createComparisonLink({ original, variant }: RunComparison): Promi
   pausePlayback(original)
   const originalLink = await encodeRunLink(original)
   const { view, ...scenario } = getScenarioForExport(variant)
-  const link = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
-  const compareWith = (first: string) => buildPublicUrl(first + COMPARISON_LINK_SEPARATOR + link.slice(1))
-  const both = compareWith(originalLink)
-  if (fitsShareUrlLimit(both)) return both
-  // Too long: drop the steps, whose text can be larger than the script.
-  return compareWith(await encodeScenarioLink({ ...getScenarioForExport(original), steps: [] }, null))
+  const variantLink = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
+  // Each encoded link begins with `#`, which only the first one keeps.
+  const suffix = COMPARISON_LINK_SEPARATOR + variantLink.slice(1)
+  const url = buildPublicUrl(originalLink + suffix)
+  if (fitsShareUrlLimit(url)) return url
+  // The URL is too long. Drop the original's steps (its pages of explanation), which can be larger than its script.
+  const linkWithoutSteps = await encodeScenarioLink({ ...getScenarioForExport(original), steps: [] }, null)
+  return buildPublicUrl(linkWithoutSteps + suffix)
 }

@@ -1,9 +1,15 @@
+// Sets up a *What if* comparison: two simulations (*runs*) that play side by side, the user's `original` and a
+// `variant` with changed settings or *interventions* (scripted actions, such as a crash).
+//
+// The variant has no clock of its own. It follows the original's, and forwards its seeks there. Each run has its own
+// worker, which sends it *frames*: the state of the cluster between two events.
+
 import { dequal } from 'dequal'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
 import { type ClusterStateDiff, diffClusterStates } from '#analysis/compare/state-diff.ts'
 import type { Micros } from '#core/base/ids.ts'
-import type { ScenarioViewState } from '#core/scenario/scenario.ts'
+import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import { type RunPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
 import type { SharedPlaybackClock } from '#engine/client/run/shared-clock.ts'
@@ -30,8 +36,12 @@ export interface RunComparison {
   close(): void
 }
 
+/** A frame's `epoch` is the revision number of its scenario. A new run starts with this one. */
+const INITIAL_EPOCH = 0
+
 /**
  * Starts a what-if run that plays in sync with the original. The caller must close the returned comparison.
+ * @param makePort Starts the variant's worker.
  */
 export function startRunComparison(
   original: Run,
@@ -45,11 +55,8 @@ export function startRunComparison(
   const { scenario, frame, playing, autoRate } = original.state.getState()
   const initialScenario = { ...(whatIf.scenario ?? scenario), steps: [], view }
   const variant = new Run(initialScenario)
-  const {
-    serializedInitialScenario: opened,
-    edits,
-    initialView,
-  } = whatIf.savedState ?? {
+  // After a reload, `savedState` has the comparison as the user left it.
+  const { serializedInitialScenario, edits, initialView } = whatIf.savedState ?? {
     serializedInitialScenario: serializeScenarioCompact(initialScenario),
     edits: null,
     initialView: view,
@@ -61,9 +68,9 @@ export function startRunComparison(
   variant.state.setState({
     playing,
     autoRate,
-    ...(canReuseFrame && { frame: { ...frame, epoch: 0 } }),
+    ...(canReuseFrame && { frame: { ...frame, epoch: INITIAL_EPOCH } }),
   })
-  variant.player.follow(sharedClock(original, variant))
+  variant.player.follow(createSharedClock(original, variant))
   if (whatIf.intervention !== undefined) addIntervention(variant, whatIf.intervention)
   variant.player.start()
   variant.start(makePort)
@@ -76,7 +83,7 @@ export function startRunComparison(
     pauseOnViolation(original, variant),
     endOnEdit(original),
   ]
-  // After a reload, a lesson opens at its step, so seek to the saved position.
+  // After a reload, a lesson reopens where its current step begins. Seek to where the comparison was saved.
   if (edits !== null && edits.scenario.view.at !== view.at)
     void original.player.seek(toRunPosition(edits.scenario.view))
   if (whatIf.autoplay === true) autoplay(original)
@@ -87,7 +94,7 @@ export function startRunComparison(
     variant,
     differences,
     initialView,
-    serializedInitialScenario: opened,
+    serializedInitialScenario,
     close() {
       for (const cleanup of cleanups) cleanup()
       variant.close()
@@ -100,36 +107,43 @@ export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?
 
 const positionAt = (at: Micros) => ({ kind: 'time', at }) as const
 
-/** The longest that the original run plays to the end of a lesson's comparison, in milliseconds. */
+/** When a lesson sets the time at which a comparison ends, playback speeds up to get there within this many ms. */
 const MAX_PLAYBACK_MS = 30_000
 
-function sharedClock(original: Run, variant: Run): SharedPlaybackClock {
+/** Returns the clock that the variant follows, which reads and moves the original's player. */
+function createSharedClock(original: Run, variant: Run): SharedPlaybackClock {
+  // The variant's event counts mean nothing to the original, so they are converted to times.
   const toTimePosition = (position: RunPosition) =>
-    position.kind === 'time' ? position : positionAt(timeOf(variant, position.eventCount))
+    position.kind === 'time' ? position : positionAt(estimateTimeAfterEvents(variant, position.eventCount))
   return {
-    getTime() {
-      const { now } = original.player
-      const { frame, positionAfterEdit } = original.state.getState()
-      // The frame is stale while another scenario is loading.
-      if (frame === null || !original.isCurrentFrame(frame))
-        return { now: positionAfterEdit.at, eventCountAtTime: positionAfterEdit.skip ?? undefined }
-      const { seekTarget } = original.player
-      // An edit applies where the variant is, so it must not follow the moments that a seek shows on its way.
-      if (!frame.reached && original.player.isSeeking() && seekTarget?.kind === 'time')
-        return { now: seekTarget.at, eventCountAtTime: seekTarget.eventCountAtTime }
-      const { at, skip } = original.player.currentPosition(frame)
-      // Each extra intervention at this exact time adds one event to the variant.
-      return {
-        now,
-        eventCountAtTime:
-          skip === null
-            ? undefined
-            : skip + Math.max(0, countInterventionsAt(variant, at) - countInterventionsAt(original, at)),
-      }
-    },
+    getTime: () => getTimeForVariant(original, variant),
     seek: (position) => original.player.seek(toTimePosition(position)),
     playTo: (position, options) => original.player.playTo(toTimePosition(position), options),
   }
+}
+
+/**
+ * Returns where the variant should be: the time `now` (µs), and how many of the events at exactly that time have run,
+ * which is `undefined` for all of them.
+ */
+function getTimeForVariant(original: Run, variant: Run): ReturnType<SharedPlaybackClock['getTime']> {
+  const { now } = original.player
+  const { frame, positionAfterEdit } = original.state.getState()
+  // While the original loads another scenario, its frame is stale. Use the position at which it will open.
+  if (frame === null || !original.isCurrentFrame(frame))
+    return { now: positionAfterEdit.at, eventCountAtTime: positionAfterEdit.skip ?? undefined }
+
+  // During a long seek, the original shows intermediate frames. Send the variant straight to the target, because an
+  // edit made meanwhile applies at the variant's position.
+  const { seekTarget } = original.player
+  if (!frame.reached && original.player.isSeeking() && seekTarget?.kind === 'time')
+    return { now: seekTarget.at, eventCountAtTime: seekTarget.eventCountAtTime }
+
+  const { at, skip: originalEventCount } = original.player.currentPosition(frame)
+  if (originalEventCount === null) return { now, eventCountAtTime: undefined }
+  // Each extra intervention at this exact time adds one event to the variant.
+  const extraEventCount = Math.max(0, countInterventionsAt(variant, at) - countInterventionsAt(original, at))
+  return { now, eventCountAtTime: originalEventCount + extraEventCount }
 }
 
 const countInterventionsAt = ({ state }: Run, at: number): number =>
@@ -137,15 +151,16 @@ const countInterventionsAt = ({ state }: Run, at: number): number =>
 
 /**
  * Estimates the simulated time at which a run has processed the given number of events, using its recorded
- * messages and facts.
+ * messages and facts (notes of what happened in an event). The latest record gives the time, or else it is 0.
  */
-function timeOf({ records }: Run, eventCount: number) {
+function estimateTimeAfterEvents({ records }: Run, eventCount: number): Micros {
   const message = records.messages.findLast(({ event }) => event < eventCount)
   const fact = records.facts.findLast(({ event }) => event < eventCount)
-  const isLater = (message?.event ?? -1) > (fact?.event ?? -1)
-  return (isLater ? message?.sentAt : fact?.at) ?? (0 as never)
+  if (message !== undefined && (fact === undefined || message.event > fact.event)) return message.sentAt
+  return fact?.at ?? (0 as Micros)
 }
 
+/** The parts of a run's state that are kept equal in both runs. */
 const SHARED_KEYS = [
   'playing',
   'stepping',
@@ -167,16 +182,13 @@ function syncState(from: Run, to: Run): () => void {
 /** Pauses playback whenever `variant` violates a safety property. Returns an unsubscribe function. */
 const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
   variant.state.subscribe(({ frame, playing }, before) => {
-    const previousViolations = before.frame?.safety.pauseEvents.length ?? 0
-    if (
-      playing &&
-      frame !== null &&
-      frame.epoch === before.frame?.epoch &&
-      frame.safety.pauseEvents.length > previousViolations
-    ) {
-      pausePlayback(original)
-      variant.player.finishTransition()
-    }
+    if (!playing || frame === null) return
+    // Frames from before and after an edit belong to different histories, so their counts cannot be compared.
+    if (before.frame === null || frame.epoch !== before.frame.epoch) return
+    const hasNewViolation = frame.safety.pauseEvents.length > before.frame.safety.pauseEvents.length
+    if (!hasNewViolation) return
+    pausePlayback(original)
+    variant.player.finishTransition()
   })
 
 /** Ends the comparison when the original scenario is edited or replaced. */
@@ -189,8 +201,6 @@ const endOnEdit = (original: Run): (() => void) =>
 export interface RunDifferencesSoFar extends RunDifferences {
   /** How the two runs' cluster states differ at the current playback position. */
   readonly now: ClusterStateDiff
-  /** The simulated time (µs) up to which the two runs have been compared, or -1 if they have not been yet. */
-  readonly until: number
 }
 
 const NO_DIFFERENCE: ClusterStateDiff = {
@@ -215,35 +225,10 @@ function trackRunDifferences(
     now: NO_DIFFERENCE,
     times: [],
     lags: [],
-    until: -1,
   }))
-  let shown: readonly [Frame, Frame] | null = null
-  const compareFrames = () => {
-    const [a, b] = [original.state.getState().frame, variant.state.getState().frame]
-    if (a === null || b === null || (a === shown?.[0] && b === shown[1])) return
-    // The two runs' frames arrive independently, so wait until both are at the playhead.
-    if (!isAtPlayhead(original, a) || !isAtPlayhead(variant, b)) return
-    shown = [a, b]
-    const now = diffClusterStates(a, b)
-    if (!dequal(now, differences.getState().now)) differences.setState({ now })
-  }
-  let searched: unknown
-  let isSearching = false
-  const search = async () => {
-    const { scenario } = variant.state.getState()
-    const { until } = differences.getState()
-    if (isSearching || (scenario === searched && original.player.now + LOOKAHEAD_MICROS / 2 < until)) return
-    isSearching = true
-    searched = scenario
-    const upTo = Math.floor(original.player.now + LOOKAHEAD_MICROS) as Micros
-    const { seed, servers, settings, initial, script } = original.state.getState().scenario
-    const from = { seed, servers, settings, initial, script }
-    const found = await variant.request({ kind: 'differences', from, until: upTo })
-    isSearching = false
-    if (found !== null) differences.setState({ ...found, until: upTo })
-  }
-  const unsubscribe = variant.player.onTick(compareFrames)
-  const timer = setInterval(() => void search(), SEARCH_INTERVAL_MS)
+  const unsubscribe = variant.player.onTick(createFrameComparer(original, variant, differences))
+  const searchAhead = createDifferenceSearch(original, variant, differences)
+  const timer = setInterval(() => void searchAhead(), SEARCH_INTERVAL_MS)
   return {
     differences,
     stop() {
@@ -253,9 +238,63 @@ function trackRunDifferences(
   }
 }
 
+/** Returns a function that compares the two displayed frames, if either is new, and stores the result as `now`. */
+function createFrameComparer(
+  original: Run,
+  variant: Run,
+  differences: StoreApi<RunDifferencesSoFar>,
+): () => void {
+  let lastOriginalFrame: Frame | null = null
+  let lastVariantFrame: Frame | null = null
+  return () => {
+    const originalFrame = original.state.getState().frame
+    const variantFrame = variant.state.getState().frame
+    if (originalFrame === null || variantFrame === null) return
+    if (originalFrame === lastOriginalFrame && variantFrame === lastVariantFrame) return
+    // The two runs' frames arrive independently, so wait until both are at the playhead.
+    if (!isAtPlayhead(original, originalFrame) || !isAtPlayhead(variant, variantFrame)) return
+    lastOriginalFrame = originalFrame
+    lastVariantFrame = variantFrame
+    const now = diffClusterStates(originalFrame, variantFrame)
+    if (!dequal(now, differences.getState().now)) differences.setState({ now })
+  }
+}
+
+/**
+ * Returns a function that asks the variant's worker for the times at which the runs differ, up to `LOOKAHEAD_MICROS`
+ * past the playhead. It asks again only after an edit, or once playback has used up half of that lookahead.
+ */
+function createDifferenceSearch(
+  original: Run,
+  variant: Run,
+  differences: StoreApi<RunDifferencesSoFar>,
+): () => Promise<void> {
+  let searchedScenario: Scenario | null = null
+  let searchedUntil: Micros | null = null
+  let isSearching = false
+  return async () => {
+    const { scenario } = variant.state.getState()
+    const hasEnoughLookahead =
+      searchedUntil !== null && original.player.now + LOOKAHEAD_MICROS / 2 < searchedUntil
+    if (isSearching || (scenario === searchedScenario && hasEnoughLookahead)) return
+    isSearching = true
+    searchedScenario = scenario
+    const until = Math.floor(original.player.now + LOOKAHEAD_MICROS) as Micros
+    const { seed, servers, settings, initial, script } = original.state.getState().scenario
+    const originalConfig = { seed, servers, settings, initial, script }
+    const response = await variant.request({ kind: 'differences', from: originalConfig, until })
+    isSearching = false
+    if (response === null) return
+    searchedUntil = until
+    differences.setState(response)
+  }
+}
+
+/** Whether a frame shows the run's current time. It lasts from its last event (`at`) to the next one (`until`). */
 function isAtPlayhead({ player, state }: Run, { at, until }: Frame): boolean {
   if (player.seekTarget !== null) return false
-  // A run that holds at an event is behind the shared clock. If it is paused there, no later frame will come.
+  // A run that lingers on an event to show it is behind the shared clock. If playback is paused there, no later frame
+  // will come, so accept this one.
   if (!state.getState().playing) return true
   return at <= player.now && (player.now < until || player.now === at)
 }

@@ -1,3 +1,10 @@
+// Works out the captions under the two simulations (*runs*) of the *What if* view: who leads in each, and how it
+// differs from the other. It compares the runs' displayed *frames*, each of which is the state of a cluster between two
+// events.
+//
+// A *lag* is an interval in which one run has made a change, such as a commit, that the other makes soon after. A
+// difference that a lag explains is reported as a delay, not as a different outcome.
+
 import type { LagBetweenRuns, RunComparisonMetric } from '#analysis/compare/run-diff.ts'
 import { findLastLeaderAgreementTime, summarizeLeadership } from '#analysis/compare/status-diff.ts'
 import { isRunningLeader, runningLeaders } from '#analysis/queries/cluster.ts'
@@ -12,20 +19,25 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
-/** Describes what has happened in two runs since they diverged. Each gets a headline and a line of detail. */
+/**
+ * Describes what has happened in two runs since they diverged. Returns a `[headline, detail]` pair for the original,
+ * and then one for the variant.
+ * @param divergedAt The time of the runs' first difference, or `undefined` if none is known.
+ * @param lags Their `delay` is positive if the variant is the later run.
+ */
 export function describeComparisonOutcomes(
   original: Run,
-  other: Run,
+  variant: Run,
   divergedAt: Micros | undefined,
   lags: readonly LagBetweenRuns[],
 ) {
   // Use the frames' time, which may trail the playhead, because their values are the ones described.
-  const at = Math.max(...[original, other].map(({ state }) => state.getState().frame?.at ?? 0))
-  const current = lags.filter(({ from, to }) => from <= at && at < to)
-  const reversed = current.map((lag) => ({ ...lag, delay: -lag.delay }))
+  const at = Math.max(...[original, variant].map(({ state }) => state.getState().frame?.at ?? 0))
+  const variantLags = lags.filter(({ from, to }) => from <= at && at < to)
+  const originalLags = variantLags.map((lag) => ({ ...lag, delay: -lag.delay }))
   return [
-    outcomeOf(original, other, divergedAt, reversed),
-    outcomeOf(other, original, divergedAt, current),
+    describeOutcome(original, variant, divergedAt, originalLags),
+    describeOutcome(variant, original, divergedAt, variantLags),
   ] as const
 }
 
@@ -33,35 +45,33 @@ export function describeComparisonOutcomes(
  * Returns a headline and a line of detail on what has happened in a run since it diverged from the other.
  * @param lags Changes that both runs make at different times. The delay is positive if this run is later.
  */
-function outcomeOf(
+function describeOutcome(
   run: Run,
-  other: Run,
+  otherRun: Run,
   divergedAt: Micros | undefined,
   lags: readonly LagBetweenRuns[],
 ): readonly [string, string] {
-  const [ownFrame, otherFrame] = [run.state.getState().frame, other.state.getState().frame]
+  const [frame, otherFrame] = [run.state.getState().frame, otherRun.state.getState().frame]
   const now = Math.floor(run.player.now) as Micros
   const hasDiverged = divergedAt !== undefined && divergedAt <= now
   // The description starts when the runs stopped having the same leader.
   const leadersDivergedAt = findLastLeaderAgreementTime(
     run.records.statusChanges,
-    other.records.statusChanges,
+    otherRun.records.statusChanges,
     now,
   )
   const from = hasDiverged ? (leadersDivergedAt ?? divergedAt) : now
   const leadership = summarizeLeadership(run.records.statusChanges, from, now)
-  const { first, last } = leadership
-  const deposed =
-    first === null || first.server === last?.server ? undefined : ownFrame?.servers[first.server - 1]
+  const { first: firstLeader, last: lastLeader } = leadership
+  const isReplaced = firstLeader !== null && lastLeader !== null && firstLeader.server !== lastLeader.server
+  const replacedLeader = isReplaced ? frame?.servers[firstLeader.server - 1] : undefined
   return describeComparedRunOutcome({
     ...leadership,
     hasDiverged,
-    leaderLossCause: first === null ? null : findLeadershipLoss(run, first.server, from, now),
-    isOldLeaderUnaware: last !== null && deposed !== undefined && isRunningLeader(deposed),
-    ...(ownFrame === null || otherFrame === null
-      ? NO_DIFFERENCES
-      : differencesBetween(ownFrame, otherFrame, lags)),
-    violations: (ownFrame?.safety.violatedProperties ?? []).map((id) => SAFETY_PROPERTY_TEXT[id].name),
+    leaderLossCause: firstLeader === null ? null : findLeadershipLoss(run, firstLeader.server, from, now),
+    isOldLeaderUnaware: replacedLeader !== undefined && isRunningLeader(replacedLeader),
+    ...(frame === null || otherFrame === null ? NO_DIFFERENCES : differencesBetween(frame, otherFrame, lags)),
+    violations: (frame?.safety.violatedProperties ?? []).map((id) => SAFETY_PROPERTY_TEXT[id].name),
   })
 }
 
@@ -79,86 +89,87 @@ const NO_DIFFERENCES = {
  * that merely happens later in one run counts as a delay, not as a different outcome.
  */
 function differencesBetween(
-  ownFrame: Frame,
+  frame: Frame,
   otherFrame: Frame,
   lags: readonly LagBetweenRuns[],
 ): Pick<ComparedRunOutcome, keyof typeof NO_DIFFERENCES> {
-  const { servers } = ownFrame
-  const missing = otherFrame.servers[servers.length]
-  const other = servers.find(({ id, state }) => state !== otherFrame.servers[id - 1]?.state)
-  const lagIn = (measure: RunComparisonMetric) => lags.find((lag) => lag.measure === measure)
-  const followers = servers.filter(({ id, role }) => role !== 'leader' && !lagIn(`term ${id}`))
+  const { servers } = frame
+  const lagIn = (metric: RunComparisonMetric) => lags.find((lag) => lag.measure === metric)
+  // One element for each server that leads differently in the two runs: the lag that explains it, or `undefined`.
   const leaderLags = servers
     .filter((server) => termLedBy(server) !== termLedBy(otherFrame.servers[server.id - 1]))
     .map(({ id }) => lagIn(`leads ${id}`))
-  const hasSameLeaders = !leaderLags.includes(undefined)
-  const lag = leaderLags[0] ?? lagIn('committed')
-  const isEquallySafe =
-    ownFrame.safety.violatedProperties.length === otherFrame.safety.violatedProperties.length
+  const hasSameLeadersButForLag = leaderLags.every((lag) => lag !== undefined)
+  const isEquallySafe = frame.safety.violatedProperties.length === otherFrame.safety.violatedProperties.length
+  const isOnlyDelayed = lags.length > 0 && hasSameLeadersButForLag && isEquallySafe
+  const commitLag = lagIn('committed')
+  const mainLag = leaderLags[0] ?? commitLag
+  const nonLeadersWithoutTermLag = servers.filter(({ id, role }) => role !== 'leader' && !lagIn(`term ${id}`))
+  const serversWithoutLogLag = servers.filter(({ id }) => !lagIn(`log ${id}`))
   return {
-    lag:
-      lags.length > 0 && hasSameLeaders && isEquallySafe
-        ? { delay: lag?.delay ?? null, affectsLeader: leaderLags.length > 0 }
-        : null,
-    committed: [ownFrame.committed, lagIn('committed') ? ownFrame.committed : otherFrame.committed],
-    deposed: hasSameLeaders ? null : deposedLeaderDifference(ownFrame, otherFrame),
-    term: largestDifference(followers, otherFrame, ({ currentTerm }) => currentTerm),
-    state:
-      missing !== undefined
-        ? { server: missing.id, is: 'missing' }
-        : other === undefined
-          ? null
-          : { server: other.id, is: other.state },
-    log: largestDifference(
-      servers.filter(({ id }) => !lagIn(`log ${id}`)),
-      otherFrame,
-      ({ lastIndex }) => lastIndex,
-    ),
+    lag: isOnlyDelayed ? { delay: mainLag?.delay ?? null, affectsLeader: leaderLags.length > 0 } : null,
+    // This run's count and the other's. They are reported as equal if a commit is merely late.
+    committed: [frame.committed, commitLag ? frame.committed : otherFrame.committed],
+    deposed: hasSameLeadersButForLag ? null : deposedLeaderDifference(frame, otherFrame),
+    term: largestDifference(nonLeadersWithoutTermLag, otherFrame, ({ currentTerm }) => currentTerm),
+    state: serverStatusDifference(frame, otherFrame),
+    log: largestDifference(serversWithoutLogLag, otherFrame, ({ lastIndex }) => lastIndex),
   }
 }
 
+/** Returns the term in which a server is a running leader, or `null` if it is not one. */
 const termLedBy = (server: ServerViewModel | undefined): number | null =>
   server !== undefined && isRunningLeader(server) ? server.currentTerm : null
 
+/** Finds a server that this run lacks, or else one whose status (up, down or paused) differs in the other run. */
+function serverStatusDifference({ servers }: Frame, otherFrame: Frame): ComparedRunOutcome['state'] {
+  const firstMissing = otherFrame.servers[servers.length]
+  if (firstMissing !== undefined) return { server: firstMissing.id, is: 'missing' }
+  const differing = servers.find(({ id, state }) => state !== otherFrame.servers[id - 1]?.state)
+  return differing === undefined ? null : { server: differing.id, is: differing.state }
+}
+
 /**
  * Finds an old leader that has stepped down in one run but still believes that it leads in the other. Returns
- * `null` if there is none, or if the runs have different new leaders.
+ * `null` if there is none, or if the runs have different new leaders. `knows` is true if it has stepped down here.
  */
-function deposedLeaderDifference(ownFrame: Frame, otherFrame: Frame): ComparedRunOutcome['deposed'] {
-  const [[latest, stale], [other, otherStale]] = [
-    runningLeaders(ownFrame.servers),
-    runningLeaders(otherFrame.servers),
-  ]
-  if (latest?.id !== other?.id || latest?.currentTerm !== other?.currentTerm || stale?.id === otherStale?.id)
-    return null
+function deposedLeaderDifference(frame: Frame, otherFrame: Frame): ComparedRunOutcome['deposed'] {
+  // Leaders are listed with the highest term first, so a second one is stale.
+  const [latest, stale] = runningLeaders(frame.servers)
+  const [otherLatest, otherStale] = runningLeaders(otherFrame.servers)
+  const hasSameLatestLeader =
+    latest?.id === otherLatest?.id && latest?.currentTerm === otherLatest?.currentTerm
+  if (!hasSameLatestLeader || stale?.id === otherStale?.id) return null
   if (stale !== undefined) return { server: stale.id, knows: false }
-  const formerLeader = otherStale && ownFrame.servers[otherStale.id - 1]
+  const formerLeader = otherStale && frame.servers[otherStale.id - 1]
   return formerLeader?.state === 'up' ? { server: formerLeader.id, knows: true } : null
 }
 
+/** Returns the server whose measure differs most between the runs, with both values, or `null` if none differs. */
 function largestDifference(
   servers: readonly ServerViewModel[],
-  { servers: others }: Frame,
+  otherFrame: Frame,
   measureOf: (server: ServerViewModel) => number,
 ): ServerValueInComparedRuns | null {
-  const all = servers.map((state) => ({
-    server: state.id,
-    inThisRun: measureOf(state),
-    inOtherRun: measureOf(others[state.id - 1] ?? state),
+  const values = servers.map((server) => ({
+    server: server.id,
+    inThisRun: measureOf(server),
+    inOtherRun: measureOf(otherFrame.servers[server.id - 1] ?? server),
   }))
   const distance = ({ inThisRun, inOtherRun }: ServerValueInComparedRuns) => Math.abs(inThisRun - inOtherRun)
-  const found = all.toSorted((a, b) => distance(b) - distance(a))[0]
-  return found === undefined || distance(found) === 0 ? null : found
+  const [largest] = values.toSorted((a, b) => distance(b) - distance(a))
+  return largest === undefined || distance(largest) === 0 ? null : largest
 }
 
 /**
  * Returns the crash, pause or step-down that ended `server`'s leadership between two times (µs), or `null`.
  */
 function findLeadershipLoss({ records }: Run, server: number, from: number, to: number): Fact | null {
-  const found = records.facts.find(({ at, fact }) => {
+  const record = records.facts.find(({ at, fact }) => {
     if (at < from || at > to || !('server' in fact) || fact.server !== server) return false
+    // A leader that adopts a higher term steps down (§5.1).
     if (fact.kind === 'TermAdopted') return fact.role === 'leader'
     return fact.kind === 'SteppedDown' || fact.kind === 'ServerCrashed' || fact.kind === 'ServerPaused'
   })
-  return found?.fact ?? null
+  return record?.fact ?? null
 }

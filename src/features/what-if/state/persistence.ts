@@ -1,3 +1,6 @@
+// Lets a *What if* comparison survive a reload. The changed copy of the user's simulation, the `variant`, is saved in
+// the tab's session storage with its undo history. This file does not save the original.
+
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { parseEditJournal } from '#services/persistence/journal.ts'
@@ -16,10 +19,15 @@ import { COMPARISON_LINK_SEPARATOR } from '#services/routing/routes.ts'
 import { type ComparisonOptions, startComparison, uiStore } from '#services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
 
+/** A comparison as it is stored. */
 interface SavedComparison {
+  /** The `currentLocationKey` at the time of saving. */
   readonly place: string
+  /** JSON lines: first the variant's initial scenario, then one line for each edit. */
   readonly journal: string
+  /** The playback position and selection at the time of saving. */
   readonly view: ScenarioViewState
+  /** The playback position and selection when the comparison began. */
   readonly begun: ScenarioViewState
   readonly title?: string | undefined
 }
@@ -32,11 +40,11 @@ const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${curre
  * function.
  */
 export function autosaveRunComparison(
-  { variant, serializedInitialScenario: opened, initialView }: RunComparison,
+  { variant, serializedInitialScenario, initialView }: RunComparison,
   { title }: ComparisonOptions,
 ): () => void {
   const save = () => {
-    const journal = serializeEditJournal(opened, variant.state.getState().operations)
+    const journal = serializeEditJournal(serializedInitialScenario, variant.state.getState().operations)
     const saved: SavedComparison = {
       place: currentLocationKey(),
       journal,
@@ -65,8 +73,8 @@ export function autosaveRunComparison(
 /** Removes the saved what-if comparison from session storage and from the URL. */
 function clearSavedComparison(): void {
   safeSessionStorage.remove(COMPARISON_STORAGE_KEY)
-  const [original = '', other] = currentUrlFragment().split(COMPARISON_LINK_SEPARATOR)
-  if (other !== undefined) replaceUrlFragment(original)
+  const [originalLink = '', variantLink] = currentUrlFragment().split(COMPARISON_LINK_SEPARATOR)
+  if (variantLink !== undefined) replaceUrlFragment(originalLink)
 }
 
 /**
@@ -86,10 +94,11 @@ export function restoreSavedRunComparison(): boolean {
   return true
 }
 
+/** Returns the stored comparison, or `null` if there is none or it is malformed. */
 function readSavedComparison(): SavedComparison | null {
   try {
-    const found = JSON.parse(safeSessionStorage.get(COMPARISON_STORAGE_KEY) ?? 'null')
-    return typeof found?.journal === 'string' && Number.isFinite(found.begun?.at) ? found : null
+    const stored = JSON.parse(safeSessionStorage.get(COMPARISON_STORAGE_KEY) ?? 'null')
+    return typeof stored?.journal === 'string' && Number.isFinite(stored.begun?.at) ? stored : null
   } catch {
     return null
   }
