@@ -1,4 +1,6 @@
-// Plays a test, and reduces a run that fails to a short scenario that the page can open.
+// Plays one test against a learner's Raft program, and reduces a run that fails to a short scenario that the page can
+// open. A test applies interventions, such as crashes and partitions, and may then expect a goal, such as a new leader.
+// A run fails by an error in the program, a violated rule, or a stall, which means that it does not make progress.
 
 import type { StartRun } from '#analysis/search/search.ts'
 import { shrinkStepwise } from '#analysis/search/shrink.ts'
@@ -17,10 +19,12 @@ export interface StageTest {
   readonly isRandom?: boolean
   /** Starts a run, drives it, and returns it. */
   readonly play: (start: StartRun<ProgramRun>) => ProgramRun
-  /** What the cluster then has to achieve. This also holds if some of the interventions are left out. */
+  /** Waits for a goal after `play`. The goal must stay reachable if some interventions are left out. */
   readonly expectGoal?: ((run: ProgramRun) => unknown) | undefined
-  /** By rule, what shows its harm to someone who plays on. Each time is in ms after the rule was violated. */
-  readonly sequels?: { readonly [Rule in FailureName]?: readonly (readonly [number, Intervention])[] }
+  /** By violated rule, interventions to add after the failure, so that a learner who plays on sees the harm. */
+  readonly sequels?: {
+    readonly [Rule in FailureName]?: readonly (readonly [msAfterFailure: number, act: Intervention])[]
+  }
 }
 
 /** A test that a program has failed. */
@@ -28,8 +32,9 @@ export interface FailedRun {
   readonly stage: number
   readonly test: StageTest
   readonly failure: ProgramFailure
+  /** Where in the run the failure happened. */
   readonly position: RunProgress
-  /** Leads to the failure. */
+  /** A simulation that leads to the failure. Its script ends there. */
   readonly replay: SimulationConfig
   /** The part of `replay` that can be shrunk. For a stall, it lacks the interventions of the goal. */
   readonly setup: SimulationConfig
@@ -38,14 +43,15 @@ export interface FailedRun {
 /** Plays a test under the rules up to `stage`. Returns `null` if the program passes. */
 export function playStageTest(sandbox: ProgramSandbox, stage: number, test: StageTest): FailedRun | null {
   const run = test.play((setup) => new ProgramRun(sandbox, stage, setup))
-  const beforeGoal = run.world.scriptDone
+  const scriptLengthBeforeGoal = run.world.scriptDone
   test.expectGoal?.(run)
   const failure = run.finish()
   if (failure === null) return null
   const position = run.locate(failure)
   const { seed, servers, settings, initial, script } = run.world.setup
   const replay = { seed, servers, settings, initial, script: script.slice(0, position.scriptDone) }
-  const setup = failure.kind === 'stall' ? { ...replay, script: script.slice(0, beforeGoal) } : replay
+  const setup =
+    failure.kind === 'stall' ? { ...replay, script: script.slice(0, scriptLengthBeforeGoal) } : replay
   return { stage, test, failure, position, replay, setup }
 }
 
@@ -53,57 +59,57 @@ export function playStageTest(sandbox: ProgramSandbox, stage: number, test: Stag
 const SHRINK_BUDGET_EVENTS = 12_000
 /** What starting and checking a run costs, in events. */
 const RUN_OVERHEAD_EVENTS = 40
-/** With fewer, a majority tolerates no failure. */
+/** A cluster of fewer servers cannot tolerate any failure. */
 const MIN_SERVERS = 3
+/** The longest election timeout of a shrunk run is at most this many times its shortest. */
+const MAX_TIMEOUT_RATIO = 10
 
 /** Searches for a simpler run that fails in the same way at the same line, and takes no more events to do so. */
 export function shrinkFailedRun(failed: FailedRun, sandbox: ProgramSandbox): FailedRun {
   const { stage, test, failure, setup } = failed
   const isStall = failure.kind === 'stall'
-  // A directed test expects progress only because of its own interventions.
+  // A test without a separate goal expects progress only because of its own interventions, so none can be removed.
   if (isFatal(failure) || (isStall && test.expectGoal === undefined)) return failed
-  let budget = SHRINK_BUDGET_EVENTS
+  let budgetEvents = SHRINK_BUDGET_EVENTS
   const reproduce = (candidate: SimulationConfig, best: FailedRun): FailedRun | null => {
     if (!isSensible(candidate)) return null
-    const { eventCount } = best.position
+    const maxEvents = best.position.eventCount
     let run: ProgramRun | undefined
     const play: StageTest['play'] = (start) => {
       run = start({ ...candidate, script: [...candidate.script] })
-      run.advanceTo(Infinity, eventCount, () => isStall && run?.world.scriptDone === candidate.script.length)
+      const isReadyForGoal = () => isStall && run?.world.scriptDone === candidate.script.length
+      run.advanceTo(Infinity, maxEvents, isReadyForGoal)
       return run
     }
-    const found = playStageTest(sandbox, stage, {
+    const result = playStageTest(sandbox, stage, {
       ...test,
       play,
       expectGoal: isStall ? test.expectGoal : undefined,
     })
-    budget =
-      found !== null && isFatal(found.failure)
-        ? 0
-        : budget - (run?.world.eventCount ?? 0) - RUN_OVERHEAD_EVENTS
-    return found !== null && found.position.eventCount <= eventCount && isSameFailure(found.failure, failure)
-      ? found
-      : null
+    budgetEvents -= (run?.world.eventCount ?? 0) + RUN_OVERHEAD_EVENTS
+    if (result === null) return null
+    if (isFatal(result.failure)) budgetEvents = 0
+    return result.position.eventCount <= maxEvents && isSameFailure(result.failure, failure) ? result : null
   }
-  // A mixture of two sets of timings could stall any program.
-  const steps = shrinkStepwise(
-    failed,
-    { settings: isStall ? setup.settings : BASIC_CLUSTER_SETTINGS },
-    reproduce,
-  )
-  let step = steps.next()
-  while (!step.done && budget > 0) step = steps.next()
-  return step.value
+  // The shrinker resets settings to these values. A stall keeps its own, because a mixture of its timings and
+  // the basic ones could stall even a correct program.
+  const settings = isStall ? setup.settings : BASIC_CLUSTER_SETTINGS
+  const shrinker = shrinkStepwise(failed, { settings }, reproduce)
+  let bestSoFar = shrinker.next()
+  while (!bestSoFar.done && budgetEvents > 0) bestSoFar = shrinker.next()
+  return bestSoFar.value
 }
 
+/** Whether a failure leaves the sandbox unable to run the program again. */
 const isFatal = (failure: ProgramFailure): boolean =>
   failure.kind === 'error' && !isRecoverableFault(failure.fault)
 
+/** Whether a candidate from the shrinker has enough servers, and timings that a real cluster might have. */
 const isSensible = ({ servers, initial, settings }: SimulationConfig): boolean =>
   servers >= (initial?.length ?? MIN_SERVERS) &&
   settings.latencyMin <= settings.latencyMax &&
   settings.electionTimeoutMin <= settings.electionTimeoutMax &&
-  settings.electionTimeoutMax <= 10 * settings.electionTimeoutMin
+  settings.electionTimeoutMax <= MAX_TIMEOUT_RATIO * settings.electionTimeoutMin
 
 const isSameFailure = (a: ProgramFailure, b: ProgramFailure): boolean =>
   a.line === b.line && nameFailure(a) === nameFailure(b)
@@ -118,17 +124,23 @@ export function nameFailure(failure: ProgramFailure) {
 /** The name of a violated rule, a stall or a kind of error. */
 export type FailureName = ReturnType<typeof nameFailure>
 
-const TIMEOUT_STEP = millis(150)
+/** A shortened election timeout is a multiple of this. */
+const TIMEOUT_UNIT = millis(150)
 
 /**
- * Returns a setup that leads to the same failure, followed by the test's sequel. Its election timers expire soon after the
- * failure. A directed test sets them so long that the cluster could not be played on.
+ * Returns a setup that leads to the same failure, and from which the learner can play on. The test's `sequels` follow
+ * the failure. Many tests set election timeouts so long that no timer ever expires, so those are shortened to end soon
+ * after the failure.
  */
 export function toPlayableSetup({ replay, position, test, failure }: FailedRun): SimulationConfig {
   const sequel = test.sequels?.[nameFailure(failure)] ?? []
-  const later = sequel.map(([ms, act]) => ({ ...beforeEventsAt(micros(position.now + millis(ms))), act }))
-  const setup = { ...replay, script: [...replay.script, ...later] }
-  const timeout = micros(TIMEOUT_STEP * (1 + Math.floor(position.now / TIMEOUT_STEP)))
+  const sequelScript = sequel.map(([ms, act]) => ({
+    ...beforeEventsAt(micros(position.now + millis(ms))),
+    act,
+  }))
+  const setup = { ...replay, script: [...replay.script, ...sequelScript] }
+  // Take the first multiple after the time of the failure, so that no timer expires before the failure.
+  const timeout = micros(TIMEOUT_UNIT * (1 + Math.floor(position.now / TIMEOUT_UNIT)))
   if (replay.settings.electionTimeoutMin <= timeout) return setup
   const timers = { electionTimeoutMin: timeout, electionTimeoutMax: micros(2 * timeout) }
   return { ...setup, settings: { ...replay.settings, ...timers } }

@@ -1,4 +1,6 @@
-// What a working cluster has to achieve. A program chooses its own messages, so these wait for states instead.
+// The progress that tests expect from a cluster that runs a learner's Raft program, such as electing a leader or
+// applying a command. Each program chooses its own messages, so these functions wait for states, not for messages.
+// If the state is not reached in time, they fail the run with a stall, which names the progress that is missing.
 
 import { greatest } from 'd3-array'
 import { dequal } from 'dequal'
@@ -10,11 +12,12 @@ import type { ProgramRun, ProgramStall } from './program-run.ts'
 
 /** Longer than a round trip and a heartbeat interval together. */
 export const ROUND_MS = 100
-/** Time for thirty elections, or for a hundred entries at one step for each heartbeat. */
+/** Enough time for thirty elections, or to repair a log of a hundred entries at one entry per heartbeat. */
 const TIME_LIMIT_MS = 10_000
 const MAX_ELECTIONS = 4
 const MAX_LEADER_CHANGES = 10
-const QUIET_MS = 1500
+/** A leader counts as stable once it has lasted this long. */
+const STABLE_LEADER_MS = 1500
 
 const listRunning = ({ world }: ProgramRun): Server[] =>
   world.hosts.filter(({ up }) => up).map(({ server }) => server)
@@ -26,7 +29,7 @@ function findLeader(run: ProgramRun): Server | undefined {
   return servers.find(({ role, currentTerm }) => role === 'leader' && currentTerm === term)
 }
 
-/** Times out a server, which has to be able to win, until it leads. */
+/** Makes a server time out repeatedly until it is the leader. The caller has to choose a server that can win. */
 export function elect(run: ProgramRun, id: number): void {
   const server = serverId(id)
   for (let i = 0; i < MAX_ELECTIONS; i++) {
@@ -43,11 +46,16 @@ export function expectLeader(run: ProgramRun): Server | undefined {
   return undefined
 }
 
-/** Waits for a leader that lasts. One may be deposed by a timer that expires before its first heartbeat arrives. */
+/**
+ * Waits for a leader that lasts, and returns it unless the run fails. It allows several tries, because even a correct
+ * leader is deposed if a follower times out before the first heartbeat arrives.
+ */
 export function expectStableLeader(run: ProgramRun): Server | undefined {
   for (let i = 0; i < MAX_ELECTIONS; i++) {
     const leader = expectLeader(run)
-    if (!run.wait(QUIET_MS, () => findLeader(run) !== leader)) return leader
+    const isDeposed = run.wait(STABLE_LEADER_MS, () => findLeader(run) !== leader)
+    if (!isDeposed) return leader
+    // If the run fails, it is shown shortly after the first leader was deposed.
     if (i === 0) run.noteProgress()
   }
   run.fail({ stall: 'leaderDeposed' })
@@ -62,15 +70,17 @@ export function sendCommand(run: ProgramRun, id: number): KeyValueCommand {
 }
 
 /**
- * Sends a command, which the running servers, or those in `ids`, have to apply. Each new leader gets a new one.
- * @param sent A command that the current leader has already received, to wait for instead.
+ * Sends the leader a command, and waits until the servers have applied it. If the leader changes first, the new leader
+ * is sent a new command.
+ * @param ids The servers that have to apply the command. By default, all that are running.
+ * @param sent A command that the current leader has already received. It is waited for instead of a new one.
  */
 export function expectAgreement(run: ProgramRun, ids?: readonly number[], sent?: KeyValueCommand): void {
   const servers = listRunning(run).filter(({ id }) => ids?.includes(id) ?? true)
   for (let i = 0; i < MAX_LEADER_CHANGES; i++) {
     const leader = expectLeader(run)
     if (leader === undefined) return
-    const command = (i === 0 && sent) || sendCommand(run, leader.id)
+    const command = i === 0 && sent !== undefined ? sent : sendCommand(run, leader.id)
     const isApplied = () => servers.every(({ store }) => store.has(command.key))
     let stall = locateStall(command, leader, servers)
     run.wait(TIME_LIMIT_MS, () => {
@@ -91,7 +101,7 @@ export function expectRecovery(run: ProgramRun): void {
   expectAgreement(run)
 }
 
-/** Finds the first point on a command's way to the state machines that it has not passed. */
+/** Returns the first thing that has yet to happen to a command: being appended, replicated, committed or applied. */
 function locateStall(command: KeyValueCommand, leader: Server, servers: readonly Server[]): ProgramStall {
   const findIndex = ({ log }: Server) =>
     log.buffer.findLast((entry) => entry.index <= log.length && isSamePayload(entry.command, command))?.index

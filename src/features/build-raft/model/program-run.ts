@@ -1,3 +1,7 @@
+// One test run of a learner's Raft program. A test drives the run with interventions, such as crashes, and waits for
+// progress. The run can fail in four ways: the program has an error, one handler call breaks a rule, the run's trace
+// breaks a rule, or the cluster stalls, which means that it does not make the progress that the test expects.
+
 import { mode } from 'd3-array'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_RUN_LIMITS } from '#core/simulation/cluster/world-state.ts'
@@ -6,9 +10,9 @@ import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulatio
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '../../trace/model/index.ts'
 import { createHandlerChecker, type HandlerFinding } from './checks/handler-rules.ts'
-import { findViolatedTraceRule, type TracedCall, type TracedFinding } from './checks/trace-rules.ts'
+import { findViolatedTraceRule, type TracedFinding, type TracedLine } from './checks/trace-rules.ts'
 import { CallJournal } from './cluster/call-journal.ts'
-import { type HandlerStep, ProgramCluster } from './cluster/program-cluster.ts'
+import { type HandlerCallRecord, ProgramCluster } from './cluster/program-cluster.ts'
 import type { HandlerName } from './sandbox/handler-call.ts'
 import { ProgramError, type ProgramFault } from './sandbox/program-error.ts'
 import type { ProgramSandbox } from './sandbox/sandbox.ts'
@@ -46,7 +50,10 @@ export type RunProgress = Pick<World, 'eventCount' | 'now' | 'scriptDone'>
 /** The most events in a run of a program. A correct one needs a few thousand in the longest test. */
 export const MAX_RUN_EVENTS = 20_000
 
-/** It takes long to be sure of a stall, but this much of it shows what keeps happening. */
+/**
+ * How long after the last progress a stall is shown to the learner. A test waits much longer to be sure of a stall,
+ * but this is enough to see what keeps happening.
+ */
 const STALL_SHOWN = { time: millis(600), eventCount: 120 }
 
 /** A simulation of a learner's program. It stops at the first failure, after which its methods do nothing. */
@@ -56,11 +63,13 @@ export class ProgramRun {
   private readonly stage: number
   private readonly script: ScriptItem[]
   private readonly writer: TraceWriter
-  private readonly calls: TracedCall[] = []
-  private readonly positions = new Map<HandlerStep, RunProgress>()
+  private readonly traceLines: TracedLine[] = []
+  /** Every handler call so far, in order, with the position at which it was made. */
+  private readonly positionByCall = new Map<HandlerCallRecord, RunProgress>()
   private lastProgress = this.getPosition()
+  /** Where a stall would be shown: the latest position within `STALL_SHOWN` of `lastProgress`. */
   private stallPosition = this.getPosition()
-  private lastStep: HandlerStep | null = null
+  private lastCall: HandlerCallRecord | null = null
   private failure: ProgramFailure | null = null
 
   /** The run is checked against the rules up to `stage`. Its interventions are added to `setup.script`. */
@@ -72,17 +81,17 @@ export class ProgramRun {
     this.sandbox = sandbox
     this.stage = stage
     this.script = setup.script
-    const latestSteps = new Map<number, HandlerStep>()
+    const latestCallByServer = new Map<number, HandlerCallRecord>()
     const checkHandler = createHandlerChecker(stage)
     const cluster = new ProgramCluster(new CallJournal(sandbox), setup.seed)
     this.world = new World(setup, DEFAULT_RUN_LIMITS, (_, input, context, host) => {
       try {
-        const step = this.failure === null ? cluster.step(host, input, context) : null
-        if (step === null) return
-        latestSteps.set(step.server, step)
-        this.lastStep = step
-        this.positions.set(step, this.getPosition())
-        const finding = checkHandler(step)
+        const call = this.failure === null ? cluster.handleInput(host, input, context) : null
+        if (call === null) return
+        latestCallByServer.set(call.server, call)
+        this.lastCall = call
+        this.positionByCall.set(call, this.getPosition())
+        const finding = checkHandler(call)
         if (finding !== null) this.failure = { kind: 'handler', ...finding }
       } catch (error) {
         if (!(error instanceof ProgramError)) throw error
@@ -90,9 +99,9 @@ export class ProgramRun {
       }
     })
     this.writer = new TraceWriter(this.world, (output) => {
-      const step = latestSteps.get(output.node)
-      // A handler that throws leaves its message unhandled, which would look like a violation.
-      if (step !== undefined && this.failure?.kind !== 'error') this.calls.push({ output, step })
+      const call = latestCallByServer.get(output.node)
+      // Stop tracing after an error. A handler that throws leaves its message unhandled, which looks like a violation.
+      if (call !== undefined && this.failure?.kind !== 'error') this.traceLines.push({ output, call })
     })
     this.world.observer = this.writer
   }
@@ -102,10 +111,10 @@ export class ProgramRun {
     const { world } = this
     for (let i = 0; i < eventCount && this.failure === null && world.advance(); i++) {
       if (world.scriptDone > this.lastProgress.scriptDone) this.noteProgress()
-      const isSoonAfter =
+      const isSoonAfterProgress =
         world.now - this.lastProgress.now <= STALL_SHOWN.time &&
         world.eventCount - this.lastProgress.eventCount <= STALL_SHOWN.eventCount
-      if (isSoonAfter) this.stallPosition = this.getPosition()
+      if (isSoonAfterProgress) this.stallPosition = this.getPosition()
       if (world.halted !== null || world.eventCount > MAX_RUN_EVENTS) this.fail({ stall: 'flood' })
     }
     return this.failure === null
@@ -113,7 +122,10 @@ export class ProgramRun {
 
   /** Like `advance`, but also stops at the given time (µs), or as soon as `isDone`. */
   advanceTo(at: number, eventCount: number, isDone = () => false): boolean {
-    for (let i = 0; i < eventCount && this.world.nextAt() <= at && !isDone(); i++) if (!this.advance(1)) break
+    for (let i = 0; i < eventCount; i++) {
+      if (this.world.nextAt() > at || isDone()) break
+      if (!this.advance(1)) break
+    }
     return this.failure === null
   }
 
@@ -130,38 +142,46 @@ export class ProgramRun {
     }
   }
 
-  /** Records that a stall has not begun before now. An intervention does so too. */
+  /** Records progress, so that a later stall is shown from here on. Every intervention counts as progress too. */
   noteProgress(): void {
     this.lastProgress = this.getPosition()
     this.stallPosition = this.lastProgress
   }
 
-  /** Ends the run for lack of progress, unless it has failed already. A flood is blamed on the line that sent most. */
+  /**
+   * Ends the run for lack of progress, unless it has failed already. A flood of messages is blamed on the line that
+   * sent the most requests, and any other stall on the first line of the likeliest handler.
+   */
   fail(stall: ProgramStall): void {
-    const steps = [...this.positions.keys()]
+    const calls = [...this.positionByCall.keys()]
     const handler = HANDLER_BY_STALL[stall.stall]
-    const sends = stall.stall === 'flood' ? steps.flatMap((step) => step.sends) : []
+    const sends = stall.stall === 'flood' ? calls.flatMap((call) => call.sends) : []
     const line = mode(sends, (sent) => sent.line) ?? this.sandbox.lineOf(handler)
-    const isMissing = sends.length === 0 && steps.some((step) => step.handler === handler && step.isMissing)
+    const isMissing = sends.length === 0 && calls.some((call) => call.handler === handler && call.isMissing)
     this.failure ??= { kind: 'stall', ...stall, line, missingHandler: isMissing ? handler : null }
   }
 
-  /** Ends the run, and returns its first failure. An exception or a stall often follows from an earlier violation. */
+  /**
+   * Ends the run, and returns its first failure, or `null` if it has passed. The trace is checked only now. A violation
+   * in it takes precedence, because an error or a stall often follows from an earlier violation. But if one call broke
+   * both a handler rule and a trace rule, the handler rule is reported.
+   */
   finish(): ProgramFailure | null {
     this.writer.end()
-    const broken = findViolatedTraceRule(this.calls, this.stage)
-    const isSameCall = this.failure?.kind === 'handler' && broken?.step === this.lastStep
-    return broken === null || isSameCall ? this.failure : { kind: 'trace', ...broken }
+    const violation = findViolatedTraceRule(this.traceLines, this.stage)
+    const isSameCall = this.failure?.kind === 'handler' && violation?.call === this.lastCall
+    return violation === null || isSameCall ? this.failure : { kind: 'trace', ...violation }
   }
 
   /** Returns where the failure from `finish` happened. */
   locate(failure: ProgramFailure): RunProgress {
     if (failure.kind === 'stall' && failure.stall !== 'flood') return this.stallPosition
-    return (failure.kind === 'trace' && this.positions.get(failure.step)) || this.getPosition()
+    if (failure.kind === 'trace') return this.positionByCall.get(failure.call) ?? this.getPosition()
+    return this.getPosition()
   }
 
   private getPosition(): RunProgress {
-    // The servers start while the world is still being constructed.
+    // `this.world` is not yet assigned while the fields are initialized, or while its constructor starts the servers.
     const { eventCount = 0, now = millis(0), scriptDone = 0 }: Partial<World> = this.world ?? {}
     return { eventCount, now, scriptDone }
   }

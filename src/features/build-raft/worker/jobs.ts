@@ -1,4 +1,9 @@
+// Two jobs of the worker that runs a learner's Raft program. A check runs the tests of each stage of the exercise, and
+// reports a verdict and a failing run. A trace repeats a test in which the program hung, and reports each line that
+// runs, so that the page can point at the last one.
+
 import { type FailedRun, playStageTest, shrinkFailedRun, toPlayableSetup } from '../model/failed-run.ts'
+import type { ProgramFailure } from '../model/program-run.ts'
 import { ProgramSandbox } from '../model/sandbox/sandbox.ts'
 import { checkStages, type Watchdog } from '../model/stages/check-program.ts'
 import { describeFailure } from '../model/stages/findings.ts'
@@ -6,11 +11,12 @@ import { findHint } from '../model/stages/hints.ts'
 import { TESTS_BY_STAGE } from '../model/stages/stage-tests.ts'
 import type { ProgramJob, ProgramJobReport } from './protocol.ts'
 
+/** How often a busy check reports that it is still alive. The page terminates a worker that stays silent. */
 const ALIVE_INTERVAL_MS = 1000
 
 type Report = (report: ProgramJobReport) => void
 
-/** Checks or traces a program. The page is the watchdog, since nothing in a worker can interrupt it. */
+/** Checks or traces a program, and then reports `done`. If the program hangs, the page has to terminate the worker. */
 export async function runProgramJob(
   job: Exclude<ProgramJob, { kind: 'play' }>,
   report: Report,
@@ -23,37 +29,42 @@ async function check(
   { source, lastStage, shrinks }: ProgramJob & { kind: 'check' },
   report: Report,
 ): Promise<void> {
-  const announce: Watchdog = (runTest, test) => {
+  const announceAndRun: Watchdog = (runTest, test) => {
     report({ kind: 'testStarted', test })
     return runTest()
   }
-  const reportRun = (failed: FailedRun) => {
+  const reportCounterexample = (failed: FailedRun) => {
     const { failure, position } = failed
-    const server =
-      failure.kind === 'trace' ? failure.step.server : 'server' in failure ? failure.server : undefined
+    const server = findServerAtFault(failure)
     const text = { finding: describeFailure(failure), hint: findHint(failed) }
     report({
       kind: 'counterexample',
       counterexample: { ...text, server, setup: toPlayableSetup(failed), eventCount: position.eventCount },
     })
   }
-  let aliveAt = performance.now()
+  let lastAliveReportMs = performance.now()
+  // Does nothing unless a run fails.
   let shrink = () => {}
-  const verdict = await checkStages(source, announce, {
+  const verdict = await checkStages(source, announceAndRun, {
     lastStage,
     onCall() {
-      if (performance.now() - aliveAt < ALIVE_INTERVAL_MS) return
-      aliveAt = performance.now()
+      if (performance.now() - lastAliveReportMs < ALIVE_INTERVAL_MS) return
+      lastAliveReportMs = performance.now()
       report({ kind: 'alive' })
     },
     onFailedRun(failed, sandbox) {
-      reportRun(failed)
-      shrink = () => reportRun(shrinkFailedRun(failed, sandbox))
+      reportCounterexample(failed)
+      shrink = () => reportCounterexample(shrinkFailedRun(failed, sandbox))
     },
   })
-  // The program may hang in a run that only shrinking tries, so the verdict goes first.
+  // Report the verdict before shrinking the failed run, because the program may hang in one of the shrinker's runs.
   report({ kind: 'verdict', verdict })
   if (shrinks) shrink()
+}
+
+function findServerAtFault(failure: ProgramFailure): number | undefined {
+  if (failure.kind === 'trace') return failure.call.server
+  return 'server' in failure ? failure.server : undefined
 }
 
 /** Keeps a loop from flooding the page with messages. */
@@ -64,9 +75,9 @@ async function trace(
   report: Report,
 ): Promise<void> {
   const sandbox = await ProgramSandbox.load(source)
-  let reports = 0
+  let reportCount = 0
   sandbox.traceLines((line) => {
-    if (Number.isInteger(line) && reports++ < MAX_LINE_REPORTS) report({ kind: 'line', line })
+    if (Number.isInteger(line) && reportCount++ < MAX_LINE_REPORTS) report({ kind: 'line', line })
   })
   const test = TESTS_BY_STAGE[stage - 1]?.[index]
   if (test !== undefined) playStageTest(sandbox, stage, test)

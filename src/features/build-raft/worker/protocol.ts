@@ -7,21 +7,22 @@ import type { ProgramVerdict, StageTestId } from '../model/stages/check-program.
 import type { ProgramFinding } from '../model/stages/findings.ts'
 
 /** What to do with the program in `source`. */
-export type ProgramJob = {
-  readonly source: string
-} /** Answer the requests of a simulation worker from now on. */ & (
+export type ProgramJob = { readonly source: string } & ProgramTask
+
+type ProgramTask =
+  /** Simulate a cluster that runs the program, and answer the requests of a simulation worker from now on. */
   | { readonly kind: 'play' }
+  /** Run the tests of the stages up to `lastStage`. With `shrinks`, also search for a shorter failing run. */
   | { readonly kind: 'check'; readonly lastStage: number; readonly shrinks: boolean }
   /** Repeat a test that hung, and report each line. */
   | { readonly kind: 'trace'; readonly test: StageTestId }
-)
 
-/** A run that shows a failure after `eventCount` events. Its finding may name other servers than the test's. */
+/** A run that shows a failure after `eventCount` events. Shrinking can renumber servers, so it has its own finding. */
 export interface ProgramCounterexample {
   readonly setup: SimulationConfig
   readonly eventCount: number
   readonly finding: ProgramFinding
-  /** The server that the finding is about, if there is one. */
+  /** The server that the finding names, if there is one. */
   readonly server: number | undefined
   readonly hint: string | null
 }
@@ -29,10 +30,12 @@ export interface ProgramCounterexample {
 /** What the worker reports during a check or a trace. A shrunk counterexample follows the original one. */
 export type ProgramJobReport =
   | { readonly kind: 'testStarted'; readonly test: StageTestId }
+  /** During a trace, the line of the program that is about to run. */
   | { readonly kind: 'line'; readonly line: number }
   | { readonly kind: 'verdict'; readonly verdict: ProgramVerdict }
   | { readonly kind: 'counterexample'; readonly counterexample: ProgramCounterexample }
+  /** `alive` means that a check is slow but has not hung. `done` is the last report of a job. */
   | { readonly kind: 'alive' | 'done' }
 
-/** Returns what a frame shows of the learner's program, or `undefined` if there is no frame or no program. */
+/** Returns the program's part of a frame (the cluster's state at one position), or `undefined` if there is none. */
 export const getProgramView = (frame: Frame | null) => frame?.program as ProgramView | undefined

@@ -6,13 +6,16 @@ import { ProgramPlayback } from '../model/playback/program-playback.ts'
 import { ProgramError } from '../model/sandbox/program-error.ts'
 import { ProgramSandbox } from '../model/sandbox/sandbox.ts'
 
-/** A simulation worker's session in which the servers run a learner's program. */
+/**
+ * A simulation worker's session in which the servers run a learner's Raft program. To each frame, which is the state
+ * of the cluster that the page draws, it adds the program's calls and fields, and the events at which playback pauses.
+ */
 export class ProgramWorkerSession extends SimulationWorkerSession implements ProgramWorkerApi {
   private readonly sandbox: CallableProgram
   private playback: ProgramPlayback | null = null
   private pauses: WorkerRequestParams['pauseAt'] = { lines: [], events: [] }
 
-  /** A program that does not compile gets a cluster too, whose servers fail as they start. */
+  /** Loads a program. If it does not compile, the session still opens, and each server fails as it starts. */
   static async open(source: string): Promise<ProgramWorkerSession> {
     try {
       return new ProgramWorkerSession(await ProgramSandbox.load(source, { isInteractive: true }))
@@ -37,6 +40,7 @@ export class ProgramWorkerSession extends SimulationWorkerSession implements Pro
     return this.playback.history
   }
 
+  /** Sets where playback pauses: at the given events, and at each event that runs one of the given lines. */
   pauseAt(pauses: WorkerRequestParams['pauseAt']) {
     this.pauses = pauses
     return { isSet: true } as const

@@ -1,8 +1,13 @@
-// A trace shows neither timers nor disks, but the sandbox does. These rules test each call of a handler against the
-// parts of Figure 2 that the trace checker cannot see.
+// Checks each call of a handler in a learner's Raft program, such as `onRequestVote`, against Figure 2. These are the
+// rules that a trace of states and messages cannot show, such as those about timers and disks. The exercise has
+// numbered stages, and a rule counts only from the stage that teaches it.
+//
+// Each rule is a function of one call's record. There, `before` and `state` hold the server's variables before and
+// after the call. `lines` holds line numbers of the program: the `first` and `last` that ran, and the last that had
+// each effect. For example, `lines.timer` is undefined unless the call reset the election timer.
 
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
-import type { HandlerStep } from '../cluster/program-cluster.ts'
+import type { HandlerCallRecord } from '../cluster/program-cluster.ts'
 import type { SentRequest } from '../sandbox/handler-call.ts'
 import { STAGE } from './stage.ts'
 
@@ -19,20 +24,21 @@ interface HandlerViolation {
 type AcknowledgedIndex = (peer: number) => number
 
 interface HandlerRule {
+  /** The first stage in which the rule is checked. */
   readonly stage: number
   readonly section: PaperSection
   /** Returns `null` if the rule holds. */
-  check(step: HandlerStep, acknowledgedBy: AcknowledgedIndex): HandlerViolation | null
+  check(call: HandlerCallRecord, acknowledgedBy: AcknowledgedIndex): HandlerViolation | null
 }
 
 /** On election timeout: increment currentTerm. */
-function timeoutRaisesTerm({ handler, state, before, lines }: HandlerStep) {
+function timeoutRaisesTerm({ handler, state, before, lines }: HandlerCallRecord) {
   if (handler !== 'onElectionTimeout' || state.currentTerm === before.currentTerm + 1) return null
   return { line: lines.currentTerm ?? lines.first }
 }
 
 /** On election timeout: send RequestVote, with the new term, to all other servers. */
-function timeoutAsksForVotes({ handler, peers, sends, state, lines }: HandlerStep) {
+function timeoutAsksForVotes({ handler, peers, sends, state, lines }: HandlerCallRecord) {
   if (handler !== 'onElectionTimeout') return null
   const requests = sends.filter(
     ({ kind, request }) => kind === 'RequestVote' && request.term === state.currentTerm,
@@ -42,19 +48,19 @@ function timeoutAsksForVotes({ handler, peers, sends, state, lines }: HandlerSte
 }
 
 /** On election timeout: convert to candidate, and vote for self. */
-function timeoutMakesCandidate({ handler, server, state, lines }: HandlerStep) {
+function timeoutMakesCandidate({ handler, server, state, lines }: HandlerCallRecord) {
   if (handler !== 'onElectionTimeout') return null
   if (state.role !== 'candidate') return { line: lines.role ?? lines.first, name: 'role' }
   return state.votedFor === server ? null : { line: lines.votedFor ?? lines.first, name: 'votedFor' }
 }
 
 /** On election timeout: reset the election timer. */
-function timeoutResetsTimer({ handler, lines }: HandlerStep) {
+function timeoutResetsTimer({ handler, lines }: HandlerCallRecord) {
   return handler === 'onElectionTimeout' && lines.timer === undefined ? { line: lines.first } : null
 }
 
 /** If a request or a reply has a higher term, adopt it. A reply that the server no longer waits for may be dropped. */
-function adoptsHigherTerm({ message, state, before, lines }: HandlerStep) {
+function adoptsHigherTerm({ message, state, before, lines }: HandlerCallRecord) {
   if (message === null || !('term' in message) || message.term <= state.currentTerm) return null
   const waitingRole = message.kind === 'RequestVoteReply' ? 'candidate' : 'leader'
   const isOutdatedReply =
@@ -64,14 +70,14 @@ function adoptsHigherTerm({ message, state, before, lines }: HandlerStep) {
 
 /** Respond to RPCs. */
 const repliesIn =
-  (name: HandlerStep['handler']) =>
-  ({ handler, reply, lines }: HandlerStep) =>
+  (name: HandlerCallRecord['handler']) =>
+  ({ handler, reply, lines }: HandlerCallRecord) =>
     handler === name && reply === null ? { line: lines.last, name } : null
 
 /** A request has all the arguments that Figure 2 lists. */
 const sendsFields =
   (kind: SentRequest['kind'], names: readonly string[]) =>
-  ({ sends }: HandlerStep) => {
+  ({ sends }: HandlerCallRecord) => {
     for (const { request, line } of sends.filter((sent) => sent.kind === kind)) {
       const name = names.find((field) => !(field in request))
       if (name !== undefined) return { line, name }
@@ -82,98 +88,109 @@ const sendsFields =
 /** A request has its sender's ID in the argument that Figure 2 lists for it. */
 const namesSender =
   (kind: SentRequest['kind'], name: 'candidateId' | 'leaderId') =>
-  ({ sends, server }: HandlerStep) => {
+  ({ sends, server }: HandlerCallRecord) => {
     const sent = sends.find((each) => each.kind === kind && each.request[name] !== server)
     return sent === undefined ? null : { line: sent.line, name }
   }
 
-const becomesLeader = ({ state, before }: HandlerStep) => state.role === 'leader' && before.role !== 'leader'
+const becomesLeader = ({ state, before }: HandlerCallRecord) =>
+  state.role === 'leader' && before.role !== 'leader'
 
 /** Upon election: send AppendEntries to each server. */
-function winnerSendsHeartbeats(step: HandlerStep) {
-  const { peers, sends, lines } = step
-  if (!becomesLeader(step)) return null
+function winnerSendsHeartbeats(call: HandlerCallRecord) {
+  const { peers, sends, lines } = call
+  if (!becomesLeader(call)) return null
   const peer = peers.find((id) => !sends.some((sent) => sent.kind === 'AppendEntries' && sent.peer === id))
   return peer === undefined ? null : { line: lines.role ?? lines.first, peer }
 }
 
 /** Only a leader sends AppendEntries. */
-function onlyLeaderSends({ sends, state, before }: HandlerStep) {
-  const led = (term: number) =>
+function onlyLeaderSends({ sends, state, before }: HandlerCallRecord) {
+  const wasLeaderIn = (term: number) =>
     [before, state].some(({ role, currentTerm }) => role === 'leader' && currentTerm === term)
-  const sent = sends.find(({ kind, request }) => kind === 'AppendEntries' && !led(request.term))
+  const sent = sends.find(({ kind, request }) => kind === 'AppendEntries' && !wasLeaderIn(request.term))
   return sent === undefined ? null : { line: sent.line, peer: sent.peer }
 }
 
-/** Returns the sender, if a step grants it a vote or receives its AppendEntries in the current term. */
-function findReasonToWait({ message, reply, state }: HandlerStep): number | null {
+/**
+ * Returns the peer for whose sake a call should reset the election timer: a candidate that gets the server's vote,
+ * or the current term's leader. Returns `null` if the message is from neither.
+ */
+function findPeerToWaitFor({ message, reply, state }: HandlerCallRecord): number | null {
   if (message?.kind === 'RequestVote') return reply?.voteGranted ? message.from : null
   return message?.kind === 'AppendEntries' && message.term === state.currentTerm ? message.from : null
 }
 
-/** Granting a vote resets the election timer. A repeated vote need not, and stepping down starts it anyway. */
-function voteResetsTimer(step: HandlerStep) {
-  const { handler, before, lines } = step
-  const peer = findReasonToWait(step)
+/**
+ * Granting a vote resets the election timer. Repeating an earlier vote need not reset it. A leader that steps down is
+ * exempt too, because the simulator then starts the timer itself.
+ */
+function voteResetsTimer(call: HandlerCallRecord) {
+  const { handler, before, lines } = call
+  const peer = findPeerToWaitFor(call)
   if (handler !== 'onRequestVote' || peer === null || lines.votedFor === undefined) return null
   return lines.timer === undefined && before.role !== 'leader' ? { line: lines.votedFor, peer } : null
 }
 
 /** AppendEntries from the current leader resets the election timer, whether or not the logs match. */
-function leaderResetsTimer(step: HandlerStep) {
-  const { handler, before, lines } = step
-  const peer = findReasonToWait(step)
+function leaderResetsTimer(call: HandlerCallRecord) {
+  const { handler, before, lines } = call
+  const peer = findPeerToWaitFor(call)
   if (handler !== 'onAppendEntries' || peer === null) return null
   return lines.timer === undefined && before.role !== 'leader' ? { line: lines.last, peer } : null
 }
 
-/** No other request resets the timer. Many implementations do reset it in a new term, which is tolerated. */
-const keepsTimerIn = (name: HandlerStep['handler']) => (step: HandlerStep) => {
-  const { handler, message, reply, state, before, lines } = step
+/** No other request resets the election timer. A reset on entering a new term is common, and is tolerated. */
+const keepsTimerIn = (name: HandlerCallRecord['handler']) => (call: HandlerCallRecord) => {
+  const { handler, message, reply, state, before, lines } = call
   if (handler !== name || message === null || reply === null || lines.timer === undefined) return null
-  const hasReason = findReasonToWait(step) !== null || state.currentTerm > before.currentTerm
+  const hasReason = findPeerToWaitFor(call) !== null || state.currentTerm > before.currentTerm
   return hasReason ? null : { line: lines.timer, peer: message.from }
 }
 
-/** `onCommand` returns true only on a leader, and does so if it has appended the command. */
-function answersCommand({ handler, acceptsCommand, state, lines }: HandlerStep) {
+/** `onCommand` may return true only on a leader. It must return true if it has changed the log. */
+function answersCommand({ handler, acceptsCommand, state, lines }: HandlerCallRecord) {
   if (handler !== 'onCommand') return null
-  const isWrong = acceptsCommand ? state.role !== 'leader' : lines.log !== undefined
+  const changesLog = lines.log !== undefined
+  const isWrong = acceptsCommand ? state.role !== 'leader' : changesLog
   return isWrong ? { line: lines.last } : null
 }
 
 /** Apply each entry once, in order. No-ops may be skipped. */
-function appliesNextEntry({ applies }: HandlerStep) {
+function appliesNextEntry({ applies }: HandlerCallRecord) {
   return applies.find(({ isNext }) => !isNext) ?? null
 }
 
 /** Apply an entry only once it is committed. */
-function appliesCommittedEntry({ applies, state }: HandlerStep) {
+function appliesCommittedEntry({ applies, state }: HandlerCallRecord) {
   return applies.find(({ index }) => index > state.commitIndex) ?? null
 }
 
 /** Apply the command that the log holds at that index. */
-function appliesLoggedCommand({ applies }: HandlerStep) {
+function appliesLoggedCommand({ applies }: HandlerCallRecord) {
   return applies.find(({ isLogged }) => !isLogged) ?? null
 }
 
 /**
- * matchIndex is the highest entry known to be replicated on a server, and starts at 0. Only a claim about the leader's
- * own term can commit anything, so a lower one is tolerated later on.
+ * matchIndex is the highest entry known to be replicated on a server, so it starts at 0 and does not exceed what that
+ * server has acknowledged. After the call that wins the election, an unacknowledged matchIndex is tolerated if it
+ * points at an entry from an earlier term, because only an entry from the leader's own term can commit anything.
  */
-function matchIndexIsAcknowledged(step: HandlerStep, acknowledgedBy: AcknowledgedIndex) {
-  const { matchIndexes, peers, state, lines } = step
-  const tolerated = becomesLeader(step) ? 0 : state.log.findLastIndex(({ term }) => term < state.currentTerm)
+function matchIndexIsAcknowledged(call: HandlerCallRecord, acknowledgedBy: AcknowledgedIndex) {
+  const { matchIndexes, peers, state, lines } = call
+  const highestToleratedIndex = becomesLeader(call)
+    ? 0
+    : state.log.findLastIndex(({ term }) => term < state.currentTerm)
   for (const [i, peer] of peers.entries()) {
     const index = matchIndexes[i] ?? 0
-    if (index > Math.max(tolerated, acknowledgedBy(peer)))
+    if (index > Math.max(highestToleratedIndex, acknowledgedBy(peer)))
       return { line: lines.matchIndex ?? lines.role ?? lines.first, peer, index }
   }
   return null
 }
 
 /** Persistent state is updated on stable storage before a message that depends on it leaves. */
-function savesBeforeSending({ handler, reply, sends, state, disk, lines }: HandlerStep) {
+function savesBeforeSending({ handler, reply, sends, state, disk, lines }: HandlerCallRecord) {
   if (reply === null && sends.length === 0) return null
   const unsaved = (name: 'currentTerm' | 'votedFor') => ({ line: lines[name] ?? lines.last, name })
   if (disk.currentTerm !== state.currentTerm) return unsaved('currentTerm')
@@ -182,15 +199,17 @@ function savesBeforeSending({ handler, reply, sends, state, disk, lines }: Handl
 }
 
 /** An entry is saved before its copy counts toward a majority. A leader may send it earlier (Thesis §10.2.1). */
-function savesCountedEntries(step: HandlerStep, acknowledgedBy: AcknowledgedIndex) {
-  const { message, reply, peers, state, before, disk, lines } = step
+function savesCountedEntries(call: HandlerCallRecord, acknowledgedBy: AcknowledgedIndex) {
+  const { message, reply, peers, state, before, disk, lines } = call
   const checkSaved = (index: number, line: number) =>
     disk.log[index]?.term === state.log[index]?.term ? null : { line, index }
   if (message?.kind === 'AppendEntries' && reply?.success)
     return checkSaved(message.prevLogIndex + message.entries.length, lines.log ?? lines.last)
   if (state.role !== 'leader' || state.commitIndex <= before.commitIndex) return null
-  const otherCopies = peers.filter((peer) => acknowledgedBy(peer) >= state.commitIndex).length
-  const needsOwnCopy = 2 * otherCopies <= peers.length + 1
+  const followerCopies = peers.filter((peer) => acknowledgedBy(peer) >= state.commitIndex).length
+  const clusterSize = peers.length + 1
+  // Unless the followers alone form a majority, the leader has counted its own copy.
+  const needsOwnCopy = 2 * followerCopies <= clusterSize
   return needsOwnCopy ? checkSaved(state.commitIndex, lines.commitIndex ?? lines.last) : null
 }
 
@@ -235,40 +254,48 @@ export const HANDLER_RULES = {
 /** The name of a rule for single calls of a handler. */
 type HandlerRuleId = keyof typeof HANDLER_RULES
 
-/** A violation of one of those rules by a server. */
+/** A violation of one of `HANDLER_RULES` by a server. */
 export interface HandlerFinding extends HandlerViolation {
   readonly rule: HandlerRuleId
   readonly server: number
   /** Set if the class lacks the handler that should have acted. */
-  readonly missingHandler: HandlerStep['handler'] | null
+  readonly missingHandler: HandlerCallRecord['handler'] | null
 }
 
 /** Returns a function that checks the calls of one run, in order, against the rules up to `stage`. */
-export function createHandlerChecker(stage: number): (step: HandlerStep) => HandlerFinding | null {
+export function createHandlerChecker(stage: number): (call: HandlerCallRecord) => HandlerFinding | null {
   const rules = Object.entries<HandlerRule>(HANDLER_RULES).filter(([, rule]) => rule.stage <= stage)
-  const acknowledged = new Map<number, Map<number, number>>()
-  return (step) => {
-    const { server, message, state, before } = step
-    const byPeer =
-      (state.currentTerm === before.currentTerm && acknowledged.get(server)) || new Map<number, number>()
-    acknowledged.set(server, byPeer)
-    const acknowledgedBy = (peer: number) => byPeer.get(peer) ?? 0
-    if (
-      message?.kind === 'AppendEntriesReply' &&
-      message.success &&
-      message.requestTerm === state.currentTerm
-    )
-      byPeer.set(message.from, Math.max(acknowledgedBy(message.from), message.lastNewEntryIndex))
+  const acknowledgmentsByServer = new Map<number, Acknowledgments>()
+  return (call) => {
+    const { server } = call
+    const acknowledgments = updateAcknowledgments(acknowledgmentsByServer.get(server), call)
+    acknowledgmentsByServer.set(server, acknowledgments)
+    const acknowledgedBy = (peer: number) => acknowledgments.get(peer) ?? 0
     for (const [rule, { check }] of rules) {
-      const violation = check(step, acknowledgedBy)
+      const violation = check(call, acknowledgedBy)
       if (violation !== null)
         return {
           ...violation,
           rule: rule as HandlerRuleId,
           server,
-          missingHandler: step.isMissing ? step.handler : null,
+          missingHandler: call.isMissing ? call.handler : null,
         }
     }
     return null
   }
+}
+
+/** By peer, the highest index that the peer has acknowledged to one server in that server's current term. */
+type Acknowledgments = Map<number, number>
+
+/** Adds the acknowledgment that a call received, if any, to the server's earlier ones. A new term starts with none. */
+function updateAcknowledgments(
+  earlier: Acknowledgments | undefined,
+  { message, state, before }: HandlerCallRecord,
+): Acknowledgments {
+  const isSameTerm = state.currentTerm === before.currentTerm
+  const byPeer = isSameTerm && earlier !== undefined ? earlier : new Map<number, number>()
+  if (message?.kind === 'AppendEntriesReply' && message.success && message.requestTerm === state.currentTerm)
+    byPeer.set(message.from, Math.max(byPeer.get(message.from) ?? 0, message.lastNewEntryIndex))
+  return byPeer
 }

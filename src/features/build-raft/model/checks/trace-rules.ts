@@ -1,4 +1,6 @@
-// Applies the trace checker to a run of a learner's program, and follows a finding back to a line of that program.
+// Checks a run of a learner's Raft program with the trace checker, which tests a log of the servers' states and
+// messages against Figures 2 and 3. A violation is then followed back to the handler call and the line of the program
+// that caused it. The exercise has numbered stages, and a rule counts only from the stage that teaches it.
 
 import {
   checkTrace,
@@ -10,18 +12,25 @@ import {
   TraceParser,
   type TraceRuleId,
 } from '../../../trace/model/index.ts'
-import type { HandlerStep } from '../cluster/program-cluster.ts'
+import type { HandlerCallRecord } from '../cluster/program-cluster.ts'
 import type { LineEffect } from '../sandbox/handler-call.ts'
 import { STAGE } from './stage.ts'
 
 const { vote, heartbeats, replicate, repair, keepCommitted, crash } = STAGE
 
 /**
- * The stage from which each rule counts, and the effect whose line is at fault. The rules that are left out guess at
- * timers, disks, ignored messages or progress, which the handler rules and the goals test exactly.
+ * Which line of a handler call to report: the last that had a certain effect, the one that sent the call's first
+ * request, or the call's first or last line.
+ */
+type BlamedLine = LineEffect | 'send' | 'first' | 'last'
+
+/**
+ * The stage from which each rule counts, and the line to report when it is violated. The trace checker's other rules
+ * are left out, because they have to guess at timers, disks, ignored messages or progress. `handler-rules.ts` and
+ * `goals.ts` test those things exactly.
  */
 const STAGED_TRACE_RULES: {
-  readonly [Rule in TraceRuleId]?: readonly [stage: number, blames: LineEffect | 'send' | 'first' | 'last']
+  readonly [Rule in TraceRuleId]?: readonly [firstStage: number, blamedLine: BlamedLine]
 } = {
   TermIncreases: [vote, 'currentTerm'],
   VoteIsKept: [vote, 'votedFor'],
@@ -56,42 +65,59 @@ const STAGED_TRACE_RULES: {
 }
 
 /** A line of a run's trace, and the latest call of a handler on its server. */
-export interface TracedCall {
+export interface TracedLine {
   readonly output: TraceOutputLine
-  readonly step: HandlerStep
+  readonly call: HandlerCallRecord
 }
 
-/** A violation of one of the trace checker's rules. `line` is in the program, and `trace` has what describing it takes. */
+/** A violation of one of the trace checker's rules. */
 export interface TracedFinding {
   readonly finding: TraceFinding
+  /** The parts of the trace that are needed to describe the finding. */
   readonly trace: Pick<ParsedTrace, 'names' | 'conventions'>
-  readonly step: HandlerStep
+  /** The handler call that violated the rule. */
+  readonly call: HandlerCallRecord
+  /** The line of the program that is at fault. In contrast, `finding.line` is a line of the trace. */
   readonly line: number
 }
 
-/** Returns the first violation in a run of a rule up to `stage`, or `null`. */
-export function findViolatedTraceRule(calls: readonly TracedCall[], stage: number): TracedFinding | null {
+/** Returns a run's first violation of a rule that counts in `stage`, or `null` if there is none. */
+export function findViolatedTraceRule(
+  traceLines: readonly TracedLine[],
+  stage: number,
+): TracedFinding | null {
   const parser = new TraceParser({ ...DEFAULT_TRACE_CONVENTIONS, splitRuns: false })
-  for (const { output } of calls) parser.take(output)
+  for (const { output } of traceLines) parser.take(output)
   const trace = parser.end()
   for (const finding of checkTrace(trace).findings) {
     const rule = STAGED_TRACE_RULES[finding.rule]
-    const step = calls[finding.line - 1]?.step
-    if (rule === undefined || step === undefined) continue
-    if (isTolerated(finding, step) && !(finding.rule === 'ConsistencyCheck' && isReliedOn(step, calls)))
-      continue
-    const [firstStage, blames] = rule
-    const line = (blames === 'send' ? step.sends[0]?.line : step.lines[blames]) ?? step.lines.first
-    if (firstStage <= stage) return { finding, trace, step, line }
+    const call = traceLines[finding.line - 1]?.call
+    if (rule === undefined || call === undefined) continue
+    if (isTolerated(finding, call) && !misledLeader(finding, call, traceLines)) continue
+    const [firstStage, blamedLine] = rule
+    if (firstStage <= stage) return { finding, trace, call, line: findProgramLine(call, blamedLine) }
   }
   return null
 }
 
-/** Whether the reply to a call's AppendEntries made the leader count the follower's log as matching. */
-function isReliedOn({ message: request }: HandlerStep, calls: readonly TracedCall[]): boolean {
-  if (request?.kind !== 'AppendEntries') return false
-  return calls.some(
-    ({ step: { message, lines, matchIndexes, peers } }) =>
+/** Falls back on the handler's first line if no line had the effect in question. */
+function findProgramLine({ sends, lines }: HandlerCallRecord, blamedLine: BlamedLine): number {
+  const line = blamedLine === 'send' ? sends[0]?.line : lines[blamedLine]
+  return line ?? lines.first
+}
+
+/**
+ * Whether a follower accepted AppendEntries that fails the consistency check, and its reply made the leader count the
+ * follower's log as matching. That is reported even for a heartbeat that changed nothing on the follower.
+ */
+function misledLeader(
+  { rule }: TraceFinding,
+  { message: request }: HandlerCallRecord,
+  traceLines: readonly TracedLine[],
+): boolean {
+  if (rule !== 'ConsistencyCheck' || request?.kind !== 'AppendEntries') return false
+  return traceLines.some(
+    ({ call: { message, lines, matchIndexes, peers } }) =>
       message?.kind === 'AppendEntriesReply' &&
       message.requestTerm === request.term &&
       message.rpcId === request.rpcId &&
@@ -100,17 +126,24 @@ function isReliedOn({ message: request }: HandlerStep, calls: readonly TracedCal
   )
 }
 
-/** Whether a working program can depart from Figure 2 in this way. If it does harm, another rule or a goal shows that. */
+/**
+ * Whether a working program can depart from Figure 2 in this way, so that the finding is not reported.
+ * If the departure does harm, another rule fails or the cluster stops making progress.
+ */
 function isTolerated(
   { rule, severity, node, details }: TraceFinding,
-  { state, message }: HandlerStep,
+  { state, message }: HandlerCallRecord,
 ): boolean {
-  // The trace checker excuses these two. But an understated log can prevent an election, and the leader for which
-  // a server might refuse a second vote is forgotten in a restart.
+  // The trace checker excuses a candidate that understates its log. Here it fails, because it can prevent an election.
   if (rule === 'RequestVoteMatchesLog') return false
-  if (rule === 'VoteIsKept' && 'candidate' in details && details.candidate !== node) return false
+  // The trace checker excuses clearing a vote once the term's leader is known, since the server can refuse a second
+  // vote because of that leader. Here it fails, because a restart makes the server forget the leader.
+  const clearsVoteForPeer = rule === 'VoteIsKept' && 'candidate' in details && details.candidate !== node
+  if (clearsVoteForPeer) return false
+  // The trace checker lowers the severity of a departure that a safe variant of Raft would make too.
   const isSafeVariant = severity !== TRACE_RULES[rule].severity
   const refusesRepeatedRequest = rule === 'GrantsVote' && state.votedFor === message?.from
-  const hidesNoNewTerm = 'isSenderBehind' in details && !details.isSenderBehind
-  return isSafeVariant || refusesRepeatedRequest || hidesNoNewTerm
+  // A reply with an old term is harmless if the request's sender already knows the current term.
+  const senderKnowsTerm = 'isSenderBehind' in details && !details.isSenderBehind
+  return isSafeVariant || refusesRepeatedRequest || senderKnowsTerm
 }

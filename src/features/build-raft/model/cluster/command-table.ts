@@ -9,9 +9,10 @@ const NO_OP: EntryContent = { command: { kind: 'NoOp' }, request: null }
 
 /** Translates between the simulator's commands and the opaque strings that stand for them in a learner's program. */
 export class CommandTable {
+  /** Keyed by the strings from `encode`. The key type is `unknown`, because a program can put any value in its log. */
   private readonly contents = new Map<unknown, EntryContent>()
 
-  /** Returns the string for a command. A retried request gets the same one. */
+  /** Returns a command's string: its text, then its client and serial number. A retry gets the same string. */
   encode({ command, request }: EntryContent): string {
     const suffix = request === null ? '' : ` (${formatDefaultNodeName(request.client)} #${request.serial})`
     const text = formatEntryPayload(command) + suffix
@@ -19,12 +20,15 @@ export class CommandTable {
     return text
   }
 
-  /** Whether a value came from `encode`. Any other is the program's own, such as a name for a no-op. */
+  /** Whether a value came from `encode`. Any other value was made up by the program, for instance to mark a no-op. */
   has(value: unknown): boolean {
     return this.contents.has(value)
   }
 
-  /** Returns the simulator's entry for a program's. A command that the program made up has no effect. */
+  /**
+   * Converts an entry of a program's log into the simulator's type. An entry without a command is a no-op. A command
+   * that the program made up becomes `Recorded` text, which has no effect on the state machine.
+   */
   decode({ term, command = null }: ProgramEntry, index: number): LogEntry {
     const known = command === null ? NO_OP : this.contents.get(command)
     const content = known ?? { command: { kind: 'Recorded', text: JSON.stringify(command) }, request: null }

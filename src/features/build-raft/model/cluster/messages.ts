@@ -1,4 +1,5 @@
-// The network, the trace and the picture know the simulator's messages, so each of a program's gets a counterpart.
+// Converts the requests and replies of a learner's Raft program into the simulator's message types. The simulated
+// network, the trace checker and the diagram understand only those types.
 
 import { logIndex, type ServerId, serverId, term } from '#core/base/ids.ts'
 import type {
@@ -11,7 +12,7 @@ import type { Server } from '#core/raft/model/server.ts'
 import type { ProgramReply, SentRequest } from '../sandbox/handler-call.ts'
 import type { CommandTable } from './command-table.ts'
 
-/** Returns the counterpart of a request, with 0 for missing fields. Uses up one of the sender's RPC IDs. */
+/** Converts a program's request. A missing number becomes 0. AppendEntries takes the next RPC ID from `sender`. */
 export function toSimulatedRequest(
   sender: Server,
   { kind, peer, request }: SentRequest,
@@ -47,7 +48,7 @@ export function toSimulatedRequest(
   }
 }
 
-/** Returns the counterpart of the reply to `request`. `leader` is the leader that the replying server knows of. */
+/** Converts a program's reply to `request`. `leader` is the leader that the replying server knows of. */
 export function toSimulatedReply(
   request: RequestVote | AppendEntries,
   reply: ProgramReply,

@@ -1,5 +1,6 @@
-// Runs a learner's program in place of the built-in Raft. The program owns the state, and after each of its handlers
-// that state is copied into the simulator's `Server`. The timers, the store and the replies to clients stay here.
+// Runs a learner's program in place of the built-in Raft. Each input to a server, such as a message or a timeout,
+// becomes a call of one of the program's handlers. The program owns the Raft state, which is copied into the
+// simulator's `Server` after each call. The timers, the state machine and the replies to clients are handled here.
 
 import { dequal } from 'dequal'
 import { logIndex, micros, NEVER, serverId, term } from '#core/base/ids.ts'
@@ -21,34 +22,39 @@ import { CommandTable } from './command-table.ts'
 import { toSimulatedReply, toSimulatedRequest } from './messages.ts'
 
 /** One call of a handler in a run, with what is needed to check it. */
-export interface HandlerStep extends HandlerResult {
+export interface HandlerCallRecord extends HandlerResult {
   readonly server: number
   readonly peers: readonly number[]
   readonly handler: HandlerName
+  /** The message that the call handled, or `null` for a timeout or a start. */
   readonly message: ServerMessage | null
   /** The server's variables before the call. */
   readonly before: Pick<Server, 'currentTerm' | 'role' | 'commitIndex' | 'lastApplied'>
   /** What the server would restart with after the call. */
   readonly disk: SavedState
-  /** What it passed to `apply`, and how that compares with its log. */
+  /** What the handler passed to `apply`, and how that compares with the server's log. */
   readonly applies: readonly (HandlerResult['applies'][number] & {
-    /** Whether the value is the entry's. For an entry that no client sent, `null` will do too. */
+    /** Whether the command is the one in the log at that index. For an entry that no client sent, `null` counts too. */
     readonly isLogged: boolean
     /** Whether the entry is the next to apply, leaving aside those that no client sent. */
     readonly isNext: boolean
   })[]
 }
 
+/** A handler and its arguments, before they are addressed to a server. */
 type Invocation = Omit<HandlerCall, 'server'>
 
 const EMPTY_DISK: SavedState = { currentTerm: 0, votedFor: null, log: [{ term: 0 }] }
 
-/** The servers of one run. It keeps nothing that rewinding would have to undo. */
+/** Connects the servers of one run to a program. It holds no state that would have to be restored on rewinding. */
 export class ProgramCluster {
   private readonly journal: CallJournal
   private readonly seed: number
   private readonly commands = new CommandTable()
-  /** What each message in flight calls when it arrives. The arguments keep the program's own fields. */
+  /**
+   * The call that each message in flight makes when it arrives. Its arguments are the program's original request and
+   * reply, which can have fields that the simulator's message lacks.
+   */
   private readonly deliveries = new WeakMap<Message, Invocation>()
 
   constructor(journal: CallJournal, seed: number) {
@@ -57,10 +63,11 @@ export class ProgramCluster {
   }
 
   /**
-   * Has a host's server handle an input. Returns `null` if it is ignored, as are those that Figure 2 does not have.
+   * Has a host's server handle an input, and returns a record of the handler call. Returns `null` if the input is
+   * ignored, such as one that belongs to an extension of Figure 2.
    * @throws ProgramError if the program fails. `server` is then unchanged.
    */
-  step(host: Host, input: ServerInput, context: RaftContext): HandlerStep | null {
+  handleInput(host: Host, input: ServerInput, context: RaftContext): HandlerCallRecord | null {
     const { server } = host
     const invocation = this.chooseHandler(host, input, context)
     if (invocation === null) return null
@@ -69,7 +76,7 @@ export class ProgramCluster {
     const { result, disk } = this.journal.call(host.programCallCount++, { server: id, ...invocation }, peers)
     if (result instanceof ProgramError) throw result
     if (result.saved !== null) this.copyDisk(host, result.saved)
-    const step: HandlerStep = {
+    const call: HandlerCallRecord = {
       ...result,
       server: id,
       peers,
@@ -79,26 +86,26 @@ export class ProgramCluster {
       disk: disk ?? EMPTY_DISK,
       applies: this.compareApplies(result, lastApplied),
     }
-    this.copyState(server, step)
-    updateTimers(server, step, context)
-    this.sendMessages(server, step, invocation, context)
-    applyEntries(server, step, context)
-    return step
+    this.copyState(server, call)
+    updateTimers(server, call, context)
+    this.sendMessages(server, call, invocation, context)
+    applyEntries(server, call, context)
+    return call
   }
 
   private compareApplies(
     { applies, state: { log } }: HandlerResult,
     lastApplied: number,
-  ): HandlerStep['applies'] {
+  ): HandlerCallRecord['applies'] {
     return applies.map((applied, i) => {
       const { index, command } = applied
-      const previous = applies[i - 1]?.index ?? lastApplied
-      const skipped = log.slice(previous + 1, index)
-      const logged = log[index]?.command
+      const previousIndex = applies[i - 1]?.index ?? lastApplied
+      const skipped = log.slice(previousIndex + 1, index)
+      const loggedCommand = log[index]?.command
       return {
         ...applied,
-        isLogged: dequal(command, logged) || (command === null && !this.commands.has(logged)),
-        isNext: index > previous && !skipped.some((entry) => this.commands.has(entry.command)),
+        isLogged: dequal(command, loggedCommand) || (command === null && !this.commands.has(loggedCommand)),
+        isNext: index > previousIndex && !skipped.some((entry) => this.commands.has(entry.command)),
       }
     })
   }
@@ -109,6 +116,7 @@ export class ProgramCluster {
       case 'Started':
       case 'Restarted':
         return this.start(host, now)
+      // The server's timer has run out.
       case 'Tick':
         return { handler: isLeader ? 'onHeartbeatTimeout' : 'onElectionTimeout', args: [] }
       case 'ElectionTimeout':
@@ -128,6 +136,7 @@ export class ProgramCluster {
     return { currentTerm, votedFor, log: [...EMPTY_DISK.log, ...encoded] }
   }
 
+  /** Starts a server with what it last saved, or else with the term and log that the scenario gave it, if any. */
   private start({ server, programCallCount }: Host, now: number): Invocation {
     const { id, peers, currentTerm } = server
     const seed = randomUint32(this.seed, RandomPurpose.Program, id, now)
@@ -147,8 +156,10 @@ export class ProgramCluster {
     }
   }
 
-  private copyState(server: Server, { state, message }: HandlerStep): void {
-    if (state.currentTerm !== server.currentTerm || server.leaderId === server.id) server.leaderId = null
+  private copyState(server: Server, { state, message }: HandlerCallRecord): void {
+    // A program need not track who the leader is, so infer that. It is used to redirect clients.
+    const wasLeader = server.leaderId === server.id
+    if (state.currentTerm !== server.currentTerm || wasLeader) server.leaderId = null
     if (message?.kind === 'AppendEntries' && message.term === state.currentTerm)
       server.leaderId = message.from
     if (state.role === 'leader') server.leaderId = server.id
@@ -159,7 +170,7 @@ export class ProgramCluster {
     this.copyLog(server.log, state)
   }
 
-  /** A crashed server is drawn with what its disk holds. */
+  /** Copies what the program has saved to the simulator's disk, from which a crashed server is drawn. */
   private copyDisk({ disk, server }: Host, saved: SavedState): void {
     disk.currentTerm = term(saved.currentTerm)
     disk.votedFor = saved.votedFor === null ? null : serverId(saved.votedFor)
@@ -167,25 +178,34 @@ export class ProgramCluster {
     this.copyLog(disk.log, saved)
   }
 
-  /** Appending keeps the entries that are unchanged, so that observers see only real changes. */
+  /**
+   * Overwrites `log` with the program's entries, skipping the placeholder at index 0. `appendToLog` reuses an entry
+   * that is unchanged, so observers of the log see only real changes.
+   */
   private copyLog(log: Log, state: SavedState): void {
     log.length = 0
     for (const [index, entry] of state.log.entries())
       if (index > 0) appendToLog(log, this.commands.decode(entry, index))
   }
 
-  private sendMessages(server: Server, step: HandlerStep, { args }: Invocation, context: RaftContext): void {
+  /** Sends the call's requests and its reply. Rejects a client's command if `onCommand` did not take it. */
+  private sendMessages(
+    server: Server,
+    call: HandlerCallRecord,
+    { args }: Invocation,
+    context: RaftContext,
+  ): void {
     const send = (message: Message, invocation: Invocation) => {
       this.deliveries.set(message, invocation)
       context.out.send(message)
     }
-    for (const sent of step.sends)
+    for (const sent of call.sends)
       send(toSimulatedRequest(server, sent, this.commands), {
         handler: `on${sent.kind}`,
         args: [sent.request],
       })
-    const { message, reply } = step
-    if (message?.kind === 'ClientRequest' && !step.acceptsCommand)
+    const { message, reply } = call
+    if (message?.kind === 'ClientRequest' && !call.acceptsCommand)
       rejectClientRequest(server, { client: message.from, serial: message.serial }, server.leaderId, context)
     if (reply !== null && (message?.kind === 'RequestVote' || message?.kind === 'AppendEntries'))
       send(toSimulatedReply(message, reply, server.leaderId), {
@@ -195,21 +215,36 @@ export class ProgramCluster {
   }
 }
 
-/** The state machine takes only the log's next command, so that the picture never makes up for a wrong `apply`. */
-function applyEntries(server: Server, { applies, state: { log } }: HandlerStep, context: RaftContext): void {
+/**
+ * Passes the entries that a call applied to the simulator's state machine. It stops at the first wrong `apply`, so that
+ * the page never shows a correct state machine for a program that applies incorrectly.
+ */
+function applyEntries(
+  server: Server,
+  { applies, state: { log } }: HandlerCallRecord,
+  context: RaftContext,
+): void {
   for (const { index, isLogged, isNext } of applies) {
     if (!isLogged || !isNext || index >= log.length) return
     while (server.lastApplied < index) applyNextEntry(server, context)
   }
 }
 
-/** The election timer fires once. It starts at boot and on stepping down, and only a leader has heartbeats. */
-function updateTimers(server: Server, { handler, before, lines }: HandlerStep, context: RaftContext): void {
+/**
+ * Sets a server's timers after a call. The election timer fires once, and starts again only at boot, on stepping down
+ * or when the program resets it. A leader has a heartbeat timer instead, which repeats by itself.
+ */
+function updateTimers(
+  server: Server,
+  { handler, before, lines }: HandlerCallRecord,
+  context: RaftContext,
+): void {
   const isLeader = server.role === 'leader'
-  const changesOffice = isLeader !== (before.role === 'leader')
+  const changesLeadership = isLeader !== (before.role === 'leader')
   if (handler === 'onElectionTimeout') server.electionDue = NEVER
-  if (handler === 'onStart' || changesOffice || lines.timer !== undefined) resetElectionTimer(server, context)
-  if (!changesOffice && handler !== 'onHeartbeatTimeout') return
+  const programResetsTimer = lines.timer !== undefined
+  if (handler === 'onStart' || changesLeadership || programResetsTimer) resetElectionTimer(server, context)
+  if (!changesLeadership && handler !== 'onHeartbeatTimeout') return
   const due = isLeader ? micros(context.now + context.settings.heartbeatInterval) : NEVER
   for (const peer of server.peers) peer.heartbeatDue = due
 }

@@ -1,6 +1,15 @@
+// Summarizes one call of a handler in a learner's Raft program: the lines that ran, the fields that changed and
+// the messages that were sent. The page shows this in the caption below the cluster, and highlights the lines.
+
 import { dequal } from 'dequal'
 import type { JournalEntry } from '../cluster/call-journal.ts'
-import type { CallInspection, HandlerCall, HandlerResult, SentRequest } from '../sandbox/handler-call.ts'
+import type {
+  CallInspection,
+  HandlerCall,
+  HandlerResult,
+  ProgramEntry,
+  SentRequest,
+} from '../sandbox/handler-call.ts'
 import { ProgramError } from '../sandbox/program-error.ts'
 
 /** What one call of a handler did, for the caption and the editor. */
@@ -11,13 +20,16 @@ export interface CallSummary extends Omit<HandlerCall, 'start'>, Pick<CallInspec
   readonly changes: readonly { readonly name: string; readonly from: string; readonly to: string }[]
   readonly sends: readonly Pick<SentRequest, 'kind' | 'peer'>[]
   readonly applies: HandlerResult['applies']
+  /** Whether the class has no such handler. */
   readonly isMissing: boolean
+  /** The reply to a request, or whether `onCommand` took its command. It is `null` if the handler returned neither. */
   readonly returned: HandlerResult['reply'] | boolean
+  /** Whether the handler called `persist`. */
   readonly persists: boolean
   /** A persistent field that changed again after the last call of `persist`. */
   readonly changedAfterSave: string | undefined
   readonly resetsTimer: boolean
-  /** Whether it only keeps heartbeats going. */
+  /** Whether the call only sent, accepted or acknowledged a heartbeat, without changing Raft's state or printing. */
   readonly isRoutine: boolean
 }
 
@@ -32,8 +44,10 @@ export function summarizeCall(
   if (result instanceof ProgramError) return null
   const { server, handler, args, start } = call
   const { inspection, sends, applies, reply, acceptsCommand, saved, lines } = result
+  // A server that has just started has no earlier state, so it is compared with itself and shows no changes.
+  const previousResult = start ? undefined : previous?.result
   const before =
-    start || previous === undefined || previous.result instanceof ProgramError ? result : previous.result
+    previousResult === undefined || previousResult instanceof ProgramError ? result : previousResult
   const isUnchanged = dequal(
     [before.state, before.matchIndexes, before.inspection.nextIndexes],
     [result.state, result.matchIndexes, inspection.nextIndexes],
@@ -61,36 +75,54 @@ export function summarizeCall(
   }
 }
 
-function listChanges(server: number, before: HandlerResult, after: HandlerResult): CallSummary['changes'] {
-  const isByPeer = [before, after].every(
-    ({ state, matchIndexes, inspection }) =>
-      state.role === 'leader' && ![...matchIndexes, ...inspection.nextIndexes].includes(null),
-  )
+type Changes = CallSummary['changes']
+type Fields = CallInspection['fields']
+
+function listChanges(server: number, before: HandlerResult, after: HandlerResult): Changes {
+  const listsIndexesByPeer = isLeaderWithAllIndexes(before) && isLeaderWithAllIndexes(after)
   const listFields = (result: HandlerResult) =>
-    isByPeer ? splitIndexesByPeer(server, result) : result.inspection.fields
-  const [old, log] = [before.state.log, after.state.log]
-  const replaced = log.findIndex(({ term }, i) => i < old.length && old[i]?.term !== term)
-  return [
-    { name: `log[${replaced}].term`, from: `${old[replaced]?.term}`, to: `${log[replaced]?.term}` },
-    ...listFields(after).map(({ name, value }) => ({
+    listsIndexesByPeer ? splitIndexesByPeer(server, result) : result.inspection.fields
+  const oldFields = listFields(before)
+  const fieldChanges = listFields(after)
+    .map(({ name, value }) => ({
       name,
-      from: listFields(before).find((field) => field.name === name)?.value ?? 'undefined',
+      from: oldFields.find((field) => field.name === name)?.value ?? 'undefined',
       to: value,
-    })),
-  ].filter(({ from, to }) => from !== to)
+    }))
+    .filter(({ from, to }) => from !== to)
+  return [...describeFirstReplacedEntry(before.state.log, after.state.log), ...fieldChanges]
 }
 
-/** A reply changes the indexes of one peer, which would be hard to spot among the others. */
-const splitIndexesByPeer = (
-  server: number,
-  { inspection, matchIndexes }: HandlerResult,
-): CallInspection['fields'] =>
-  inspection.fields.flatMap((field) => {
-    const indexes =
-      field.name === 'nextIndex' ? inspection.nextIndexes : field.name === 'matchIndex' ? matchIndexes : null
-    if (indexes === null) return field
-    return indexes.map((index, i) => ({
-      name: `${field.name}[${i + 1 < server ? i + 1 : i + 2}]`,
-      value: `${index}`,
-    }))
+/** Whether the server is a leader that has a nextIndex and a matchIndex for every peer. */
+const isLeaderWithAllIndexes = ({ state, matchIndexes, inspection }: HandlerResult): boolean =>
+  state.role === 'leader' && ![...matchIndexes, ...inspection.nextIndexes].includes(null)
+
+/** The fields give only the log's length, so this reports the first entry whose term has changed, if there is one. */
+function describeFirstReplacedEntry(
+  oldLog: readonly ProgramEntry[],
+  newLog: readonly ProgramEntry[],
+): Changes {
+  const index = newLog.findIndex(({ term }, i) => i < oldLog.length && oldLog[i]?.term !== term)
+  if (index === -1) return []
+  return [{ name: `log[${index}].term`, from: `${oldLog[index]?.term}`, to: `${newLog[index]?.term}` }]
+}
+
+/**
+ * Returns the fields with nextIndex and matchIndex split into one field per peer, such as `nextIndex[2]`. A reply
+ * changes the indexes of only one peer, which would be hard to spot among the others.
+ */
+function splitIndexesByPeer(server: number, { inspection, matchIndexes }: HandlerResult): Fields {
+  const split = (name: string, indexes: HandlerResult['matchIndexes']) =>
+    indexes.map((index, i) => ({ name: `${name}[${getPeerId(server, i)}]`, value: `${index}` }))
+  return inspection.fields.flatMap((field) => {
+    if (field.name === 'nextIndex') return split(field.name, inspection.nextIndexes)
+    if (field.name === 'matchIndex') return split(field.name, matchIndexes)
+    return [field]
   })
+}
+
+/** Returns the ID at a position in a server's list of peers. IDs count from 1, and the list skips the server's own. */
+function getPeerId(server: number, position: number): number {
+  const id = position + 1
+  return id < server ? id : id + 1
+}

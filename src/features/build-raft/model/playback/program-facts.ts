@@ -1,4 +1,6 @@
-// The picture draws tallies from what a server knows of its peers, and decisions from facts. A program provides neither.
+// Reconstructs what the diagram needs in order to draw a learner's Raft program. Vote and replication tallies are drawn
+// from a server's records of its peers. Decisions are drawn from facts, which are structured notes such as "vote
+// granted". The built-in Raft provides both, but for a program they have to be inferred from each handler call.
 
 import { deriveStateFacts, listReferenceFacts } from '#analysis/queries/state-facts.ts'
 import { logIndex } from '#core/base/ids.ts'
@@ -6,15 +8,15 @@ import type { ServerFact } from '#core/bugs/bugs.ts'
 import type { RaftFact } from '#core/raft/model/facts.ts'
 import { entryAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
-import type { HandlerStep } from '../cluster/program-cluster.ts'
+import type { HandlerCallRecord } from '../cluster/program-cluster.ts'
 
 /**
- * Records the replies that a server has received in its term. The program's own nextIndex and matchIndex take precedence,
- * even if they are wrong.
+ * Updates a server's records of its peers after a call, from the replies that it has received in its term. Where the
+ * program has its own nextIndex and matchIndex, those are used even if they are wrong, but are capped at the log's end.
  */
 export function updatePeers(
   server: Server,
-  { before, message, matchIndexes, inspection }: HandlerStep,
+  { before, message, matchIndexes, inspection }: HandlerCallRecord,
 ): void {
   const { currentTerm, peers, log } = server
   for (const [i, peer] of peers.entries()) {
@@ -24,14 +26,15 @@ export function updatePeers(
     }
     recordReply(peer, message, currentTerm)
     peer.matchIndex = logIndex(Math.min(matchIndexes[i] ?? peer.matchIndex, log.length))
-    peer.nextIndex = logIndex(Math.min(inspection.nextIndexes[i] ?? Infinity, log.length + 1))
+    const indexAfterLog = log.length + 1
+    peer.nextIndex = logIndex(Math.min(inspection.nextIndexes[i] ?? indexAfterLog, indexAfterLog))
   }
 }
 
 /** Notes the peer's vote or progress, if the message is its reply to a request from the current term. */
 function recordReply(
   peer: Server['peers'][number],
-  message: HandlerStep['message'],
+  message: HandlerCallRecord['message'],
   currentTerm: number,
 ): void {
   if (message?.from !== peer.id || !('requestTerm' in message) || message.requestTerm !== currentTerm) return
@@ -42,9 +45,9 @@ function recordReply(
 }
 
 /** Returns the facts of a call, given the server before and after it. */
-export function deriveProgramFacts(before: Server, after: Server, step: HandlerStep): ServerFact[] {
+export function deriveProgramFacts(before: Server, after: Server, call: HandlerCallRecord): ServerFact[] {
   const { id, peers } = after
-  const { message, handler } = step
+  const { message, handler } = call
   if (handler === 'onStart') return []
   const observe = ({ currentTerm, role, commitIndex, log }: Server) => ({
     term: currentTerm,
@@ -67,13 +70,17 @@ export function deriveProgramFacts(before: Server, after: Server, step: HandlerS
       }),
       listHolders: (_, index) => withSelf(peers.filter(({ matchIndex }) => matchIndex >= index)),
     },
-    [...listDecisions(before, step), ...listPeerFacts(before, after)],
+    [...listDecisions(before, call), ...listPeerFacts(before, after)],
   )
-  return facts.map((fact) => attributeToClient(fact, after, step))
+  return facts.map((fact) => attributeToClient(fact, after, call))
 }
 
 /** Turns an added entry into `CommandAppended` if it holds the client request that is being handled. */
-function attributeToClient(fact: ServerFact, { id, log }: Server, { message }: HandlerStep): ServerFact {
+function attributeToClient(
+  fact: ServerFact,
+  { id, log }: Server,
+  { message }: HandlerCallRecord,
+): ServerFact {
   if (fact.kind !== 'EntryAdded' || message?.kind !== 'ClientRequest') return fact
   const { index, term, request } = entryAt(log, fact.index)
   if (request?.serial !== message.serial) return fact
@@ -88,15 +95,19 @@ function attributeToClient(fact: ServerFact, { id, log }: Server, { message }: H
   }
 }
 
-/** A reason is given for a reply only if the built-in Raft decides the same. */
-function listDecisions(before: Server, { message, reply }: HandlerStep): RaftFact[] {
+/**
+ * Returns the facts about a call's reply, if it grants a vote or refuses a request. A program does not say why it
+ * refuses, so the built-in Raft is given the same state and message, and its reason is used if it refuses too.
+ */
+function listDecisions(before: Server, { message, reply }: HandlerCallRecord): RaftFact[] {
   if (reply === null || message === null || (message.kind === 'AppendEntries' && reply.success)) return []
   const isGrant = message.kind === 'RequestVote' && reply.voteGranted
   const kinds = isGrant ? ['VoteGranted'] : ['VoteRefused', 'AppendRefused']
-  const agreed = listReferenceFacts(before, message).filter(({ kind }) => kinds.includes(kind))
-  if (!isGrant) return agreed
-  // The program may not have compared the logs, so the picture must not show that it did.
-  const again = agreed.some((fact) => fact.kind === 'VoteGranted' && fact.again)
+  const referenceFacts = listReferenceFacts(before, message).filter(({ kind }) => kinds.includes(kind))
+  if (!isGrant) return referenceFacts
+  // Build a bare fact for a granted vote. The built-in Raft's fact would make the diagram show a comparison of
+  // the logs, which the program may not have made.
+  const again = referenceFacts.some((fact) => fact.kind === 'VoteGranted' && fact.again)
   return [
     {
       kind: 'VoteGranted',
@@ -109,19 +120,20 @@ function listDecisions(before: Server, { message, reply }: HandlerStep): RaftFac
   ]
 }
 
+/** Returns a fact for each follower whose matchIndex a leader has raised, or whose nextIndex it has lowered. */
 function listPeerFacts(before: Server, after: Server): RaftFact[] {
   if (before.role !== 'leader' || after.role !== 'leader') return []
   return after.peers.flatMap((peer, i): RaftFact[] => {
-    const old = before.peers[i] ?? peer
-    const about = { rule: '§5.3', server: after.id, follower: peer.id } as const
-    if (peer.matchIndex > old.matchIndex)
-      return [{ ...about, kind: 'MatchAdvanced', from: old.matchIndex, to: peer.matchIndex }]
-    if (peer.nextIndex >= old.nextIndex) return []
+    const oldPeer = before.peers[i] ?? peer
+    const commonFields = { rule: '§5.3', server: after.id, follower: peer.id } as const
+    if (peer.matchIndex > oldPeer.matchIndex)
+      return [{ ...commonFields, kind: 'MatchAdvanced', from: oldPeer.matchIndex, to: peer.matchIndex }]
+    if (peer.nextIndex >= oldPeer.nextIndex) return []
     return [
       {
-        ...about,
+        ...commonFields,
         kind: 'NextBackedUp',
-        from: old.nextIndex,
+        from: oldPeer.nextIndex,
         to: peer.nextIndex,
         why: 'OneByOne',
         conflictTerm: null,

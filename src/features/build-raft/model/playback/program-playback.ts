@@ -1,5 +1,6 @@
-// A run of a learner's program that can be played, edited and rewound like any other. No rule is checked here, so that
-// the learner can play on after a violation and see the harm. Only an error ends the run.
+// A run of a learner's Raft program that can be played, edited and rewound like any other. No rule is checked here, so
+// that the learner can play on after a violation and see the harm. The run ends only at an error in the program, or
+// when it has grown too long.
 
 import { range } from 'd3-array'
 import { logIndex } from '#core/base/ids.ts'
@@ -20,16 +21,17 @@ import { deriveProgramFacts, updatePeers } from './program-facts.ts'
 
 /** What happened in one event. */
 export interface ProgramEvent {
-  /** There are several if a paused server resumes. */
+  /** The handler calls. An event has several if a paused server resumes. */
   readonly calls: readonly CallSummary[]
   /** What the simulator did, such as crash a server or lose a message. */
   readonly fact: Fact | null
+  /** Whether nothing worth a caption happened, as with a heartbeat that changes no state. */
   readonly isRoutine: boolean
 }
 
-/** What a frame shows of a learner's program. */
+/** What the page shows of a learner's program at one position of its run. */
 export interface ProgramView {
-  /** Before the first event, it holds the calls of `onStart`. */
+  /** The latest event. Before the first event, this holds the calls of `onStart`. */
   readonly lastEvent: ProgramEvent
   /** The last event that was not routine. */
   readonly lastNotableEvent: ProgramEvent
@@ -41,18 +43,22 @@ export interface ProgramView {
   readonly error: (Pick<ProgramError, 'fault' | 'line'> & Pick<JournalEntry, 'call' | 'inspection'>) | null
 }
 
-/** Simulates a program, and keeps track of the calls that each event made. */
+/**
+ * Simulates a program, and keeps track of the calls that each event made. It acts as the history's safety checker only
+ * to be notified of each new event (`afterEvent`) and of each edit (`restore`), and never reports a violation.
+ */
 export class ProgramPlayback implements SimulationChecker<never, never> {
   readonly history: SafetyCheckedSimulationHistory
   readonly initialViolation = null
   endsRun = false
   private readonly journal: CallJournal
+  /** The calls that started the servers, before the first event. */
   private readonly boot: ProgramEvent
   private readonly events: ProgramEvent[] = []
   /** Each server's number of calls after the last of `events`. */
   private callCounts: readonly number[] = []
 
-  /** @param sandbox Must be interactive. */
+  /** @param sandbox Must be loaded with `isInteractive`, so that it reports the lines and fields of each call. */
   constructor(sandbox: CallableProgram, setup: SimulationConfig) {
     this.journal = new CallJournal(sandbox)
     const cluster = new ProgramCluster(this.journal, setup.seed)
@@ -60,14 +66,14 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
       if (this.findError(host) !== null) return
       const before = copyServer(server)
       try {
-        const step = cluster.step(host, input, context)
-        if (step === null) return
+        const call = cluster.handleInput(host, input, context)
+        if (call === null) return
         // Only entries that exist can be drawn as committed. The fields still show the program's own value.
         server.commitIndex = logIndex(Math.min(server.commitIndex, server.log.length))
-        updatePeers(server, step)
-        for (const fact of deriveProgramFacts(before, server, step)) context.out.fact(fact)
+        updatePeers(server, call)
+        for (const fact of deriveProgramFacts(before, server, call)) context.out.fact(fact)
       } catch (error) {
-        // The journal keeps it.
+        // An error in the program needs no handling here. The journal has recorded it, and `findError` reads it there.
         if (!(error instanceof ProgramError)) throw error
       }
     }
@@ -101,12 +107,10 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
   afterEvent({ hosts, eventCount }: World): null {
     const { history } = this
     const calls = this.takeNewCalls(hosts)
-    const fact =
-      history.lastEvent?.facts.find((each) => !('rule' in each) && each.kind !== 'MessageDuplicated') ?? null
+    const fact = history.lastEvent?.facts.find(isSimulatorFactToShow) ?? null
+    const isIntervention = history.lastEvent?.what.kind === 'Act'
     const isRoutine =
-      history.lastEvent?.what.kind !== 'Act' &&
-      fact?.kind !== 'ClientAnswered' &&
-      calls.every((call) => call.isRoutine)
+      !isIntervention && fact?.kind !== 'ClientAnswered' && calls.every((call) => call.isRoutine)
     this.events.push({ calls, fact, isRoutine })
     this.endsRun = eventCount > MAX_RUN_EVENTS || hosts.some((host) => this.findError(host) !== null)
     return null
@@ -121,6 +125,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
     this.callCounts = hosts.map(({ programCallCount }) => programCallCount)
   }
 
+  /** Summarizes the calls that have been made since this method last ran, leaving out any that ended in an error. */
   private takeNewCalls(hosts: readonly Host[]): CallSummary[] {
     const { journal, callCounts } = this
     const calls = hosts.flatMap(({ id, programCallCount }, i) =>
@@ -133,6 +138,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
     return calls
   }
 
+  /** Returns the error in which a server's latest call ended, or `null` if that call succeeded. */
   private findError({ id, programCallCount }: Host): ProgramView['error'] {
     const entry = this.journal.get(id, programCallCount - 1)
     return entry?.result instanceof ProgramError
@@ -140,3 +146,6 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
       : null
   }
 }
+
+/** Whether a fact comes from the simulator, and is not about a duplicated message. A server's facts cite a `rule`. */
+const isSimulatorFactToShow = (fact: Fact): boolean => !('rule' in fact) && fact.kind !== 'MessageDuplicated'

@@ -1,9 +1,26 @@
 /**
- * The source of the code that runs beside a learner's program, inside the interpreter. It provides `Server`
- * (docs/build-raft.md), and evaluates to an object with `probe` and three functions:
- * - `call` takes the program and a `HandlerCall` as JSON, and returns a `HandlerResult` as JSON.
- * - `inspectLastCall` returns a `CallInspection` as JSON.
- * - `traceLines` takes a function to call with each line that is about to run.
+ * The source of the code that runs beside a learner's Raft program, inside the sandbox's JavaScript interpreter (the
+ * guest). It provides `Server`, the class that the program extends (docs/build-raft.md). Its value is an object with:
+ * - `call`, which takes the program and a `HandlerCall` as JSON, runs one handler, and returns its effects as JSON.
+ * - `inspectLastCall`, which returns a `CallInspection` as JSON.
+ * - `traceLines`, which takes a function to call with each line that is about to run.
+ * - `probe`, to which the program reports its progress, through code that `instrument.ts` has inserted. `probe.line` is
+ *   the line that is running, and `probe.ran` maps the first line of each range that has run to its last line.
+ *
+ * Its functions share these variables:
+ * - `instances` holds each server's object, peers and random seed by ID, and `instance` is the one being called.
+ * - `result` collects the effects of the current call. The methods of `Server` only write there.
+ * - `seen` holds the Raft variables as they were after the previous statement. After each statement that can assign,
+ *   `noteChanges` compares them, and records in `result.lines` which line changed which variable. For a reply to
+ *   AppendEntries, `seen.peer` is the peer whose matchIndex is watched too. `isWatching` turns all this on and off.
+ * - `tracer`, once `traceLines` has set it, takes the place of `probe.ran` and reports every write to it.
+ *
+ * Its parts are, in order:
+ * 1. Formatting for the page (`listFields` to `inspect`). The numbers there limit how many fields, items, lines and
+ *    characters are shown.
+ * 2. Watching the variables (`note` to `probe`).
+ * 3. `Server`, and the functions that start a server and call its handlers.
+ * 4. Making the globals deterministic. `Math.random` becomes a linear congruential generator with a seed per server.
  *
  * The program can tamper with all of this, so the host trusts none of it.
  */

@@ -1,4 +1,6 @@
-// The data that crosses the boundary of the sandbox, and the validation of everything that comes out of it.
+// A learner's Raft program runs in a sandbox, which the simulator enters once for each call of a handler. This file
+// defines the data that goes in (`HandlerCall`) and comes out (`HandlerResult`). The program is untrusted, so all
+// that comes out is validated here, and an invalid value is blamed on the line of the program that produced it.
 
 import { ProgramError, type ProgramFault } from './program-error.ts'
 
@@ -15,6 +17,7 @@ export interface HandlerCall {
   readonly args: readonly unknown[]
   readonly start?: {
     readonly peers: readonly number[]
+    /** Seeds the server's `Math.random`. */
     readonly seed: number
     readonly saved: SavedState | null
   }
@@ -47,7 +50,7 @@ const REQUEST_INTEGERS = [
   'leaderCommit',
 ] as const
 
-/** A request of either kind. Only the term is required here, because the stages ask for the other fields one by one. */
+/** A request of either kind. Only the term is required here, because the exercise adds the other fields gradually. */
 type ProgramRequest = {
   readonly term: number
   readonly candidateId?: unknown
@@ -83,7 +86,7 @@ export interface CallInspection {
   readonly fields: readonly { readonly name: string; readonly value: string }[]
   /** What the program wrote to `console`. */
   readonly output: readonly string[]
-  /** Like `matchIndexes`. */
+  /** The server's nextIndex for each peer, in order, with `null` where it has none. */
   readonly nextIndexes: readonly (number | null)[]
 }
 
@@ -114,11 +117,14 @@ const MAX_LOG_LENGTH = 500
 /** A leader may send each entry that a follower lacks in a request of its own. */
 const MAX_SENDS_PER_CALL = MAX_LOG_LENGTH
 const MAX_INTEGER = 1e9
+/** How many characters of an invalid value an error message quotes. */
 const MAX_VALUE_LENGTH = 60
+/** The most characters in a displayed field or line of output. */
 const MAX_TEXT_LENGTH = 200
+/** The most fields, lines of output or per-peer indexes that are read from one call. */
 const MAX_ITEMS = 30
-const MAX_LINES = 1000
-/** Whatever handles a value later, such as `JSON.stringify`, must not run out of stack. */
+const MAX_LINE_RANGES = 1000
+/** Limits the nesting of a value, so that later code such as `JSON.stringify` does not run out of stack on it. */
 const MAX_DEPTH = 100
 
 interface CallSite {
@@ -126,11 +132,12 @@ interface CallSite {
   readonly peers: readonly number[]
   /** The line of the handler. */
   readonly line: number
+  /** The line on which each method or field of the program is declared. */
   readonly memberLines: ReadonlyMap<string, number>
 }
 
 /**
- * Reads the JSON that the guest runtime returns for a call.
+ * Reads the JSON that the sandbox returns for a call.
  * @throws ProgramError at the first value that the API does not allow.
  */
 export function parseHandlerResult(
@@ -147,26 +154,35 @@ export function parseHandlerResult(
     applies,
     returned,
     matchIndexes,
-    lines: reported,
+    lines: reportedLines,
     ...inspected
   } = atHandler.json(json)
   if (fault === 'noClass' || fault === 'async') throw new ProgramError({ kind: fault }, line)
-  const effects = Object.entries(atHandler.object('lines', reported)).filter(([, value]) => isInteger(value))
-  const lines: HandlerResult['lines'] = { last: line, ...Object.fromEntries(effects), first: line }
+  const validLines = Object.entries(atHandler.object('lines', reportedLines)).filter(([, value]) =>
+    isInteger(value),
+  )
+  const lines: HandlerResult['lines'] = { last: line, ...Object.fromEntries(validLines), first: line }
   const atEnd = new ValueReader(lines.last)
-  const at = (name: keyof ProgramState) =>
+  // An invalid field is blamed on the line that last changed it. If none did, it is blamed on its declaration when
+  // the server has just been created, and otherwise on the handler.
+  const atField = (name: keyof ProgramState) =>
     new ValueReader(lines[name] ?? (call.start && memberLines.get(name)) ?? line)
   const readSaved = ({ currentTerm, votedFor, log }: Fields): SavedState => ({
-    currentTerm: at('currentTerm').integer('currentTerm', currentTerm),
-    votedFor: at('votedFor').oneOf('votedFor', votedFor, [null, call.server, ...peers], 'vote'),
-    log: at('log').log(log),
+    currentTerm: atField('currentTerm').integer('currentTerm', currentTerm),
+    votedFor: atField('votedFor').oneOf('votedFor', votedFor, [null, call.server, ...peers], 'vote'),
+    log: atField('log').log(log),
   })
   const fields = atEnd.object('state', state)
   return {
     state: {
       ...readSaved(fields),
-      role: at('role').oneOf('role', fields['role'], ['follower', 'candidate', 'leader'] as const, 'role'),
-      commitIndex: at('commitIndex').integer('commitIndex', fields['commitIndex']),
+      role: atField('role').oneOf(
+        'role',
+        fields['role'],
+        ['follower', 'candidate', 'leader'] as const,
+        'role',
+      ),
+      commitIndex: atField('commitIndex').integer('commitIndex', fields['commitIndex']),
     },
     matchIndexes: readIndexes(matchIndexes),
     inspection: readInspection(inspected),
@@ -196,7 +212,7 @@ export const parseCallInspection = (json: string): CallInspection =>
 
 /** These values are only displayed, so a bad one is dropped instead of failing the run. */
 const readInspection = ({ ran, fields, output, nextIndexes }: Fields): CallInspection => ({
-  ran: readList(ran, MAX_LINES)
+  ran: readList(ran, MAX_LINE_RANGES)
     .map(Object)
     .filter(({ first, last }) => isInteger(first) && isInteger(last)),
   fields: readList(fields, MAX_ITEMS)
@@ -213,7 +229,7 @@ function readSend({ kind, peer, request, line }: Fields, peers: readonly number[
   if ('entries' in fields) read.entries('request.entries', fields['entries'])
   return {
     kind: kind === 'RequestVote' ? kind : 'AppendEntries',
-    // The keys of an object such as nextIndex are strings.
+    // Accept an ID such as '2' too, because a program that loops over the keys of nextIndex gets strings.
     peer: read.oneOf('peer', typeof peer === 'string' ? Number(peer) || peer : peer, peers, 'peer'),
     request: { ...fields, term: read.integer('request.term', fields['term']) },
     line: read.line,
@@ -225,6 +241,7 @@ function readApply({ index, command, line }: Fields): HandlerResult['applies'][n
   return { index: read.integer('index', index), command, line: read.line }
 }
 
+/** Returns `null` if the handler returned nothing, or is not one that answers a request. */
 function readReply(returned: unknown, handler: HandlerName, read: ValueReader): ProgramReply | null {
   if (returned === undefined || (handler !== 'onRequestVote' && handler !== 'onAppendEntries')) return null
   const fields = read.object('reply', returned)
@@ -244,7 +261,10 @@ const isDeeperThan = (depth: number, value: unknown): boolean =>
   value !== null &&
   (depth === 0 || Object.values(value).some((item) => isDeeperThan(depth - 1, item)))
 
-/** Checks the values that one line of a program has produced. Each method returns its value, or throws. */
+/**
+ * Checks the values that one line of a program has produced. Each method returns its value, or throws a `ProgramError`
+ * at that line. `name` is what the error message calls the value, such as `reply.term`.
+ */
 class ValueReader {
   readonly line: number
 

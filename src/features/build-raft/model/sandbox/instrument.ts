@@ -1,4 +1,9 @@
-// A finding names the line that is responsible. The interpreter has no debugger, so the program reports its own lines.
+// Rewrites a learner's program so that it reports which of its lines run. The page uses this to highlight lines, and to
+// name the line that is responsible for a failure. The sandbox's interpreter has no debugger that could do so.
+//
+// With `P` for the probe, which is the object that receives the reports, `x++` on line 7 becomes:
+//
+//   {P.ran[P.line=7]=7;x++;P.after(7)}
 
 import { type AnyNode, parse } from 'acorn'
 import { fullAncestor } from 'acorn-walk'
@@ -8,11 +13,13 @@ import { ProgramError } from './program-error.ts'
 export const PROBE = '$whitewater'
 
 /**
- * A program that sets `PROBE.line` before each statement, and calls `PROBE.after` after those that can assign. It also
- * maps the first line of each statement, function and optional operand that runs to its last, in `PROBE.ran`.
+ * A program that reports to the probe in three ways:
+ * - It sets `PROBE.line` before each statement.
+ * - It calls `PROBE.after` after each expression statement, which may have assigned to a variable.
+ * - It sets `PROBE.ran[firstLine] = lastLine` for each statement, function and optional operand that runs.
  */
 export interface InstrumentedProgram {
-  /** It has the same line numbers as the original. */
+  /** The rewritten source, which has the same line numbers as the original. */
   readonly source: string
   /** The line on which each method or field of a class is declared. */
   readonly memberLines: ReadonlyMap<string, number>
@@ -43,21 +50,25 @@ class ProbeWriter {
   /** The text that goes before and after nodes, by offset in the source. */
   private readonly openings = new Map<number, string>()
   private readonly closings = new Map<number, string>()
-  /** The code that reports for itself whether it runs, apart from what lies inside other such code. */
+  /** The outermost nodes so far that report whether they run, in the order of the source. */
   private readonly tracked: AnyNode[] = []
 
   trackFunctionBody(node: AnyNode): void {
     const line = startLine(node)
-    this.claimLines(node)
+    this.assignLines(node)
     const afterBrace = node.start + 1
     this.prepend(afterBrace, `${PROBE}.ran[${line}]=${line};`)
   }
 
+  /** Turns `operand` into `(report, operand)`. */
   trackOperand(node: AnyNode): void {
-    this.surround(node, `(${PROBE}.ran[${startLine(node)}]=${this.claimLines(node)},`, ')')
+    this.surround(node, `(${PROBE}.ran[${startLine(node)}]=${this.assignLines(node)},`, ')')
   }
 
-  /** Working out an argument can run other lines, which are not to blame for the call. Ignores other nodes. */
+  /**
+   * In a call that sends or applies, sets `PROBE.line` again after the last argument. Evaluating the arguments can run
+   * other lines, to which the call would otherwise be attributed. Ignores other nodes.
+   */
   trackApiCall(node: AnyNode): void {
     const argument = findLastApiArgument(node)
     if (argument !== undefined) this.surround(argument, `${PROBE}.at(${startLine(node)},(`, '))')
@@ -66,16 +77,18 @@ class ProbeWriter {
   /** Tracks a variable declaration, an expression statement or a control statement. Ignores other nodes. */
   trackStatement(node: AnyNode, parentType: string): void {
     const line = startLine(node)
-    const mark = () => `${PROBE}.ran[${PROBE}.line=${line}]=${this.claimLines(node)};`
-    // Braces would end a declaration's scope, or separate a loop from its label.
+    const reportLines = () => `${PROBE}.ran[${PROBE}.line=${line}]=${this.assignLines(node)};`
+    // A statement and its report are wrapped in braces, so that they still form one statement. A declaration is not,
+    // because braces would end its scope. A labeled statement is skipped, because they would cut it off from its label.
     if (node.type === 'VariableDeclaration' && STATEMENT_LISTS.includes(parentType))
-      this.surround(node, mark(), ';')
+      this.surround(node, reportLines(), ';')
     else if (node.type === 'ExpressionStatement')
-      this.surround(node, `{${mark()}`, `;${PROBE}.after(${line})}`)
+      this.surround(node, `{${reportLines()}`, `;${PROBE}.after(${line})}`)
     else if (CONTROL_STATEMENT.test(node.type) && parentType !== 'LabeledStatement')
-      this.surround(node, `{${mark()}`, '}')
+      this.surround(node, `{${reportLines()}`, '}')
   }
 
+  /** Returns `source` with all the collected text. Where one node ends and another starts, the closing comes first. */
   insertInto(source: string): string {
     const { openings, closings } = this
     const offsets = [...new Set([0, ...openings.keys(), ...closings.keys()])].sort((a, b) => a - b)
@@ -84,13 +97,18 @@ class ProbeWriter {
       .join('')
   }
 
-  /** Marks a node as tracked, and returns the last line that it reports. Tracked code inside it reports the rest. */
-  private claimLines(node: AnyNode): number {
+  /**
+   * Marks a node as tracked, and returns the last line of the range that it reports when it runs. The range ends with
+   * the node's condition, if it has one. It also ends before the first tracked node inside, which reports for itself.
+   */
+  private assignLines(node: AnyNode): number {
     const { tracked } = this
-    let last = endLine(findCondition(node) ?? node)
-    while ((tracked.at(-1)?.start ?? -1) >= node.start) last = Math.min(last, startLine(tracked.pop()) - 1)
+    const firstInnerIndex = tracked.findLastIndex(({ start }) => start < node.start) + 1
+    const innerNodes = tracked.splice(firstInnerIndex)
     tracked.push(node)
-    return Math.max(startLine(node), last)
+    let lastLine = endLine(findCondition(node) ?? node)
+    for (const inner of innerNodes) lastLine = Math.min(lastLine, startLine(inner) - 1)
+    return Math.max(startLine(node), lastLine)
   }
 
   private surround({ start, end }: AnyNode, opening: string, closing: string): void {
@@ -106,7 +124,7 @@ class ProbeWriter {
 const STATEMENT_LISTS = ['Program', 'BlockStatement', 'SwitchCase']
 const CONTROL_STATEMENT = /^(If|Switch|Return|Break|Continue|Throw|While|DoWhile|For|ForIn|ForOf)Statement$/
 
-const startLine = (node: AnyNode | undefined) => node?.loc?.start.line ?? 1
+const startLine = (node: AnyNode) => node.loc?.start.line ?? 1
 const endLine = (node: AnyNode) => node.loc?.end.line ?? 1
 
 /** Returns what a statement or an operator evaluates to choose among its other parts. */
@@ -123,6 +141,7 @@ function isOptionalOperand(node: AnyNode, parent: AnyNode | undefined): boolean 
   return isChoice && startLine(node) > endLine(findCondition(parent) ?? parent)
 }
 
+/** If a node calls one of the `Server` methods that send or apply, returns its last argument that is not a spread. */
 function findLastApiArgument(node: AnyNode): AnyNode | undefined {
   if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return undefined
   const { property } = node.callee
@@ -137,9 +156,8 @@ function parseProgram(source: string) {
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error
     const { loc } = error as SyntaxError & { readonly loc?: { readonly line: number } }
-    throw new ProgramError(
-      { kind: 'syntax', message: error.message.replace(/ \(\d+:\d+\)$/, '') },
-      loc?.line ?? 1,
-    )
+    // The parser ends its message with "(line:column)".
+    const message = error.message.replace(/ \(\d+:\d+\)$/, '')
+    throw new ProgramError({ kind: 'syntax', message }, loc?.line ?? 1)
   }
 }

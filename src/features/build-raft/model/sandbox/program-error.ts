@@ -1,3 +1,5 @@
+// The ways in which a learner's Raft program can fail as a program, as opposed to breaking a rule of Raft.
+
 /** The longest source of a program, in UTF-16 code units. */
 export const MAX_PROGRAM_LENGTH = 100_000
 
@@ -5,10 +7,12 @@ export const MAX_PROGRAM_LENGTH = 100_000
 export type ProgramFault =
   | { readonly kind: 'syntax' | 'exception'; readonly message: string }
   | { readonly kind: 'noClass' | 'tooSlow' | 'outOfMemory' | 'tooDeep' | 'tooLarge' | 'async' }
+  /** The program produced a value that the API does not allow. */
   | {
       readonly kind: 'malformed'
       /** The expression at fault, such as `reply.term`. */
       readonly name: string
+      /** The start of the value's JSON. */
       readonly value: string
       readonly expected: 'integer' | 'boolean' | 'object' | 'array' | 'peer' | 'vote' | 'role' | 'placeholder'
     }

@@ -1,5 +1,6 @@
-// A learner's program may be half-written or hostile. It runs in QuickJS, compiled to WebAssembly, which is given no
-// object of the host at all. Only JSON text and line numbers go in and out.
+// Runs the handlers of a learner's Raft program, which may be half-written or hostile. The program runs in QuickJS, a
+// JavaScript interpreter compiled to WebAssembly, with limits on its time, memory and stack. QuickJS (the guest)
+// is given no object of the surrounding JavaScript (the host). Only JSON text and line numbers go in and out.
 
 import variant from '@jitl/quickjs-wasmfile-release-sync'
 import {
@@ -36,20 +37,30 @@ const MAX_MESSAGE_LENGTH = 200
 const MAX_STACK_BYTES = 128 * 1024
 /** In pages of 64 kB. The interpreter's own memory limit does not cover every allocation, but this one does. */
 const MEMORY_PAGES = { initial: 256, maximum: 1024 }
-/** Memory grows in steps, so it can run out a little below its maximum. */
-const NEARLY_FULL_BYTES = 0.9 * MEMORY_PAGES.maximum * 65_536
-/** The interpreter polls about every 10,000 jumps or calls. Counting polls instead of time keeps a verdict repeatable. */
+const BYTES_PER_PAGE = 65_536
+/** Memory grows in large increments, so it can run out a little below its maximum. */
+const NEARLY_FULL_BYTES = 0.9 * MEMORY_PAGES.maximum * BYTES_PER_PAGE
+/**
+ * The interpreter polls the host about every 10,000 jumps or calls, to ask whether it should stop. Running time is
+ * limited by counting those polls, not by a clock, so that a program gets the same verdict on every computer.
+ */
 const MAX_POLLS_PER_CALL = 100
+/** The limit for all calls together, unless the sandbox is interactive. */
 const MAX_POLLS = 10_000
 
-/** One learner's program, with an instance for each server. After a `ProgramError`, see `isRecoverableFault`. */
+/**
+ * One learner's program, with an instance of its class for each server. After a `ProgramError`, the sandbox can be used
+ * again only if `isRecoverableFault` says so.
+ */
 export class ProgramSandbox {
   /** Called before each handler, so that a watchdog can tell a slow computer from a call that hangs. */
   onCall: (() => void) | undefined
   private readonly context: QuickJSContext
   private readonly memory: WasmMemory
   private readonly isInteractive: boolean
+  /** The object that `GUEST_RUNTIME` evaluates to. */
   private readonly runtime: QuickJSHandle
+  /** The object to which the instrumented program reports the line that it is running. */
   private readonly probe: QuickJSHandle
   private readonly guestCall: QuickJSHandle
   private readonly program: QuickJSHandle
@@ -61,7 +72,8 @@ export class ProgramSandbox {
 
   /**
    * Compiles a program in an interpreter of its own, whose memory is freed along with the sandbox.
-   * @param options.isInteractive Has each call inspected, and lifts the limit on the steps of all calls together.
+   * @param options.isInteractive For a run that the learner watches. Each call then also reports its lines, fields and
+   * console output, and only single calls are limited in running time.
    * @throws ProgramError if the source is too long or not valid JavaScript.
    */
   static async load(source: string, { isInteractive = false } = {}): Promise<ProgramSandbox> {
@@ -145,36 +157,49 @@ export class ProgramSandbox {
     )
   }
 
-  /** Returns the line that the program ran last. This also works after a watchdog has stopped it. */
+  /** Returns the line that the program ran last, or 1 if that is unknown. It works even after a call was stopped. */
   currentLine(): number {
     const { context } = this
     const readNumber = (value: QuickJSHandle) =>
       context.typeof(value) === 'number' ? context.getNumber(value) : 1
     const line = context.getProp(this.probe, 'line').consume(readNumber)
-    return line - 1 in this.compiledLines ? line : 1
+    // The program can overwrite the probe's value with any number.
+    const isExistingLine = line - 1 in this.compiledLines
+    return isExistingLine ? line : 1
   }
 
+  /**
+   * Runs code in the interpreter, and returns its value.
+   * @throws ProgramError if the code throws, exceeds a limit, or leaves a promise callback waiting to run.
+   */
   private evaluate(action: () => ReturnType<QuickJSContext['evalCode']>): QuickJSHandle {
     const result = this.guardStack(action)
-    const isWaiting = this.context.runtime.hasPendingJob()
-    if (result.error === undefined && !isWaiting) return result.value
+    const hasPendingPromise = this.context.runtime.hasPendingJob()
+    if (result.error === undefined && !hasPendingPromise) return result.value
     const lastLine = this.currentLine()
     if (result.error === undefined) throw new ProgramError({ kind: 'async' }, lastLine)
     // Without memory, the interpreter may be unable to create an error, or to describe it.
     if (this.memory.buffer.byteLength > NEARLY_FULL_BYTES)
       throw new ProgramError({ kind: 'outOfMemory' }, lastLine)
-    // Describing what was thrown can run more of the program.
+    // Check the time limit only after describing what was thrown, because describing it can run more of the program.
     const thrown: unknown = this.guardStack(() => this.context.dump(result.error))
     if (this.polls > this.pollLimit) throw new ProgramError({ kind: 'tooSlow' }, lastLine)
-    const { stack }: { readonly stack?: unknown } = Object(thrown)
-    const position = typeof stack === 'string' ? stack.match(`${FILE_NAME}:(\\d+):(\\d+)`) : null
-    const [, line = 0, column = 1] = position?.map(Number) ?? []
-    const code = this.compiledLines[line - 1]
-    const codeBefore = [...(code ?? '')].slice(0, column - 1).join('')
-    throw new ProgramError(classifyThrown(thrown, codeBefore), code === undefined ? lastLine : line)
+    const origin = this.locateThrow(thrown)
+    throw new ProgramError(classifyThrown(thrown, origin?.codeBefore ?? ''), origin?.line ?? lastLine)
   }
 
-  /** Deeply nested code or data can exhaust the host's stack before the interpreter's. */
+  /** Reads from an error's stack trace where the program threw it. Returns `null` if the trace does not say. */
+  private locateThrow(thrown: unknown): { readonly line: number; readonly codeBefore: string } | null {
+    const { stack }: { readonly stack?: unknown } = Object(thrown)
+    const position = typeof stack === 'string' ? stack.match(`${FILE_NAME}:(\\d+):(\\d+)`) : null
+    if (position === null) return null
+    const line = Number(position[1])
+    const column = Number(position[2])
+    const code = this.compiledLines[line - 1]
+    return code === undefined ? null : { line, codeBefore: [...code].slice(0, column - 1).join('') }
+  }
+
+  /** Turns an overflow of the host's stack into a `ProgramError`. Deep nesting can exhaust it before the guest's. */
   private guardStack<Value>(action: () => Value): Value {
     try {
       return action()
@@ -185,17 +210,20 @@ export class ProgramSandbox {
   }
 }
 
-/** @param codeBefore The part of the line that comes before the error. */
+/**
+ * Returns the fault to report for a value that the program or the interpreter threw.
+ * @param codeBefore The part of the line that comes before the error.
+ */
 function classifyThrown(thrown: unknown, codeBefore: string): ProgramFault {
   const { name, message }: { readonly name?: unknown; readonly message?: unknown } = Object(thrown)
   if (message === 'out of memory') return { kind: 'outOfMemory' }
   if (message === 'stack overflow') return { kind: 'tooDeep' }
-  // The interpreter does not say what it failed to call, which is usually a misspelled name.
+  // "not a function" does not say what was called, which is usually a misspelled name. Take that name from the code.
   const callee = /[\w$][\w$.]*$/.exec(codeBefore.slice(-MAX_MESSAGE_LENGTH))?.[0]
   if (message === 'not a function' && callee !== undefined)
     return { kind: 'exception', message: `TypeError: ${callee} is not a function` }
   const isError = typeof name === 'string' && typeof message === 'string'
-  // Converting any other object to text could throw here.
+  // An object that is not an error is shown as {…}, because converting it to text could throw.
   const description = typeof thrown === 'object' && thrown !== null ? '{…}' : String(thrown)
   const text = isError ? `${name}: ${message}` : description
   return { kind: 'exception', message: text.slice(0, MAX_MESSAGE_LENGTH) || '…' }

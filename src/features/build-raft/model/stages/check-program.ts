@@ -1,3 +1,6 @@
+// Grades a learner's Raft program, for the page, for homework and for the command line. The exercise has numbered
+// stages, each with its own tests. They run in order, and the first test that fails decides the verdict.
+
 import { type FailedRun, playStageTest } from '../failed-run.ts'
 import type { ProgramFailure } from '../program-run.ts'
 import { ProgramError } from '../sandbox/program-error.ts'
@@ -9,7 +12,7 @@ import { TESTS_BY_STAGE } from './stage-tests.ts'
 /** The result of checking a program. `whitewater build-raft --json` prints it, so the field names must not change. */
 export type ProgramVerdict =
   | { readonly passed: true; readonly stage: number; readonly finding: null; readonly runs: PassedRuns }
-  /** `stage` is the first that fails, and `test` names the run. It is `null` if the program does not compile. */
+  /** `stage` is the first that fails. `test` names the failing run. It can be `null`, as for a syntax error. */
   | {
       readonly passed: false
       readonly stage: number
@@ -30,7 +33,9 @@ export interface StageTestId {
 export type Watchdog = <Result>(runTest: () => Result, test: StageTestId) => Result | 'timedOut'
 
 interface CheckOptions {
+  /** Counts from 1. By default, all stages are checked. */
   readonly lastStage?: number
+  /** Called before each call of a handler, as a sign that the check has not hung. */
   readonly onCall?: ProgramSandbox['onCall']
   /** Receives the run that failed, if there is one to show. */
   readonly onFailedRun?: (failed: FailedRun, sandbox: ProgramSandbox) => void

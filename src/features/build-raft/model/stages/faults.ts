@@ -24,7 +24,7 @@ export function describeProgramFault(fault: ProgramFault): string {
     case 'tooLarge':
       return t('The program, its log or the messages from one call are too large.')
     case 'malformed': {
-      // JSON has no other way to write these.
+      // The value left the sandbox as JSON, which can turn undefined and NaN into null.
       const value = fault.value === 'null' ? t('null, undefined or NaN') : fault.value
       return joinSentences(
         t('The value of {name} is {value}.', { name: fault.name, value }),
@@ -34,14 +34,18 @@ export function describeProgramFault(fault: ProgramFault): string {
   }
 }
 
+/** Adds advice for an undefined name, which is either a global that the sandbox lacks or a forgotten `this.`. */
 function describeException(message: string): string {
   const name = /^ReferenceError: '?(\w+)'? is not defined$/.exec(message)?.[1]
   if (name === undefined) return t('The program threw an exception: {message}', { message })
-  return /^(setTimeout|setInterval|Date|performance|fetch|require|window|document)$/.test(name)
+  return UNAVAILABLE_GLOBAL.test(name)
     ? t('{name} is not available. A program has no clock or I/O, apart from what Server provides.', { name })
     : t('{name} is not defined. If it is a field or a method, write “this.{name}”.', { name })
 }
 
+const UNAVAILABLE_GLOBAL = /^(setTimeout|setInterval|Date|performance|fetch|require|window|document)$/
+
+/** What a malformed value should have been. */
 const EXPECTATIONS = {
   integer: t('It has to be an integer from 0 to one billion.'),
   boolean: t('It has to be true or false.'),

@@ -1,3 +1,6 @@
+// Puts the failure of a learner's Raft program into words: an error in the code, a violated rule, or a stall, in which
+// the cluster stops making progress. The page and the command line show the sentence along with the line at fault.
+
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -46,9 +49,11 @@ export function describeFailure(failure: ProgramFailure): ProgramFinding {
   }
 }
 
+/** Returns an empty string if no handler is missing. */
 const describeMissingHandler = ({ missingHandler: name }: Pick<HandlerFinding, 'missingHandler'>): string =>
   name === null ? '' : t('The class has no method named {name}.', { name })
 
+/** A finding has every value that its rule's sentence uses, so the defaults never appear in the text. */
 function describeHandlerFinding({ rule, server, peer = 0, index = 0, name = '' }: HandlerFinding): string {
   const values = {
     server: formatNodeName(serverId(server)),
@@ -121,6 +126,7 @@ function describeHandlerFinding({ rule, server, peer = 0, index = 0, name = '' }
   }
 }
 
+/** A stall has a `server` whenever its sentence names one, so the default never appears in the text. */
 function describeStall({ stall, server = 0 }: ProgramStall): string {
   const values = { server: formatNodeName(serverId(server)) }
   switch (stall) {

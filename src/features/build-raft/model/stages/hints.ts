@@ -1,10 +1,12 @@
-// A hint asks the question that leads to the bug. The finding says what happened, and neither says what to write.
+// The hints that a learner can open when their Raft program fails a test. The failure's own message says what happened.
+// A hint adds a question that leads to the bug, without saying what code to write.
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { type FailedRun, type FailureName, nameFailure } from '../failed-run.ts'
 
-const HINTS: readonly (readonly [readonly FailureName[], string])[] = [
+/** Each hint follows the failures that it applies to: violated rules, ways to stall, and kinds of error. */
+const HINTS: readonly (readonly [failures: readonly FailureName[], hint: string])[] = [
   [['TimeoutRaisesTerm'], t('How would the others tell this election from the one before it?')],
   [['TimeoutAsksForVotes'], t('Who has to hear about the election, and which term do they hear of?')],
   [
@@ -140,7 +142,8 @@ const HINTS: readonly (readonly [readonly FailureName[], string])[] = [
 export function findHint({ failure, test }: FailedRun): string | null {
   const name = nameFailure(failure)
   const hint = HINTS.find(([names]) => names.includes(name))?.[1] ?? null
-  return hint !== null && test.sequels?.[name] !== undefined
-    ? joinSentences(hint, t('Press Play to find out.'))
-    : hint
+  if (hint === null) return null
+  // A test's sequel continues the run after the failure, and so answers the hint's question.
+  const hasSequel = test.sequels?.[name] !== undefined
+  return hasSequel ? joinSentences(hint, t('Press Play to find out.')) : hint
 }

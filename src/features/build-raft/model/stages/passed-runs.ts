@@ -1,12 +1,12 @@
 import { t } from '#core/i18n/translate.ts'
 
-/** How many runs of each kind a program has passed. */
+/** How many test runs a learner's Raft program has passed: those with scripted faults, and those with random ones. */
 export interface PassedRuns {
   readonly scripted: number
   readonly random: number
 }
 
-/** Says what a pass rests on. */
+/** Tells the learner how many runs their program has passed, and that this does not prove it correct. */
 export const describePassedRuns = ({ scripted, random }: PassedRuns): string =>
   random === 0
     ? t(

@@ -1,4 +1,6 @@
-// The programs that the page offers: an empty class, a working one, and that one with a bug to find.
+// The Raft programs that Build Raft offers in its editor: an empty class to start from, a working solution, and copies
+// of the solution with a bug to find. Each is JavaScript source that the learner reads and the sandbox runs. The class
+// `Server`, which they extend, provides the methods that send, persist, apply and reset the timer.
 
 import { t } from '#core/i18n/translate.ts'
 
@@ -42,7 +44,7 @@ export const STARTER_PROGRAM = `class Raft extends Server {
 }
 `
 
-/** Passes every stage. */
+/** A complete implementation of Figure 2, which passes every stage of the exercise. */
 export const SOLUTION_PROGRAM = `class Raft extends Server {
   currentTerm = 0
   votedFor = null
@@ -183,16 +185,23 @@ export const SOLUTION_PROGRAM = `class Raft extends Server {
 }
 `
 
-const PLANTED_BUGS = [
-  ['2 * count >', '2 * count >='],
-  ['request.prevLogIndex + request.entries.length', 'this.lastIndex'],
-  [': lastLogTerm > ownTerm', ': lastLogIndex > this.lastIndex'],
-  ['    if (this.log[index].term !== this.currentTerm) return\n', ''],
-  ['      this.persist() // the vote\n', ''],
-  ["'candidate' || request.term !== this.currentTerm", "'candidate'"],
-] as const
+/** Each bug replaces the first occurrence of `correct` in the solution with `buggy`. */
+const PLANTED_BUGS: readonly { readonly correct: string; readonly buggy: string }[] = [
+  // Half of the servers count as a majority.
+  { correct: '2 * count >', buggy: '2 * count >=' },
+  // A successful reply counts for the leader's whole log, not just for the entries in its request.
+  { correct: 'request.prevLogIndex + request.entries.length', buggy: 'this.lastIndex' },
+  // When the last terms differ, the longer log counts as more up-to-date (§5.4.1).
+  { correct: ': lastLogTerm > ownTerm', buggy: ': lastLogIndex > this.lastIndex' },
+  // An entry from an earlier term is committed by counting its copies (Figure 8).
+  { correct: '    if (this.log[index].term !== this.currentTerm) return\n', buggy: '' },
+  // A vote is not saved.
+  { correct: '      this.persist() // the vote\n', buggy: '' },
+  // A vote from an earlier election is counted.
+  { correct: "'candidate' || request.term !== this.currentTerm", buggy: "'candidate'" },
+]
 
 /** Copies of the solution with one typical bug each. Links refer to them by position, so add new ones at the end. */
-export const BUGGY_PROGRAMS: readonly string[] = PLANTED_BUGS.map(([right, wrong]) =>
-  SOLUTION_PROGRAM.replace(right, wrong),
+export const BUGGY_PROGRAMS: readonly string[] = PLANTED_BUGS.map(({ correct, buggy }) =>
+  SOLUTION_PROGRAM.replace(correct, buggy),
 )

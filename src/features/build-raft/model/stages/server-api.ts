@@ -1,6 +1,9 @@
 import { t } from '#core/i18n/translate.ts'
 
-/** What a learner's class inherits from `Server`. See also docs/build-raft.md. */
+/**
+ * What a learner's Raft class inherits from `Server`, for the page's API reference and the editor's completions.
+ * `parameters` is empty for a field, and backticks in `text` mark code. See also docs/build-raft.md.
+ */
 export const SERVER_API = [
   { name: 'id', parameters: '', text: t('This server’s number.') },
   { name: 'peers', parameters: '', text: t('An array with the numbers of the other servers.') },

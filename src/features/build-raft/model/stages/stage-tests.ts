@@ -1,6 +1,11 @@
-// The tests of the stages of Build Raft. A test only sets up a situation and asks for progress: the rules decide what is wrong, so
-// that every legal way of handling the situation passes. No test needs what a later stage teaches, and each stage's
-// tests reach all that its task asks for, whatever the program chooses where Raft leaves a choice.
+// The tests that a learner's Raft program has to pass in each stage of Build Raft.
+//
+// A test only sets up a situation and waits for progress. Raft's rules are checked throughout the run and decide what
+// is wrong, so every legal way of handling the situation passes. No test needs what a later stage teaches. A stage's
+// tests exercise all that its task asks for, whatever the program chooses where Raft leaves a choice.
+//
+// In a `directedTest`, no election timer expires by itself. Its second argument is the number of servers, or the terms
+// of the entries in each server's initial log. Servers are numbered from 1.
 
 import { range } from 'd3-array'
 import { millis, serverId } from '#core/base/ids.ts'
@@ -21,8 +26,10 @@ import type { ProgramRun } from '../program-run.ts'
 import { directedTest, libraryTest, randomTest } from './test-kinds.ts'
 
 const RANDOM_RUNS = 120
-const HOLD_MS = 100_000
+/** A delay so long that a message stays in flight until the test delivers it. */
+const HOLD_BACK_MS = 100_000
 const HEAL: Intervention = { kind: 'Heal' }
+/** A probability is given in parts per million. */
 const DUPLICATE_ALL: Intervention = { kind: 'Change', settings: { duplicate: 1_000_000 } }
 
 /**
@@ -31,6 +38,7 @@ const DUPLICATE_ALL: Intervention = { kind: 'Change', settings: { duplicate: 1_0
  */
 const BACKLOGS = [12, 70, 260]
 
+/** Returns the terms of `count` log entries that are all from one term. */
 const repeat = (count: number, term: number): number[] => Array(count).fill(term)
 const logLength = (run: ProgramRun, id: number): number =>
   run.world.hostOf(serverId(id))?.server.log.length ?? 0
@@ -39,17 +47,19 @@ const setLatency = (ms: number): Intervention => ({
   settings: { latencyMin: millis(ms), latencyMax: millis(ms) },
 })
 const timeOut = (id: number): Intervention => ({ kind: 'TimeOut', server: serverId(id) })
+/** Partitions the network into the given servers and all the others. */
 const separate = (...ids: readonly number[]): Intervention => ({
   kind: 'Partition',
   groups: [ids.map(serverId)],
 })
+/** Cuts or mends the link between two servers, in one direction only. */
 const link = (kind: 'Cut' | 'Mend', from: number, to: number): Intervention => ({
   kind,
   from: serverId(from),
   to: serverId(to),
 })
 
-/** Executes interventions, and gives the cluster time to react. */
+/** Executes interventions, such as partitions, and gives the cluster time to react. With none, it only waits. */
 function act(run: ProgramRun, ...interventions: readonly Intervention[]): void {
   run.intervene(...interventions)
   run.wait(2 * ROUND_MS)
@@ -67,14 +77,14 @@ function write(run: ProgramRun, id: number, count: number): void {
 const ofKind = (kind: MessageKind) => (message: Message) => message.kind === kind
 
 /** Holds back a server's next messages that match. Returns the interventions that deliver them. */
-function hold(run: ProgramRun, from: number, matches: (message: Message) => boolean): Intervention[] {
-  const list = () =>
+function holdBack(run: ProgramRun, from: number, matches: (message: Message) => boolean): Intervention[] {
+  const listMatching = () =>
     run.world.network.inFlight
       .all()
       .filter(({ message, lost }) => matches(message) && message.from === from && lost === null)
-  run.wait(2 * ROUND_MS, () => list().length > 0)
-  const messages = list().map(({ name }) => name)
-  for (const message of messages) run.intervene({ kind: 'Delay', message, by: millis(HOLD_MS) })
+  run.wait(2 * ROUND_MS, () => listMatching().length > 0)
+  const messages = listMatching().map(({ name }) => name)
+  for (const message of messages) run.intervene({ kind: 'Delay', message, by: millis(HOLD_BACK_MS) })
   return messages.map((message) => ({ kind: 'Deliver', message }))
 }
 
@@ -105,7 +115,7 @@ const VOTE = [
   }),
   directedTest(t('A vote arrives after the candidate has stepped down'), 3, (run) => {
     run.intervene(separate(1, 2), timeOut(1))
-    const lateVote = hold(run, 2, ofKind('RequestVoteReply'))
+    const lateVote = holdBack(run, 2, ofKind('RequestVoteReply'))
     act(run, separate(1, 3), link('Cut', 1, 3), timeOut(3), timeOut(3))
     act(run, HEAL, ...lateVote)
   }),
@@ -151,12 +161,12 @@ const REPLICATE = [
       write(run, 1, 1)
     }),
   ),
-  // The indexes reach two digits, which `sort()` without a comparator puts before one.
+  // This catches a leader that sorts matchIndex with `sort()` and no comparator, which puts 14 before 3.
   directedTest(t('Many commands arrive while a follower is cut off'), 3, (run) => {
     run.intervene(separate(1, 2))
     elect(run, 1)
     write(run, 1, 3)
-    const lateReplies = hold(run, 2, ofKind('AppendEntriesReply'))
+    const lateReplies = holdBack(run, 2, ofKind('AppendEntriesReply'))
     run.intervene(link('Cut', 1, 2))
     write(run, 1, 11)
     act(run, ...lateReplies, link('Mend', 1, 2))
@@ -186,7 +196,7 @@ const REPLICATE = [
     run.intervene(link('Cut', 2, 1), link('Cut', 3, 1))
     write(run, 1, 1)
     run.intervene(link('Mend', 2, 1))
-    const lateReplies = hold(run, 2, ofKind('AppendEntriesReply'))
+    const lateReplies = holdBack(run, 2, ofKind('AppendEntriesReply'))
     act(run, link('Cut', 2, 3), link('Cut', 1, 2), timeOut(2))
     act(run, ...lateReplies)
   }),
@@ -246,7 +256,7 @@ const REPAIR = [
       },
     )
   }),
-  // So does a leader that backs up by one for every rejection, if many arrive at once.
+  // A leader that backs up by one for every rejection also resends what the logs share, if many arrive at once.
   ...BACKLOGS.map((count) => {
     const log = [...repeat(count, 1), 2, 2]
     return directedTest(
@@ -257,7 +267,8 @@ const REPAIR = [
         elect(run, 1)
         write(run, 1, 1)
         run.intervene(HEAL, ...Array<Intervention>(count).fill({ kind: 'Heartbeat', server: serverId(1) }))
-        // The requests have arrived. The retries are lost, so that each rejection does not start a series of its own.
+        // Wait until the requests have arrived but the rejections have not. Then cut the link, so that the retries are
+        // lost and each rejection does not start a series of retries of its own.
         run.wait(15)
         act(run, link('Cut', 1, 3))
         act(run, HEAL)
@@ -268,7 +279,7 @@ const REPAIR = [
     elect(run, 1)
     act(run)
     sendCommand(run, 1)
-    const lateRequests = hold(
+    const lateRequests = holdBack(
       run,
       1,
       (message) => message.kind === 'AppendEntries' && message.entries.length > 0,
@@ -295,7 +306,11 @@ const REPAIR = [
   }),
 ]
 
-/** Figure 8 (d). The rival needs two elections, because the first is in S1's term, in which the others have voted. */
+/**
+ * Continues a run in which S1 has committed too early, so that a rival overwrites the entry, as in Figure 8 (d). Each
+ * time is in ms after the commit. The rival needs two elections, because its first is in S1's term, in which the others
+ * have already voted.
+ */
 const overwriteBy = (rival: number) =>
   [
     [2, { kind: 'Crash', server: serverId(1) }],
@@ -305,12 +320,12 @@ const overwriteBy = (rival: number) =>
   ] as const
 
 const KEEP_COMMITTED = [
-  // These come first, because here a premature commit can be lost.
+  // These come first, because their runs can go on to show the learner how a premature commit is lost.
   ...[[1], [1, 2]].map(
-    (third): StageTest => ({
+    (logOfS3): StageTest => ({
       ...directedTest(
         t('An old entry reaches a majority, as in Figure 8'),
-        [[1, 2], [1, 2], third, [1], [1, 3]],
+        [[1, 2], [1, 2], logOfS3, [1], [1, 3]],
         (run) => {
           run.intervene(separate(1, 2, 3))
           elect(run, 1)
@@ -328,7 +343,7 @@ const KEEP_COMMITTED = [
       (run) => act(run, timeOut(id)),
     ),
   ),
-  // These defeat comparisons that join the term and the index into one number or string.
+  // These catch comparisons of logs that join the term and the index into one number or string.
   ...[
     { behind: repeat(105, 1), ahead: [1, 2] },
     { behind: repeat(9, 1), ahead: repeat(10, 1) },
@@ -384,14 +399,14 @@ const BAD_NETWORK = [
   ...[1, 3].map((nextCandidate) =>
     directedTest(t('A vote arrives after its election'), 3, (run) => {
       run.intervene(link('Cut', 1, 3), timeOut(1))
-      const lateVote = hold(run, 2, ofKind('RequestVoteReply'))
+      const lateVote = holdBack(run, 2, ofKind('RequestVoteReply'))
       act(run, link('Cut', 1, 2), timeOut(nextCandidate), timeOut(nextCandidate))
       act(run, ...lateVote)
     }),
   ),
   directedTest(t('A rival’s request arrives after the first heartbeat'), [[1], [1], [1]], (run) => {
     run.intervene(link('Cut', 1, 3), timeOut(3))
-    const lateRequests = hold(run, 3, ofKind('RequestVote'))
+    const lateRequests = holdBack(run, 3, ofKind('RequestVote'))
     elect(run, 1)
     act(run)
     act(run, ...lateRequests)
@@ -401,7 +416,7 @@ const BAD_NETWORK = [
     act(run)
     act(run, separate(1, 2))
     write(run, 1, 4)
-    const lateReplies = hold(run, 2, ofKind('AppendEntriesReply'))
+    const lateReplies = holdBack(run, 2, ofKind('AppendEntriesReply'))
     elect(run, 3)
     run.intervene(link('Cut', 1, 2), ...[3, 4].flatMap((id) => [link('Mend', 1, id), link('Mend', id, 1)]))
     expectAgreement(run, [1, 3, 4, 5])

@@ -1,4 +1,5 @@
-// What the learner is asked to do in each stage of Build Raft, and the run on which they try it. Code is in backticks.
+// In Build Raft, a learner implements Figure 2 in stages. This file holds each stage's instructions, and the scenario
+// in which the learner watches their code run. In the texts, backticks mark code.
 
 import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -14,18 +15,19 @@ export interface Stage {
   readonly title: string
   readonly task: string
   /** The stage's part of Figure 2, by the handler that it belongs in. `null` stands for all of them. */
-  readonly rules: readonly (readonly [HandlerName | null, string])[]
+  readonly rules: readonly (readonly [handler: HandlerName | null, text: string])[]
   readonly section: PaperSection
   readonly scenario: Scenario
 }
 
+// These build the items of a scenario's script. Each takes a time in ms, and a server's ID where it needs one.
 const at = (ms: number, act: Intervention): ScriptItem => ({ ...beforeEventsAt(millis(ms)), act })
 const on = (ms: number, kind: 'Crash' | 'Restart' | 'TimeOut', id: number) =>
   at(ms, { kind, server: serverId(id) })
 const put = (ms: number, id: number, key: string, value: string) =>
   at(ms, { kind: 'Command', server: serverId(id), command: { kind: 'Put', key, value } })
 
-/** S3 times out first. */
+/** With this scenario's seed, S3 times out first. That is why the scripts below treat S3 as the leader. */
 const THREE_SERVERS: Scenario = { ...FRESH_SCENARIO, servers: 3 }
 
 /** The stages in order, so that stage 1 is at index 0. */
@@ -217,6 +219,7 @@ export const BUILD_RAFT_STAGES: readonly Stage[] = [
     section: '§5.1',
     scenario: {
       ...FRESH_SCENARIO,
+      // The probabilities are in parts per million, so each is 10%.
       settings: { ...FRESH_SCENARIO.settings, loss: 100_000, duplicate: 100_000 },
       script: [put(300, 3, 'x', '1'), put(550, 3, 'y', '2')],
     },

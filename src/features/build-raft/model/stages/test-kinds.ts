@@ -1,4 +1,5 @@
-// The three kinds of test that a stage consists of: directed runs, library scenarios and random runs.
+// The three kinds of test for a learner's Raft program. A directed test controls every election and fault itself.
+// A library test plays a scenario from the site's library. A random test injects faults drawn from a fixed seed.
 
 import { planCounterexampleSearchRun } from '#analysis/search/plan.ts'
 import { executeSearchPlan } from '#analysis/search/search.ts'
@@ -13,7 +14,7 @@ import { expectRecovery } from '../goals.ts'
 import type { ProgramRun } from '../program-run.ts'
 import { createServersWithLogs } from './initial-logs.ts'
 
-/** Election timers that never expire within a test, so that it decides who runs. */
+/** Election timers that never expire within a test, so that the test decides who becomes a candidate. */
 const MANUAL_TIMERS: Partial<Settings> = {
   electionTimeoutMin: millis(600_000),
   electionTimeoutMax: millis(600_000),
@@ -29,8 +30,8 @@ export function directedTest(
   drive: (run: ProgramRun) => void,
 ): StageTest {
   const settings = { ...BASIC_CLUSTER_SETTINGS, ...MANUAL_TIMERS }
-  const [servers, initial] =
-    typeof cluster === 'number' ? [cluster, null] : [cluster.length, createServersWithLogs(cluster)]
+  const servers = typeof cluster === 'number' ? cluster : cluster.length
+  const initial = typeof cluster === 'number' ? null : createServersWithLogs(cluster)
   return {
     name,
     play(start) {
@@ -41,7 +42,7 @@ export function directedTest(
   }
 }
 
-/** Returns a test that plays the script of a library scenario, and then expects a goal. */
+/** Returns a test that plays the script of a library scenario, and then calls `expectGoal` to wait for progress. */
 export function libraryTest(
   id: string,
   expectGoal: (run: ProgramRun) => unknown = expectRecovery,
@@ -61,13 +62,17 @@ export function libraryTest(
 }
 
 const SEARCH_SEED = 1
+/** The parts of Raft at which the random faults are aimed. */
 const SEARCH_TARGETS = (['votes', 'commitment', 'replication'] as const).map((focus) => ({
   focus,
   preferredSettings: [],
   extraFaults: [],
 }))
 
-/** Returns run `number` of the counterexample search, followed by a recovery from its faults. */
+/**
+ * Returns a test that injects the random faults of run `number` of the simulator's search for counterexamples.
+ * The faults then end, and the cluster has to agree on a new command.
+ */
 export const randomTest = (number: number): StageTest => ({
   name: t('Random faults, run {number}', { number }),
   isRandom: true,
