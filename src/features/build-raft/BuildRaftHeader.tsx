@@ -10,6 +10,7 @@ import { copyProgramLink } from './copy-program-link.ts'
 import { BUGGY_PROGRAMS } from './model/stages/programs.ts'
 import { useProgramSession } from './views/program-context.ts'
 
+/** The programs that the menu offers. Each `path` is appended to the address of Build Raft. */
 const PROGRAMS = [
   { path: '', label: t('My code') },
   { path: '/solution', label: t('Break the solution') },
@@ -25,10 +26,10 @@ const PROGRAM_LINKS: MenuItems = PROGRAMS.map(({ path, label }) => ({
   href: BUILD_URL_FRAGMENT + path,
 }))
 
-/** The site header, with the programs to open and the links to share. */
+/** The header of Build Raft, the page on which a learner programs Raft. Its menus open programs and share links. */
 export function BuildRaftHeader() {
   const session = useProgramSession()
-  const programs = (
+  const programsButton = (
     <Button>
       {t('Programs')}
       <ChevronDown aria-hidden="true" />
@@ -48,7 +49,7 @@ export function BuildRaftHeader() {
   ]
   return (
     <SiteHeader>
-      <DropdownMenu trigger={programs} items={PROGRAM_LINKS} />
+      <DropdownMenu trigger={programsButton} items={PROGRAM_LINKS} />
       <span className="wide-only">
         <CommandButton command="presentation.toggle" hideShortcut>
           {t('Present')}

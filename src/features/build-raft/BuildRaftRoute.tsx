@@ -1,3 +1,12 @@
+// Build Raft is the page on which a learner programs Raft, in numbered stages. This file decides what each of its
+// addresses opens:
+//
+//   #/build            the learner's own program
+//   #/build/5          the same program, at stage 5
+//   #/build/solution   a working program to experiment with
+//   #/build/bug-2      a program with one bug to find
+//   #/build/b1.…       a shared link, with or without code
+
 import { useEffect, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -19,15 +28,24 @@ import type { TaskBrief } from './views/StageTask.tsx'
 
 interface Content {
   readonly options: BuildRaftOptions
+  /** A title and a task to show in place of the stage's. */
   readonly brief?: TaskBrief
+  /** A toast to show when the page opens. */
   readonly notice?: string
 }
 
-/** Opens Build Raft with the user's own program, an example or a link. `source` is the route's. */
+/** Why a link cannot be opened, as a sentence for the user. */
+type LinkError = string
+
+/**
+ * Opens Build Raft with the user's own program, an example or a link.
+ * @param source The part of the address after `#/build/`, or `null` if there is none.
+ */
 export function BuildRaftRoute({ source }: { readonly source: string | null }) {
-  const [content, setContent] = useState<Content | string | null>(null)
+  const [content, setContent] = useState<Content | LinkError | null>(null)
   useEffect(() => void resolveContent(source).then(setContent), [source])
-  useNotice((typeof content !== 'string' && content?.notice) || '')
+  const notice = typeof content === 'string' ? undefined : content?.notice
+  useNotice(notice ?? '')
   if (content === null) return <div aria-busy="true" />
   if (typeof content === 'string')
     return (
@@ -41,20 +59,28 @@ export function BuildRaftRoute({ source }: { readonly source: string | null }) {
 }
 
 const OWN_PROGRAM = { id: 'own', initialSource: STARTER_PROGRAM }
-/** An example is checked against every stage, but starts with a calm run. */
+/** An example is checked against every stage. It opens with the replication stage's scenario, which has no faults. */
 const EXAMPLE = { stage: BUILD_RAFT_STAGES.length, scenario: getStage(STAGE.replicate).scenario }
 
-async function resolveContent(source: string | null): Promise<Content | string> {
-  if (source === null) return { options: OWN_PROGRAM }
-  if (BUILD_RAFT_STAGES[Number(source) - 1] !== undefined) {
-    // A reload must not return to this stage after the user has moved on.
-    saveProgramStage(OWN_PROGRAM.id, 'stage', Number(source))
-    replaceUrlFragment(BUILD_URL_FRAGMENT)
-    return { options: OWN_PROGRAM }
-  }
-  if (source === 'solution')
+async function resolveContent(path: string | null): Promise<Content | LinkError> {
+  if (path === null) return { options: OWN_PROGRAM }
+  const isStageNumber = BUILD_RAFT_STAGES[Number(path) - 1] !== undefined
+  if (isStageNumber) return openOwnProgramAt(Number(path))
+  return openExample(path) ?? openSharedLink(path)
+}
+
+function openOwnProgramAt(stage: number): Content {
+  // Save the stage and remove it from the address, so that a reload does not return to it after the user has moved on.
+  saveProgramStage(OWN_PROGRAM.id, 'stage', stage)
+  replaceUrlFragment(BUILD_URL_FRAGMENT)
+  return { options: OWN_PROGRAM }
+}
+
+/** Opens the solution or a program with a bug. Returns `null` if `path` names neither. */
+function openExample(path: string): Content | null {
+  if (path === 'solution')
     return openCopy(
-      { ...EXAMPLE, id: source, initialSource: SOLUTION_PROGRAM },
+      { ...EXAMPLE, id: path, initialSource: SOLUTION_PROGRAM },
       {
         title: t('Break the solution'),
         task: t(
@@ -62,17 +88,20 @@ async function resolveContent(source: string | null): Promise<Content | string> 
         ),
       },
     )
-  const number = Number(/^bug-(\d+)$/.exec(source)?.[1])
-  const buggy = BUGGY_PROGRAMS[number - 1]
-  if (buggy !== undefined)
-    return openCopy(
-      { ...EXAMPLE, id: source, initialSource: buggy },
-      {
-        title: t('Find bug {number}', { number }),
-        task: t('This Raft came with one bug. Press Run, study the failure, and fix the code.'),
-      },
-    )
-  const link = await decodeBuildLink(source)
+  const number = Number(/^bug-(\d+)$/.exec(path)?.[1])
+  const buggyProgram = BUGGY_PROGRAMS[number - 1]
+  if (buggyProgram === undefined) return null
+  return openCopy(
+    { ...EXAMPLE, id: path, initialSource: buggyProgram },
+    {
+      title: t('Find bug {number}', { number }),
+      task: t('This Raft came with one bug. Press Run, study the failure, and fix the code.'),
+    },
+  )
+}
+
+async function openSharedLink(encoded: string): Promise<Content | LinkError> {
+  const link = await decodeBuildLink(encoded)
   if (typeof link === 'string') return link
   const { stage, scenario } = link
   if (link.source === null)
@@ -83,6 +112,7 @@ async function resolveContent(source: string | null): Promise<Content | string> 
         describeOlderEngine(scenario),
       ),
     }
+  // The ID depends on the code, so that opening the same link again finds the user's changes to it.
   const id = `link-${crc32(new TextEncoder().encode(link.source))}`
   return openCopy(
     { id, initialSource: link.source, stage, scenario },
@@ -93,6 +123,7 @@ async function resolveContent(source: string | null): Promise<Content | string> 
   )
 }
 
+/** Opens code that is not the user's own. Changes to it are saved under `options.id`, apart from the user's program. */
 function openCopy(options: BuildRaftOptions & Pick<typeof EXAMPLE, 'scenario'>, brief: TaskBrief): Content {
   const isEdited = (loadProgram(options.id) ?? options.initialSource) !== options.initialSource
   const notice = isEdited

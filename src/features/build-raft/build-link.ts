@@ -1,4 +1,5 @@
-// A link to Build Raft holds a stage, a scenario and, if its author chooses, the code: `#/build/b1.…`.
+// Encodes and decodes the links that are shared from Build Raft, the page on which a learner programs Raft. A link
+// (`#/build/b1.…`) holds the exercise's stage, a scenario and, if its author chooses, the code.
 
 import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
@@ -9,6 +10,7 @@ import { BUILD_RAFT_STAGES } from './model/stages/stages.ts'
 
 /** What a link holds. Without `source`, the recipient's own program runs the scenario. */
 export interface BuildLink {
+  /** Counts from 1. */
   readonly stage: number
   readonly scenario: Scenario
   readonly source: string | null
@@ -19,14 +21,18 @@ const LINK_PREFIX = 'b'
 /** Encodes a link as URL-safe text. Resolves to `null` if it would be too long to open. */
 export async function encodeBuildLink({ stage, scenario, source }: BuildLink): Promise<string | null> {
   const json = JSON.stringify({ stage, scenario: await encodeScenarioLink(scenario, null), source })
-  const encoded = (await encodeUrlFragment(LINK_PREFIX, new TextEncoder().encode(json))).slice(1)
-  return typeof (await decodeBuildLink(encoded)) === 'string' ? null : encoded
+  const fragment = await encodeUrlFragment(LINK_PREFIX, new TextEncoder().encode(json))
+  const encoded = fragment.slice('#'.length)
+  // The decoder enforces the size limits, so try it.
+  const canBeOpened = typeof (await decodeBuildLink(encoded)) !== 'string'
+  return canBeOpened ? encoded : null
 }
 
 /** Reverses `encodeBuildLink`. Resolves to an error message if the link is invalid. */
 export async function decodeBuildLink(encoded: string): Promise<BuildLink | string> {
   const payload = await decodeUrlFragment(LINK_PREFIX, encoded)
   if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
+  // Any other string from the decoder is an error too. It leaves the fields undefined, so the link counts as damaged.
   const { stage, scenario, source } = typeof payload === 'string' ? {} : parseObject(payload)
   const isStage = typeof stage === 'number' && BUILD_RAFT_STAGES[stage - 1] !== undefined
   const isSource = source === null || (typeof source === 'string' && source.length <= MAX_PROGRAM_LENGTH)
@@ -36,6 +42,7 @@ export async function decodeBuildLink(encoded: string): Promise<BuildLink | stri
   return decoded.ok ? { stage, scenario: { ...decoded.scenario, steps: [] }, source } : decoded.sentence
 }
 
+/** Parses UTF-8 JSON into an object whose fields are yet to be checked. Invalid JSON gives an empty object. */
 function parseObject(payload: Uint8Array): Record<string, unknown> {
   try {
     return Object(JSON.parse(new TextDecoder().decode(payload)))

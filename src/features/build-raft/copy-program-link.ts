@@ -5,12 +5,14 @@ import { BUILD_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { copyLink } from '#services/sharing/copy-link.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { encodeBuildLink } from './build-link.ts'
+import { type BuildLink, encodeBuildLink } from './build-link.ts'
 import type { ProgramSession } from './state/program-session.ts'
 
 /**
- * Copies a link to the open stage and scenario, or shows an error if it would be too long. The link opens at the
- * displayed moment only if it holds the code that led there. Call it synchronously from a user gesture.
+ * Copies a link to the open stage and scenario of Build Raft, or shows an error if the link would be too long.
+ *
+ * A link that holds the running code opens at the position on screen. Any other link opens at the start, because
+ * different code would lead to a different run. Call this synchronously from a user gesture, as the clipboard requires.
  */
 export async function copyProgramLink(
   { run, state }: ProgramSession,
@@ -19,17 +21,14 @@ export async function copyProgramLink(
   const { scenario, frame } = run.state.getState()
   const { stage, runningSource, source: editorSource } = state.getState()
   const source = includesCode ? editorSource : null
+  const holdsRunningCode = source === runningSource
   const { at, skip } =
-    frame !== null && source === runningSource ? run.player.currentPosition(frame) : FRESH_SCENARIO.view
-  const url = encodeBuildLink({
+    frame !== null && holdsRunningCode ? run.player.currentPosition(frame) : FRESH_SCENARIO.view
+  const url = buildProgramUrl({
     stage,
     source,
     scenario: { ...scenario, view: { ...scenario.view, at, skip } },
-  }).then((encoded) =>
-    encoded === null
-      ? Promise.reject(new RangeError('too long'))
-      : buildPublicUrl(`${BUILD_URL_FRAGMENT}/${encoded}`),
-  )
+  })
   try {
     await copyLink(url, (copied) =>
       fitsShareUrlLimit(copied) ? '' : t('It is long, so some chat apps may cut it off.'),
@@ -37,4 +36,11 @@ export async function copyProgramLink(
   } catch {
     showToast(t('This is too long for a link. Save the code to a file instead.'), 'bad')
   }
+}
+
+/** Rejects if the link would be too long to open. */
+async function buildProgramUrl(link: BuildLink): Promise<string> {
+  const encoded = await encodeBuildLink(link)
+  if (encoded === null) throw new RangeError('too long')
+  return buildPublicUrl(`${BUILD_URL_FRAGMENT}/${encoded}`)
 }

@@ -1,4 +1,5 @@
-// What homework uses to store and grade programs. The editor has its own entry, `views/index.ts`, so that it loads on demand.
+// What the homework feature uses to store and grade the Raft programs that students write in Build Raft.
+// The editor has its own entry point, `views/index.ts`, so that it loads on demand.
 
 export { MAX_PROGRAM_LENGTH } from './model/sandbox/program-error.ts'
 export type { ProgramVerdict } from './model/stages/check-program.ts'

@@ -1,3 +1,7 @@
+// The state and actions behind Build Raft, the page on which a learner programs Raft in numbered stages. Pressing Run
+// starts two workers with the editor's code. One simulates the cluster on screen. The other performs the check, which
+// runs the tests of every stage up to the open one.
+
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
@@ -39,17 +43,18 @@ export interface BuildRaftOptions {
 export interface ProgramSessionState {
   /** The text in the editor. */
   readonly source: string
-  /** The program that the cluster runs, and that `check` is about. */
+  /** The program that the cluster runs, and that `check` refers to. */
   readonly runningSource: string
   readonly stage: number
-  /** The last stage that was passed, and has not broken a rule since. */
+  /** The highest stage that counts as passed, or 0 if none does. Each check updates it. */
   readonly passedStage: number
+  /** The latest check. While `shrinking`, it has failed and is searching for a shorter failing run. */
   readonly check:
     | { readonly kind: 'none' | 'unavailable' }
     | ({ readonly kind: 'running' } & StageTestId)
     | { readonly kind: 'shrinking'; readonly stage: number }
     | ({ readonly kind: 'done' } & ProgramCheck)
-  /** Whether the open scenario came from a failed check. It stays when the code changes, to show the difference. */
+  /** Whether the open scenario came from a failed check. It stays open after an edit, for trying a fix. */
   readonly isTestRun: boolean
   /** The failure that the open scenario leads to. */
   readonly shownFailure: ProgramCounterexample | null
@@ -65,6 +70,7 @@ export class ProgramSession {
   readonly state: StoreApi<ProgramSessionState>
   readonly run: Run
   private port: FrameSourcePort | null = null
+  /** Aborts the check in progress. */
   private checking = new AbortController()
   private breakpoints: readonly number[] = []
 
@@ -91,14 +97,16 @@ export class ProgramSession {
     const { run, state } = this
     const stopSyncing = onProgramSavedElsewhere(this.options.id, (source) => state.setState({ source }))
     const stopWatching = run.state.subscribe(({ status, scenario, edited, frame }, before) => {
-      // A program that hangs would keep a processor busy.
+      // Terminate a worker that has failed, because a program that hangs would keep a processor busy.
       if (status.kind === 'failed') this.port?.terminate()
+      // If the user changes the scenario before the failure, the run may no longer lead to that failure.
       const isBeforeFailure =
         frame !== null && frame.eventCount < (state.getState().shownFailure?.eventCount ?? 0)
       if (edited && scenario !== before.scenario && isBeforeFailure) this.setShownFailure(null)
     })
     this.restartCluster(run.state.getState().scenario)
-    autoplay(run, run.state.getState().scenario.view.at === 0)
+    const opensAtStart = run.state.getState().scenario.view.at === 0
+    autoplay(run, opensAtStart)
     run.player.start()
     return () => {
       stopSyncing()
@@ -116,7 +124,7 @@ export class ProgramSession {
     pausePlayback(this.run)
   }
 
-  /** Replaces the whole program and runs it. Returns whether both it and the old one are in the browser's storage. */
+  /** Replaces the whole program and runs it. Returns whether the browser has stored both the new and the old code. */
   replace(source: string): boolean {
     const isStored = replaceProgram(this.options.id, source)
     this.state.setState({ source })
@@ -153,7 +161,7 @@ export class ProgramSession {
     this.restartCluster({ ...FRESH_SCENARIO, ...failure.setup })
     this.state.setState({ isTestRun: true })
     this.setShownFailure(failure)
-    // The logs follow the selected server.
+    // Select the server at fault, because the log view follows the selected server.
     if (failure.server !== undefined)
       setSelection(this.run, { kind: 'server', server: serverId(failure.server) })
     seekToEvent(this.run, failure.eventCount)
@@ -165,14 +173,14 @@ export class ProgramSession {
     this.sendPauses()
   }
 
-  /** Each run gets a new worker, because a program can leave the interpreter in any state. */
+  /** Runs a scenario in a new worker. None is reused, because a program can leave its interpreter in any state. */
   private restartCluster(scenario: Scenario): void {
     const { run } = this
-    const { scenario: open } = run.state.getState()
+    const { scenario: openScenario } = run.state.getState()
     cancelWaitingActions(run)
     run.dropQueuedActions()
     run.state.setState({ status: { kind: 'starting' } })
-    if (scenario !== open) void run.open(scenario)
+    if (scenario !== openScenario) void run.open(scenario)
     run.start(() => {
       this.port = startProgramWorker(this.state.getState().runningSource)
       return this.port
@@ -185,6 +193,7 @@ export class ProgramSession {
     this.sendPauses()
   }
 
+  /** Sends the worker the places at which playback pauses: the breakpoints, and the event of the shown failure. */
   private sendPauses(): void {
     const { source, runningSource, shownFailure } = this.state.getState()
     const lines = source === runningSource ? this.breakpoints : []
@@ -195,6 +204,7 @@ export class ProgramSession {
     })
   }
 
+  /** Checks the editor's code up to the open stage, in place of any check in progress, and records the result. */
   private async check(): Promise<void> {
     this.checking.abort()
     this.checking = new AbortController()
@@ -208,14 +218,18 @@ export class ProgramSession {
       shrinks: true,
       signal,
       onTestStarted,
-      onVerdict: ({ passed, stage }) => passed || state.setState({ check: { kind: 'shrinking', stage } }),
+      onVerdict({ passed, stage }) {
+        if (!passed) state.setState({ check: { kind: 'shrinking', stage } })
+      },
     }).catch(() => null)
     if (signal.aborted) return
     if (result === null) return state.setState({ check: { kind: 'unavailable' } })
     const { passed, stage, finding } = result.verdict
-    const reached = passed ? stage : stage - 1
-    // A typo should not wipe out the learner's progress.
-    const passedStage = finding?.section ? reached : Math.max(reached, state.getState().passedStage)
+    const lastPassed = passed ? stage : stage - 1
+    // Only a failure of Raft itself, which cites a section of the paper, can lower the learner's progress. An error
+    // such as a typo should not wipe it out.
+    const breaksRaft = Boolean(finding?.section)
+    const passedStage = breaksRaft ? lastPassed : Math.max(lastPassed, state.getState().passedStage)
     saveProgramStage(options.id, 'passed', passedStage)
     state.setState({ check: { kind: 'done', ...result }, passedStage })
     options.onChecked?.(source, result)

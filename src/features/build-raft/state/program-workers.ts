@@ -1,4 +1,5 @@
-// Starts the workers that run a learner's program, and ends those that hang.
+// Starts the workers that run a learner's Raft program, either to simulate the cluster on screen or to check the
+// program against the exercise's tests. A check that hangs is terminated here, since its worker cannot interrupt it.
 
 import { connectFrameSource, type FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
 import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
@@ -6,15 +7,19 @@ import type { ProgramVerdict, StageTestId } from '../model/stages/check-program.
 import { describeProgramFault } from '../model/stages/faults.ts'
 import type { ProgramCounterexample, ProgramJob, ProgramJobReport } from '../worker/protocol.ts'
 
+/** How long a worker may take to download and to compile the program. */
+const START_LIMIT_SECONDS = 120
+
 const createWorker = () =>
   new Worker(new URL('../worker/build-raft-worker.ts', import.meta.url), { type: 'module' })
 
 /** Starts a simulation worker whose servers run a program. */
 export function startProgramWorker(source: string): FrameSourcePort {
   const port = connectFrameSource(createWorker)
-  port.firstResponseTimeoutMs = START_LIMIT * 1000
-  const jobs: Pick<WorkerPort<unknown, never>, 'postMessage'> = port
-  jobs.postMessage({ kind: 'play', source } satisfies ProgramJob)
+  port.firstResponseTimeoutMs = START_LIMIT_SECONDS * 1000
+  // The port's type allows only a simulation worker's requests, but this worker expects its job first.
+  const jobPort: Pick<WorkerPort<unknown, never>, 'postMessage'> = port
+  jobPort.postMessage({ kind: 'play', source } satisfies ProgramJob)
   return port
 }
 
@@ -34,44 +39,51 @@ interface CheckOptions {
   readonly onVerdict?: (verdict: ProgramVerdict) => void
 }
 
-/** In seconds. A worker is silent only while one call runs. A correct program takes about ten for all stages. */
-const CHECK_LIMITS = { silent: 15, total: 300 }
-const TRACE_LIMITS = { silent: 3, total: 10 }
+/** How long a job may go without a report, and how long it may take in all. Both are in seconds. */
+interface JobLimits {
+  readonly silent: number
+  readonly total: number
+}
+
+/** A checking worker is silent only while one handler call runs. A correct program takes about 10 s for all stages. */
+const CHECK_LIMITS: JobLimits = { silent: 15, total: 300 }
+const TRACE_LIMITS: JobLimits = { silent: 3, total: 10 }
 
 /**
- * Checks an untrusted program up to a stage. One that hangs fails as too slow.
+ * Checks an untrusted program up to a stage. A program that hangs fails as too slow.
  * Rejects if the worker cannot be started or `signal` aborts, neither of which says anything about the program.
  */
 export async function checkProgramInWorker(source: string, options: CheckOptions): Promise<ProgramCheck> {
   const { lastStage, shrinks = false, signal, onTestStarted, onVerdict } = options
-  const known = {
+  // Each report overwrites the field of the same name.
+  const latest = {
     test: { stage: 1, index: 0 },
     line: 1,
     verdict: null as ProgramVerdict | null,
     counterexample: null,
   }
   const onReport = (report: ProgramJobReport) => {
-    Object.assign(known, report)
+    Object.assign(latest, report)
     if (report.kind === 'testStarted') onTestStarted?.(report.test)
     if (report.kind === 'verdict') onVerdict?.(report.verdict)
   }
   await runJob({ kind: 'check', source, lastStage, shrinks }, CHECK_LIMITS, onReport, signal)
-  const { verdict, counterexample, test } = known
+  const { verdict, counterexample, test } = latest
   if (verdict !== null) return { verdict, counterexample }
-  // A terminated worker cannot be asked where it was.
+  // The program hung. A terminated worker cannot be asked where, so repeat the test in one that reports every line.
   await runJob({ kind: 'trace', source, test }, TRACE_LIMITS, onReport, signal)
   const sentence = describeProgramFault({ kind: 'tooSlow' })
-  const finding = { sentence, section: null, line: known.line, rule: 'tooSlow' }
+  const finding = { sentence, section: null, line: latest.line, rule: 'tooSlow' }
   return { verdict: { passed: false, stage: test.stage, finding, test: null }, counterexample: null }
 }
 
-/** How long the worker may take to download and to compile the program, in seconds. */
-const START_LIMIT = 120
-
-/** Resolves when the job is done, or has exceeded a limit since its first report. */
+/**
+ * Runs a job in a new worker. Resolves when the job is done, or has exceeded one of `limits` since its first report.
+ * Rejects if the worker fails or does not start, or if `signal` aborts.
+ */
 function runJob(
   job: ProgramJob,
-  limits: typeof CHECK_LIMITS,
+  limits: JobLimits,
   onReport: (report: ProgramJobReport) => void,
   signal?: AbortSignal,
 ) {
@@ -91,8 +103,10 @@ function runJob(
     // Counting intervals instead of reading a clock leaves out the time in which the machine was asleep.
     const timer = setInterval(() => {
       seconds.silent++
-      if (hasStarted && (++seconds.total > limits.total || seconds.silent > limits.silent)) end()
-      else if (seconds.silent > START_LIMIT) end(new Error('the worker did not start'))
+      if (hasStarted) seconds.total++
+      const exceedsLimits = seconds.total > limits.total || seconds.silent > limits.silent
+      if (hasStarted && exceedsLimits) end()
+      else if (seconds.silent > START_LIMIT_SECONDS) end(new Error('the worker did not start'))
     }, 1000)
     signal?.addEventListener('abort', abort)
     port.onerror = ({ message }) => end(new Error(message))

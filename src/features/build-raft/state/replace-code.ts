@@ -1,3 +1,5 @@
+// Replaces all of the code in Build Raft's editor, as when the learner opens a file or resets or restores the code.
+
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { MAX_PROGRAM_LENGTH } from '../model/sandbox/program-error.ts'
@@ -9,15 +11,13 @@ export function replaceCode(session: ProgramSession, source: string): void {
   if (session.replace(source)) showToast(t('The code was replaced. The menu beside Run can restore it.'))
 }
 
-/** A UTF-16 code unit takes at most three bytes. */
+/** No larger file can hold a program of an allowed length, since a UTF-16 code unit takes at most 3 bytes of UTF-8. */
 const MAX_FILE_BYTES = 3 * MAX_PROGRAM_LENGTH
 
 /** Replaces the code with a file's. Shows an error instead if the file is unreadable, too large or not a program. */
 export async function openProgramFile(session: ProgramSession, file: File): Promise<void> {
-  const text = file.size > MAX_FILE_BYTES ? '' : await file.text().catch(() => '')
-  // A homework result is JSON with a program inside.
-  if (!text.startsWith('{') && /\bextends\s+Server\b/.test(text))
-    replaceCode(session, text.replace(/\r\n?/g, '\n'))
+  const text = file.size > MAX_FILE_BYTES ? null : await file.text().catch(() => null)
+  if (text !== null && looksLikeProgram(text)) replaceCode(session, text.replace(/\r\n?/g, '\n'))
   else
     showToast(
       t(
@@ -26,3 +26,6 @@ export async function openProgramFile(session: ProgramSession, file: File): Prom
       'bad',
     )
 }
+
+/** JSON is ruled out first, because a homework result is a JSON file with a program inside. */
+const looksLikeProgram = (text: string): boolean => !text.startsWith('{') && /\bextends\s+Server\b/.test(text)

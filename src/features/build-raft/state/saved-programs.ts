@@ -1,5 +1,6 @@
-// Programs are saved in localStorage at every change, each under an ID of its own. The user's work, the examples, each
-// link and each assignment have different IDs, so that opening one never replaces another.
+// Saves the Raft programs that a learner writes in localStorage, along with their earlier versions and the learner's
+// progress through the exercise's stages. The user's own program, each example, each link and each assignment have
+// different IDs, so that opening one never replaces another.
 
 import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
@@ -13,32 +14,37 @@ const keyOf = (id: string, part: string) => `whitewater.program.${part}.${id}`
 /** Returns the source that is saved under an ID, or `null`. */
 export const loadProgram = (id: string): string | null => safeLocalStorage.get(keyOf(id, 'source'))
 
-const unsaved = new Set<string>()
+/** The keys whose latest values the browser refused to store, and which exist only in memory. */
+const unsavedKeys = new Set<string>()
 const confirmLeaving = (event: Event) => {
-  if (unsaved.size > 0) event.preventDefault()
+  if (unsavedKeys.size > 0) event.preventDefault()
 }
 
-/** If the browser can keep a value only in memory, warns once and offers `getSource()`. Closing then needs confirmation. */
+/**
+ * Writes a value to localStorage, and returns whether that worked. If it did not, the user is warned once and offered
+ * a download of `getSource()`, and closing the page then needs confirmation.
+ */
 function store(key: string, value: string, getSource: () => string): boolean {
-  if (safeLocalStorage.set(key, value)) unsaved.delete(key)
-  else if (!unsaved.has(key)) {
-    unsaved.add(key)
+  if (safeLocalStorage.set(key, value)) unsavedKeys.delete(key)
+  else if (!unsavedKeys.has(key)) {
+    unsavedKeys.add(key)
     addEventListener('beforeunload', confirmLeaving)
     const run = () => downloadProgram(getSource())
     showToast(STORAGE_WARNINGS.forbidden, 'bad', { label: t('Save to file'), run })
   }
-  setHasVolatileWork('program', unsaved.size > 0)
-  return !unsaved.has(key)
+  // Switching the language reloads the page, which would lose what is only in memory.
+  setHasVolatileWork('program', unsavedKeys.size > 0)
+  return !unsavedKeys.has(key)
 }
 
 /** Saves a program. Returns false, and warns the user, if the browser can keep it only in memory. */
 export const saveProgram = (id: string, source: string): boolean =>
   store(keyOf(id, 'source'), source, () => loadProgram(id) ?? source)
 
-/** Calls a listener when another tab changes a program. Returns a function that stops. */
+/** Calls a listener when another tab changes a program. Returns a function that stops listening. */
 export function onProgramSavedElsewhere(id: string, listener: (source: string) => void): () => void {
   const onStorage = ({ key, newValue }: StorageEvent) => {
-    if (key === keyOf(id, 'source') && newValue !== null && !unsaved.has(key)) listener(newValue)
+    if (key === keyOf(id, 'source') && newValue !== null && !unsavedKeys.has(key)) listener(newValue)
   }
   addEventListener('storage', onStorage)
   return () => removeEventListener('storage', onStorage)
@@ -51,7 +57,7 @@ export const downloadProgram = (source: string): void => downloadFile('raft.js',
 export const loadProgramStage = (id: string, which: 'stage' | 'passed'): number =>
   Math.floor(Number(safeLocalStorage.get(keyOf(id, which)))) || 0
 
-/** See `loadProgramStage`. */
+/** Saves the number of the stage that is open (`'stage'`), or of the last that the program has passed (`'passed'`). */
 export function saveProgramStage(id: string, which: 'stage' | 'passed', stage: number): void {
   safeLocalStorage.set(keyOf(id, which), `${stage}`)
 }
@@ -79,10 +85,15 @@ export function listEarlierPrograms(id: string): EarlierProgram[] {
 
 /** Like `saveProgram`, but also stores what was saved before, as an earlier version. */
 export function replaceProgram(id: string, source: string): boolean {
-  const old = loadProgram(id)
+  const oldSource = loadProgram(id)
   const isSaved = saveProgram(id, source)
-  if (old === null || old === source) return isSaved
-  const others = listEarlierPrograms(id).filter((version) => ![old, source].includes(version.source))
-  const versions = [{ source: old, savedAt: Date.now() }, ...others].slice(0, MAX_EARLIER_VERSIONS)
-  return store(keyOf(id, 'earlier'), JSON.stringify(versions), () => old) && isSaved
+  if (oldSource === null || oldSource === source) return isSaved
+  const otherVersions = listEarlierPrograms(id).filter(
+    (version) => ![oldSource, source].includes(version.source),
+  )
+  const versions = [{ source: oldSource, savedAt: Date.now() }, ...otherVersions].slice(
+    0,
+    MAX_EARLIER_VERSIONS,
+  )
+  return store(keyOf(id, 'earlier'), JSON.stringify(versions), () => oldSource) && isSaved
 }

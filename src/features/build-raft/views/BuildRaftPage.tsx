@@ -25,12 +25,13 @@ import './build-raft.css'
 interface Props {
   /** Read only once. Give the page a new `key` to open something else. */
   readonly options: BuildRaftOptions
+  /** A title and a task to show in place of the stage's. */
   readonly brief?: TaskBrief | undefined
   /** A `SiteHeader`, which can use `useProgramSession`. */
   readonly header: ReactNode
 }
 
-/** These need an extension of Raft, or the reasons that only the built-in server reports. */
+/** Commands that need membership changes, or the reasons for decisions that only the built-in Raft reports. */
 const UNSUPPORTED_COMMANDS: readonly UiCommandId[] = ['time.why', 'tool.members', 'cluster.addLearner']
 
 const COMMANDS: readonly UiCommandId[] = [
@@ -39,7 +40,10 @@ const COMMANDS: readonly UiCommandId[] = [
   'dialog.palette',
 ]
 
-/** Build Raft: a task and an editor beside a cluster that runs the code. Load it lazily, since it holds the editor. */
+/**
+ * Build Raft, the page on which a learner programs Raft: a task and an editor, beside a cluster that runs the code.
+ * Load this module lazily, since it includes the editor.
+ */
 export function BuildRaftPage({ options, brief, header }: Props) {
   const [session] = useState(() => new ProgramSession(options))
   const editor = useRef<CodeEditorHandle>(null)
@@ -50,7 +54,7 @@ export function BuildRaftPage({ options, brief, header }: Props) {
   useFocusRecovery()
   usePageTitle(t('Build Raft'))
   const goToLine = (line: number) => editor.current?.goToLine(line)
-  // On a small screen, the cluster is below the code.
+  // Scrolls to the cluster, which is below the code on a small screen.
   const showCluster = () =>
     requestAnimationFrame(() => cluster.current && smoothScrollIntoView(cluster.current, 'nearest'))
   return (

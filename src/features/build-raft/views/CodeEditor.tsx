@@ -12,15 +12,15 @@ import {
   useShownEvent,
 } from './program-context.ts'
 
-/** Lets other parts of the page lead to the code. */
+/** Lets other parts of the page move the editor's cursor. */
 export interface CodeEditorHandle {
   /** Focuses the editor with the cursor at the end of a line, which counts from 1. */
   goToLine(line: number): void
-  /** Like `goToLine`, for the line of a finding, which may have moved since the code ran. */
+  /** Like `goToLine`, for a line of the code that last ran. Edits since then may have moved that line. */
   goToFault(line: number): void
 }
 
-/** The editor of the open program. It marks and follows the lines that the displayed event ran. */
+/** The editor of the learner's Raft program. It highlights and scrolls to the lines that the displayed event ran. */
 export function CodeEditor({ ref }: { readonly ref: Ref<CodeEditorHandle> }) {
   const session = useProgramSession()
   const host = useRef<HTMLDivElement>(null)
@@ -29,6 +29,7 @@ export function CodeEditor({ ref }: { readonly ref: Ref<CodeEditorHandle> }) {
     if (host.current === null) return
     const editor = createEditor(host.current, session)
     setView(editor)
+    // Show changes that come from outside the editor, such as an opened file or an edit in another tab.
     const unsubscribe = session.state.subscribe(({ source }, before) => {
       const { doc } = editor.state
       if (source !== before.source && source !== doc.toString())
@@ -54,28 +55,37 @@ export function CodeEditor({ ref }: { readonly ref: Ref<CodeEditorHandle> }) {
   return <div className="build-raft-editor" ref={host} data-text-editor translate="no" />
 }
 
+/** Returns a line by its number, from 1, or the nearest line that exists. */
 const getLine = ({ state: { doc } }: EditorView, line: number) =>
   doc.line(Math.max(1, Math.min(line, doc.lines)))
 
+/**
+ * Highlights the lines that ran and the line at fault, and scrolls to them. It does nothing while the editor's text
+ * differs from the running code, because the line numbers would not match.
+ * @param height The editor's height in pixels. When it changes, the lines are scrolled into view again.
+ */
 function useLineMarks(view: EditorView | null, height: number): void {
-  const isRunning = useProgramState(({ source, runningSource }) => source === runningSource)
+  const showsRunningCode = useProgramState(({ source, runningSource }) => source === runningSource)
   const playing = useRunState((state) => state.playing)
   const event = useShownEvent()
   const error = useProgramError()
   const failure = useFailureHere()
-  const fault = failure?.finding.line ?? error?.line ?? null
+  const faultLine = failure?.finding.line ?? error?.line ?? null
   useEffect(() => {
-    if (view === null || !isRunning || height === 0) return
+    if (view === null || !showsRunningCode || height === 0) return
     const ran = error?.inspection?.ran ?? event?.calls.flatMap((call) => call.ran) ?? []
-    view.dispatch({ effects: setLineMarks.of({ ran, fault }) })
-    // Code that the user is reading or writing stays where it is.
+    view.dispatch({ effects: setLineMarks.of({ ran, fault: faultLine }) })
+    // Do not scroll away from code that the user is reading or writing, except to show a fault.
     const isInUse = view.hasFocus || (playing && view.dom.matches(':hover'))
     const lines = event?.calls[0]?.lines
-    if (fault !== null) reveal(view, fault, fault)
+    if (faultLine !== null) reveal(view, faultLine, faultLine)
     else if (lines !== undefined && ran.length > 0 && !isInUse) reveal(view, lines.first, lines.last)
-  }, [view, height, isRunning, playing, event, error, fault])
+  }, [view, height, showsRunningCode, playing, event, error, faultLine])
 }
 
-function reveal(view: EditorView, first: number, last: number): void {
-  view.dispatch({ effects: revealRange(getLine(view, first).from, getLine(view, Math.max(first, last)).to) })
+function reveal(view: EditorView, firstLine: number, lastLine: number): void {
+  const { from } = getLine(view, firstLine)
+  // A handler can end in a method that is declared above it.
+  const { to } = getLine(view, Math.max(firstLine, lastLine))
+  view.dispatch({ effects: revealRange(from, to) })
 }

@@ -1,4 +1,5 @@
-// The usual captions explain why Raft is right, which a learner's program may not be. This one only says what it did.
+// The caption below a cluster that runs a learner's Raft program. The simulator's usual captions explain why Raft acts
+// correctly, which a learner's program may not do. This caption only reports which handler ran and what it did.
 
 import { useState } from 'react'
 import { formatClaim } from '#content/narration/facts/claim.ts'
@@ -8,6 +9,7 @@ import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import type { CallSummary } from '../model/playback/call-summary.ts'
+import type { ProgramView } from '../model/playback/program-playback.ts'
 import { describeProgramFault } from '../model/stages/faults.ts'
 import { useFailureHere, useProgramError, useShownEvent } from './program-context.ts'
 
@@ -30,15 +32,7 @@ export function ProgramCaption() {
       data-failure={isFailure}
     >
       {error !== null ? (
-        <>
-          {error.call.start === undefined && <CallHeading {...error.call} />}
-          <ul>
-            <Output lines={error.inspection?.output ?? []} />
-          </ul>
-          <p>
-            <b>{t('Line {line}', { line: error.line })}</b> <span>{describeProgramFault(error.fault)}</span>
-          </p>
-        </>
+        <FailedCall error={error} />
       ) : (
         <>
           {hasEnded && (
@@ -64,6 +58,23 @@ export function ProgramCaption() {
 const MAX_CALLS = 20
 const MAX_VALUE_LENGTH = 400
 
+/** Shows an error in the program, with the call in which it happened and the output up to that point. */
+function FailedCall({ error }: { readonly error: NonNullable<ProgramView['error']> }) {
+  const isServerStart = error.call.start !== undefined
+  return (
+    <>
+      {!isServerStart && <CallHeading {...error.call} />}
+      <ul>
+        <Output lines={error.inspection?.output ?? []} />
+      </ul>
+      <p>
+        <b>{t('Line {line}', { line: error.line })}</b> <span>{describeProgramFault(error.fault)}</span>
+      </p>
+    </>
+  )
+}
+
+/** Formats a JSON value as a JavaScript literal. Long lists, and objects more than `depth` levels down, are cut off. */
 function formatValue(value: unknown, depth = 4): string {
   if (typeof value !== 'object' || value === null)
     return typeof value === 'string' ? `'${value}'` : String(value)
@@ -76,10 +87,18 @@ function formatValue(value: unknown, depth = 4): string {
   return Array.isArray(value) ? `[${shortened}]` : `{${shortened}}`
 }
 
-/** The arguments get one line until the user opens them. There, the request of a reply gives way to the reply. */
+/** The position of `request` in the arguments `(peer, request, reply)`. Other handlers take at most one argument. */
+const REQUEST_ARGUMENT_INDEX = 1
+
+/**
+ * Shows a call as code, on one line until the user expands it. On that line, a reply handler's `request` is
+ * abbreviated to leave space for the reply.
+ */
 function CallHeading({ server, handler, args }: Pick<CallSummary, 'server' | 'handler' | 'args'>) {
   const [isOpen, setOpen] = useState(false)
-  const values = args.map((value, i) => (i === 1 && !isOpen ? '{…}' : formatValue(value)))
+  const values = args.map((value, i) =>
+    i === REQUEST_ARGUMENT_INDEX && !isOpen ? '{…}' : formatValue(value),
+  )
   const call = (
     <code>
       <b>{`${formatNodeName(serverId(server))}.${handler}`}</b>
@@ -105,15 +124,16 @@ const Output = ({ lines }: { readonly lines: readonly string[] }) =>
     </li>
   ))
 
-function Call({ call }: { readonly call: CallSummary }) {
-  const { handler, isMissing, changes, sends, applies, returned, persists, resetsTimer, output } = call
-  if (handler === 'onStart' && isMissing) return null
+/** Describes what a call did apart from changing fields and printing, with one phrase for each effect. */
+function describeEffects(call: CallSummary): string[] {
+  const { handler, isMissing, sends, applies, returned, persists, resetsTimer } = call
+  const sentKinds = [...new Set(sends.map(({ kind }) => kind))]
   const recipientsOf = (kind: string) => [
     ...new Set(sends.filter((sent) => sent.kind === kind).map(({ peer }) => serverId(peer))),
   ]
-  const effects = [
+  return [
     returned !== null && t('returned {value}', { value: formatValue(returned) }),
-    ...[...new Set(sends.map(({ kind }) => kind))].map((kind) =>
+    ...sentKinds.map((kind) =>
       t('sent {kind} to {servers}', { kind, servers: formatNodeList(recipientsOf(kind)) }),
     ),
     ...applies.map(({ index, command }) =>
@@ -126,6 +146,13 @@ function Call({ call }: { readonly call: CallSummary }) {
         ? t('saved to disk')
         : t('saved to disk, and then changed {name}', { name: call.changedAfterSave })),
   ].filter((text) => text !== false)
+}
+
+function Call({ call }: { readonly call: CallSummary }) {
+  const { handler, isMissing, changes, output } = call
+  // `onStart` is optional, so its absence is not worth a mention.
+  if (handler === 'onStart' && isMissing) return null
+  const effects = describeEffects(call)
   return (
     <>
       <CallHeading {...call} />

@@ -17,14 +17,18 @@ import { getProgramView } from '../worker/protocol.ts'
 import { ProgramCaption } from './ProgramCaption.tsx'
 import { useProgramSession, useProgramState, useShownEvent } from './program-context.ts'
 
-/** The cluster that runs the open program, with the usual actions and playback controls. */
+/**
+ * The cluster that runs the learner's Raft program, with the simulator's usual actions and playback controls. Next to
+ * the ring of servers is either the program's variables or, from the stage that teaches replication on, the logs.
+ */
 export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> }) {
   const session = useProgramSession()
-  const hasLogs = useProgramState(({ stage }) => stage >= STAGE.replicate)
-  const [hasVariables, setHasVariables] = useState(false)
+  const stageHasLogs = useProgramState(({ stage }) => stage >= STAGE.replicate)
+  const [showsVariables, setShowsVariables] = useState(false)
   const status = useRunState((state) => state.status.kind)
+  // A test run is a failing run from the check, opened in place of the stage's own scenario.
   const isTestRun = useProgramState((state) => state.isTestRun)
-  const leaveButton = (
+  const closeTestRunButton = (
     <Button small className="build-raft-leave" onClick={() => session.resetCluster()}>
       <X aria-hidden="true" />
       {t('Close test run')}
@@ -42,9 +46,12 @@ export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> 
       ) : (
         <div className="build-raft-picture" aria-busy={status === 'starting'}>
           <div className="app-ring">
-            <RingPane showsLogs={!hasLogs || hasVariables} safetyChip={isTestRun && leaveButton} />
+            <RingPane
+              showsLogs={!stageHasLogs || showsVariables}
+              safetyChip={isTestRun && closeTestRunButton}
+            />
           </div>
-          {hasVariables ? <Variables /> : hasLogs && <Logs />}
+          {showsVariables ? <Variables /> : stageHasLogs && <Logs />}
         </div>
       )}
       <ActionBar hasDetails={false} />
@@ -55,7 +62,7 @@ export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> 
         <Button variant="quiet" label={t('Reset the cluster')} onClick={() => session.resetCluster()}>
           <RotateCcw aria-hidden="true" />
         </Button>
-        <Button aria-pressed={hasVariables} onClick={() => setHasVariables(!hasVariables)}>
+        <Button aria-pressed={showsVariables} onClick={() => setShowsVariables(!showsVariables)}>
           {t('Variables')}
         </Button>
       </PlaybackBar>
@@ -65,7 +72,7 @@ export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> 
 
 function Logs() {
   const box = useRef<HTMLDivElement>(null)
-  // The font size depends on the size of the window.
+  // Render again on a resize, because `presentationMinFontSize` depends on the size of the window.
   useElementSize(box, {})
   const minFontSize = useUiState(isPresenting) ? presentationMinFontSize() : undefined
   const hasIndexes = useRunState(({ frame }) => getProgramView(frame)?.hasIndexes === true)
@@ -81,12 +88,13 @@ function Logs() {
 /** The program's own fields on the selected server, or else on the one that the displayed event called. */
 function Variables() {
   const call = useShownEvent()?.calls[0]
-  const id = useRunState(({ selection, frame }) =>
-    selection?.kind === 'server'
-      ? selection.server
-      : (getProgramView(frame)?.error?.call.server ?? call?.server ?? 1),
-  )
+  const id = useRunState(({ selection, frame }) => {
+    if (selection?.kind === 'server') return selection.server
+    const failedServer = getProgramView(frame)?.error?.call.server
+    return failedServer ?? call?.server ?? 1
+  })
   const fields = useThrottledRunState(({ frame }) => getProgramView(frame)?.fields[id - 1]) ?? []
+  // A change can also name one element of a field, such as `nextIndex[2]`.
   const isChanged = (name: string) =>
     call?.server === id &&
     call.changes.some((change) => change.name === name || change.name.startsWith(`${name}[`))

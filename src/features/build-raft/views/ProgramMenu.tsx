@@ -10,7 +10,7 @@ import { openProgramFile, replaceCode } from '../state/replace-code.ts'
 import { downloadProgram, type EarlierProgram, listEarlierPrograms } from '../state/saved-programs.ts'
 import { useProgramSession } from './program-context.ts'
 
-/** The menu that saves, opens and resets the program. It also accepts a dropped file. */
+/** The menu that saves, opens, resets and restores the learner's code in Build Raft. It also accepts a dropped file. */
 export function ProgramMenu() {
   const session = useProgramSession()
   const [earlierVersions, setEarlierVersions] = useState<readonly EarlierProgram[]>([])

@@ -1,3 +1,7 @@
+// The bar below the editor of a learner's Raft program. Its Run button restarts the cluster and starts a check, which
+// runs the tests of every stage of the exercise up to the open one. The bar then offers the next stage, or the failing
+// run (the counterexample).
+
 import { Play } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -14,7 +18,7 @@ interface Props {
   readonly onGoToLine: (line: number) => void
   /** Called when a button has given the cluster something to show. */
   readonly onShowCluster: () => void
-  /** Ends the bar. */
+  /** Further controls, at the end of the bar. */
   readonly children: ReactNode
 }
 
@@ -23,29 +27,19 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
   const session = useProgramSession()
   const check = useProgramState((state) => state.check)
   const isEdited = useProgramState(({ source, runningSource }) => source !== runningSource)
-  const isShown = useProgramState(({ shownFailure }) => shownFailure !== null)
+  const isFailureShown = useProgramState(({ shownFailure }) => shownFailure !== null)
   const result = check.kind === 'done' && !isEdited ? check : null
   const { verdict, counterexample = null } = result ?? {}
   const nextStage = verdict?.passed && verdict.stage < session.lastStage ? verdict.stage + 1 : null
-  const canShow = counterexample !== null && counterexample.eventCount > 0
+  // A failure before the first event has no run to show.
+  const canShowFailure = counterexample !== null && counterexample.eventCount > 0
   const run = () => {
     session.runCode()
     onShowCluster()
   }
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      const isShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey)
-      if (!isShortcut || isKeyEventInsideElement(event, 'a, dialog, [role=dialog]')) return
-      event.preventDefault()
-      event.stopPropagation()
-      run()
-    }
-    // It comes before the editor, which would insert a line.
-    addEventListener('keydown', onKeyDown, true)
-    return () => removeEventListener('keydown', onKeyDown, true)
-  })
-  const show = () => {
-    if (canShow) session.showFailure(counterexample)
+  useRunShortcut(run)
+  const showFailure = () => {
+    if (canShowFailure) session.showFailure(counterexample)
     onShowCluster()
   }
   return (
@@ -55,7 +49,7 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
       </div>
       <div className="build-raft-run-bar">
         <Button
-          variant={nextStage === null && !canShow ? 'primary' : 'plain'}
+          variant={nextStage === null && !canShowFailure ? 'primary' : 'plain'}
           title={IS_APPLE_DEVICE ? '⌘↵' : 'Ctrl+Enter'}
           onClick={run}
         >
@@ -71,8 +65,8 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
             {t('Next stage')}
           </Button>
         )}
-        {canShow && (
-          <Button variant={isShown ? 'plain' : 'primary'} onClick={show}>
+        {canShowFailure && (
+          <Button variant={isFailureShown ? 'plain' : 'primary'} onClick={showFailure}>
             {t('Show failure')}
           </Button>
         )}
@@ -80,6 +74,22 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
       </div>
     </section>
   )
+}
+
+/** Calls `run` on Ctrl+Enter or ⌘Enter, unless the focus is on a link or in a dialog. */
+function useRunShortcut(run: () => void): void {
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      const isShortcut = event.key === 'Enter' && (event.ctrlKey || event.metaKey)
+      if (!isShortcut || isKeyEventInsideElement(event, 'a, dialog, [role=dialog]')) return
+      event.preventDefault()
+      event.stopPropagation()
+      run()
+    }
+    // Listen in the capture phase, to take the key before the editor would insert a line.
+    addEventListener('keydown', onKeyDown, true)
+    return () => removeEventListener('keydown', onKeyDown, true)
+  })
 }
 
 function describeCheck(check: ProgramSessionState['check']): string {
@@ -105,14 +115,20 @@ function describeCheck(check: ProgramSessionState['check']): string {
   }
 }
 
-/** An error appears at once. A violation waits for its run, whose servers the sentence is about. */
+/**
+ * Says why the check failed, and at which line. An error in the code appears at once. A failure of Raft itself appears
+ * only once the user has opened the failing run, because its sentence refers to the servers of that run.
+ */
 function Finding({ onGoToLine }: Pick<Props, 'onGoToLine'>) {
   const check = useProgramState((state) => state.check)
-  const isShown = useProgramState(({ shownFailure }) => shownFailure !== null)
+  const isFailureShown = useProgramState(({ shownFailure }) => shownFailure !== null)
   if (check.kind !== 'done' || check.verdict.passed) return null
-  const { finding, hint = null, eventCount = 0 } = { ...check.verdict, ...check.counterexample }
-  const { sentence, section, line } = finding
-  if (section !== null && eventCount > 0 && !isShown) return null
+  const { counterexample } = check
+  const { sentence, section, line } = counterexample?.finding ?? check.verdict.finding
+  const hint = counterexample?.hint ?? null
+  const hasUnopenedRun = counterexample !== null && counterexample.eventCount > 0 && !isFailureShown
+  const isCodeError = section === null
+  if (hasUnopenedRun && !isCodeError) return null
   return (
     <div className="build-raft-finding">
       <p>
@@ -121,10 +137,10 @@ function Finding({ onGoToLine }: Pick<Props, 'onGoToLine'>) {
         </button>{' '}
         <span>{sentence}</span> {section !== null && <PaperSectionLink rule={section} />}
       </p>
-      {eventCount > 0 && !isShown && (
+      {hasUnopenedRun && (
         <p>{t('This happened in the test “{test}”.', { test: check.verdict.test ?? '' })}</p>
       )}
-      {hint !== null && isShown && (
+      {hint !== null && isFailureShown && (
         <details>
           <summary>{t('Hint')}</summary>
           {hint}

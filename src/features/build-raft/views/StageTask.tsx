@@ -1,3 +1,6 @@
+// The instructions above the editor in Build Raft, where a learner programs Raft in numbered stages. A bar has the
+// title and a button for each stage. Below it, one of two panes can be open: the stage's task, or the API reference.
+
 import { Check, ChevronDown, ChevronUp, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -26,12 +29,13 @@ export function StageTask({ brief, onGoToLine }: Props) {
   const stage = useProgramState((state) => state.stage)
   const hasFailure = useProgramState(({ shownFailure }) => shownFailure !== null)
   const presenting = useUiState(isPresenting)
+  // Which pane is open, or `null` for neither. A choice holds for one stage, so another stage opens with its task.
   const [choice, setChoice] = useState<{ stage: number; pane: keyof typeof PANE_LABELS | null }>()
-  // The code needs the room.
+  // Close the pane when a failure is shown or present mode begins, to leave more space for the code.
   useEffect(() => {
     if (hasFailure || presenting) setChoice({ stage, pane: null })
   }, [hasFailure, presenting, stage])
-  const open = choice?.stage === stage ? choice.pane : 'task'
+  const openPane = choice?.stage === stage ? choice.pane : 'task'
   const { title, task } = brief ?? getStage(stage)
   return (
     <>
@@ -41,17 +45,17 @@ export function StageTask({ brief, onGoToLine }: Props) {
           <Button
             key={pane}
             variant="quiet"
-            aria-expanded={open === pane}
-            onClick={() => setChoice({ stage, pane: open === pane ? null : pane })}
+            aria-expanded={openPane === pane}
+            onClick={() => setChoice({ stage, pane: openPane === pane ? null : pane })}
           >
             {PANE_LABELS[pane]}
-            {open === pane ? <ChevronUp aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
+            {openPane === pane ? <ChevronUp aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
           </Button>
         ))}
-        {(open !== null || !presenting) && <StageButtons />}
+        {(openPane !== null || !presenting) && <StageButtons />}
       </div>
-      {open === 'api' && <Reference />}
-      {open === 'task' && (
+      {openPane === 'api' && <ApiReference />}
+      {openPane === 'task' && (
         <section className="build-raft-task" key={stage} aria-label={PANE_LABELS.task}>
           <p>
             {task} {brief === undefined && <PaperSectionLink rule={getStage(stage).section} />}
@@ -69,6 +73,7 @@ function StageButtons() {
   const session = useProgramSession()
   const stage = useProgramState((state) => state.stage)
   const passedStage = useProgramState((state) => state.passedStage)
+  // Only a finding that cites the paper marks a stage as failed. An error in the code, such as a typo, does not.
   const failedStage = useProgramState(({ check }) =>
     check.kind === 'done' && check.verdict.finding?.section ? check.verdict.stage : null,
   )
@@ -103,14 +108,7 @@ function StageButtons() {
 
 function StageRules({ stage, onGoToLine }: { stage: number } & Pick<Props, 'onGoToLine'>) {
   const { state } = useProgramSession()
-  const goTo = (handler: string) =>
-    onGoToLine(
-      1 +
-        state
-          .getState()
-          .source.split('\n')
-          .findIndex((line) => line.trimStart().startsWith(`${handler}(`)),
-    )
+  const goTo = (handler: string) => onGoToLine(findMethodLine(state.getState().source, handler))
   return (
     <dl aria-label={t('Rules from Figure 2')}>
       {getStage(stage).rules.map(([handler, text]) => (
@@ -131,7 +129,13 @@ function StageRules({ stage, onGoToLine }: { stage: number } & Pick<Props, 'onGo
   )
 }
 
-const Reference = () => (
+/** Returns the number of the line that declares a method, counting from 1, or 1 if there is no such line. */
+function findMethodLine(source: string, name: string): number {
+  const index = source.split('\n').findIndex((line) => line.trimStart().startsWith(`${name}(`))
+  return index === -1 ? 1 : index + 1
+}
+
+const ApiReference = () => (
   // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll it
   <section tabIndex={0} className="build-raft-task" aria-label={PANE_LABELS.api}>
     <ul>
@@ -155,5 +159,6 @@ const Reference = () => (
   </section>
 )
 
+/** Renders the parts of a text that are between backticks as code. */
 const withCode = (text: string) =>
   text.split('`').map((part, i) => (i % 2 === 1 ? <code key={i}>{part}</code> : <span key={i}>{part}</span>))

@@ -1,3 +1,6 @@
+// The hooks through which the components of Build Raft read the learner's program: its session (the code, the stage and
+// the check), and what the program did at the position of the run that is on screen.
+
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
@@ -23,7 +26,10 @@ export function useProgramSession(): ProgramSession {
 export const useProgramState = <T>(selector: (state: ProgramSessionState) => T): T =>
   useStore(useProgramSession().state, selector)
 
-/** Selects from what the displayed frame shows of the program. Returns `null` while that frame is of an earlier run. */
+/**
+ * Selects from the program's part of the displayed frame, which is the worker's latest report of the cluster's state.
+ * Returns `null` while there is no frame, or the frame still belongs to an earlier run.
+ */
 function useProgramView<T>(select: (view: ProgramView, playing: boolean) => T): T | null {
   const run = useRun()
   return useRunState(
@@ -34,14 +40,14 @@ function useProgramView<T>(select: (view: ProgramView, playing: boolean) => T): 
   )
 }
 
-/** Returns the event that the caption and the editor show. Playback passes over heartbeats, which would flicker. */
+/** Returns the event that the caption and the editor show. During playback it skips heartbeats, to avoid flicker. */
 export const useShownEvent = (): ProgramEvent | null =>
   useProgramView((view, playing) => (playing ? view.lastNotableEvent : view.lastEvent))
 
 /** Returns the error that has ended the run at the displayed position, if any. */
 export const useProgramError = (): ProgramView['error'] => useProgramView(({ error }) => error)
 
-/** Returns the failure that happens at the displayed position, if any. */
+/** Returns the failed check's counterexample if its run is open at the failing event, and otherwise `null`. */
 export function useFailureHere(): ProgramCounterexample | null {
   const run = useRun()
   const failure = useProgramState(({ shownFailure }) => shownFailure)

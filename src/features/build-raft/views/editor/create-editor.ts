@@ -11,11 +11,15 @@ import type { ProgramSession } from '../../state/program-session.ts'
 import { LINE_MARKS, listBreakpoints } from './line-marks.ts'
 import { EDITOR_THEME } from './theme.ts'
 
-/** Creates an editor of a session's program. The Content Security Policy allows its styles only in a shadow root. */
+/**
+ * Creates a CodeMirror editor for a learner's Raft program, which reports edits and breakpoints to `session`.
+ * It goes in a shadow root of `host`, because the site's Content Security Policy allows CodeMirror's styles only there.
+ */
 export function createEditor(host: HTMLElement, session: ProgramSession): EditorView {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
   const run = () => {
     session.runCode()
+    // This tells CodeMirror that the key was handled.
     return true
   }
   const extensions = [
@@ -40,9 +44,10 @@ export function createEditor(host: HTMLElement, session: ProgramSession): Editor
     EditorState.phrases.of({ Completions: t('Completions') }),
     EditorView.updateListener.of(({ state, startState, docChanged }) => {
       if (docChanged) session.edit(state.doc.toString())
-      const lines = listBreakpoints(state)
+      const breakpointLines = listBreakpoints(state)
       const oldCount = listBreakpoints(startState).length
-      if (lines.length !== oldCount || (docChanged && oldCount > 0)) session.setBreakpoints(lines)
+      const mayHaveMoved = docChanged && oldCount > 0
+      if (breakpointLines.length !== oldCount || mayHaveMoved) session.setBreakpoints(breakpointLines)
     }),
     LINE_MARKS,
     EDITOR_THEME,
@@ -50,16 +55,19 @@ export function createEditor(host: HTMLElement, session: ProgramSession): Editor
   return new EditorView({ doc: session.state.getState().source, extensions, parent: root, root })
 }
 
-/** What cannot be seen of the editor. */
+/** Explains the editor's features that have no visible control, to screen readers and in the API pane. */
 export const EDITOR_HELP = t(
   'Select a line number or press F9 to pause after each handler that runs that line. To leave the editor, press Esc and then Tab.',
 )
 
-/** After `this.`, offers what `Server` provides and what the class declares. A name that is complete needs no list. */
+/** Matches a field, method or getter at the indentation of a class body, and captures its name. */
+const MEMBER_DECLARATION = /^ {2}(?:get )?(\w+)(?: =|\()/gm
+
+/** After `this.`, offers what `Server` provides and what the class declares, unless a whole name has been typed. */
 const completeMember: CompletionSource = (context) => {
   const typed = context.matchBefore(/\bthis\.\w*/)?.text.slice('this.'.length)
   if (typed === undefined) return null
-  const declared = context.state.doc.toString().matchAll(/^ {2}(?:get )?(\w+)(?: =|\()/gm)
+  const declared = context.state.doc.toString().matchAll(MEMBER_DECLARATION)
   const options = [
     ...SERVER_API.map(({ name, parameters }) => ({ label: name, detail: parameters })),
     ...[...declared].map(([, label = '']) => ({ label })),

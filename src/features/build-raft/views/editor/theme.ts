@@ -2,9 +2,14 @@ import { HighlightStyle, syntaxHighlighting } from '@codemirror/language'
 import { EditorView } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 
-/** Styles the editor in both themes. It uses no term colors, and a mark differs in its bar as well as its color. */
+/**
+ * Styles the code editor of Build Raft, in the light and dark themes. It avoids the colors that stand for Raft terms
+ * elsewhere on the page. So that color is not the only cue, a line that ran has a solid bar and the line at fault
+ * has a double one.
+ */
 export const EDITOR_THEME = [
   EditorView.theme({
+    // The margin leaves space for a marked line's bar. The negative indent makes a wrapped line continue further right.
     '.cm-line': { marginLeft: '4px', paddingLeft: '8ch', textIndent: '-7.5ch' },
     '.cm-gutters': { cursor: 'pointer' },
     '.cm-lineNumbers .cm-gutterElement': {
