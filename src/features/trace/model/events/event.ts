@@ -1,3 +1,7 @@
+// The events of a trace, as the checker and the replay see them. A trace is a file in which someone's Raft program
+// records what its servers do, one event per line. The types here are the result of normalizing those lines: servers
+// are numbered, terms and indexes follow the paper, and each event carries the server's whole known state.
+
 import type { LogIndex, Term } from '#core/base/ids.ts'
 import type { Log } from '#core/raft/model/log.ts'
 import type { Role } from '#core/raft/model/server.ts'
@@ -17,16 +21,19 @@ export interface TraceEvent {
   /** The state at the server's previous line in this run, even across a restart. Unknown at its first line. */
   readonly before: TraceServerState
   readonly after: TraceServerState
-  /** The fields of `after` that the line itself gives in full. The others are carried over from `before`. */
+  /** The fields of `after` that the line itself gives in full. The others are derived from `before`. */
   readonly stated: readonly (keyof TraceServerState)[]
   /** Whether lines of this server may be missing directly before this one. */
   readonly followsGap: boolean
   /** Whether the line was logged before the message was handled. */
   readonly isLoggedBeforeHandling: boolean
-  /** The other server's index for `send` and `recv`. It is -1 for other events and for an unknown peer. */
+  /** The other server's index for `send` and `recv`. It is `NO_PEER` for other events and for an unknown peer. */
   readonly peer: number
+  /** The message that a `send` or `recv` event sends or receives. */
   readonly message: TraceMessage | null
+  /** For `recv`: the handler's reply, if it was logged on the same line. */
   readonly reply: TraceMessage | null
+  /** An ID that a `send` event shares with its `recv` event, if the program logs one. */
   readonly id: string | null
   /** The log index, for `apply` and `propose`. */
   readonly index: number | null
@@ -43,7 +50,10 @@ export interface TraceRun {
   readonly recordsMembers: boolean
 }
 
-/** A server's Raft state according to a trace, with `null` for unknown. Unchanged states and logs are shared. */
+/**
+ * A server's Raft state according to a trace, with `null` for unknown. A line that changes nothing keeps the same
+ * state object, and likewise the same log object, so `===` detects a change.
+ */
 export interface TraceServerState {
   readonly term: Term | null
   /** The candidate's index in `ParsedTrace.names`, or `NO_VOTE`. Some programs keep an earlier term's vote. */
@@ -54,12 +64,15 @@ export interface TraceServerState {
   readonly log: Log | null
   /** The snapshot's lastIncludedIndex, or 0 for no snapshot. Unlike `log.base`, it is never inferred. */
   readonly snapshot: LogIndex | null
-  /** The voters in this server's configuration. A joint configuration is unknown. */
+  /** The voters in this server's configuration, or `null` if it is joint. One that is not in the trace is negative. */
   readonly members: readonly number[] | null
 }
 
-/** Some checks take time proportional to the number of servers for each line. Real clusters are far smaller. */
+/** Limits the servers in a trace, because some checks visit every server for each line. Real clusters are smaller. */
 export const MAX_TRACE_SERVERS = 100
+
+/** The value of `TraceEvent.peer` when there is no other server, or the trace does not name it. */
+export const NO_PEER = -1
 
 /** The value of `TraceServerState.vote` when votedFor is known to be empty. */
 export const NO_VOTE = -1

@@ -1,13 +1,18 @@
+// What the reader of a trace format produces. A trace is a file in which someone's Raft program records what its
+// servers do, one event per line. The `Recorded…` and `Raw…` types hold values as that program wrote them. A later
+// pass, normalization, converts them to the paper's names and numbering.
+
 /** One trace line in a format-independent form, with the program's own names and numbering. */
 export interface ParsedTraceLine<Message = TraceMessage | RawTraceMessage> {
+  /** The name of the server that wrote the line. */
   readonly node: string
   readonly event: TraceEventKind
   /** The timestamp in the trace's time unit, or `null` if the line has none. */
   readonly at: number | null
   readonly state: RecordedServerState
-  /** The line shows the state from before the message was handled. */
+  /** Whether the line shows the state from before the message was handled. */
   readonly isLoggedBeforeHandling?: boolean
-  /** Lines of this server may be missing before this one. */
+  /** Whether lines of this server may be missing before this one. */
   readonly followsGap?: boolean
   /** The name of the cluster that the line belongs to. */
   readonly run?: string | undefined
@@ -31,7 +36,7 @@ export interface NumberedTraceLine<Message = TraceMessage> extends ParsedTraceLi
 /** The type of event that a trace line records. `state` is a state change with no stated cause. */
 export type TraceEventKind = 'start' | 'crash' | 'timeout' | 'send' | 'recv' | 'propose' | 'apply' | 'state'
 
-/** The server's state on a line. An absent field is unchanged, and `null` means unknown, except for `vote`. */
+/** The server's state on a line. An absent field is unchanged. `null` means unknown in every field but `vote`. */
 export interface RecordedServerState {
   readonly term?: number | null | undefined
   /** `null` if the server has not voted. */
@@ -47,9 +52,9 @@ export interface RecordedServerState {
 export interface RecordedLog {
   /** The index of the first entry, with earlier ones unchanged. `null` if this is the whole log. */
   readonly from: number | null
-  /** If present, the earlier entries are unknown instead of unchanged, and the last of them has this term. */
+  /** The term of the entry before `from`. If it is present, the earlier entries are unknown instead of unchanged. */
   readonly previousTerm?: number
-  /** Lines share this array while a log grows, so only the first `length` items count. */
+  /** Only the first `length` items belong to this line: later lines share the array, and append to it. */
   readonly entries: readonly RecordedLogEntry[]
   readonly length: number
 }
@@ -58,7 +63,7 @@ export interface RecordedLog {
 export interface RecordedLogEntry {
   /** If the trace does not show the term, this is `NaN` before normalization and 0 after it. */
   readonly term: number
-  /** `null` if the trace has only terms. */
+  /** `null` if the trace records only the terms of entries. */
   readonly command: string | null
 }
 
@@ -80,7 +85,10 @@ export interface RawTraceMessage {
 /** The value of a message field. Any list is read as log entries. */
 export type RawFieldValue = number | boolean | string | null | readonly RecordedLogEntry[]
 
-/** A Raft message from a trace, reduced to the fields that the checks need. Unrecorded fields are `null`. */
+/**
+ * A Raft message from a trace, reduced to the fields that the checks need. Unrecorded fields are `null`. `last` is
+ * the last entry of the candidate's log or of the snapshot, and `prev` holds prevLogIndex and prevLogTerm.
+ */
 export type TraceMessage = { readonly term: number | null } & (
   | { readonly kind: 'RequestVote'; readonly last: RecordedEntryId | null }
   | { readonly kind: 'PreVote'; readonly last: RecordedEntryId | null }
@@ -98,7 +106,7 @@ export type TraceMessage = { readonly term: number | null } & (
   /** `isKnown` is true for extensions such as TimeoutNow, and false for a message that was not understood. */
   | { readonly kind: 'Other'; readonly name: string; readonly isKnown: boolean }
 ) & {
-    /** An ID that a request shares with its reply, such as Maelstrom's `msg_id` and `in_reply_to`. */
+    /** An ID that a request shares with its reply, such as `msg_id` and `in_reply_to` in Jepsen's Maelstrom. */
     readonly rpc?: string | undefined
   }
 

@@ -1,3 +1,12 @@
+// Reads the `raft_trace` lines of Microsoft's Confidential Consortium Framework (https://github.com/microsoft/CCF),
+// which calls a term a view. For example, on one line:
+//
+//   {"h_ts":"1","tag":"raft_trace","msg":{"function":"become_candidate","committable_indices":2,
+//    "state":{"commit_idx":0,"current_view":2,"last_idx":2,"leadership_state":"Candidate","node_id":"0"}}}
+//
+// A line that sends or receives a message also has a `packet`. Keys are looked up without their underscores, so
+// `current_view` is read as 'currentview'.
+
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import type {
@@ -9,30 +18,34 @@ import type {
 import { JsonFieldReader } from './fields.ts'
 import { LogReconstructor } from './log-reconstructor.ts'
 
-/** Reads the `raft_trace` lines of CCF (https://github.com/microsoft/CCF), which calls a term a view. */
+/** Parses the lines of one CCF trace, which it must be given in order. */
 export class CcfTraceReader implements TraceLineReader {
+  /** A line gives only the log's last index, so the entries' terms are inferred. */
   private readonly logs = new LogReconstructor()
 
   readonly json = (object: object): LineParseResult => {
     const line = new JsonFieldReader(object)
     const tag = line.text('tag')
     if (tag !== 'raft_trace') return tag === undefined ? { why: t('This is not a raft_trace line.') } : null
-    const event = line.inside('msg')
-    const state = event?.inside('state')
+    const event = line.nested('msg')
+    const state = event?.nested('state')
     const node = state?.text('nodeid')
     if (event === undefined || state === undefined || node === undefined)
       return { why: t('The line has no server state.') }
-    const packet = event.inside('packet')
+    const packet = event.nested('packet')
     const [term, lastIndex] = [state.number('currentview'), state.number('lastidx')]
-    const name = event.text('function') ?? ''
-    const kind = name === 'add_configuration' && term === 0 && lastIndex === 0 ? 'start' : eventKindOf(name)
+    const functionName = event.text('function') ?? ''
+    const isNewServer = functionName === 'add_configuration' && term === 0 && lastIndex === 0
+    const kind = isNewServer ? 'start' : eventKindOf(functionName)
     const commit = state.number('commitidx')
     const role = state.text('leadershipstate')?.replace(/^(None|Retired)$/, 'Follower')
-    const isAccepted = kind === 'send' && packet?.text('success') === 'OK'
-    const matchIndex = Math.max(commit ?? 0, (isAccepted && packet.number('lastlogidx')) || 0)
+    const sendsAcknowledgment = kind === 'send' && packet?.text('success') === 'OK'
+    const acknowledgedIndex = sendsAcknowledgment ? (packet.number('lastlogidx') ?? 0) : 0
+    const matchIndex = Math.max(commit ?? 0, acknowledgedIndex)
     const log = this.logs.update({ node, term, lastIndex, isLeader: role === 'Leader', matchIndex })
-    // Elections compare logs only up to the last signature, so logs that extend beyond it cannot be checked.
-    const isComparable = event.number('committableindices') === lastIndex
+    // CCF's elections compare logs only up to the last "committable" entry, which is a signature. If the log extends
+    // beyond that entry, a RequestVote's last entry is left unknown, so that the paper's comparison is not applied.
+    const endsWithSignature = event.number('committableindices') === lastIndex
     return {
       node,
       event: kind,
@@ -40,7 +53,7 @@ export class CcfTraceReader implements TraceLineReader {
       state: { term, role, commit, log, members: votersOf(event) },
       isLoggedBeforeHandling: true,
       peer: event.text('tonodeid', 'fromnodeid') ?? null,
-      message: packet === undefined ? null : this.readMessage(packet, isComparable),
+      message: packet === undefined ? null : this.readMessage(packet, endsWithSignature),
       reply: null,
       id: null,
       index: null,
@@ -48,13 +61,13 @@ export class CcfTraceReader implements TraceLineReader {
     }
   }
 
-  private readMessage(packet: JsonFieldReader, isComparable: boolean): TraceMessage {
+  private readMessage(packet: JsonFieldReader, endsWithSignature: boolean): TraceMessage {
     const term = packet.number('term') ?? null
     const name = packet.text('msg') ?? ''
     switch (name) {
       case 'raft_request_vote': {
         const last = readEntryId(packet, 'lastcommittableidx', 'termoflastcommittableidx')
-        return { kind: 'RequestVote', term, last: isComparable ? last : null }
+        return { kind: 'RequestVote', term, last: endsWithSignature ? last : null }
       }
       case 'raft_request_vote_response':
         return { kind: 'RequestVoteReply', term, granted: packet.get('votegranted') === true }
@@ -85,12 +98,15 @@ export class CcfTraceReader implements TraceLineReader {
   }
 }
 
-const readEntryId = (packet: JsonFieldReader, index: string, term: string): RecordedEntryId => ({
-  index: packet.number(index) ?? 0,
-  term: packet.number(term) ?? 0,
+const readEntryId = (packet: JsonFieldReader, indexKey: string, termKey: string): RecordedEntryId => ({
+  index: packet.number(indexKey) ?? 0,
+  term: packet.number(termKey) ?? 0,
 })
 
-/** Returns the voters if exactly one configuration is active, and `undefined` if the line lists none. */
+/**
+ * Returns the voters if exactly one configuration is active, and otherwise `null` for unknown. Returns `undefined`,
+ * for unchanged, if the line has no list of configurations.
+ */
 function votersOf(event: JsonFieldReader): string[] | null | undefined {
   const active = event.get('configurations')
   if (!Array.isArray(active)) return undefined
@@ -99,8 +115,8 @@ function votersOf(event: JsonFieldReader): string[] | null | undefined {
   return isStable && isJsonObject(nodes) ? Object.keys(nodes) : null
 }
 
-function eventKindOf(name: string) {
-  if (name.startsWith('send_')) return 'send'
-  if (name.startsWith('recv_')) return 'recv'
-  return name === 'become_candidate' ? 'timeout' : 'state'
+function eventKindOf(functionName: string) {
+  if (functionName.startsWith('send_')) return 'send'
+  if (functionName.startsWith('recv_')) return 'recv'
+  return functionName === 'become_candidate' ? 'timeout' : 'state'
 }

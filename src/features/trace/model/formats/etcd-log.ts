@@ -1,3 +1,17 @@
+// Reads the text output of etcd/raft as a trace. An ordinary log has only lines such as the first one below. The
+// library's tests also print headings, and under them each server's messages and its Ready structs. A Ready is a batch
+// of state, entries and messages that the library hands to the application to store and send.
+//
+//   INFO 1 became candidate at term 2
+//   > 1 handling Ready
+//     HardState Term:2 Vote:1 Commit:2
+//     Messages:
+//     1->2 MsgVote Term:2 Log:1/3
+//   > 2 receiving messages
+//     1->2 MsgVote Term:2 Log:1/3
+//
+// An entry is written as term/index. Each kind of line has a pattern and a method that reads the pattern's groups.
+
 import type {
   LineParseResult,
   ParsedTraceLine,
@@ -6,64 +20,79 @@ import type {
   TraceEventKind,
   TraceLineReader,
 } from '../events/parsed-line.ts'
-import { convertEtcdMessage } from './etcd-messages.ts'
+import { convertEtcdMessage, NO_SERVER_ID } from './etcd-messages.ts'
 import { coerceToString } from './fields.ts'
 
 // Lines can be megabytes long, so every pattern must fail in linear time: `\b` keeps a search from restarting inside a
 // word, and the `s` flag keeps `.*$` from failing at a stray carriage return.
 
-/** Allows a prefix such as a timestamp, and excludes dropped messages. */
+/** `1->2 MsgApp Term:2 Log:1/3 Commit:2`, after any prefix, such as a timestamp, except `dropped:` */
 const MESSAGE =
-  /(?:^|(?<!dropped:)\s)(?<from>\w+)->(?<to>\w+) (?<type>Msg\w+) Term:(?<term>\d+) Log:(?<logTerm>\d+)\/(?<index>\d+)(?<rest>.*)$/s
+  /(?:^|(?<!dropped:)\s)(?<from>\w+)->(?<to>\w+) (?<type>Msg\w+) Term:(?<term>\d+) Log:(?<logTerm>\d+)\/(?<index>\d+)(?<tail>.*)$/s
+/** `2/4 EntryNormal "x"` */
 const ENTRY = /^(?<term>\d+)\/(?<index>\d+) Entry\w+ ?(?<command>.*)$/s
+/** `HardState Term:2 Vote:1 Commit:2` */
 const HARD_STATE = /^HardState Term:(?<term>\d+)(?: Vote:(?<vote>\w+))? Commit:(?<commit>\d+)/
-/** A heading that names the server to which the following lines belong. */
+/** `> 1 handling Ready`, or a test's command such as `process-ready 1` or `deliver-msgs 1 2` */
 const HEADING =
-  /^(?:> (?<node>\w+) (?<activity>[\w ]+)|process-(?:ready|append-thread) (?<only>\w+)|(?<delivery>deliver-msgs) .*)$/
+  /^(?:> (?<node>\w+) (?<activity>[\w ]+)|process-(?:ready|append-thread) (?<processedNode>\w+)|(?<delivery>deliver-msgs) .*)$/
+/** `Snapshot Index:11 Term:1` */
 const STORED_SNAPSHOT = /^Snapshot Index:(?<index>\d+) Term:(?<logTerm>\d+)/
-const BECAME = /\b(?<node>\w+) became (?<role>[\w-]+) at term (?<term>\d+)$/
-const STARTED =
+/** `1 became leader at term 2` */
+const ROLE_CHANGE = /\b(?<node>\w+) became (?<role>[\w-]+) at term (?<term>\d+)$/
+/** `newRaft 1 [peers: [1,2], term: 1, commit: 2, applied: 2, lastindex: 3, lastterm: 1]` */
+const START =
   /newRaft (?<node>\w+) \[peers: \[[^[\]]*\], term: (?<term>\d+), commit: (?<commit>\d+), (?:applied: \d+, )?lastindex: (?<index>\d+), lastterm: (?<logTerm>\d+)\]$/
-const RESTORED =
+/** `3 [commit: 11, lastindex: 11, lastterm: 1] restored snapshot [index: 11, term: 1]` */
+const RESTORED_SNAPSHOT =
   /\b(?<node>\w+) \[commit: (?<commit>\d+), lastindex: \d+, lastterm: \d+\] restored snapshot \[index: (?<index>\d+), term: (?<logTerm>\d+)\]$/
-const ASKED =
+/** `1 [logterm: 1, index: 3] sent MsgVote request to 2 at term 2` */
+const VOTE_REQUEST_SENT =
   /\b(?<node>\w+) \[logterm: (?<logTerm>\d+), index: (?<index>\d+)\] sent MsgVote request to (?<peer>\w+) at term (?<term>\d+)$/
-const VOTED =
+/** `a1 [logterm: 3, index: 9, vote: 0] cast MsgVote for b2 [logterm: 3, index: 9] at term 4` */
+const VOTE_DECISION =
   /\b(?<node>\w+) \[logterm: (?<logTerm>\d+), index: (?<index>\d+), vote: (?<vote>\w+)\] (?<verb>cast|rejected) MsgVote \w+ (?<peer>\w+) \[logterm: (?<peerTerm>\d+), index: (?<peerIndex>\d+)\] at term (?<term>\d+)$/
-const ANSWERED =
+/** `1 received MsgVoteResp rejection from 2 at term 2` */
+const VOTE_REPLY_RECEIVED =
   /\b(?<node>\w+) received MsgVoteResp (?<rejection>rejection )?from (?<peer>\w+) at term (?<term>\d+)$/
-/** What the tests print about a server, or about a dropped message, even when logging is off. */
+/** `1: StateLeader (Voter) Term:2 Lead:1`, which tests print even when logging is off */
 const STATUS = /^(?<node>\w+): State(?<role>\w+) \([\w-]+\) Term:(?<term>\d+) /
+/** `dropped: 1->2 MsgApp Term:2 Log:1/3`, which shows that server 1 leads term 2 even when logging is off */
 const DROPPED_APPEND = /^dropped: (?<node>\w+)->\w+ MsgApp Term:(?<term>\d+) /
-const CONFIGURED = /\b(?<node>\w+) switched to configuration voters=\((?<ids>[\d ]{0,2000})\)(?<joint>&&)?/
+/** `1 switched to configuration voters=(1 2 3)`, which continues with `&&(1 2)` if the configuration is joint */
+const CONFIGURATION = /\b(?<node>\w+) switched to configuration voters=\((?<ids>[\d ]{0,2000})\)(?<joint>&&)?/
 
+/** The named groups of a match. */
 type Groups = Readonly<Record<string, string>>
 
 /** What the lines so far have shown about a server. */
 interface ServerMemory {
+  /** 0 until a line shows the term. */
   term: number
   commit: number
   members: string[] | null
   /** The known part of the log: the entries after `base`, up to `last`. */
   log: { readonly base: number; readonly last: number; readonly lastTerm: number } | null
+  /** Whether logging was switched off since the server's last line. */
   followsGap: boolean
 }
 
-/**
- * Reads etcd/raft's text log: both ordinary lines such as `1 became leader at term 2`, and the messages and
- * Ready structs that its tests print, such as `1->2 MsgApp Term:1 Log:1/3`.
- */
+/** Parses the lines of one etcd/raft log, which it must be given in order. */
 export class EtcdLogReader implements TraceLineReader {
   private readonly servers = new Map<string, ServerMemory>()
   /** The server named in the current heading. */
-  private node: string | null = null
+  private headingNode: string | null = null
+  /** Whether the messages under the current heading are being received, rather than sent. */
   private isReceiving = false
   /** The current list within a Ready, such as `Entries:`. */
   private list = ''
-  /** Ordinary logs have no headings and do not show how logs change. */
+  /** Whether this is the output of a test. An ordinary log has no headings, and does not show appended entries. */
   private hasHeadings = false
-  /** A Ready prints its commit index before the entries that it covers, so the index is held back. */
-  private heldCommit: { readonly node: string; readonly commit: number } | null = null
+  /**
+   * A Ready prints its commit index before the entries that the index covers. The index is reported only after those
+   * entries, so that the server does not seem to commit entries that it lacks.
+   */
+  private deferredCommit: { readonly node: string; readonly commit: number } | null = null
 
   /** Structured loggers wrap the same text in a JSON `msg` field. */
   readonly json = (object: object): LineParseResult => {
@@ -73,14 +102,12 @@ export class EtcdLogReader implements TraceLineReader {
 
   readonly text = (line: string): LineParseResult => {
     if (/^\w+:$/.test(line)) this.list = line
-    if (line === 'log-level none')
-      for (const server of this.servers.values())
-        Object.assign(server, { term: 0, members: null, log: null, followsGap: true })
+    if (line === 'log-level none') this.forgetServerStates()
     for (const [pattern, read] of this.patterns) {
       const groups = pattern.exec(line)?.groups
       if (groups !== undefined) return read(groups)
     }
-    return this.list === 'Entries:' ? null : this.releaseCommit()
+    return this.list === 'Entries:' ? null : this.reportDeferredCommit()
   }
 
   private readonly patterns: readonly (readonly [RegExp, (groups: Groups) => LineParseResult])[] = [
@@ -88,32 +115,41 @@ export class EtcdLogReader implements TraceLineReader {
     [MESSAGE, (groups) => this.readMessage(groups)],
     [ENTRY, (groups) => this.readEntry(groups)],
     [HARD_STATE, (groups) => this.readHardState(groups)],
-    [STORED_SNAPSHOT, (groups) => (this.node === null ? null : this.readSnapshot(this.node, groups))],
-    [RESTORED, (groups) => this.readSnapshot(groups['node'] ?? '', groups)],
-    [BECAME, (groups) => this.readRoleChange(groups)],
-    [STARTED, (groups) => this.readStart(groups)],
-    [ASKED, (groups) => this.readVoteRequest(groups)],
-    [VOTED, (groups) => this.readVote(groups)],
-    [ANSWERED, (groups) => this.readVoteReply(groups)],
+    [
+      STORED_SNAPSHOT,
+      (groups) => (this.headingNode === null ? null : this.readSnapshot(this.headingNode, groups)),
+    ],
+    [RESTORED_SNAPSHOT, (groups) => this.readSnapshot(groups['node'] ?? '', groups)],
+    [ROLE_CHANGE, (groups) => this.readRoleChange(groups)],
+    [START, (groups) => this.readStart(groups)],
+    [VOTE_REQUEST_SENT, (groups) => this.readVoteRequest(groups)],
+    [VOTE_DECISION, (groups) => this.readVote(groups)],
+    [VOTE_REPLY_RECEIVED, (groups) => this.readVoteReply(groups)],
     [STATUS, (groups) => this.readStatus(groups)],
     [DROPPED_APPEND, (groups) => this.readStatus({ ...groups, role: 'leader' })],
-    [CONFIGURED, (groups) => this.readConfiguration(groups)],
+    [CONFIGURATION, (groups) => this.readConfiguration(groups)],
   ]
 
-  private readHeading({ node, activity, only, delivery }: Groups): LineParseResult {
-    this.node = node ?? only ?? null
+  /** A test has switched logging off, so any server can change without a line to show it. */
+  private forgetServerStates(): void {
+    for (const server of this.servers.values())
+      Object.assign(server, { term: 0, members: null, log: null, followsGap: true })
+  }
+
+  private readHeading({ node, activity, processedNode, delivery }: Groups): LineParseResult {
+    this.headingNode = node ?? processedNode ?? null
     this.isReceiving = activity === 'receiving messages' || delivery !== undefined
     this.list = ''
     this.hasHeadings = true
-    return this.releaseCommit()
+    return this.reportDeferredCommit()
   }
 
-  private readMessage({ from = '', to = '', type = '', rest = '', ...numbers }: Groups): LineParseResult {
+  private readMessage({ from = '', to = '', type = '', tail = '', ...numbers }: Groups): LineParseResult {
     // Skip local messages: those for storage threads, and self-addressed write acknowledgments.
     if (from === to || from.endsWith('Thread') || to.endsWith('Thread')) return null
     const term = Number(numbers['term'])
-    const entries = [...rest.matchAll(/\b(\d+)\/\d+ Entry/g)].map(([, of]) => ({
-      term: Number(of),
+    const entries = [...tail.matchAll(/\b(\d+)\/\d+ Entry/g)].map(([, entryTerm]) => ({
+      term: Number(entryTerm),
       command: null,
     }))
     const message = convertEtcdMessage({
@@ -121,42 +157,46 @@ export class EtcdLogReader implements TraceLineReader {
       term,
       logTerm: Number(numbers['logTerm']),
       index: Number(numbers['index']),
-      commit: Number(/ Commit:(\d+)/.exec(rest)?.[1] ?? 0),
-      reject: rest.includes(' Rejected'),
+      commit: Number(/ Commit:(\d+)/.exec(tail)?.[1] ?? 0),
+      reject: tail.includes(' Rejected'),
       // Recent versions print long lists of entries on the following lines.
-      entries: rest.endsWith('Entries:[') ? null : entries,
+      entries: tail.endsWith('Entries:[') ? null : entries,
     })
     if (this.isReceiving) return { ...this.createLine(to, 'recv', {}), peer: from, message }
-    // A message can be sent after its term has ended, and a PreVote names a term that has not begun.
+    // A sent message shows the sender's term only if that term is higher than the known one, because a message can be
+    // sent after its term has ended. A PreVote never does, because it names a term that has not begun.
     const isNewTerm = term > this.server(from).term && !type.startsWith('MsgPreVote')
     const role = message.kind === 'AppendEntries' ? 'leader' : undefined
     return { ...this.createLine(from, 'send', isNewTerm ? { term, role } : {}), peer: to, message }
   }
 
   private readEntry({ term: termText, index: indexText, command }: Groups): LineParseResult {
-    if (this.node === null || this.list !== 'Entries:') return null
-    const server = this.server(this.node)
+    if (this.headingNode === null || this.list !== 'Entries:') return null
+    const server = this.server(this.headingNode)
     const [index, term] = [Number(indexText), Number(termText)]
     const suffix = { from: index, entries: [{ term, command: command || null }], length: 1 }
-    const base = server.log !== null && index <= server.log.last + 1 ? server.log.base : index
-    server.log = { base: Math.min(base, index - 1), last: index, lastTerm: term }
-    return this.createLine(this.node, 'state', {
-      log: index > base ? suffix : { ...suffix, previousTerm: 0 },
+    const { log } = server
+    const continuesKnownLog = log !== null && index > log.base && index <= log.last + 1
+    server.log = { base: continuesKnownLog ? log.base : index - 1, last: index, lastTerm: term }
+    // `previousTerm: 0` marks all earlier entries, and their terms, as unknown.
+    return this.createLine(this.headingNode, 'state', {
+      log: continuesKnownLog ? suffix : { ...suffix, previousTerm: 0 },
     })
   }
 
   private readHardState({ term, vote, commit }: Groups): LineParseResult {
-    if (this.node === null) return null
+    if (this.headingNode === null) return null
     const state = { term: Number(term), vote: vote ?? null, commit: Number(commit) }
-    if (state.commit <= this.server(this.node).commit) return this.createLine(this.node, 'state', state)
-    this.heldCommit = { node: this.node, commit: state.commit }
-    return this.createLine(this.node, 'state', { ...state, commit: undefined })
+    if (state.commit <= this.server(this.headingNode).commit)
+      return this.createLine(this.headingNode, 'state', state)
+    this.deferredCommit = { node: this.headingNode, commit: state.commit }
+    return this.createLine(this.headingNode, 'state', { ...state, commit: undefined })
   }
 
-  private releaseCommit(): LineParseResult {
-    const held = this.heldCommit
-    this.heldCommit = null
-    return held && this.createLine(held.node, 'state', { commit: held.commit })
+  private reportDeferredCommit(): LineParseResult {
+    const deferred = this.deferredCommit
+    this.deferredCommit = null
+    return deferred && this.createLine(deferred.node, 'state', { commit: deferred.commit })
   }
 
   private readSnapshot(node: string, groups: Groups): LineParseResult {
@@ -169,13 +209,16 @@ export class EtcdLogReader implements TraceLineReader {
   private readRoleChange({ node = '', role, term }: Groups): LineParseResult {
     // A new server prints this before its `newRaft` line.
     if (role === 'follower' && term === '0') return null
-    if (!this.hasHeadings && role !== 'candidate') this.server(node).log = null
-    const isNewTerm = Number(term) > this.server(node).term && this.server(node).term > 0
-    const vote = role === 'candidate' ? node : isNewTerm ? null : undefined
-    return this.createLine(node, role === 'candidate' ? 'timeout' : 'state', {
+    const server = this.server(node)
+    if (role === 'candidate')
+      return this.createLine(node, 'timeout', { term: Number(term), role, vote: node })
+    // A follower or leader can append entries, which an ordinary log does not show.
+    if (!this.hasHeadings) server.log = null
+    const entersNewTerm = server.term > 0 && Number(term) > server.term
+    return this.createLine(node, 'state', {
       term: Number(term),
       role,
-      vote,
+      vote: entersNewTerm ? null : undefined,
     })
   }
 
@@ -197,7 +240,7 @@ export class EtcdLogReader implements TraceLineReader {
   }
 
   private readVoteRequest({ node = '', peer = '', term, ...last }: Groups): LineParseResult {
-    // With headings, the message itself is printed too.
+    // A test also prints the message itself, which `readMessage` reads.
     if (this.hasHeadings) return null
     const entryId = { index: Number(last['index']), term: Number(last['logTerm']) }
     const message = { kind: 'RequestVote', term: Number(term), last: entryId } as const
@@ -208,8 +251,9 @@ export class EtcdLogReader implements TraceLineReader {
     const [term, granted] = [Number(numbers['term']), verb === 'cast']
     const last = { index: Number(numbers['peerIndex']), term: Number(numbers['peerTerm']) }
     const log = this.hasHeadings && this.server(node).log ? undefined : this.readLastEntry(node, numbers)
+    const earlierVote = vote === NO_SERVER_ID ? null : vote
     return {
-      ...this.createLine(node, 'recv', { term, log, vote: granted ? peer : vote === '0' ? null : vote }),
+      ...this.createLine(node, 'recv', { term, log, vote: granted ? peer : earlierVote }),
       peer,
       // A rejection prints the server's own term, which may be higher than the request's.
       message: { kind: 'RequestVote', term: granted ? term : null, last },
@@ -234,7 +278,10 @@ export class EtcdLogReader implements TraceLineReader {
     return null
   }
 
-  /** Returns a log of which only the last entry's index and term are known, unless more is known already. */
+  /**
+   * Returns a log of which only the last entry's index and term are known. Returns `undefined`, for unchanged, if the
+   * known log already ends with that entry.
+   */
   private readLastEntry(node: string, { index, logTerm }: Groups): RecordedLog | undefined {
     const server = this.server(node)
     const [last, lastTerm] = [Number(index), Number(logTerm)]
@@ -255,6 +302,10 @@ export class EtcdLogReader implements TraceLineReader {
     return server
   }
 
+  /**
+   * Builds a line that shows the `given` state, and remembers its term and commit index. While the server's log is
+   * unknown, the line reports the commit index as unknown too.
+   */
   private createLine(node: string, event: TraceEventKind, given: RecordedServerState): ParsedTraceLine {
     const server = this.server(node)
     const { members, followsGap } = server
@@ -264,7 +315,15 @@ export class EtcdLogReader implements TraceLineReader {
       followsGap: false,
     })
     const state = server.log === null ? { ...given, members, log: null, commit: null } : { ...given, members }
-    const unused = { at: null, peer: null, message: null, reply: null, id: null, index: null, command: null }
-    return { ...unused, node, event, state, followsGap, isLoggedBeforeHandling: true }
+    const emptyFields = {
+      at: null,
+      peer: null,
+      message: null,
+      reply: null,
+      id: null,
+      index: null,
+      command: null,
+    }
+    return { ...emptyFields, node, event, state, followsGap, isLoggedBeforeHandling: true }
   }
 }

@@ -1,4 +1,10 @@
+// Converts etcd/raft's messages to the paper's RPCs, for the readers of its text log and of its state trace. etcd has
+// one struct for all messages, so the meaning of `index` and `logTerm` depends on `type`.
+
 import type { RecordedLogEntry, TraceMessage } from '../events/parsed-line.ts'
+
+/** The ID that etcd/raft prints as the vote of a server that has not voted. */
+export const NO_SERVER_ID = '0'
 
 /** The fields of an etcd/raft message that appear in its logs and traces. */
 interface EtcdMessage {
@@ -8,6 +14,7 @@ interface EtcdMessage {
   readonly index: number
   readonly commit: number
   readonly reject: boolean
+  /** `null` if the line does not show them. */
   readonly entries: readonly RecordedLogEntry[] | null
 }
 

@@ -1,34 +1,42 @@
+// Reads the state trace that etcd/raft writes when it is built with the `with_tla` tag. For example, on one line:
+//
+//   {"level":"debug","ts":1.5,"tag":"trace","event":{"name":"BecomeCandidate","nid":"1",
+//    "state":{"term":2,"vote":"1","commit":0},"role":"StateCandidate","log":3}}
+//
+// `nid` is the server, and `log` is its last index. An event that sends or receives a message also has a `msg`.
+
 import { t } from '#core/i18n/translate.ts'
 import type { LineParseResult, TraceEventKind, TraceLineReader } from '../events/parsed-line.ts'
-import { convertEtcdMessage } from './etcd-messages.ts'
+import { convertEtcdMessage, NO_SERVER_ID } from './etcd-messages.ts'
 import { JsonFieldReader } from './fields.ts'
 import { LogReconstructor } from './log-reconstructor.ts'
 
-/** Reads the state trace that etcd/raft writes when built with the `with_tla` tag. */
+/** Parses the lines of one state trace, which it must be given in order. */
 export class EtcdStateTraceReader implements TraceLineReader {
+  /** The trace shows no entries, so their terms are inferred. */
   private readonly logs = new LogReconstructor()
 
   readonly json = (object: object): LineParseResult => {
     const line = new JsonFieldReader(object)
-    const event = line.inside('event')
-    const state = event?.inside('state')
+    const event = line.nested('event')
+    const state = event?.nested('state')
     const node = event?.text('nid')
     if (event === undefined || state === undefined || node === undefined)
       return isOrdinaryLogLine(line) ? null : { why: t('The line has no server state.') }
     const [term, commit] = [state.number('term'), state.number('commit')]
     const [role, vote] = [event.text('role'), state.text('vote')]
     const kind = eventKindOf(event.text('name') ?? '')
-    const body = event.inside('msg')
+    const body = event.nested('msg')
     const message = body === undefined ? null : this.readMessage(body)
     const peer = findPeer(node, kind, body)
-    const acknowledged = kind === 'send' && message?.kind === 'AppendEntriesReply' ? message.match : 0
+    const acknowledgedIndex = kind === 'send' && message?.kind === 'AppendEntriesReply' ? message.match : 0
     const lastIndex = event.number('log')
     const log = this.logs.update({
       node,
       term,
       lastIndex,
       isLeader: role === 'StateLeader',
-      matchIndex: Math.max(commit ?? 0, acknowledged ?? 0),
+      matchIndex: Math.max(commit ?? 0, acknowledgedIndex ?? 0),
     })
     const seconds = line.number('ts')
     return {
@@ -40,12 +48,12 @@ export class EtcdStateTraceReader implements TraceLineReader {
         role,
         commit,
         log,
-        vote: vote === '0' ? null : vote,
+        vote: vote === NO_SERVER_ID ? null : vote,
         members: votersOf(event.get('conf')),
       },
       isLoggedBeforeHandling: true,
       peer,
-      // The entries are looked up again, because this line may be the first to show them in the leader's log.
+      // Read the message again now that the log is updated: this line may be the first to show the entries it carries.
       message: peer === null || body === undefined ? null : this.readMessage(body),
       reply: null,
       id: null,
@@ -68,17 +76,20 @@ export class EtcdStateTraceReader implements TraceLineReader {
   }
 }
 
-/** etcd's logger can write its other messages to the same file. */
+/** Whether a line is one of the other messages that etcd's logger can write to the same file. */
 const isOrdinaryLogLine = (line: JsonFieldReader): boolean =>
   line.has('level') && line.text('tag') !== 'trace'
 
-/** Returns the other server of a message. Self-addressed ones acknowledge completed disk writes and have none. */
+/**
+ * Returns the other server of a message, or `null` if there is none. A server sends messages to itself to acknowledge
+ * completed disk writes.
+ */
 function findPeer(node: string, kind: TraceEventKind, body: JsonFieldReader | undefined): string | null {
-  const other = body?.text(kind === 'send' ? 'to' : 'from')
-  return other === undefined || other === node ? null : other
+  const peer = body?.text(kind === 'send' ? 'to' : 'from')
+  return peer === undefined || peer === node ? null : peer
 }
 
-/** A message that involves no other server only shows the state. */
+/** Turns a `send` or `recv` that involves no other server into a plain `state` event. */
 const kindWithoutPeer = (kind: TraceEventKind): TraceEventKind =>
   kind === 'send' || kind === 'recv' ? 'state' : kind
 
@@ -89,7 +100,10 @@ function eventKindOf(name: string): TraceEventKind {
   return name === 'BecomeCandidate' ? 'timeout' : 'state'
 }
 
-/** `conf` is `[voters, outgoing voters]`. The second list is empty unless the configuration is joint. */
+/**
+ * Reads `conf`, which is `[voters, outgoing voters]`. Returns `null` for a joint configuration, which has outgoing
+ * voters, and `undefined`, for unchanged, if the line has no `conf`.
+ */
 function votersOf(conf: unknown): string[] | null | undefined {
   if (!Array.isArray(conf)) return undefined
   const [voters, outgoing] = conf

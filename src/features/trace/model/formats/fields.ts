@@ -1,6 +1,12 @@
+// Reads the JSON lines of a trace leniently. The lines come from other people's Raft programs, which spell keys and
+// encode numbers in many ways.
+
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 
-/** Reads the fields of a JSON object, ignoring case and punctuation in its keys. Pass names in lowercase. */
+/**
+ * Reads the fields of a JSON object, ignoring case and punctuation in its keys. Pass names in lowercase and without
+ * punctuation: `number('commitindex')` finds both `commitIndex` and `commit_index`.
+ */
 export class JsonFieldReader {
   private readonly values = new Map<string, unknown>()
 
@@ -31,23 +37,24 @@ export class JsonFieldReader {
     return coerceToString(this.get(...names))
   }
 
-  /** Returns a reader for a nested object. */
-  inside(...names: readonly string[]): JsonFieldReader | undefined {
+  /** Returns a reader for a nested object, or `undefined` if the field is not an object. */
+  nested(...names: readonly string[]): JsonFieldReader | undefined {
     const value = this.get(...names)
     return isJsonObject(value) ? new JsonFieldReader(value) : undefined
   }
 }
 
-const plainNames = new Map<string, string>()
+/** Caches `normalizeName`. The size is bounded, since a trace may contain any number of distinct keys. */
+const normalizedNames = new Map<string, string>()
+const MAX_CACHED_NAMES = 1000
 
 /** Removes case and punctuation from a name, so that `LastLogIndex` and `last_log_index` are equal. */
 export function normalizeName(key: string): string {
-  const known = plainNames.get(key)
-  if (known !== undefined) return known
-  const plain = key.replace(/[^a-zA-Z0-9]/g, '').toLowerCase()
-  // Bound the cache, since a trace may contain any number of distinct keys.
-  if (plainNames.size < 1000) plainNames.set(key, plain)
-  return plain
+  const cached = normalizedNames.get(key)
+  if (cached !== undefined) return cached
+  const normalized = key.replace(/[^a-zA-Z0-9]/g, '').toLowerCase()
+  if (normalizedNames.size < MAX_CACHED_NAMES) normalizedNames.set(key, normalized)
+  return normalized
 }
 
 /** Returns a finite number or a decimal string as a number, and anything else as `undefined`. */

@@ -1,3 +1,10 @@
+// The traces of etcd/raft and CCF record only the last index of a server's log, but the checker needs the term of each
+// entry. This file infers those terms. It assumes that a leader appends entries of its own term, and that a follower
+// whose log changes has a prefix of its leader's log.
+//
+// For example, if the last index of the leader of term 2 goes from 3 to 5, its entries 4 and 5 have term 2. If a
+// follower in term 2 then reaches index 4, it has that leader's first four entries.
+
 import type { RecordedLog, RecordedLogEntry } from '../events/parsed-line.ts'
 
 /** What a trace line without log entries reports about a server. */
@@ -10,23 +17,23 @@ interface LogSummary {
   readonly matchIndex: number
 }
 
-/** A log as the first index of each term, in ascending order. Term 0 stands for entries that are unknown. */
+/** A log without its entries. */
 interface TermRanges {
+  /** The first index of each term, in ascending order. Entries before the first range have an unknown term. */
   readonly ranges: readonly { readonly from: number; readonly term: number }[]
   readonly lastIndex: number
 }
 
+const UNKNOWN_TERM = 0
+
 /** Longer stretches of entries are left unknown, so that a corrupt index cannot exhaust memory. */
 const MAX_LISTED_ENTRIES = 2000
 
-/**
- * Reconstructs logs for formats that record only the last index. It assumes that a leader appends entries of
- * its own term, and that a follower whose log changes has a prefix of its leader's log.
- */
+/** Tracks the log of every server of one trace, whose lines it must be given in order. */
 export class LogReconstructor {
   private readonly logs = new Map<string, TermRanges>()
   /** The leader's log for each term. */
-  private readonly leaders = new Map<number, TermRanges>()
+  private readonly leaderLogs = new Map<number, TermRanges>()
 
   /** Updates a server's log and returns the changed suffix, `undefined` for no change, or `null` if it is unknown. */
   update({ node, lastIndex, term, isLeader, matchIndex }: LogSummary): RecordedLog | null | undefined {
@@ -37,31 +44,36 @@ export class LogReconstructor {
     const old = this.logs.get(node)
     const log = { ranges: this.inferRanges(old, { node, lastIndex, term, isLeader, matchIndex }), lastIndex }
     this.logs.set(node, log)
-    if (isLeader) this.leaders.set(term, log)
+    if (isLeader) this.leaderLogs.set(term, log)
     if (old?.ranges === log.ranges && old.lastIndex === lastIndex) return undefined
     return findChangedSuffix(old, log)
   }
 
   /** Returns `count` entries after index `prev` from the log of the term's leader, or `null` if too many. */
   entriesSent(term: number, prev: number, count: number): RecordedLogEntry[] | null {
-    return count > MAX_LISTED_ENTRIES ? null : listEntries(this.leaders.get(term)?.ranges ?? [], prev, count)
+    return count > MAX_LISTED_ENTRIES
+      ? null
+      : listEntries(this.leaderLogs.get(term)?.ranges ?? [], prev, count)
   }
 
-  /** Returns the terms of a server's entries after a line. They are the same array if nothing suggests a change. */
+  /** Returns the ranges of a server's log after a line. Returns `old.ranges` itself if nothing suggests a change. */
   private inferRanges(
     old: TermRanges | undefined,
     { lastIndex, term, isLeader, matchIndex }: LogSummary & { lastIndex: number; term: number },
   ): TermRanges['ranges'] {
-    const leader = this.leaders.get(term)
-    if (old !== undefined && lastIndex > old.lastIndex) {
+    const leaderLog = this.leaderLogs.get(term)
+    const hasGrown = old !== undefined && lastIndex > old.lastIndex
+    if (hasGrown) {
       // Without a leader, the first entries come from bootstrapping the cluster.
-      const isBootstrap = leader === undefined && old.lastIndex === 0 && term <= 1
-      return isLeader || isBootstrap ? extendWithTerm(old, term) : (leader?.ranges ?? [])
+      const isBootstrap = leaderLog === undefined && old.lastIndex === 0 && term <= 1
+      return isLeader || isBootstrap ? extendWithTerm(old, term) : (leaderLog?.ranges ?? [])
     }
     const ranges = old?.ranges ?? []
-    if (isLeader || leader === undefined) return ranges
-    const matched = Math.min(matchIndex, lastIndex, leader.lastIndex)
-    return termAt(ranges, matched) === termAt(leader.ranges, matched) ? ranges : leader.ranges
+    if (isLeader || leaderLog === undefined) return ranges
+    // A follower can replace entries without its log growing. It has done so if it now matches the leader at an index
+    // where their terms differed.
+    const lastMatch = Math.min(matchIndex, lastIndex, leaderLog.lastIndex)
+    return termAt(ranges, lastMatch) === termAt(leaderLog.ranges, lastMatch) ? ranges : leaderLog.ranges
   }
 }
 
@@ -71,19 +83,35 @@ function extendWithTerm({ ranges, lastIndex }: TermRanges, term: number): TermRa
   return kept.at(-1)?.term === term ? kept : [...kept, { from: lastIndex + 1, term }]
 }
 
-/** Lists the entries in which a log differs from `old`. Without `old`, or if they are too many, it gives only the end. */
+/**
+ * Lists the entries in which a log differs from `old`. If there is no `old`, or the log has grown by too many entries
+ * to list, returns a log of which only the last index and term are known.
+ */
 function findChangedSuffix(old: TermRanges | undefined, { ranges, lastIndex }: TermRanges): RecordedLog {
-  const onlyEnd = { from: lastIndex + 1, previousTerm: termAt(ranges, lastIndex), entries: [], length: 0 }
-  if (old === undefined) return onlyEnd
-  const lowest = Math.max(0, lastIndex - MAX_LISTED_ENTRIES)
-  let same = Math.min(old.lastIndex, lastIndex)
-  while (same > lowest && termAt(old.ranges, same) !== termAt(ranges, same)) same--
-  if (same < lowest) return onlyEnd
-  return { from: same + 1, entries: listEntries(ranges, same, lastIndex - same), length: lastIndex - same }
+  const onlyLastEntry = {
+    from: lastIndex + 1,
+    previousTerm: termAt(ranges, lastIndex),
+    entries: [],
+    length: 0,
+  }
+  if (old === undefined) return onlyLastEntry
+  const searchLimit = Math.max(0, lastIndex - MAX_LISTED_ENTRIES)
+  let lastCommonIndex = Math.min(old.lastIndex, lastIndex)
+  while (
+    lastCommonIndex > searchLimit &&
+    termAt(old.ranges, lastCommonIndex) !== termAt(ranges, lastCommonIndex)
+  )
+    lastCommonIndex--
+  if (lastCommonIndex < searchLimit) return onlyLastEntry
+  return {
+    from: lastCommonIndex + 1,
+    entries: listEntries(ranges, lastCommonIndex, lastIndex - lastCommonIndex),
+    length: lastIndex - lastCommonIndex,
+  }
 }
 
 const termAt = (ranges: TermRanges['ranges'], index: number): number =>
-  ranges.findLast(({ from }) => from <= index)?.term ?? 0
+  ranges.findLast(({ from }) => from <= index)?.term ?? UNKNOWN_TERM
 
 const listEntries = (ranges: TermRanges['ranges'], prev: number, length: number): RecordedLogEntry[] =>
   Array.from({ length }, (_, i) => ({ term: termAt(ranges, prev + 1 + i), command: null }))

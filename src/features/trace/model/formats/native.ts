@@ -1,3 +1,10 @@
+// Reads Whitewater's own trace format (docs/trace.md), in which a user's Raft program logs one JSON object per event:
+//
+//   {"t":412031,"node":3,"event":"timeout","term":2,"vote":3,"role":"candidate","commit":1,"log":[1]}
+//   {"t":412040,"node":3,"event":"send","peer":2,"type":"RequestVote","msg":{"Term":2,"LastLogIndex":1}}
+//
+// Names and numbers stay as the program wrote them. A later pass works out what they mean.
+
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { MAX_TRACE_SERVERS } from '../events/event.ts'
@@ -23,16 +30,19 @@ const EVENT_KINDS = new Map<string, TraceEventKind>([
   ['receive', 'recv'],
 ])
 
-/** Longer strings in a message are payloads, such as snapshot data, which no rule needs. */
+/** Limits names and a message's strings. Longer strings are payloads, such as snapshot data, which no check needs. */
 const MAX_NAME_LENGTH = 100
+/** How many fields of each object in a message are read, and how deeply those objects may be nested. */
 const MAX_OBJECT_FIELDS = 30
 const MAX_MESSAGE_DEPTH = 3
+/** How much of an unknown event's name an error message quotes. */
+const MAX_QUOTED_LENGTH = 40
 
-/** Reads Whitewater's own format (docs/trace.md). Names and numbers stay as the program wrote them. */
+/** Parses the lines of one trace, which it must be given in order. */
 export class NativeTraceReader implements TraceLineReader {
   /** Each server's latest whole log. Most traces repeat it on every line, so it is shared to save memory. */
   private readonly logs = new Map<string, { from: null; entries: RecordedLogEntry[]; length: number }>()
-  /** The interned entries, by command and then by term. */
+  /** One shared object for each distinct entry, by command and then by term. */
   private readonly entries = new Map<string | null, Map<number, RecordedLogEntry>>()
 
   readonly json = (object: object): LineParseResult => {
@@ -42,8 +52,9 @@ export class NativeTraceReader implements TraceLineReader {
     if (node === undefined) return { why: t('The line has no "node" field.') }
     if (name === undefined) return { why: t('The line has no "event" field.') }
     const event = EVENT_KINDS.get(name.toLowerCase())
+    // An event with an unknown name counts as a `state` event if the line shows any state.
     if (event === undefined && !['term', 'role', 'commit', 'log'].some((field) => fields.has(field)))
-      return { why: t('The event "{event}" is unknown.', { event: name.slice(0, 40) }) }
+      return { why: t('The event "{event}" is unknown.', { event: name.slice(0, MAX_QUOTED_LENGTH) }) }
     if (event === 'apply' && fields.number('index') === undefined)
       return { why: t('The line has no "index" field.') }
     return {
@@ -55,7 +66,7 @@ export class NativeTraceReader implements TraceLineReader {
       ...this.readExchange(event, fields),
       id: fields.text('id') ?? null,
       index: fields.number('index') ?? null,
-      command: readCommand(fields.get('command')),
+      command: readAsText(fields.get('command')),
     }
   }
 
@@ -73,14 +84,17 @@ export class NativeTraceReader implements TraceLineReader {
     }
   }
 
-  /** A field that is absent or `null` is unchanged. One that cannot be read becomes unknown. */
+  /**
+   * Reads the server's state. A field that is absent gives `undefined`, for unchanged, and one that cannot be read
+   * gives `null`, for unknown. A `null` in the line counts as absent, except in `vote` and `members`.
+   */
   private readState(node: string, fields: JsonFieldReader): RecordedServerState {
     const read = <Value>(value: unknown, convert: (value: unknown) => Value | undefined) =>
       value === undefined ? undefined : (convert(value) ?? null)
     const hasVote = fields.has('vote') || fields.has('votedfor')
     return {
       term: read(fields.get('term', 'currentterm', 'termnumber'), coerceToNumber),
-      vote: hasVote ? readCommand(fields.get('vote', 'votedfor')) : undefined,
+      vote: hasVote ? readAsText(fields.get('vote', 'votedfor')) : undefined,
       role: read(fields.get('role') ?? fields.text('state'), readRole),
       commit: read(fields.get('commit', 'commitindex'), coerceToNumber),
       log: read(fields.get('log'), (log) =>
@@ -91,35 +105,43 @@ export class NativeTraceReader implements TraceLineReader {
     }
   }
 
+  /**
+   * Reads the entries from index `from` on, or the whole log if there is no `from`. A whole log reuses the array of the
+   * server's previous one if the two agree wherever they overlap.
+   */
   private readLog(node: string, items: readonly unknown[], from: number | undefined): RecordedLog {
     const entries = items.map(this.readEntry)
     const { length } = entries
     if (from !== undefined) return { from, entries, length }
-    const last = this.logs.get(node)
-    const shared = last?.entries ?? []
-    const isShared = entries.every((entry, i) => i >= shared.length || entry === shared[i])
-    if (isShared && last?.length === length) return last
-    if (isShared) for (const entry of entries.slice(shared.length)) shared.push(entry)
-    const log = { from: null, entries: isShared ? shared : entries, length }
+    const previous = this.logs.get(node)
+    const shared = previous?.entries ?? []
+    const canShare = entries.every((entry, i) => i >= shared.length || entry === shared[i])
+    if (canShare && previous?.length === length) return previous
+    if (canShare) for (const entry of entries.slice(shared.length)) shared.push(entry)
+    const log = { from: null, entries: canShare ? shared : entries, length }
     this.logs.set(node, log)
     return log
   }
 
-  /** Reads an entry given as a term, an object or a tuple. A tuple's term comes first or is its only number. */
+  /**
+   * Reads an entry given as a term (`2`), an object (`{"term":2,"command":"x=3"}`) or a tuple (`[2,"x=3"]`). If a tuple
+   * does not start with a number, its term is its only number.
+   */
   private readonly readEntry = (item: unknown): RecordedLogEntry => {
     if (isJsonObject(item)) {
       const fields = new JsonFieldReader(item)
-      const command = readCommand(fields.get('command', 'cmd', 'data'))
+      const command = readAsText(fields.get('command', 'cmd', 'data'))
       return this.intern(fields.number('term', 'logterm', 'entryterm', 'commandterm', 'termnumber'), command)
     }
     if (!Array.isArray(item)) return this.intern(coerceToNumber(item), null)
-    if (typeof item[0] === 'number') return this.intern(item[0], readCommand(item[1]))
+    if (typeof item[0] === 'number') return this.intern(item[0], readAsText(item[1]))
     const numbers = item.filter((part) => typeof part === 'number')
     return this.intern(numbers.length === 1 ? numbers[0] : undefined, null)
   }
 
-  private intern(given: number | undefined, command: string | null): RecordedLogEntry {
-    const term = given !== undefined && Number.isSafeInteger(given) ? given : Number.NaN
+  /** Returns the shared object for an entry. Its term is `NaN` if `givenTerm` is missing or not an integer. */
+  private intern(givenTerm: number | undefined, command: string | null): RecordedLogEntry {
+    const term = givenTerm !== undefined && Number.isSafeInteger(givenTerm) ? givenTerm : Number.NaN
     const byTerm = this.entries.get(command) ?? new Map<number, RecordedLogEntry>()
     const known = byTerm.get(term)
     if (known !== undefined) return known
@@ -134,6 +156,7 @@ export class NativeTraceReader implements TraceLineReader {
     return { kind: 'Raw', type: type.slice(0, MAX_NAME_LENGTH), fields }
   }
 
+  /** Flattens `object` into `fields`, so that `{ prev: { index: 5 } }` adds the key `prev.index`. */
   private addFields(
     fields: Record<string, RawFieldValue>,
     object: object,
@@ -143,14 +166,14 @@ export class NativeTraceReader implements TraceLineReader {
     for (const key of Object.keys(object).slice(0, MAX_OBJECT_FIELDS)) {
       const [name, value] = [prefix + key, (object as Record<string, unknown>)[key]]
       if (name.length > MAX_NAME_LENGTH || name === '__proto__') continue
-      const plain = this.readFieldValue(value)
-      if (plain !== undefined) fields[name] = plain
+      const fieldValue = this.readFieldValue(value)
+      if (fieldValue !== undefined) fields[name] = fieldValue
       else if (isJsonObject(value) && depth < MAX_MESSAGE_DEPTH)
         this.addFields(fields, value, `${name}.`, depth + 1)
     }
   }
 
-  /** Returns `undefined` for a nested object or a payload. */
+  /** Reads a scalar or a list of entries. Returns `undefined` for a nested object or a long string. */
   private readFieldValue(value: unknown): RawFieldValue | undefined {
     if (typeof value === 'number' || typeof value === 'boolean' || value === null) return value
     if (typeof value === 'string' && value.length <= MAX_NAME_LENGTH) return coerceToNumber(value) ?? value
@@ -158,10 +181,11 @@ export class NativeTraceReader implements TraceLineReader {
   }
 }
 
-const readCommand = (command: unknown): string | null =>
-  command === undefined || command === null ? null : (coerceToString(command) ?? JSON.stringify(command))
+/** Returns any JSON value as text, or `null` if the value is absent or `null`. */
+const readAsText = (value: unknown): string | null =>
+  value === undefined || value === null ? null : (coerceToString(value) ?? JSON.stringify(value))
 
-/** Rust writes an enum variant with its data, as in `Follower(State { … })` or `{"Follower": { … }}`. */
+/** Returns a role's name without the data that Rust adds, as in `Follower(State { … })` or `{"Follower": { … }}`. */
 function readRole(role: unknown): string | undefined {
   const name = isJsonObject(role) ? Object.keys(role)[0] : coerceToString(role)
   return name?.slice(0, MAX_NAME_LENGTH).split(/[({]/, 1)[0]
@@ -169,9 +193,10 @@ function readRole(role: unknown): string | undefined {
 
 const readMembers = (members: unknown): string[] | null =>
   Array.isArray(members) && members.length <= MAX_TRACE_SERVERS
-    ? members.map((member) => readCommand(member) ?? '')
+    ? members.map((member) => readAsText(member) ?? '')
     : null
 
+/** Reads `[index, term]`. A missing term becomes `NaN`. */
 function readEntryId(pair: unknown): RecordedEntryId | undefined {
   const [index, term = Number.NaN] = Array.isArray(pair) ? pair.map(coerceToNumber) : []
   return index === undefined ? undefined : { index, term }
