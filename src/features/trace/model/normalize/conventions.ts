@@ -1,3 +1,7 @@
+// Conventions are the ways in which a user's Raft program, and so its trace, may differ from the paper without being
+// wrong: it may count entries from 0, keep a dummy entry at the start of its log, or have its own names for messages.
+// The checker infers them from the trace. A mapping, from a JSON file or from the page's form, overrides the inference.
+
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 
@@ -9,20 +13,24 @@ export const TRACE_CONVENTION_CHOICES = {
   firstCommitIndex: [1, 0, 2],
   /** The first entry's index in lastLogIndex. Some programs send the length of the log. */
   firstVoteIndex: [1, 0, 2],
-  /** The first entry's index on `apply` lines. Some 0-based programs add 1 for their service. */
+  /** The first entry's index on `apply` lines. Some 0-based programs add 1 for their state machine. */
   firstAppliedIndex: [1, 0, 2],
   /** The lowest term that a leader can have. It is 0 if currentTerm starts at -1. */
   firstTerm: [1, 0],
   /** Whether `log` begins with a dummy entry while there is no snapshot. */
   dummyEntry: [false, true],
-  /** Whether a compacted `log` starts after the snapshot, with a dummy, at the very first entry, or somewhere unknown. */
+  /**
+   * What `log` holds once there is a snapshot: only the later entries (`after`), a dummy and then those entries
+   * (`dummy`), or all entries (`whole`). With `unlogged`, the trace does not show at which index `log` starts.
+   */
   snapshotLayout: ['after', 'dummy', 'whole', 'unlogged'],
   /** Whether a `recv` line shows the state from before the message was handled. */
   logsBeforeHandling: [false, true],
+  /** The unit of the timestamps. */
   timeUnit: ['us', 'ns', 'ms', 's'],
-  /** Whether servers that start again with empty state begin a new run. A `run` field takes precedence. */
+  /** Whether servers that start again with empty state form a new cluster. A `run` field takes precedence. */
   splitRuns: [true, false],
-  /** Whether the program's logging can drop lines. Only the user can say so. */
+  /** Whether the program's logging can drop lines. This is never inferred. */
   linesLost: [false, true],
 } as const
 
@@ -61,13 +69,20 @@ export const TRACE_NAME_CHOICES = {
 type Choices = typeof TRACE_CONVENTION_CHOICES
 type Names = typeof TRACE_NAME_CHOICES
 
-/** How a program writes its trace. The tables map its names to the paper's, or to `null` if not understood. */
+/**
+ * How a program writes its trace: one choice for each convention, and the tables `types`, `fields` and `roles`, which
+ * map the program's names to the paper's, or to `null` if they are not understood.
+ */
 export type TraceConventions = { readonly [K in keyof Choices]: Choices[K][number] } & {
   readonly [K in keyof Names]: Readonly<Record<string, Names[K][number] | null>>
 }
 
 /** The user's overrides for inferred conventions. A name that maps to `null` is still inferred. */
 export type TraceMapping = Partial<TraceConventions>
+
+/** Looks up a program's name in one of a mapping's tables. A name such as `constructor` is not found by accident. */
+export const lookUpName = <Meaning>(table: Readonly<Record<string, Meaning>> | undefined, name: string) =>
+  table !== undefined && Object.hasOwn(table, name) ? table[name] : undefined
 
 /** The conventions of the Raft paper. */
 export const DEFAULT_TRACE_CONVENTIONS: TraceConventions = {

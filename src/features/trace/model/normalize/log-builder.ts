@@ -1,3 +1,6 @@
+// Builds the simulator's `Log` objects from the entries that a trace records. In a `Log`, `length` is the last index,
+// and `buffer` holds the entries after index `base`. Earlier entries are compacted or, in a trace, were never shown.
+
 import { logIndex, term as toTerm } from '#core/base/ids.ts'
 import {
   appendToLog,
@@ -9,11 +12,14 @@ import {
 } from '#core/raft/model/log.ts'
 import type { RecordedEntryId, RecordedLogEntry } from '../events/parsed-line.ts'
 
-/** Builds simulator logs from trace lines. Logs share their entries, so a long trace uses little memory. */
+/** Builds the logs of one trace. They share their entry objects, so a long trace uses little memory. */
 export class TraceLogBuilder {
   private readonly entries = new Map<string, LogEntry>()
 
-  /** Returns a copy of `log` whose known entries begin after `base`, or `log` itself if they already do. */
+  /**
+   * Returns a copy of `log` whose known entries begin after `base`, or `log` itself if they already do. The copy has no
+   * entries unless `base` is among those that `log` holds.
+   */
   rebase(log: Log | null, base: RecordedEntryId): Log {
     if (log?.base === base.index && log.baseTerm === base.term) return log
     if (log === null || base.index <= log.base || base.index > log.length)
@@ -29,16 +35,18 @@ export class TraceLogBuilder {
    * does. `first` is at most `log.length + 1`. Entries up to `log.base` are skipped.
    */
   replaceSuffix(log: Log, first: number, last: number, entryAt: (index: number) => RecordedLogEntry): Log {
+    // Skip the entries that the log already has.
     let index = Math.max(first, log.base + 1)
     for (; index <= Math.min(last, log.length); index++)
       if (!isSameEntry(log.buffer[index - 1 - log.base] as LogEntry, entryAt(index))) break
-    if (index > last && index - 1 === log.length) return log
-    const changed = { ...log, length: index - 1 }
+    const keptLength = index - 1
+    if (index > last && keptLength === log.length) return log
+    const changed = { ...log, length: keptLength }
     for (; index <= last; index++) appendToLog(changed, this.entry(index, entryAt(index)))
     return changed
   }
 
-  /** Returns the interned entry. Its command is opaque text, which is empty if the trace does not show it. */
+  /** Returns the shared object for an entry. Its command is opaque text, which is empty if the trace omits it. */
   entry(index: number, { term, command }: RecordedLogEntry): LogEntry {
     const key = `${index} ${term} ${command ?? ''}`
     const entry = this.entries.get(key) ?? {
@@ -52,5 +60,7 @@ export class TraceLogBuilder {
   }
 }
 
-const isSameEntry = (own: LogEntry, { term, command }: RecordedLogEntry): boolean =>
-  own.term === term && (command === null || (own.command.kind === 'Recorded' && own.command.text === command))
+/** Whether a stored entry agrees with a recorded one. A recorded entry without a command matches any command. */
+const isSameEntry = (stored: LogEntry, { term, command }: RecordedLogEntry): boolean =>
+  stored.term === term &&
+  (command === null || (stored.command.kind === 'Recorded' && stored.command.text === command))

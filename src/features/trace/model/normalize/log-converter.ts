@@ -1,5 +1,7 @@
-// Works out a server's log and snapshot after each line. A line may give the whole log, a suffix or nothing, and
-// may leave out the snapshot that the log follows. Where the entries' indexes are in doubt, the log is unknown.
+// Works out a server's log and snapshot after each line of a trace. A line's `log` field may give the whole log, a
+// suffix or nothing. Its `snap` field names the snapshot that the log follows, but programs differ in whether they
+// repeat `snap` on every line or write it only when it changes. Where that leaves the indexes of the entries in doubt,
+// the log becomes unknown (`null`).
 
 import { logIndex } from '#core/base/ids.ts'
 import type { Log } from '#core/raft/model/log.ts'
@@ -25,31 +27,38 @@ export class LogConverter {
   private readonly conventions: TraceConventions
   /** Whether `snap` accompanies every whole log, so that a log without it starts at the first entry. */
   private repeatsSnapshots = false
+  /** Whether any line has a `snap` field. */
   private hasSnapshots = false
   /** The servers of the current run that seem to have restarted since they last stated their snapshot. */
   private readonly mayHaveLostSnapshot = new Set<string>()
 
   constructor(lines: readonly NumberedTraceLine[], conventions: TraceConventions) {
     this.conventions = conventions
-    const snapshots = new Map<string, number>()
+    const snapshotIndexByServer = new Map<string, number>()
     for (const { node, event, state } of lines) {
       if (state.snapshot === undefined) continue
       this.hasSnapshots = true
-      if (event !== 'start' && snapshots.get(node) === state.snapshot.index) this.repeatsSnapshots = true
-      snapshots.set(node, state.snapshot.index)
+      if (event !== 'start' && snapshotIndexByServer.get(node) === state.snapshot.index)
+        this.repeatsSnapshots = true
+      snapshotIndexByServer.set(node, state.snapshot.index)
     }
   }
 
+  /** Call this before the first line of each run, that is, of each separate cluster in the trace. */
   beginRun(): void {
     this.mayHaveLostSnapshot.clear()
   }
 
-  /** Returns the log and snapshot after `line`. `last` is the server's previous line, and `before` its state there. */
-  convert(line: NumberedTraceLine, before: TraceServerState, last: NumberedTraceLine | undefined): LogState {
+  /** Returns the log and snapshot after `line`. `before` is the server's state after its `previousLine`. */
+  convert(
+    line: NumberedTraceLine,
+    before: TraceServerState,
+    previousLine: NumberedTraceLine | undefined,
+  ): LogState {
     const { log: recorded } = line.state
     this.trackLostSnapshot(line, before)
     if (recorded === null || this.mayHaveLostSnapshot.has(line.node)) return UNKNOWN_LOG
-    if (leavesLogUnchanged(line, last)) return before
+    if (leavesLogUnchanged(line, previousLine)) return before
     const isWhole = recorded?.from === null
     if (isWhole && this.mayFollowUnseenSnapshot(line, before)) return UNKNOWN_LOG
 
@@ -58,13 +67,15 @@ export class LogConverter {
     const staysUnknown = before.log === null && !isWhole
     const log = base === null || staysUnknown ? before.log : this.logs.rebase(before.log, base)
     if (recorded === undefined) return { log, snapshot }
-    if (isWhole && snapshot && this.conventions.snapshotLayout === 'unlogged') return { log: null, snapshot }
+    const isFirstIndexUnknown = isWhole && Boolean(snapshot) && this.conventions.snapshotLayout === 'unlogged'
+    if (isFirstIndexUnknown) return { log: null, snapshot }
     return { log: this.writeEntries(log, recorded, snapshot ?? 0), snapshot }
   }
 
   /**
-   * An omitted `snap` can mean that it is unchanged. But a commitIndex that falls below the snapshot suggests
-   * an unlogged restart, which loses a snapshot that was not saved yet, so the log's first index is unknown.
+   * Updates `mayHaveLostSnapshot`. An omitted `snap` normally means that the snapshot is unchanged. But a commitIndex
+   * that falls below the snapshot suggests a restart without a `start` line, which may have lost a snapshot that was
+   * not saved yet. The log's first index is then unknown until the server states its snapshot or starts again.
    */
   private trackLostSnapshot({ node, event, state }: NumberedTraceLine, before: TraceServerState): void {
     const seemsRestarted =
@@ -74,7 +85,10 @@ export class LogConverter {
     else if (seemsRestarted && !this.repeatsSnapshots) this.mayHaveLostSnapshot.add(node)
   }
 
-  /** A trace that begins in the middle of a run does not show the snapshot that a log follows. */
+  /**
+   * Whether a line's log may follow a snapshot that was taken before the trace began. That is possible if the program
+   * writes `snap` only when it changes, unless the server is just starting or has committed nothing.
+   */
   private mayFollowUnseenSnapshot({ event, state }: NumberedTraceLine, before: TraceServerState): boolean {
     const omitsSnapshots = this.hasSnapshots && !this.repeatsSnapshots
     const isSnapshotUnknown = before.snapshot === null && state.snapshot === undefined
@@ -89,7 +103,7 @@ export class LogConverter {
     return startsOver ? { index: 0, term: 0 } : null
   }
 
-  /** Returns a log that ends with the recorded entries. Earlier ones are kept only if `log` leads up to them. */
+  /** Returns a log that ends with the recorded entries. It keeps the earlier entries of `log` if no gap results. */
   private writeEntries(log: Log | null, recorded: RecordedLog, snapshotIndex: number): Log {
     const first = findFirstItemIndex(recorded, snapshotIndex, this.conventions)
     const continuesLog = log !== null && first <= log.length + 1 && recorded.previousTerm === undefined
@@ -105,12 +119,12 @@ export class LogConverter {
 /** Whether a line gives neither log nor snapshot, or repeats those of the server's last line without a restart. */
 function leavesLogUnchanged(
   { event, state }: NumberedTraceLine,
-  last: NumberedTraceLine | undefined,
+  previousLine: NumberedTraceLine | undefined,
 ): boolean {
   if (state.log === undefined && state.snapshot === undefined) return true
   const isRepeated =
-    state.log === last?.state.log &&
-    state.snapshot?.index === last?.state.snapshot?.index &&
-    state.snapshot?.term === last?.state.snapshot?.term
+    state.log === previousLine?.state.log &&
+    state.snapshot?.index === previousLine?.state.snapshot?.index &&
+    state.snapshot?.term === previousLine?.state.snapshot?.term
   return isRepeated && event !== 'start'
 }

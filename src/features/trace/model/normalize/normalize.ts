@@ -1,7 +1,17 @@
+// Turns the parsed lines of a trace into events that follow the paper, so that no check needs to know the habits of the
+// program that wrote them:
+//
+// 1. Work out what the program's names for messages, fields and roles mean.
+// 2. Infer its other conventions, such as counting entries from 0. The user's `mapping` overrides any inference.
+// 3. Split the lines into runs. A run is the life of one cluster, such as one test of a suite.
+// 4. Convert each line to an event with the server's full state, carrying over what the line leaves out.
+
+import { dequal } from 'dequal'
 import { logIndex, term as toTerm } from '#core/base/ids.ts'
 import type { Role } from '#core/raft/model/server.ts'
 import {
   MAX_TRACE_SERVERS,
+  NO_PEER,
   NO_VOTE,
   type TraceEvent,
   type TraceRun,
@@ -18,14 +28,15 @@ import { DEFAULT_TRACE_CONVENTIONS, type TraceConventions, type TraceMapping } f
 import type { TraceLogBuilder } from './log-builder.ts'
 import { LogConverter } from './log-converter.ts'
 import type { MissingField } from './missing-fields.ts'
-import { inferRoles, interpretMessages } from './names.ts'
+import { interpretMessages } from './names.ts'
 import { compactsWithoutSnap, inferNumbering } from './numbering.ts'
 import { renumberCommit, renumberMessage, renumberTerm } from './renumber.ts'
+import { inferRoles } from './roles.ts'
 import { splitIntoRuns } from './runs.ts'
 
 /** A trace in the paper's names and numbering, with the conventions that were used to convert it. */
 export interface NormalizedTrace {
-  /** The server names of all runs, in natural order. */
+  /** The server names of all runs, sorted by value if they are numbers, and otherwise alphabetically. */
   readonly names: readonly string[]
   /** The events of all runs, in file order. */
   readonly events: readonly TraceEvent[]
@@ -35,14 +46,17 @@ export interface NormalizedTrace {
   readonly missingFields: readonly MissingField[]
 }
 
-/** A garbled trace can have a different name on every line. */
+/** Limits each table of names in the conventions, because a garbled trace can have a new name on every line. */
 const MAX_LISTED_NAMES = 100
 const MICROS_PER_UNIT = { ns: 0.001, us: 1, ms: 1000, s: 1_000_000 } as const
+/** A voter that is not among the trace's servers gets this ID, minus its position in the list of voters. */
+const FIRST_UNSEEN_MEMBER = -2
 const STATE_FIELDS = Object.keys(UNKNOWN_SERVER_STATE) as (keyof TraceServerState)[]
 
 /**
  * Infers a program's conventions from its whole trace and converts the lines to events. `mapping` overrides
- * the inference. Only the native format needs it for numbers, since the other formats have fixed conventions.
+ * the inference. Numbering is inferred only if the trace `isNative`, that is, in Whitewater's own format, since the
+ * other formats have fixed conventions.
  */
 export function normalizeTrace(
   parsed: readonly NumberedTraceLine<TraceMessage | RawTraceMessage>[],
@@ -62,13 +76,13 @@ export function normalizeTrace(
   const names = listServers(lines)
   const converter = new LineConverter(lines, names, roles, conventions)
   const runs = splitIntoRuns(lines, conventions).map((run): TraceRun => {
-    const isCompacted =
+    const hidesSnapshots =
       conventions.snapshotLayout === 'unlogged' &&
       run.every(({ state }) => state.snapshot === undefined) &&
       (mapping.snapshotLayout !== undefined || compactsWithoutSnap(run, conventions))
-    const events = converter.convertRun(run, isCompacted)
+    const events = converter.convertRun(run, hidesSnapshots)
     const servers = new Set(events.map(({ node }) => node))
-    for (const { peer } of events) if (peer >= 0) servers.add(peer)
+    for (const { peer } of events) if (peer !== NO_PEER) servers.add(peer)
     const recordsMembers = run.some(({ state }) => state.members !== undefined)
     return { events, servers: [...servers].sort((a, b) => a - b), recordsMembers }
   })
@@ -92,9 +106,11 @@ class LineConverter {
   readonly logConverter: LogConverter
   private readonly conventions: TraceConventions
   private readonly roles: ReadonlyMap<string, Role | null>
+  /** Each server's index, by name. */
   private readonly nodes: ReadonlyMap<string, number>
   /** The values of `vote` that mean "nobody", unless they name a server. */
   private readonly emptyVotes = new Set(['', '-1', '0'])
+  /** The distinct values of `TraceEvent.stated`, which events share, keyed by a bit mask of their fields. */
   private readonly statedLists = new Map<number, TraceEvent['stated']>()
 
   constructor(
@@ -107,33 +123,37 @@ class LineConverter {
     this.roles = roles
     this.nodes = new Map(names.map((name, node) => [name, node]))
     this.logConverter = new LogConverter(lines, conventions)
+    // Nobody can have voted before the first term, so a vote shown then is the program's way of writing "nobody".
     for (const { state } of lines)
       if (typeof state.vote === 'string' && (state.term ?? 1) < conventions.firstTerm)
         this.emptyVotes.add(state.vote)
   }
 
-  /** If `isCompacted`, servers take snapshots without logging them, so a log is unknown once it could be cut. */
-  convertRun(lines: readonly NumberedTraceLine[], isCompacted: boolean): TraceEvent[] {
+  /**
+   * Converts the lines of one run. `hidesSnapshots` says that servers take snapshots without logging them. A server's
+   * log then becomes unknown as soon as it may have been compacted.
+   */
+  convertRun(lines: readonly NumberedTraceLine[], hidesSnapshots: boolean): TraceEvent[] {
     const { timeUnit, logsBeforeHandling } = this.conventions
     this.logConverter.beginRun()
-    const latest: { readonly event: TraceEvent; readonly line: NumberedTraceLine }[] = []
-    // Some programs leave the leader's ID out of its requests.
-    const leaders = new Map(
+    const latestByServer: { readonly event: TraceEvent; readonly line: NumberedTraceLine }[] = []
+    // Some programs leave the leader's ID out of its requests. The sender is then taken to be the leader of that term.
+    const leaderByTerm = new Map(
       lines
         .filter(({ state }) => this.roles.get(state.role ?? '') === 'leader')
         .map(({ node, state }) => [state.term, node]),
     )
     const findLeader = ({ event, message }: NumberedTraceLine) =>
-      event === 'recv' && isLeaderRequest(message) ? leaders.get(message?.term ?? -1) : undefined
+      event === 'recv' && isLeaderRequest(message) ? leaderByTerm.get(message?.term ?? -1) : undefined
     let at = lines.find((line) => line.at !== null)?.at ?? 0
     return lines.map((line) => {
       const node = this.nodes.get(line.node) as number
-      const last = latest[node]
-      const before = last?.event.after ?? UNKNOWN_SERVER_STATE
-      const wasDown = last?.event.kind === 'crash' && line.event !== 'crash'
-      const isLogUnknown = isCompacted && mayHaveCutLog(line, last?.event.after)
-      const trusted = isLogUnknown ? { ...line, state: { ...line.state, log: null } } : line
-      const after = this.convertState(trusted, before, last?.line)
+      const previous = latestByServer[node]
+      const before = previous?.event.after ?? UNKNOWN_SERVER_STATE
+      const wasDown = previous?.event.kind === 'crash' && line.event !== 'crash'
+      const isLogUnknown = hidesSnapshots && mayHaveCompactedLog(line, previous?.event.after)
+      const trustedLine = isLogUnknown ? { ...line, state: { ...line.state, log: null } } : line
+      const after = this.convertState(trustedLine, before, previous?.line)
       at = line.at ?? at
       const event: TraceEvent = {
         line: line.line,
@@ -146,30 +166,34 @@ class LineConverter {
         stated: this.listStated(line),
         followsGap: this.followsGap(line, before, wasDown),
         isLoggedBeforeHandling: logsBeforeHandling && line.reply === null,
-        peer: this.nodes.get(line.peer ?? findLeader(line) ?? '') ?? -1,
+        peer: this.nodes.get(line.peer ?? findLeader(line) ?? '') ?? NO_PEER,
         message: line.message && renumberMessage(line.message, this.conventions),
         reply: line.reply && renumberMessage(line.reply, this.conventions),
         id: line.id,
         index: this.convertIndex(line),
         command: line.command,
       }
-      latest[node] = { event, line }
+      latestByServer[node] = { event, line }
       return event
     })
   }
 
-  /** `wasDown` is whether the server's last line was a crash, after which a start line is due. */
+  /**
+   * Whether lines of the server may be missing before this one. They are if a crash (`wasDown`) is not followed by a
+   * `start` line, or if the line gives a suffix of the log that begins beyond the known end of the log.
+   */
   private followsGap(line: NumberedTraceLine, before: TraceServerState, wasDown: boolean): boolean {
-    const { linesLost, firstIndex } = this.conventions
-    if (linesLost || line.followsGap === true) return true
+    if (this.conventions.linesLost || line.followsGap === true) return true
     if (line.event === 'start') return false
-    const { log, snapshot } = line.state
-    const skipsEntries =
-      typeof log?.from === 'number' &&
-      log.previousTerm === undefined &&
-      (snapshot === undefined || log.from > snapshot.index + 1) &&
-      log.from - firstIndex > (before.log?.length ?? log.from)
-    return wasDown || skipsEntries
+    return wasDown || this.skipsEntries(line, before)
+  }
+
+  private skipsEntries({ state: { log, snapshot } }: NumberedTraceLine, before: TraceServerState): boolean {
+    if (typeof log?.from !== 'number' || log.previousTerm !== undefined) return false
+    const followsSnapshot = snapshot !== undefined && log.from <= snapshot.index + 1
+    if (followsSnapshot || before.log === null) return false
+    const entriesBeforeSuffix = log.from - this.conventions.firstIndex
+    return entriesBeforeSuffix > before.log.length
   }
 
   private convertIndex({ event, index }: NumberedTraceLine): number | null {
@@ -178,24 +202,24 @@ class LineConverter {
     return index + 1 - (event === 'apply' ? firstAppliedIndex : firstIndex)
   }
 
+  /** Lists the state fields that a line gives in full. A whole log also states the snapshot that it follows. */
   private listStated({ state }: NumberedTraceLine): TraceEvent['stated'] {
     const hasWholeLog = state.log?.from === null || state.log?.previousTerm !== undefined
     const isStated = (field: keyof TraceServerState) =>
       field === 'log' ? hasWholeLog : state[field] !== undefined || (field === 'snapshot' && hasWholeLog)
-    // The few distinct lists are shared, keyed by a bit mask.
     const key = STATE_FIELDS.reduce((mask, field) => 2 * mask + Number(isStated(field)), 0)
     if (!this.statedLists.has(key)) this.statedLists.set(key, STATE_FIELDS.filter(isStated))
     return this.statedLists.get(key) ?? []
   }
 
-  /** Returns `before` itself if the line changes nothing. */
+  /** Returns the server's state after a line, which is `before` itself if the line changes nothing. */
   private convertState(
     line: NumberedTraceLine,
     before: TraceServerState,
-    last: NumberedTraceLine | undefined,
+    previousLine: NumberedTraceLine | undefined,
   ): TraceServerState {
     const { term, vote, members } = line.state
-    const { log, snapshot } = this.logConverter.convert(line, before, last)
+    const { log, snapshot } = this.logConverter.convert(line, before, previousLine)
     const after: TraceServerState = {
       term: term === undefined ? before.term : this.convertTerm(term),
       vote: vote === undefined ? before.vote : this.convertVote(vote),
@@ -208,11 +232,12 @@ class LineConverter {
     return STATE_FIELDS.every((field) => after[field] === before[field]) ? before : after
   }
 
+  /** Returns the candidate's index, `NO_VOTE`, or `null` if the vote names no known server. */
   private convertVote(vote: string | null): number | null {
     if (vote === null) return NO_VOTE
-    return (
-      this.nodes.get(vote) ?? (this.emptyVotes.has(vote) || /^(none|null|nil)$/i.test(vote) ? NO_VOTE : null)
-    )
+    const candidate = this.nodes.get(vote)
+    if (candidate !== undefined) return candidate
+    return this.emptyVotes.has(vote) || /^(none|null|nil)$/i.test(vote) ? NO_VOTE : null
   }
 
   private convertTerm(term: number | null): TraceServerState['term'] {
@@ -235,14 +260,14 @@ class LineConverter {
     return commit === null || event === 'start' ? null : before.commit
   }
 
-  /** Returns the earlier list itself if it is equal. Members that are not in the trace get distinct negative IDs. */
+  /** Returns the voters' indexes, or `null` if they are unknown. An unchanged list is `before.members` itself. */
   private convertMembers(
     members: readonly string[] | null,
     before: TraceServerState,
   ): TraceServerState['members'] {
     if (members === null || members.length === 0) return null
-    const voters = members.map((name, i) => this.nodes.get(name) ?? -2 - i)
-    return String(voters) === String(before.members) ? before.members : voters
+    const voters = members.map((name, i) => this.nodes.get(name) ?? FIRST_UNSEEN_MEMBER - i)
+    return dequal(voters, before.members) ? before.members : voters
   }
 }
 
@@ -250,9 +275,13 @@ class LineConverter {
  * Whether a server that does not log its snapshots may have taken or installed one by this line. `before` is its
  * state at its previous line, if any. A log that has become unknown stays so.
  */
-function mayHaveCutLog({ state, message }: NumberedTraceLine, before: TraceServerState | undefined): boolean {
+function mayHaveCompactedLog(
+  { state, message }: NumberedTraceLine,
+  before: TraceServerState | undefined,
+): boolean {
   if (before === undefined) return false
   if (before.log === null) return true
-  const mayHaveCommitted = (state.commit ?? before.commit ?? 1) > 0
+  const commit = state.commit ?? before.commit
+  const mayHaveCommitted = commit === null || commit > 0
   return mayHaveCommitted || message?.kind === 'InstallSnapshot'
 }

@@ -1,5 +1,9 @@
-// Infers how a program numbers its entries and terms and lays out its log. Each convention is decided by a
-// vote over the whole trace, so that a few odd or buggy lines do not shift all the others.
+// Infers from a trace how the program that wrote it numbers its entries and terms and lays out its log. For example,
+// a follower that receives one entry with prevLogIndex -1 and then has a log of length 1 counts entries from 0.
+//
+// Most of these conventions are decided by a tally over the whole trace, in which each line that gives evidence casts
+// a ballot, so that a few odd or buggy lines do not shift all the others. "The paper's numbering" counts entries and
+// terms from 1. A dummy is a placeholder that some programs keep in front of the first real entry.
 
 import { greatest } from 'd3-array'
 import type { NumberedTraceLine, RecordedEntryId, RecordedLog } from '../events/parsed-line.ts'
@@ -10,31 +14,33 @@ import {
   type TraceMapping,
 } from './conventions.ts'
 
+/** The conventions that are needed to find the index of each item of a recorded log. */
 type Numbering = Pick<TraceConventions, 'firstIndex' | 'firstTerm' | 'dummyEntry' | 'snapshotLayout'>
 
 /** Infers every convention that concerns numbers. A value in `mapping` is used as it is. */
 export function inferNumbering(lines: readonly NumberedTraceLine[], mapping: TraceMapping): TraceConventions {
-  const startsBelowZero = ({ state, message }: NumberedTraceLine) =>
-    state.term === -1 || (message?.kind === 'RequestVote' && message.term === 0 && message.last?.term === -1)
-  const firstTerm = mapping.firstTerm ?? (lines.some(startsBelowZero) ? 0 : 1)
+  const firstTerm = mapping.firstTerm ?? (lines.some(showsTermMinusOne) ? 0 : 1)
   const dummyEntry = mapping.dummyEntry ?? inferDummyEntry(lines, firstTerm)
+  // Each inference builds on the earlier ones, and assumes the paper's convention for the later ones.
   const basics = { firstTerm, dummyEntry, firstIndex: 1, snapshotLayout: 'after' } as const
   const firstIndex = mapping.firstIndex ?? inferFirstIndex(lines, basics)
   const snapshotLayout = mapping.snapshotLayout ?? inferSnapshotLayout(lines, { ...basics, firstIndex })
   const numbering = { ...basics, firstIndex, snapshotLayout }
-  const appliesEntryZero = lines.some(({ event, index }) => event === 'apply' && index === 0)
-  const hasApplies = lines.some(({ event }) => event === 'apply')
   return {
     ...DEFAULT_TRACE_CONVENTIONS,
     ...numbering,
     firstCommitIndex: inferFirstCommitIndex(lines, numbering),
     firstVoteIndex: inferFirstVoteIndex(lines, numbering),
-    firstAppliedIndex: hasApplies && !dummyEntry && firstIndex < 2 ? (appliesEntryZero ? 0 : 1) : firstIndex,
+    firstAppliedIndex: inferFirstAppliedIndex(lines, numbering),
     logsBeforeHandling: inferLogsBeforeHandling(lines),
     timeUnit: inferTimeUnit(lines.find(({ at }) => at !== null)?.at ?? 0),
     ...mapping,
   }
 }
+
+/** Whether a line shows that currentTerm starts at -1, so that the first election is in term 0. */
+const showsTermMinusOne = ({ state, message }: NumberedTraceLine): boolean =>
+  state.term === -1 || (message?.kind === 'RequestVote' && message.term === 0 && message.last?.term === -1)
 
 /** Converts a recorded `snap` to the paper's numbering. Placeholders such as `[-1, -1]` give index 0. */
 export function normalizeSnapshot(
@@ -43,10 +49,11 @@ export function normalizeSnapshot(
 ): RecordedEntryId {
   const index = snapshot.index + 1 - firstIndex
   const term = snapshot.term >= firstTerm ? snapshot.term + 1 - firstTerm : 0
-  return index > 1 || (index === 1 && term > 0) ? { index, term } : { index: 0, term: 0 }
+  const coversRealEntry = index > 1 || (index === 1 && term > 0)
+  return coversRealEntry ? { index, term } : { index: 0, term: 0 }
 }
 
-/** Returns the index, in the paper's numbering, of a recorded log's first item. A dummy precedes the entries. */
+/** Returns the index of a recorded log's first item, in the paper's numbering. That item may be a dummy. */
 export function findFirstItemIndex(log: RecordedLog, snapshotIndex: number, numbering: Numbering): number {
   const { firstIndex, dummyEntry, snapshotLayout } = numbering
   if (log.from !== null) return log.from + 1 - firstIndex
@@ -54,14 +61,14 @@ export function findFirstItemIndex(log: RecordedLog, snapshotIndex: number, numb
   return snapshotLayout === 'dummy' ? snapshotIndex : snapshotIndex + 1
 }
 
-/** Returns the choice with the most votes. A tie goes to the earlier choice. */
-function elect<Choice>(choices: readonly Choice[], votes: Iterable<unknown>): Choice {
+/** Returns the choice with the most ballots. A tie goes to the earlier choice. */
+function mostCommon<Choice>(choices: readonly Choice[], ballots: Iterable<unknown>): Choice {
   const counts = new Map<unknown, number>()
-  for (const vote of votes) counts.set(vote, (counts.get(vote) ?? 0) + 1)
+  for (const ballot of ballots) counts.set(ballot, (counts.get(ballot) ?? 0) + 1)
   return greatest(choices, (choice) => counts.get(choice) ?? 0) as Choice
 }
 
-/** Where a server's log ends, in the paper's numbering. */
+/** The last index of a server's snapshot (0 for none) and of its log, in the paper's numbering. */
 interface LogExtent {
   readonly snapshot: number
   readonly last: number
@@ -74,7 +81,7 @@ interface TrackedLine {
   readonly after: LogExtent
 }
 
-/** Yields each line of a server whose log is known. */
+/** Yields each line at which its server's log is known, with the extents that `numbering` implies. */
 function* trackLogs(lines: readonly NumberedTraceLine[], numbering: Numbering): Generator<TrackedLine> {
   const extents = new Map<string, LogExtent>()
   for (const line of lines) {
@@ -89,46 +96,54 @@ function* trackLogs(lines: readonly NumberedTraceLine[], numbering: Numbering): 
   }
 }
 
-/** A log has a dummy if its first entry is older than any leader. */
+/**
+ * Each server casts one ballot, with its first whole log that is not compacted. That log has a dummy if it has an item
+ * before the first election, or if its first item has no term that a leader could have.
+ */
 function inferDummyEntry(lines: readonly NumberedTraceLine[], firstTerm: number): boolean {
-  const votes = new Map<string, boolean>()
+  const ballots = new Map<string, boolean>()
   for (const { node, state } of lines) {
     const { log, snapshot } = state
     const term = state.term ?? firstTerm
-    if (votes.has(node) || log?.from !== null || (snapshot?.index ?? 0) > 1) continue
-    votes.set(node, log.length > 0 && (term < firstTerm || !((log.entries[0]?.term ?? 0) >= firstTerm)))
+    if (ballots.has(node) || log?.from !== null || (snapshot?.index ?? 0) > 1) continue
+    const firstItemTerm = log.entries[0]?.term ?? 0
+    const isDummy = term < firstTerm || firstItemTerm < firstTerm || Number.isNaN(firstItemTerm)
+    ballots.set(node, log.length > 0 && isDummy)
   }
-  return elect([false, true], votes.values())
+  return mostCommon([false, true], ballots.values())
 }
 
-/** Returns the index of a request's last entry in the program's numbering, if it carries entries. */
-const lastEntrySent = ({ event, message }: NumberedTraceLine): number | null =>
+/** Returns the program's index for the last entry that a line receives, or `null` if it receives no entries. */
+const lastIndexReceived = ({ event, message }: NumberedTraceLine): number | null =>
   event === 'recv' && message?.kind === 'AppendEntries' && message.prev !== null && message.entries?.length
     ? message.prev.index + message.entries.length
     : null
 
 function inferFirstIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const { firstIndex: choices } = TRACE_CONVENTION_CHOICES
-  return elect(choices, [
+  return mostCommon(choices, [
     ...firstIndexesFromAppends(lines, numbering),
     ...firstIndexesFromFirstEntries(lines, numbering),
-    // Many programs write 0 for an empty log whatever their convention, so these lines share one vote.
-    elect(choices, firstIndexesFromEmptyLogs(lines, numbering)),
+    // Many programs write 0 for an empty log whatever their convention, so these lines share one ballot.
+    mostCommon(choices, firstIndexesFromEmptyLogs(lines, numbering)),
   ])
 }
 
-/** A follower that appends entries ends up with the request's last entry at the end of its log. */
+/**
+ * A follower that appends entries ends up with the request's last entry at the end of its log. Counting back from that
+ * entry's index by the length of the log gives the first index.
+ */
 function* firstIndexesFromAppends(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   for (const { line, before, after } of trackLogs(lines, numbering)) {
-    const sent = lastEntrySent(line)
+    const receivedIndex = lastIndexReceived(line)
     const isComparable = line.state.log?.from === null && after.snapshot === 0
     const hasGrown = before !== undefined && after.last > before.last
-    if (sent !== null && isComparable && hasGrown) yield sent - after.last + 1
+    if (receivedIndex !== null && isComparable && hasGrown) yield receivedIndex - after.last + 1
   }
 }
 
 /**
- * A request carries the log's first entry if the previous one is older than any leader or has a negative index.
+ * A request starts with the log's first entry if prevLogTerm is lower than any leader's or prevLogIndex is negative.
  * Heartbeats do not count, since they may use -1 for "no entry".
  */
 function* firstIndexesFromFirstEntries(lines: readonly NumberedTraceLine[], { firstTerm }: Numbering) {
@@ -140,7 +155,10 @@ function* firstIndexesFromFirstEntries(lines: readonly NumberedTraceLine[], { fi
   }
 }
 
-/** A last entry that is older than any leader stands for the empty log, and so does a commitIndex of -1. */
+/**
+ * A lastLogTerm that is lower than any leader's stands for an empty log, so lastLogIndex is just before the first
+ * index. The same goes for a commitIndex of -1.
+ */
 function* firstIndexesFromEmptyLogs(
   lines: readonly NumberedTraceLine[],
   { firstTerm, dummyEntry }: Numbering,
@@ -152,6 +170,7 @@ function* firstIndexesFromEmptyLogs(
   }
 }
 
+/** Tries each way in which a log can follow a snapshot, and returns the one that fits the lines best. */
 function inferSnapshotLayout(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const hasSnapshots = lines.some(
     ({ state }) => state.snapshot && normalizeSnapshot(state.snapshot, numbering).index > 0,
@@ -162,18 +181,24 @@ function inferSnapshotLayout(lines: readonly NumberedTraceLine[], numbering: Num
     ...scoreSnapshotLayout(lines, { ...numbering, snapshotLayout: layout }),
   }))
   const best = greatest(scores, ({ agreeing }) => agreeing)
-  // A log that keeps some entries from before its snapshot cannot be aligned without `logFrom`.
+  // If logs are mostly too long even for the best layout, the program keeps some of the entries that its snapshot
+  // covers. The index of such a log's first item is unknown, unless a line gives it in `logFrom`.
   const isUnaligned = best !== undefined && best.tooLong > best.agreeing
   return best === undefined || isUnaligned ? 'unlogged' : best.layout
 }
 
-/** Counts the lines that agree with a layout, less those that contradict it, and those whose log is too long for it. */
+/**
+ * Scores the layout in `numbering`. `agreeing` counts the lines whose log ends where expected, minus the lines that
+ * contradict the layout. `tooLong` counts the lines whose log ends later than expected.
+ */
 function scoreSnapshotLayout(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const score = { agreeing: 0, tooLong: 0 }
   for (const tracked of trackLogs(lines, numbering)) {
     const { after } = tracked
     const startsAfter = startsAfterSnapshot(tracked)
-    if (after.last < after.snapshot || (startsAfter && numbering.snapshotLayout !== 'after')) score.agreeing--
+    const contradictsLayout =
+      after.last < after.snapshot || (startsAfter && numbering.snapshotLayout !== 'after')
+    if (contradictsLayout) score.agreeing--
     const expected = predictLastIndex(tracked, numbering)
     if (expected === null) continue
     if (after.last === expected) score.agreeing++
@@ -196,14 +221,19 @@ function startsAfterSnapshot({ line, after }: TrackedLine): boolean {
 function predictLastIndex({ line, before, after }: TrackedLine, { firstIndex }: Numbering): number | null {
   if (after.last < after.snapshot || after.snapshot === 0 || before === undefined) return null
   const isProposal = line.event === 'propose'
-  const added = lastEntrySent(line) ?? (isProposal ? line.index : null)
-  const addsEntries = added !== null && after.last > before.last
+  // The program's index for the last entry that the line receives or proposes.
+  const lastAdded = lastIndexReceived(line) ?? (isProposal ? line.index : null)
+  const addsEntries = lastAdded !== null && after.last > before.last
   if (after.snapshot <= before.snapshot && !addsEntries) return null
-  const end = added === null ? before.last + Number(isProposal) : added + 1 - firstIndex
+  const proposedCount = isProposal ? 1 : 0
+  const end = lastAdded === null ? before.last + proposedCount : lastAdded + 1 - firstIndex
   return Math.max(before.last, after.snapshot, end)
 }
 
-/** Whether lines without `snap` show compaction: an InstallSnapshot, or a leader with less log than it committed. */
+/**
+ * Whether lines that have no `snap` field still show that logs are compacted: there is an InstallSnapshot, or a leader
+ * has fewer entries than it has committed.
+ */
 export function compactsWithoutSnap(lines: readonly NumberedTraceLine[], numbering: Numbering): boolean {
   const commits = new Map<string, number>()
   for (const { line, before, after } of trackLogs(lines, numbering)) {
@@ -216,77 +246,105 @@ export function compactsWithoutSnap(lines: readonly NumberedTraceLine[], numberi
     const isLeading =
       event === 'propose' || event === 'state' || (event === 'recv' && message?.kind === 'AppendEntriesReply')
     const hasChanged = before !== undefined && (after.last < before.last || commit > oldCommit)
-    if (isLeading && hasChanged && commit > after.last + Math.max(0, numbering.firstIndex - 1)) return true
+    const highestPossibleCommit = after.last + Math.max(0, numbering.firstIndex - 1)
+    if (isLeading && hasChanged && commit > highestPossibleCommit) return true
   }
   return false
 }
 
-/** In a 0-based program, a commitIndex that starts at 0 and reaches the log's length is a count. */
+/**
+ * Detects a program whose commitIndex is the number of committed entries, although its indexes do not start at 1. Such
+ * a commitIndex is never -1, and it reaches the log's length but never exceeds it.
+ */
 function inferFirstCommitIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const { firstIndex, dummyEntry } = numbering
   if (firstIndex === 1 || lines.some(({ state }) => state.commit === -1)) return firstIndex
-  let highest = Number.NEGATIVE_INFINITY
+  let highestExcess = Number.NEGATIVE_INFINITY
   for (const { line, after } of trackLogs(lines, numbering))
-    if (after.last > 0) highest = Math.max(highest, (line.state.commit ?? 0) - after.last + 1)
-  return highest === 1 && !dummyEntry ? 1 : firstIndex
+    if (after.last > 0) highestExcess = Math.max(highestExcess, (line.state.commit ?? 0) - after.last)
+  return highestExcess === 0 && !dummyEntry ? 1 : firstIndex
 }
 
-/** Compares lastLogIndex with the candidates' logs. Only an offset that all elections share is a convention. */
+/** Some 0-based programs add 1 on `apply` lines, so those lines count from 0 only if one of them has index 0. */
+function inferFirstAppliedIndex(lines: readonly NumberedTraceLine[], { firstIndex, dummyEntry }: Numbering) {
+  const hasApplies = lines.some(({ event }) => event === 'apply')
+  if (!hasApplies || dummyEntry || firstIndex === 2) return firstIndex
+  return lines.some(({ event, index }) => event === 'apply' && index === 0) ? 0 : 1
+}
+
+/**
+ * Detects a program whose lastLogIndex is numbered differently from its entries, such as one that sends the length of
+ * its log. An offset counts as a convention, rather than as a bug, only if all elections share it.
+ */
 function inferFirstVoteIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const { firstIndex, dummyEntry, snapshotLayout } = numbering
   if (snapshotLayout === 'unlogged') return firstIndex
-  const offsets = findFirstIndexesByElection(lines, numbering)
-  const [only, ...others] = new Set(offsets.values())
-  // The index or length of the program's array. A length that counts the dummy is one too high.
+  const byElection = findFirstIndexesByElection(lines, numbering)
+  const [implied, ...differing] = new Set(byElection.values())
+  // The program sends either the last index of its array or the array's length. A dummy adds 1 to both.
   const plausible = dummyEntry ? ([1, 2] as const) : ([0, 1] as const)
-  const isUniform = others.length === 0 && (offsets.size >= 3 || (only ?? 0) > firstIndex)
-  return plausible.find((index) => isUniform && index === only) ?? firstIndex
+  const looksLikeLength = (implied ?? 0) > firstIndex
+  const isConvention =
+    differing.length === 0 && (byElection.size >= MIN_AGREEING_ELECTIONS || looksLikeLength)
+  return plausible.find((index) => isConvention && index === implied) ?? firstIndex
 }
+
+/** How many elections must agree on an offset in lastLogIndex, unless the offset looks like the log's length. */
+const MIN_AGREEING_ELECTIONS = 3
 
 /** Returns, for each candidate and term, the first index that its lastLogIndex implies. */
 function findFirstIndexesByElection(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const lastIndexes = new Map<string, number>()
   for (const { line, after } of trackLogs(lines, numbering))
     if (line.event === 'timeout') lastIndexes.set(`${line.node} ${line.state.term}`, after.last)
-  const offsets = new Map<string, number>()
+  const firstIndexes = new Map<string, number>()
   for (const { event, node, peer, message } of lines) {
     if (message?.kind !== 'RequestVote' || message.last === null) continue
     const election = `${event === 'send' ? node : peer} ${message.term}`
     const last = lastIndexes.get(election)
     // For an empty log, many programs send 0 whatever their convention.
     if (last !== undefined && (last > 0 || message.last.index !== 0))
-      offsets.set(election, message.last.index - last + 1)
+      firstIndexes.set(election, message.last.index - last + 1)
   }
-  return offsets
+  return firstIndexes
 }
 
-/** Looks at whether a request's higher term shows on its `recv` line or only on the server's next line. */
+/**
+ * Infers whether `recv` lines are written before the message is handled, from the messages that have a higher term than
+ * their recipient. They are if that term shows only on the server's next line. They are not if it shows on the `recv`
+ * line itself, or if that line includes the reply.
+ */
 function inferLogsBeforeHandling(lines: readonly NumberedTraceLine[]): boolean {
-  const servers = new Map<string, { readonly term: number; readonly offered: number | null }>()
-  const votes: boolean[] = []
+  // `pendingTerm` is a higher term that the server received on its latest line, without showing it there.
+  const servers = new Map<string, { readonly term: number; readonly pendingTerm: number | null }>()
+  const ballots: boolean[] = []
   for (const line of lines) {
     const { node, reply, state } = line
-    const last = servers.get(node)
-    const term = state.term ?? last?.term
+    const previous = servers.get(node)
+    const term = state.term ?? previous?.term
     if (term === undefined) continue
-    if (last !== undefined && last.offered === term) votes.push(true)
-    const offered = findHigherTermOffered(line, last?.term ?? term)
-    if (offered !== null && (offered === term || reply !== null)) votes.push(false)
-    servers.set(node, { term, offered: offered === term ? null : offered })
+    if (previous?.pendingTerm === term) ballots.push(true)
+    const higherTerm = findHigherTermReceived(line, previous?.term ?? term)
+    if (higherTerm !== null && (higherTerm === term || reply !== null)) ballots.push(false)
+    servers.set(node, { term, pendingTerm: higherTerm === term ? null : higherTerm })
   }
-  return elect([false, true], votes)
+  return mostCommon([false, true], ballots)
 }
 
 /** Returns the term of the message that a line receives if it is above `ownTerm`, and otherwise `null`. */
-function findHigherTermOffered({ event, message }: NumberedTraceLine, ownTerm: number): number | null {
+function findHigherTermReceived({ event, message }: NumberedTraceLine, ownTerm: number): number | null {
   if (event !== 'recv' || !message?.term) return null
   return message.term > ownTerm ? message.term : null
 }
 
-/** Recognizes the unit of a Unix time from this century. Other timestamps are taken to be in microseconds. */
+/** The Unix times, in seconds, at which a trace may plausibly have been recorded: from 2017 to 2049. */
+const PLAUSIBLE_UNIX_SECONDS = { from: 1.5e9, to: 2.5e9 }
+const UNITS_PER_SECOND = { s: 1, ms: 1e3, ns: 1e9 } as const
+
+/** Recognizes the unit of a Unix time. Other timestamps are taken to be in microseconds. */
 function inferTimeUnit(at: number): TraceConventions['timeUnit'] {
-  const units = { s: 1, ms: 1e3, ns: 1e9 } as const
-  return (
-    (['s', 'ms', 'ns'] as const).find((unit) => at > 1.5e9 * units[unit] && at < 2.5e9 * units[unit]) ?? 'us'
-  )
+  const { from, to } = PLAUSIBLE_UNIX_SECONDS
+  const isUnixTimeIn = (unit: keyof typeof UNITS_PER_SECOND) =>
+    at > from * UNITS_PER_SECOND[unit] && at < to * UNITS_PER_SECOND[unit]
+  return (['s', 'ms', 'ns'] as const).find(isUnixTimeIn) ?? 'us'
 }

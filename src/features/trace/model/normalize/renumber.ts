@@ -1,11 +1,14 @@
-// Converts the terms and indexes in a program's messages and entries to the paper's numbering.
+// Converts the terms and indexes in a traced program's messages and entries to the paper's numbering, in which the
+// first entry has index 1 and the first leader has term 1. The conventions say what the program calls those: if its
+// `firstIndex` is 0, for example, every index goes up by 1. Some programs begin their log with a dummy entry, which
+// has no counterpart in the paper.
 
 import type { RecordedEntryId, RecordedLogEntry, TraceMessage } from '../events/parsed-line.ts'
 import type { TraceConventions } from './conventions.ts'
 
-/** Returns 0 for a term that is unknown or older than any leader. */
+/** Converts a term. Returns 0 for one that is unknown (`NaN`) or lower than any leader's. */
 export function renumberTerm(term: number, { firstTerm }: TraceConventions): number {
-  return Math.max(0, term + 1 - firstTerm) || 0
+  return Number.isNaN(term) ? 0 : Math.max(0, term + 1 - firstTerm)
 }
 
 /** Returns a commitIndex as the number of committed entries. */
@@ -13,7 +16,7 @@ export function renumberCommit(commit: number, { firstCommitIndex }: TraceConven
   return Math.max(0, commit + 1 - firstCommitIndex)
 }
 
-/** Returns `entry` itself if its term stays the same. */
+/** Converts an entry's term. Returns `entry` itself if the term stays the same. */
 export function renumberEntry(entry: RecordedLogEntry, conventions: TraceConventions): RecordedLogEntry {
   const term = renumberTerm(entry.term, conventions)
   return term === entry.term ? entry : { term, command: entry.command }
@@ -43,7 +46,11 @@ function renumberEntryId(id: RecordedEntryId, conventions: TraceConventions): Re
   return { index, term: index === 0 ? 0 : renumberTerm(id.term, conventions) }
 }
 
-/** For an empty log, many programs send index 0 whatever their convention. Its term is compared all the same. */
+/**
+ * Converts a RequestVote's lastLogIndex and lastLogTerm. For an empty log, many programs send index 0 whatever their
+ * convention, so in a 0-based program only the term tells an empty log from one with a single entry. Returns `null` if
+ * that term is unknown. The term is kept even for index 0, because voters still compare it.
+ */
 function renumberCandidateEntry(
   last: RecordedEntryId,
   conventions: TraceConventions,
@@ -60,11 +67,12 @@ function renumberAppendEntries(
   conventions: TraceConventions,
 ) {
   const { firstIndex, dummyEntry } = conventions
-  // An index before the start of the log means that the dummy is sent too, or marks a bare heartbeat.
-  const dummies = Math.max(0, firstIndex - 1 - (request.prev?.index ?? firstIndex))
-  const entries =
-    request.entries?.slice(dummyEntry ? dummies : 0).map((entry) => renumberEntry(entry, conventions)) ?? null
-  const isBareHeartbeat = dummies > 0 && entries?.length === 0
+  // prevLogIndex is `firstIndex - 1` when a request starts with the first entry. A lower one means that the request
+  // carries the dummy entry too, or that it is a heartbeat that refers to no entry.
+  const slotsBeforeFirstEntry = request.prev === null ? 0 : Math.max(0, firstIndex - 1 - request.prev.index)
+  const realEntries = request.entries?.slice(dummyEntry ? slotsBeforeFirstEntry : 0)
+  const entries = realEntries?.map((entry) => renumberEntry(entry, conventions)) ?? null
+  const isBareHeartbeat = slotsBeforeFirstEntry > 0 && entries?.length === 0
   return {
     prev: isBareHeartbeat || request.prev === null ? null : renumberEntryId(request.prev, conventions),
     entries,

@@ -1,33 +1,47 @@
+// Splits a trace into runs. A run is the life of one cluster: a test suite writes many of them to one file, often with
+// the same server names, and checking them as one cluster would report terms that go backward and logs that vanish.
+//
+// A `run` field on the lines settles the matter. Without one:
+// 1. Cut each server's lines into segments, at each "fresh start", where the server starts with empty state.
+// 2. Put all segments in the order in which they begin.
+// 3. Begin a new run at a segment if the previous cluster falls silent there. A server that loses its state while its
+//    cluster goes on stays in the same run, so that the loss is reported.
+
 import { group, min } from 'd3-array'
 import type { NumberedTraceLine } from '../events/parsed-line.ts'
 import type { TraceConventions } from './conventions.ts'
 
-/** A server's lines from one start with empty state up to the next. Positions count lines in merged order. */
+/**
+ * A server's lines from one fresh start up to the next. A position is a line's place among the lines of all servers,
+ * in the order in which they are taken to have happened.
+ */
 interface Segment {
   readonly node: string
   readonly lines: NumberedTraceLine[]
   /** How many segments of this server come before it. */
   readonly ordinal: number
   readonly previous: Segment | undefined
-  /** The server's latest term in it. */
+  /** The server's latest term in this segment. */
   term: number
+  /** The positions of the first and last lines, or `NOT_PLACED` until `recordPositions` has run. */
   start: number
   end: number
-  /** The positions of its first received message, and of its first line that is more than a start. */
+  /** The position of the first `recv` line. */
   firstContact: number | null
+  /** The position of the first line that is not a `start`. */
   firstActivity: number | null
+  /** Whether the server has a later segment. */
   hasNext: boolean
 }
+
+const NOT_PLACED = -1
 
 interface PlacedLine {
   readonly line: NumberedTraceLine
   readonly segment: Segment
 }
 
-/**
- * Splits a trace into runs, each in file order. Without a `run` field, a run begins where servers start with
- * empty state and the previous cluster falls silent. A server that loses its state in a live cluster stays in it.
- */
+/** Returns the lines of each run, in file order. */
 export function splitIntoRuns(
   lines: readonly NumberedTraceLine[],
   conventions: TraceConventions,
@@ -35,17 +49,26 @@ export function splitIntoRuns(
   if (lines.some(({ run }) => run !== undefined)) return groupByRunField(lines)
   if (!conventions.splitRuns) return lines.length === 0 ? [] : [[...lines]]
   if (!lines.some(({ event }) => event === 'start')) return splitAtPauses(lines, conventions.firstTerm)
+  return splitAtFreshStarts(lines, conventions)
+}
+
+function splitAtFreshStarts(
+  lines: readonly NumberedTraceLine[],
+  { dummyEntry }: TraceConventions,
+): NumberedTraceLine[][] {
+  // The term in which this program's new servers start.
   const initialTerm = Math.min(1, min(lines, ({ state }) => state.term) ?? 0)
-  const isEmpty = ({ state }: NumberedTraceLine) => (state.log?.length ?? 0) <= Number(conventions.dummyEntry)
-  const earlyLines = findLinesBeforeStart(lines, isEmpty)
+  const emptyLogLength = dummyEntry ? 1 : 0
+  const hasEmptyLog = ({ state }: NumberedTraceLine) => (state.log?.length ?? 0) <= emptyLogLength
+  const earlyLines = findLinesBeforeStart(lines, hasEmptyLog)
   const isFreshStart = (line: NumberedTraceLine) =>
     earlyLines.has(line) ||
-    (line.event === 'start' && (line.state.term ?? initialTerm) <= initialTerm && isEmpty(line))
+    (line.event === 'start' && (line.state.term ?? initialTerm) <= initialTerm && hasEmptyLog(line))
   const segments = findSegments(lines, isFreshStart)
   const runs: { readonly segments: Segment[]; readonly current: Map<string, Segment> }[] = []
   segments.forEach((segment, i) => {
     const [first] = segment.lines
-    // A server with a new name may bring a log along.
+    // A server's later segments all begin with a fresh start. Its first one counts as fresh even if it has a log.
     const isFresh =
       segment.ordinal > 0 || (first?.event === 'start' && (first.state.term ?? 0) <= initialTerm)
     let run = runs.at(-1)
@@ -60,43 +83,55 @@ export function splitIntoRuns(
   return runs.map((run) => run.segments.flatMap((segment) => segment.lines).sort((a, b) => a.line - b.line))
 }
 
-/** A new server can handle a request before it writes `start`. Returns the lines at which its term then drops. */
+/**
+ * A new server can handle requests before it writes its `start` line, so its fresh start comes earlier than that line.
+ * Returns those earlier starts: `recv` lines with an empty log at which the term drops, and from which only more such
+ * `recv` lines lead to a `start` line that keeps the term.
+ */
 function findLinesBeforeStart(
   lines: readonly NumberedTraceLine[],
-  isEmpty: (line: NumberedTraceLine) => boolean,
+  hasEmptyLog: (line: NumberedTraceLine) => boolean,
 ): Set<NumberedTraceLine> {
-  const found = new Set<NumberedTraceLine>()
-  const servers = new Map<string, { readonly term: number; readonly drop: NumberedTraceLine | null }>()
+  const earlyLines = new Set<NumberedTraceLine>()
+  const servers = new Map<string, { readonly term: number; readonly dropLine: NumberedTraceLine | null }>()
   for (const line of lines) {
-    const { term = 0, drop = null } = servers.get(line.node) ?? {}
-    const now = line.state.term ?? term
-    if (line.event === 'start' && drop !== null && now === term) found.add(drop)
-    const mayBeEarly = line.event === 'recv' && isEmpty(line)
-    servers.set(line.node, { term: now, drop: mayBeEarly ? (now < term ? line : drop) : null })
+    const { term: oldTerm = 0, dropLine = null } = servers.get(line.node) ?? {}
+    const term = line.state.term ?? oldTerm
+    if (line.event === 'start' && dropLine !== null && term === oldTerm) earlyLines.add(dropLine)
+    const mayBeEarly = line.event === 'recv' && hasEmptyLog(line)
+    const latestDropLine = term < oldTerm ? line : dropLine
+    servers.set(line.node, { term, dropLine: mayBeEarly ? latestDropLine : null })
   }
-  return found
+  return earlyLines
 }
 
-/** Without `start` lines, a run begins where the first term comes back after the longest pause so far. */
+/**
+ * Splits a trace that has no `start` lines. A run begins where the term falls back to `firstTerm` after a pause that is
+ * longer than any other in the current run.
+ */
 function splitAtPauses(lines: readonly NumberedTraceLine[], firstTerm: number): NumberedTraceLine[][] {
   const runs: NumberedTraceLine[][] = []
   let highestTerm = firstTerm
-  let longest = 0
+  let longestPause = 0
   lines.forEach((line, i) => {
     const term = line.state.term ?? (line.event === 'send' ? line.message : line.reply)?.term
     const pause = (line.at ?? 0) - (lines[i - 1]?.at ?? line.at ?? 0)
-    if (i === 0 || (term === firstTerm && term < highestTerm && pause > longest)) {
+    const isBackInFirstTerm = term === firstTerm && term < highestTerm
+    if (i === 0 || (isBackInFirstTerm && pause > longestPause)) {
       runs.push([])
       highestTerm = firstTerm
-      longest = 0
-    } else longest = Math.max(longest, pause)
+      longestPause = 0
+    } else longestPause = Math.max(longestPause, pause)
     highestTerm = Math.max(highestTerm, term ?? firstTerm)
     runs.at(-1)?.push(line)
   })
   return runs
 }
 
-/** A server that outlives its test can pick up the next test's name, so it changes runs only by starting in one. */
+/**
+ * Groups lines by their `run` field. A server that outlives its test can write the next test's name, so once a server
+ * has a `start` line, it moves only to runs in which it has started.
+ */
 function groupByRunField(lines: readonly NumberedTraceLine[]): NumberedTraceLine[][] {
   const startedRuns = new Map<string, Set<string | undefined>>()
   const latest = new Map<string, string | undefined>()
@@ -108,7 +143,10 @@ function groupByRunField(lines: readonly NumberedTraceLine[]): NumberedTraceLine
   return [...group(lines, runOf).values()]
 }
 
-/** `current` holds each server's latest segment in the current run, and `following` is the next one to start. */
+/**
+ * Whether a fresh segment is the first of a new run. `current` holds each server's latest segment in the current run,
+ * and `following` is the next segment to begin.
+ */
 function beginsRun(
   segment: Segment,
   current: ReadonlyMap<string, Segment>,
@@ -116,13 +154,21 @@ function beginsRun(
 ): boolean {
   const others = [...current.values()].filter(({ node }) => node !== segment.node)
   const isRestart = current.has(segment.node)
-  if (!isRestart && !others.some(({ firstActivity }) => (firstActivity ?? segment.start) < segment.start))
-    return false
+  // A new server joins the current run if the others have done nothing but start so far.
+  const hasRunBegun = others.some(
+    ({ firstActivity }) => firstActivity !== null && firstActivity < segment.start,
+  )
+  if (!isRestart && !hasRunBegun) return false
+
+  // The current run goes on if one of its segments outlasts the first message that this server receives, or if this
+  // server exchanges messages with one that never makes another fresh start.
   const peers = new Set(segment.lines.map(({ peer }) => peer))
   const contact = segment.firstContact ?? segment.end
   if (others.some(({ node, end, hasNext }) => end > contact || (!hasNext && peers.has(node)))) return false
-  // A cluster needs a second server, unless the only one elects itself.
-  return following !== undefined || (isRestart && segment.firstContact === null && segment.lines.length > 1)
+
+  // A new cluster needs a second server, unless its only server goes on without receiving any message.
+  const runsAlone = isRestart && segment.firstContact === null && segment.lines.length > 1
+  return following !== undefined || runsAlone
 }
 
 /** Returns the segments of all servers in the order in which they start. */
@@ -133,6 +179,7 @@ function findSegments(
   const segments: Segment[] = []
   const placed: PlacedLine[] = []
   const latest = new Map<string, Segment>()
+  // Whether timestamps can be compared across segments: every line has one, and no clock is reset by a fresh start.
   let hasSteadyClocks = lines.every(({ at }) => at !== null)
   for (const line of lines) {
     let segment = latest.get(line.node)
@@ -148,7 +195,8 @@ function findSegments(
     owner.term = line.state.term ?? owner.term
     if (owner === segment) placed.push({ line, segment })
   }
-  // Lines that are grouped by server are merged by time. Without a clock, the nth starts are taken to coincide.
+  // If the file lists one server's lines after another's, interleave them by time. Without usable timestamps, assume
+  // that the nth segments of all servers belong together.
   const serverChanges = lines.filter((line, i) => i > 0 && line.node !== lines[i - 1]?.node).length
   const isMostlyGrouped = serverChanges < INTERLEAVED_CHANGES_PER_SEGMENT * segments.length
   const hasOneGroupPerServer = serverChanges < latest.size
@@ -158,14 +206,14 @@ function findSegments(
   return segments.sort((a, b) => a.start - b.start)
 }
 
-/** A file that changes from one server to another at least this often is taken to be in the order of events. */
+/** A file that switches between servers this many times per segment is taken to be in the order of events. */
 const INTERLEAVED_CHANGES_PER_SEGMENT = 4
 
 /** Returns an empty segment, and marks the server's previous one as continued. */
 function openSegment(node: string, previous: Segment | undefined): Segment {
   if (previous !== undefined) previous.hasNext = true
-  const ordinal = (previous?.ordinal ?? -1) + 1
-  const positions = { start: -1, end: -1, firstContact: null, firstActivity: null }
+  const ordinal = previous === undefined ? 0 : previous.ordinal + 1
+  const positions = { start: NOT_PLACED, end: NOT_PLACED, firstContact: null, firstActivity: null }
   return { node, lines: [], ordinal, previous, term: 0, hasNext: false, ...positions }
 }
 
@@ -174,10 +222,10 @@ function findOwner(line: NumberedTraceLine, current: Segment, hasSteadyClocks: b
   return isLeftOver(line, current, hasSteadyClocks) ? (current.previous ?? current) : current
 }
 
-/** Fills in each segment's positions from the lines in merged order. */
+/** Fills in each segment's positions from the lines in the order of events. */
 function recordPositions(placed: readonly PlacedLine[]): void {
   for (const [position, { line, segment }] of placed.entries()) {
-    if (segment.start < 0) segment.start = position
+    if (segment.start === NOT_PLACED) segment.start = position
     if (line.event === 'recv') segment.firstContact ??= position
     if (line.event !== 'start') segment.firstActivity ??= position
     segment.end = position
@@ -185,8 +233,9 @@ function recordPositions(placed: readonly PlacedLine[]): void {
 }
 
 /**
- * Whether a thread of the previous cluster wrote the line after its server had started again. Such a line is
- * older than the start, or continues the old term although nothing in the new cluster explains that term.
+ * Whether a line is left over: a thread of the previous cluster wrote it after its server had started again. Such a
+ * line is in the previous segment's last term or a later one. Either its timestamp is older than the start, or it is a
+ * timeout that continues from that old term and would skip terms in the new segment.
  */
 function isLeftOver(
   { at, event, state }: NumberedTraceLine,
@@ -195,9 +244,9 @@ function isLeftOver(
 ): boolean {
   const [start] = segment.lines
   const term = state.term ?? 0
-  if (start?.event !== 'start' || event === 'start' || term < Math.max(1, segment.previous?.term ?? 0))
-    return false
-  const isUnexplained =
-    event === 'timeout' && term === (segment.previous?.term ?? 0) + 1 && term > segment.term + 1
-  return (hasSteadyClocks && (at ?? 0) < (start.at ?? 0)) || isUnexplained
+  const oldTerm = segment.previous?.term ?? 0
+  if (start?.event !== 'start' || event === 'start' || term < Math.max(1, oldTerm)) return false
+  const isOlderThanStart = hasSteadyClocks && (at ?? 0) < (start.at ?? 0)
+  const continuesOldTerm = event === 'timeout' && term === oldTerm + 1 && term > segment.term + 1
+  return isOlderThanStart || continuesOldTerm
 }
