@@ -1,3 +1,10 @@
+// Parses a trace, the file in which someone's Raft program records what its servers do, one event per line.
+//
+// Each line is offered to the readers of all supported formats until one of them understands a line, which decides the
+// format. A line that cannot be read is skipped and listed for the user. At the end, the lines are normalized:
+// converted from the program's own names and numbering to the paper's. Several files can be merged into one trace,
+// whose line numbers run on from one file to the next.
+
 import { range } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_TRACE_SERVERS } from '../events/event.ts'
@@ -16,6 +23,7 @@ import { type NormalizedTrace, normalizeTrace } from '../normalize/normalize.ts'
 /** A normalized trace, read from one file or from several merged ones. */
 export interface ParsedTrace extends NormalizedTrace {
   readonly format: keyof typeof TRACE_FORMATS
+  /** Each file, with the number that its first line has in the merged trace. */
   readonly files: readonly { readonly name: string; readonly firstLine: number }[]
   readonly unreadable: readonly UnreadableLine[]
 }
@@ -42,7 +50,7 @@ export const listLinesAround = (trace: Pick<ParsedTrace, 'files'>, line: number)
 const MAX_LINE_LENGTH = 10_000_000
 /** An upper bound on terms and indexes. Larger numbers come from corrupt lines. */
 const MAX_TERM_OR_INDEX = 1e12
-const NOT_JSON = { why: t('The line is neither a JSON object nor in a known log format.') }
+const UNKNOWN_FORMAT = { why: t('The line is neither a JSON object nor in a known log format.') }
 
 interface FormatReader {
   readonly format: ParsedTrace['format']
@@ -57,15 +65,16 @@ export class TraceParser {
   private readonly files: { name: string; firstLine: number }[] = []
   private readonly nodes = new Set<string>()
   /** The servers whose latest line could not be read. */
-  private readonly damaged = new Set<string>()
+  private readonly nodesAfterGap = new Set<string>()
   /** One reader per format, until the format is detected. */
   private readers: FormatReader[] = Object.entries(TRACE_FORMATS).map(([format, Reader]) => ({
     format: format as ParsedTrace['format'],
     reader: new Reader(),
   }))
-  private line = 0
+  /** The number of the latest line, counting from 1. */
+  private lineNumber = 0
   /** The incomplete last line of the previous chunk. */
-  private rest = ''
+  private partialLine = ''
 
   /** `mapping` overrides the conventions that would be inferred. */
   constructor(mapping: TraceMapping = {}) {
@@ -75,14 +84,14 @@ export class TraceParser {
   /** Starts the next file of a merged trace. Line numbers continue from the previous file. */
   beginFile(name: string): void {
     this.takeLastLine()
-    this.files.push({ name, firstLine: this.line + 1 })
+    this.files.push({ name, firstLine: this.lineNumber + 1 })
   }
 
   /** Parses the next chunk, which may end in the middle of a line. */
   write(chunk: string): void {
     for (const [i, piece] of chunk.split('\n').entries()) {
-      if (i > 0) this.takeRest()
-      if (this.rest.length <= MAX_LINE_LENGTH) this.rest += piece
+      if (i > 0) this.takePartialLine()
+      if (this.partialLine.length <= MAX_LINE_LENGTH) this.partialLine += piece
     }
   }
 
@@ -96,7 +105,7 @@ export class TraceParser {
 
   /** Parses one line, given as text or as a parsed JSON object. */
   take(line: string | object): void {
-    this.line++
+    this.lineNumber++
     if (typeof line === 'string' && line.length > MAX_LINE_LENGTH)
       return this.skip(
         t('The line is longer than {limit, number} characters.', { limit: MAX_LINE_LENGTH }),
@@ -117,32 +126,41 @@ export class TraceParser {
         }),
         [],
       )
-    const followsGap = this.damaged.delete(node) || parsed.followsGap === true
+    const followsGap = this.nodesAfterGap.delete(node) || parsed.followsGap === true
     this.nodes.add(node)
-    this.lines.push(Object.assign(parsed, { line: this.line, followsGap }))
+    this.lines.push(Object.assign(parsed, { line: this.lineNumber, followsGap }))
   }
 
-  /** Lists the current line as unreadable. `owners` are the servers whose event it may have been. */
+  /** Lists the current line as unreadable. `owners` are the servers that may have written it. */
   private skip(why: string, owners: readonly string[]): void {
-    this.unreadable.push({ line: this.line, why })
-    for (const owner of owners) this.damaged.add(owner)
+    this.unreadable.push({ line: this.lineNumber, why })
+    for (const owner of owners) this.nodesAfterGap.add(owner)
   }
 
-  private takeRest(): void {
-    this.take(this.rest)
-    this.rest = ''
+  private takePartialLine(): void {
+    this.take(this.partialLine)
+    this.partialLine = ''
   }
 
-  /** Parses a last line without a line break. It is no error if a killed program left it unfinished. */
+  /**
+   * Parses a file's last line if it has no line break. Unfinished JSON there is treated as an empty line rather than as
+   * an error, because a program that is killed leaves such a line.
+   */
   private takeLastLine(): void {
-    const { rest } = this
-    const isUnfinished = rest.startsWith('{') && rest.length <= MAX_LINE_LENGTH && !parseJsonObject(rest)
-    if (isUnfinished && this.lines.length > 0) this.rest = ''
-    if (rest !== '') this.takeRest()
+    const { partialLine } = this
+    const isUnfinished =
+      partialLine.startsWith('{') && partialLine.length <= MAX_LINE_LENGTH && !parseJsonObject(partialLine)
+    if (isUnfinished && this.lines.length > 0) this.partialLine = ''
+    if (partialLine !== '') this.takePartialLine()
   }
 
+  /**
+   * Offers a line to each remaining reader, and returns the first event that one of them finds in it. Otherwise returns
+   * the first reader's error, or `null` if the detected format ignores the line.
+   */
   private readLine(content: string | object): LineParseResult {
-    let best: LineParseResult = NOT_JSON
+    const isFormatKnown = this.readers.length === 1
+    let fallback: LineParseResult = UNKNOWN_FORMAT
     for (const candidate of this.readers) {
       const parsed = readWith(candidate.reader, content)
       if (parsed === undefined) continue
@@ -150,9 +168,9 @@ export class TraceParser {
         this.settleFormat(candidate)
         return parsed
       }
-      if (best === NOT_JSON && (parsed !== null || this.readers.length === 1)) best = parsed
+      if (fallback === UNKNOWN_FORMAT && (parsed !== null || isFormatKnown)) fallback = parsed
     }
-    return best
+    return fallback
   }
 
   /** Keeps only the first reader that understands a line. */
@@ -164,6 +182,7 @@ export class TraceParser {
   }
 }
 
+/** Passes a line to a reader. Returns `undefined` if the reader's format has no such lines, as text or as JSON. */
 function readWith(reader: TraceLineReader, content: string | object): LineParseResult | undefined {
   try {
     return typeof content === 'string' ? reader.text?.(content) : reader.json?.(content)
@@ -180,7 +199,7 @@ const hasValidNumbers = ({ state: { term, commit, log, snapshot }, index }: Pars
     (value) => Number.isInteger(value ?? 0) && Math.abs(value ?? 0) <= MAX_TERM_OR_INDEX,
   )
 
-/** Returns the servers that a damaged line names. Two writers may have mixed their lines. */
+/** Finds each `"node":3` or `"node": "s3"` in a damaged line. There can be several if two writers mixed their lines. */
 const findNodeNames = (text: string): string[] =>
   [...text.matchAll(/"node": ?"?([^",}]{1,100})/g)].map(([, name = '']) => name)
 

@@ -1,3 +1,6 @@
+// Streams the files of a trace, plain or gzipped, into the trace parser. Limits on the number of lines and on the
+// decompressed size keep a huge file from exhausting memory.
+
 import { DecodeUTF8, Gunzip } from 'fflate'
 import { t } from '#core/i18n/translate.ts'
 import type { TraceMapping } from '../normalize/conventions.ts'
@@ -21,8 +24,15 @@ interface ReadOptions {
   readonly limits?: typeof LIMITS
 }
 
-/** The reason why the rest of a file is skipped. */
+/** Thrown to skip the rest of a file. Its message tells the user why. */
 class ReadStopped extends Error {}
+
+/** Where and why reading a file stopped early. */
+interface EarlyStop {
+  /** The 0-based index, within the file, of the last line that was read in whole or in part. */
+  readonly lineOffset: number
+  readonly why: string
+}
 
 /**
  * Reads files as one merged trace. A file that is cut off or exceeds a limit is read up to that point: then
@@ -33,53 +43,70 @@ export async function readTraceFiles(
   { mapping = {}, onText, limits = LIMITS }: ReadOptions = {},
 ): Promise<{ readonly trace: ParsedTrace; readonly isWhole: boolean }> {
   const parser = new TraceParser(mapping)
-  const stops: { file: number; offset: number; why: string }[] = []
+  const stops: (EarlyStop & { readonly file: number })[] = []
   for (const [file, source] of sources.entries()) {
     parser.beginFile(source.name)
-    let lines = 0
-    let offset = 0
-    const decoder = new DecodeUTF8((chunk) => {
-      if (chunk === '') return
-      let end = 0
-      while (end < chunk.length && lines < limits.lines) {
-        offset = lines
-        end = chunk.indexOf('\n', end) + 1 || chunk.length
-        if (chunk[end - 1] === '\n') lines++
-      }
-      const text = chunk.slice(0, end)
+    const stop = await streamText(source, limits, (text) => {
       parser.write(text)
       onText?.(text, file)
-      if (end < chunk.length)
-        throw new ReadStopped(
-          t('Reading stopped at the limit of {limit, number} lines. Split the file.', {
-            limit: limits.lines,
-          }),
-        )
     })
-    try {
-      for await (const bytes of expandIfGzip(source, limits.expandedBytes)) decoder.push(bytes)
-    } catch (error) {
-      if (!(error instanceof ReadStopped)) throw error
-      stops.push({ file, offset, why: error.message })
-    }
+    if (stop !== null) stops.push({ ...stop, file })
   }
   const trace = parser.end()
-  const ends = stops.map(({ file, offset, why }) => ({
-    line: (trace.files[file]?.firstLine ?? 1) + offset,
+  const stopLines = stops.map(({ file, lineOffset, why }) => ({
+    line: (trace.files[file]?.firstLine ?? 1) + lineOffset,
     why,
   }))
   return {
-    trace: { ...trace, unreadable: [...ends, ...trace.unreadable] },
-    isWhole: ends.length === 0,
+    trace: { ...trace, unreadable: [...stopLines, ...trace.unreadable] },
+    isWhole: stopLines.length === 0,
   }
 }
 
-/** Yields a file's bytes, decompressed if they start with gzip's magic number (RFC 1952). */
+/** Passes a file's text to `onText` in chunks. Resolves to `null` if the file was read to its end. */
+async function streamText(
+  source: TraceByteSource,
+  limits: typeof LIMITS,
+  onText: (text: string) => void,
+): Promise<EarlyStop | null> {
+  let completeLines = 0
+  let lineOffset = 0
+  const decoder = new DecodeUTF8((chunk) => {
+    if (chunk === '') return
+    // Find how much of the chunk is within the limit on lines.
+    let end = 0
+    while (end < chunk.length && completeLines < limits.lines) {
+      lineOffset = completeLines
+      const lineBreak = chunk.indexOf('\n', end)
+      end = lineBreak === -1 ? chunk.length : lineBreak + 1
+      if (lineBreak !== -1) completeLines++
+    }
+    onText(chunk.slice(0, end))
+    if (end < chunk.length)
+      throw new ReadStopped(
+        t('Reading stopped at the limit of {limit, number} lines. Split the file.', {
+          limit: limits.lines,
+        }),
+      )
+  })
+  try {
+    for await (const bytes of expandIfGzip(source, limits.expandedBytes)) decoder.push(bytes)
+    return null
+  } catch (error) {
+    if (!(error instanceof ReadStopped)) throw error
+    return { lineOffset, why: error.message }
+  }
+}
+
+/**
+ * Yields a file's bytes, decompressed if they start with gzip's magic number (RFC 1952).
+ * @throws ReadStopped if the gzip data is damaged or expands to more than `maxBytes`.
+ */
 async function* expandIfGzip({ open }: TraceByteSource, maxBytes: number): AsyncGenerator<Uint8Array> {
   const output: Uint8Array[] = []
-  let size = 0
+  let expandedBytes = 0
   const gunzip = new Gunzip((bytes) => {
-    size += bytes.length
+    expandedBytes += bytes.length
     output.push(bytes)
   })
   const expand = (bytes: Uint8Array, isLast: boolean) => {
@@ -88,7 +115,7 @@ async function* expandIfGzip({ open }: TraceByteSource, maxBytes: number): Async
     } catch {
       throw new ReadStopped(t('The gzip data is truncated or corrupted here, so the rest was not read.'))
     }
-    if (size <= maxBytes) return output.splice(0)
+    if (expandedBytes <= maxBytes) return output.splice(0)
     throw new ReadStopped(
       t(
         'Reading stopped because the file expands to more than {limit, number} MB. Decompress the file and try again.',

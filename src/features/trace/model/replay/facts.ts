@@ -1,15 +1,19 @@
+// Lets the page narrate a replayed trace as it does a simulation. The simulator emits facts, which are structured
+// records such as BecameLeader or VoteRefused, and captions are written from them. A trace has no facts, so they are
+// derived here from each transition: one line of the trace, with the server's state before and after.
+
 import { deriveStateFacts, listReferenceFacts, type ObservedStep } from '#analysis/queries/state-facts.ts'
 import { type LogIndex, logIndex, type ServerId, term as toTerm } from '#core/base/ids.ts'
 import type { ServerFact } from '#core/bugs/bugs.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
 import { emptyPersistentState, initialConfiguration, startServer } from '#core/raft/model/server.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import type { TraceEvent } from '../events/event.ts'
+import { NO_PEER, type TraceEvent } from '../events/event.ts'
 import { outcomeOf } from '../history/logs.ts'
 import { toPeerMessage } from './peer-message.ts'
 import { nodeIndexToServerId, type TraceReplay } from './replay.ts'
 
-/** A trace event with its place in the replay. */
+/** A trace event, with its replay, its index in that replay, and the ID under which its server is drawn. */
 interface ReplayStep extends TraceEvent {
   readonly replay: TraceReplay
   readonly step: number
@@ -29,7 +33,8 @@ export function deriveReplayFacts(replay: TraceReplay, step: number): readonly F
     if (after.log === null) return []
     const lastIndex = logIndex(after.log.length)
     if (kind === 'crash') return [{ kind: 'ServerCrashed', server, lastIndex, unwritten: null }]
-    return replay.previousEvent(step) === undefined ? [] : [{ kind: 'ServerRestarted', server, lastIndex }]
+    const isFirstStart = replay.previousEvent(step) === undefined
+    return isFirstStart ? [] : [{ kind: 'ServerRestarted', server, lastIndex }]
   }
   const context = { ...event, replay, step, server }
   if (before === after) return replyFacts(context)
@@ -37,8 +42,9 @@ export function deriveReplayFacts(replay: TraceReplay, step: number): readonly F
   return facts.map((fact) => markRepeatedCommit(fact, context))
 }
 
+/** Describes a transition in the form that `deriveStateFacts` needs to turn a change of state into facts. */
 function observe({ server, before, after, kind, message, peer, replay, step }: ReplayStep): ObservedStep {
-  const isReceived = kind === 'recv' && message !== null && message.kind !== 'Other' && peer >= 0
+  const isReceived = kind === 'recv' && message !== null && message.kind !== 'Other' && peer !== NO_PEER
   return {
     server,
     before,
@@ -54,15 +60,18 @@ function observe({ server, before, after, kind, message, peer, replay, step }: R
   }
 }
 
-/** Marking both vote rules as broken keeps the narration from giving a reason for the vote. */
+/**
+ * For a vote that the built-in Raft would not grant, or that the trace shows too little to explain. A caption leaves
+ * out the reasons for a vote that are marked as broken, so marking both keeps it from making one up.
+ */
 const WITHOUT_REASON = ['voteTwice', 'voteWithoutComparing'] as const
 
-/** Facts about granting, rejecting or accepting a request. */
+/** Returns the facts about a reply that the event sends: a refusal, a granted vote or an accepted heartbeat. */
 function replyFacts(context: ReplayStep): ServerFact[] {
   const { peer, after, message, kind, server } = context
   const reply = kind === 'send' ? message : context.reply
-  if (reply === null || peer < 0) return []
-  const other = nodeIndexToServerId(peer)
+  if (reply === null || peer === NO_PEER) return []
+  const requester = nodeIndexToServerId(peer)
   const isAccepted = outcomeOf(reply)
   if (isAccepted === null) return []
   if (!isAccepted) return referenceFacts(context, ['VoteRefused', 'PreVoteRefused', 'AppendRefused'])
@@ -70,12 +79,18 @@ function replyFacts(context: ReplayStep): ServerFact[] {
     const explained = referenceFacts(context, ['VoteGranted'])
     const term = after.term ?? message?.term ?? null
     if (explained.length > 0 || term === null) return explained
-    const vote = { server, candidate: other, term: toTerm(term), again: false }
+    const vote = { server, candidate: requester, term: toTerm(term), again: false }
     return [{ ...vote, kind: 'VoteGranted', rule: '§5.2', broke: WITHOUT_REASON }]
   }
   if (message?.kind !== 'AppendEntries' || message.entries?.length !== 0 || message.prev === null) return []
   return [
-    { kind: 'HeartbeatAccepted', rule: '§5.2', server, leader: other, upTo: logIndex(message.prev.index) },
+    {
+      kind: 'HeartbeatAccepted',
+      rule: '§5.2',
+      server,
+      leader: requester,
+      upTo: logIndex(message.prev.index),
+    },
   ]
 }
 
@@ -87,7 +102,9 @@ function referenceFacts(event: ReplayStep, kinds: readonly Fact['kind'][]): Serv
   const { replay, server, before, peer, message: request } = event
   const { term: currentTerm, log } = before
   if (event.kind !== 'recv' || request === null || currentTerm === null || log === null) return []
-  if (Object.values(request).includes(null) || ('last' in request && before.vote === null)) return []
+  const hasUnknownField = Object.values(request).includes(null)
+  const lacksVote = 'last' in request && before.vote === null
+  if (hasUnknownField || lacksVote) return []
   const message = toPeerMessage(request, null, nodeIndexToServerId(peer), server, replay.recording.logs)
   if (message === null) return []
   const blank = startServer(server, initialConfiguration(replay.ids), emptyPersistentState())
@@ -101,7 +118,7 @@ function referenceFacts(event: ReplayStep, kinds: readonly Fact['kind'][]): Serv
   return listReferenceFacts(state, message).filter(({ kind }) => kinds.includes(kind))
 }
 
-/** Notes which of the entries that a leader commits were committed before. */
+/** Adds `committedBefore` to a Committed fact if some server had committed any of its entries before. */
 function markRepeatedCommit(fact: ServerFact, { after: { log }, replay, step }: ReplayStep): Fact {
   if (fact.kind !== 'Committed' || log === null) return fact
   const { first, last } = fact

@@ -1,13 +1,17 @@
+// Converts the messages of a trace to the simulator's message type, so that the page can draw a replayed trace as it
+// draws a simulation. A trace records fewer fields than that type has, so the rest get placeholder values.
+
 import { logIndex, type ServerId, type Term, term } from '#core/base/ids.ts'
 import { NO_CONFIGURATION } from '#core/raft/model/configuration.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 import type { TraceLogBuilder } from '../normalize/log-builder.ts'
 
-/** Defaults for fields that traces never record. */
-const UNKNOWN = { leader: null, rpcId: 0 } as const
-const NOWHERE = { index: 0, term: 0 } as const
-const EMPTY = {
+const UNRECORDED_FIELDS = { leader: null, rpcId: 0 } as const
+/** Stands in for an index and term that the trace does not show. */
+const NO_ENTRY = { index: 0, term: 0 } as const
+/** A trace never shows what a snapshot contains. */
+const EMPTY_SNAPSHOT_CONTENT = {
   store: new Map<string, string>(),
   sessions: new Map(),
   configuration: { index: logIndex(0), configuration: NO_CONFIGURATION },
@@ -15,7 +19,8 @@ const EMPTY = {
 
 /**
  * Converts a trace message to the simulator's type, with defaults for missing fields. Returns `null` for
- * `Other`, and if the field that decides how the message is drawn is unknown.
+ * `Other`, and if a field that decides how the message is drawn is unknown: a request's term or entries, or a reply's
+ * outcome.
  */
 export function toPeerMessage(
   message: TraceMessage,
@@ -25,17 +30,21 @@ export function toPeerMessage(
   to: ServerId,
   logs: TraceLogBuilder,
 ): PeerMessage | null {
-  if (lacksLabel(message)) return null
-  const envelope = { ...UNKNOWN, from, to, term: (message.term ?? 0) as Term }
+  if (isRequestWithoutTerm(message)) return null
+  const envelope = { ...UNRECORDED_FIELDS, from, to, term: (message.term ?? 0) as Term }
   const requestTerm = envelope.term
   switch (message.kind) {
     case 'RequestVote':
     case 'PreVote': {
-      const last = message.last ?? NOWHERE
-      const asked = { candidateId: from, lastLogIndex: logIndex(last.index), lastLogTerm: term(last.term) }
+      const last = message.last ?? NO_ENTRY
+      const candidateFields = {
+        candidateId: from,
+        lastLogIndex: logIndex(last.index),
+        lastLogTerm: term(last.term),
+      }
       return message.kind === 'PreVote'
-        ? { ...envelope, ...asked, kind: message.kind }
-        : { ...envelope, ...asked, kind: message.kind, transfer: false }
+        ? { ...envelope, ...candidateFields, kind: message.kind }
+        : { ...envelope, ...candidateFields, kind: message.kind, transfer: false }
     }
     case 'RequestVoteReply':
     case 'PreVoteReply':
@@ -43,7 +52,7 @@ export function toPeerMessage(
       return { ...envelope, kind: message.kind, voteGranted: message.granted, requestTerm }
     case 'AppendEntries': {
       if (message.entries === null) return null
-      const prev = message.prev ?? NOWHERE
+      const prev = message.prev ?? NO_ENTRY
       return {
         ...envelope,
         kind: message.kind,
@@ -66,9 +75,10 @@ export function toPeerMessage(
       }
     }
     case 'InstallSnapshot': {
-      const last = message.last ?? NOWHERE
+      const last = message.last ?? NO_ENTRY
       const included = { lastIncludedIndex: logIndex(last.index), lastIncludedTerm: term(last.term) }
-      const snapshot = { ...included, ...EMPTY, bytes: 1 }
+      // The snapshot is presented as a single chunk of one byte.
+      const snapshot = { ...included, ...EMPTY_SNAPSHOT_CONTENT, bytes: 1 }
       return {
         ...envelope,
         ...included,
@@ -89,18 +99,19 @@ export function toPeerMessage(
   }
 }
 
-/** The picture labels a request with its term. */
-const lacksLabel = (message: TraceMessage): boolean => message.term === null && !isReplyMessage(message)
+/** Whether a message is a request without a term. It cannot be drawn, because its label would show that term. */
+const isRequestWithoutTerm = (message: TraceMessage): boolean =>
+  message.term === null && !isReplyMessage(message)
 
-/** Returns the part of the log that a reply to `request` is about. It is empty if the request is unknown. */
+/** Returns the part of the log that a reply to `request` acknowledges. It is empty if the request is unknown. */
 function findAcknowledgedRange(request: TraceMessage | null) {
   const { prev, entries } = request?.kind === 'AppendEntries' ? request : { prev: null, entries: [] }
-  const { index } = prev ?? NOWHERE
+  const { index } = prev ?? NO_ENTRY
   return { prevLogIndex: logIndex(index), lastNewEntryIndex: logIndex(index + (entries?.length ?? 0)) }
 }
 
 /** Returns the lastIncludedIndex of an InstallSnapshot request, or 0 if it is unknown. */
 function findSnapshotIndex(request: TraceMessage | null) {
   const last = request?.kind === 'InstallSnapshot' ? request.last : null
-  return logIndex((last ?? NOWHERE).index)
+  return logIndex((last ?? NO_ENTRY).index)
 }

@@ -1,98 +1,114 @@
+// Lists the messages that the replay of a trace draws in flight. A trace may log both ends of a message or only one, so
+// a missing time is estimated. A transition is one line of the trace, with the server's state before and after. Here it
+// is identified by its index in the timeline, which has the lines in chronological order.
+
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { TraceEvent } from '../events/event.ts'
+import { NO_PEER, type TraceEvent } from '../events/event.ts'
 import type { TraceMessage } from '../events/parsed-line.ts'
+import { NO_SENDER } from '../order/message-pairing.ts'
 import type { TraceTimeline } from './timeline.ts'
 
-/** A message in a replayed trace, with the steps and times (µs) at which it was sent and received. */
+/** A message in a replayed trace. */
 export interface ReplayMessage {
   /** `from` and `to` are indexes into `ParsedTrace.names`. */
   readonly from: number
   readonly to: number
+  /** The message's content. */
   readonly said: TraceMessage
   /** The request that this message replies to, if both were logged on one line. */
   readonly request: TraceMessage | null
-  /** The steps that sent and received the message, or -1 if not logged. */
+  /** The transition that sent the message, or `NOT_LOGGED`. */
   readonly sent: number
+  /** The transition that received the message, or `NOT_LOGGED`. */
   readonly arrived: number
+  /** When the message appears, and when it arrives or disappears, in µs. */
   readonly sentAt: number
   readonly endsAt: number
-  /** The step after which the message is in flight, or -1 if it precedes the first step. */
+  /** The transition after which the message is in flight, or -1 if it is in flight before the first one. */
   readonly after: number
 }
 
+/** Stands for an end of a message that has no line in the trace. */
+export const NOT_LOGGED = -1
+
 /** The latency in µs to assume if no message has both a send and a receive line. */
 const DEFAULT_LATENCY_MICROS = 2000
+const MAX_LATENCY_SAMPLES = 1000
 
 /** Returns the trace's Raft messages in send order. A missing send or receive time is estimated. */
 export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] {
   const { events, times, senders } = timeline
   const messages: ReplayMessage[] = []
   const isReceived = new Uint8Array(events.length)
-  const unsent: number[] = []
+  const receiptsWithoutSend: number[] = []
+
+  // 1. Messages with both ends in the trace, which also show the typical latency.
   events.forEach((event, step) => {
     const { kind, node, peer, message } = event
-    if (kind !== 'recv' || message === null || peer < 0 || !isShown(message)) return
+    if (kind !== 'recv' || message === null || peer === NO_PEER || !canDraw(message)) return
     const sent = senders[step] as number
-    if (sent < 0) unsent.push(step)
+    if (sent === NO_SENDER) receiptsWithoutSend.push(step)
     else {
       isReceived[sent] = 1
       const sentAt = times[sent] as number
       const endsAt = times[step] as number
       const request = requestOf(events[sent])
-      const ends = { sent, arrived: step, sentAt, endsAt, after: sent }
-      messages.push({ from: peer, to: node, said: message, request, ...ends })
+      const flight = { sent, arrived: step, sentAt, endsAt, after: sent }
+      messages.push({ from: peer, to: node, said: message, request, ...flight })
     }
   })
-  const half = estimateHalfLatency(messages)
-  for (const step of unsent) messages.push(estimateSending(timeline, step, half))
+  const halfLatency = estimateHalfLatency(messages)
+
+  // 2. Messages that only the recipient logged.
+  for (const step of receiptsWithoutSend) messages.push(estimateSending(timeline, step, halfLatency))
+
+  // 3. Messages that only the sender logged.
   events.forEach((event, step) => {
-    const said = findSentMessage(event)
-    if (said === null || isReceived[step] === 1 || !isShown(said)) return
+    const message = findSentMessage(event)
+    if (message === null || isReceived[step] === 1 || !canDraw(message)) return
     const sentAt = times[step] as number
     const { node: from, peer: to } = event
-    const ends = { sent: step, arrived: -1, sentAt, endsAt: sentAt + half, after: step }
-    messages.push({ from, to, said, request: requestOf(event), ...ends })
+    const flight = { sent: step, arrived: NOT_LOGGED, sentAt, endsAt: sentAt + halfLatency, after: step }
+    messages.push({ from, to, said: message, request: requestOf(event), ...flight })
   })
   return messages.sort((a, b) => a.after - b.after || a.sentAt - b.sentAt)
 }
 
-function estimateSending({ events, times }: TraceTimeline, step: number, half: number): ReplayMessage {
+/** Returns the message that a transition receives, as if it had been sent `halfLatency` µs earlier. */
+function estimateSending({ events, times }: TraceTimeline, step: number, halfLatency: number): ReplayMessage {
   const { peer: from, node: to, message } = events[step] as TraceEvent
   const endsAt = times[step] as number
-  const sentAt = Math.max(0, endsAt - half)
-  const after =
-    Math.min(
-      step,
-      countLeadingMatches(times, (time) => time <= sentAt),
-    ) - 1
+  const sentAt = Math.max(0, endsAt - halfLatency)
+  const eventCountWhenSent = countLeadingMatches(times, (time) => time <= sentAt)
   return {
     from,
     to,
     said: message as TraceMessage,
     request: null,
-    sent: -1,
+    sent: NOT_LOGGED,
     arrived: step,
     sentAt,
     endsAt,
-    after,
+    after: Math.min(step, eventCountWhenSent) - 1,
   }
 }
 
 /** Returns the message that an event sends, which may be a reply logged on its request's line. */
 function findSentMessage({ kind, peer, message, reply }: TraceEvent): TraceMessage | null {
-  if (peer < 0) return null
+  if (peer === NO_PEER) return null
   return kind === 'send' ? message : reply
 }
 
 const requestOf = (event: TraceEvent | undefined): TraceMessage | null =>
   event?.kind === 'recv' ? event.message : null
 
-/** Unknown message types cannot be drawn. */
-const isShown = ({ kind }: TraceMessage): boolean => kind !== 'Other'
+const canDraw = ({ kind }: TraceMessage): boolean => kind !== 'Other'
 
 /** Returns half the median latency in µs. Messages with only one logged end are drawn for half their path. */
 function estimateHalfLatency(messages: readonly ReplayMessage[]): number {
-  const some = messages.filter((_, i) => i % Math.ceil(messages.length / 1000) === 0)
-  const times = some.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
-  return Math.max(1, Math.round((times[times.length >> 1] ?? DEFAULT_LATENCY_MICROS) / 2))
+  const stride = Math.ceil(messages.length / MAX_LATENCY_SAMPLES)
+  const samples = messages.filter((_, i) => i % stride === 0)
+  const latencies = samples.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
+  const median = latencies[Math.floor(latencies.length / 2)] ?? DEFAULT_LATENCY_MICROS
+  return Math.max(1, Math.round(median / 2))
 }

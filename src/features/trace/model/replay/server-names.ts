@@ -5,22 +5,23 @@ import { MAX_SERVER_NAME_LENGTH } from '#core/base/ids.ts'
  * their common prefix. If they are still too long, the servers are numbered.
  */
 export function shortenServerNames(names: readonly string[]): string[] {
-  const short = names.every(fits) ? names : withoutCommon(names)
+  const shortNames = names.every(fits) ? names : withoutCommonPrefix(names)
   return names.map((_, i) => {
-    const name = short[i] ?? ''
+    const name = shortNames[i] ?? ''
     if (/^\d+$/.test(name)) return `S${name}`
-    return short.every(fits) && name !== '' ? name : `S${i + 1}`
+    return shortNames.every(fits) && name !== '' ? name : `S${i + 1}`
   })
 }
 
 const fits = (name: string): boolean => name.length <= MAX_SERVER_NAME_LENGTH
 
 /** `node-1`, `node-2` → `1`, `2` */
-function withoutCommon(names: readonly string[]): readonly string[] {
+function withoutCommonPrefix(names: readonly string[]): readonly string[] {
   const [first = ''] = names
-  let start = 0
-  while (start < first.length && names.every((name) => name[start] === first[start])) start++
+  let prefixLength = 0
+  while (prefixLength < first.length && names.every((name) => name[prefixLength] === first[prefixLength]))
+    prefixLength++
   // Do not split a number: 10 and 11 must not become 0 and 1.
-  while (start > 0 && /\d/.test(first[start - 1] ?? '')) start--
-  return names.map((name) => name.slice(start))
+  while (prefixLength > 0 && /\d/.test(first[prefixLength - 1] ?? '')) prefixLength--
+  return names.map((name) => name.slice(prefixLength))
 }

@@ -1,17 +1,23 @@
+// Lays out the events of a trace on the single time axis that playback needs. The servers' clocks may disagree or be
+// missing, and a file may hold several runs, each the life of one cluster, which are played one after another.
+//
+// A transition is one line of the trace, with the server's state before and after. Here it is identified by its index
+// in `TraceTimeline.events`.
+
 import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
-import { pairSendsWithReceives, type SendReceivePairing } from '../order/message-pairing.ts'
+import { NO_SENDER, pairSendsWithReceives, type SendReceivePairing } from '../order/message-pairing.ts'
 
-/** A trace's events in chronological order on one clock. An index into `events` is called a step. */
+/** A trace's events in chronological order on one clock. */
 export interface TraceTimeline {
   readonly events: readonly TraceEvent[]
-  /** Each step's time in microseconds from the start, nondecreasing. */
+  /** Each transition's time in microseconds from the start, nondecreasing. */
   readonly times: readonly number[]
-  /** For each step, the step that sent its message, or -1 if there is none. */
+  /** For each transition, the one that sent its message, or `NO_SENDER`. */
   readonly senders: Int32Array
-  /** The first step of each run in the file. */
+  /** The first transition of each run in the file. */
   readonly starts: readonly number[]
-  /** Whether the trace has timestamps. Without them, steps are spaced 1 ms apart. */
+  /** Whether the trace has timestamps. Without them, transitions are spaced 1 ms apart. */
   readonly hasClock: boolean
 }
 
@@ -19,6 +25,7 @@ export interface TraceTimeline {
 const RUN_GAP_MICROS = 200_000
 /** Timestamps that advance by fewer µs per event than this are treated as sequence numbers. */
 const MIN_MICROS_PER_EVENT = 10
+/** The time between transitions in a trace without timestamps. */
 const STEP_MICROS = 1000
 
 /** Sorts trace events chronologically, corrects clock skew, and places consecutive runs on one time axis. */
@@ -33,15 +40,16 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
     starts.push(first)
     const pairs = pairSendsWithReceives(run)
     const order = computeCausalOrder(run, pairs)
+    // `order` and `pairs` refer to events by their index in the run's file order. This maps those to transitions.
     const steps = new Int32Array(run.length)
-    order.forEach((place, i) => {
-      steps[place] = first + i
-      events.push(run[place] as TraceEvent)
+    order.forEach((fileIndex, i) => {
+      steps[fileIndex] = first + i
+      events.push(run[fileIndex] as TraceEvent)
     })
     const nearest = nearestSenders(pairs)
-    order.forEach((place, i) => {
-      const sender = nearest[place] as number
-      senders[first + i] = sender < 0 ? -1 : (steps[sender] as number)
+    order.forEach((fileIndex, i) => {
+      const sender = nearest[fileIndex] as number
+      senders[first + i] = sender === NO_SENDER ? NO_SENDER : (steps[sender] as number)
     })
     end = assignTimes(events, senders, times, first, first === 0 ? 0 : end + RUN_GAP_MICROS)
   }
@@ -56,46 +64,47 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
 }
 
 /**
- * Pairs identical messages, such as heartbeats, from last to first, so that early losses do not inflate the
- * latency of later messages.
+ * Returns `senders` with identical messages, such as heartbeats, paired again from last to first. Paired from first to
+ * last, one lost heartbeat would match every later one with too early a send, and inflate its latency.
  */
 function nearestSenders({ senders, equals, isInOrder }: SendReceivePairing): Int32Array {
   if (!isInOrder) return senders
   const nearest = senders.slice()
   for (const { sent, received } of equals) {
-    let next = sent.length - 1
+    let nextSend = sent.length - 1
     for (let i = received.length - 1; i >= 0; i--) {
-      const place = received[i] as number
-      while (next >= 0 && (sent[next] as number) >= place) next--
-      if (next >= 0) nearest[place] = sent[next--] as number
+      const receipt = received[i] as number
+      while (nextSend >= 0 && (sent[nextSend] as number) >= receipt) nextSend--
+      if (nextSend >= 0) nearest[receipt] = sent[nextSend--] as number
     }
   }
   return nearest
 }
 
 /**
- * Fills in the times of one run and returns its end time. A server's clock is shifted forward whenever it
- * would receive a message before it was sent.
+ * Fills in the times of the run that begins with transition `first` at time `beginMicros`, and returns its end time. A
+ * server's clock is shifted forward whenever it would receive a message before it was sent.
  */
 function assignTimes(
   events: readonly TraceEvent[],
   senders: Int32Array,
   times: number[],
   first: number,
-  begin: number,
+  beginMicros: number,
 ): number {
-  const behind: number[] = []
-  let origin = Number.POSITIVE_INFINITY
-  let last = begin
+  const lagByServer: number[] = []
+  const firstTimestamp = events[first]?.at ?? 0
+  let latest = beginMicros
   for (let step = first; step < events.length; step++) {
     const { node, at } = events[step] as TraceEvent
-    if (step === first) origin = at
     const sender = senders[step] as number
-    const own = at - origin + begin + (behind[node] ?? 0)
-    const sentAt = sender < 0 || sender >= step ? own : (times[sender] as number)
-    if (sentAt > own) behind[node] = (behind[node] ?? 0) + sentAt - own
-    last = Math.max(last, own, sentAt)
-    times[step] = last
+    const lag = lagByServer[node] ?? 0
+    const serverTime = at - firstTimestamp + beginMicros + lag
+    const hasEarlierSend = sender !== NO_SENDER && sender < step
+    const sentAt = hasEarlierSend ? (times[sender] as number) : serverTime
+    if (sentAt > serverTime) lagByServer[node] = lag + sentAt - serverTime
+    latest = Math.max(latest, serverTime, sentAt)
+    times[step] = latest
   }
-  return last
+  return latest
 }
