@@ -1,12 +1,17 @@
+// Links the trace checker's rules to the statements of Figure 2 that the page's Algorithm panel lists, so that the
+// panel can point to the statement that a traced program violates. A finding is one violation of a checker's rule.
+
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { TraceRuleId } from '../checks/finding.ts'
 
 /**
- * Returns the listed rule that a finding in a trace violates, or `null` if the finding concerns an invariant,
- * such as a property in Figure 3, that no single rule establishes.
+ * Returns the panel's rule that a finding violates, or `null` if the finding concerns a property that no single rule
+ * establishes, such as one in Figure 3. `details` holds the values that the checker reported with the finding.
  */
 export function findRuleForTraceFinding(rule: TraceRuleId, details: object): RuleId | null {
+  // A term or vote that is lost in a restart was not persisted, whichever check noticed the loss.
   if ('isRestart' in details && details.isRestart === true) return 'server.restart'
+  // One check covers stale terms in all requests, but the panel has a rule for each RPC.
   if (rule === 'RejectsStaleTerm' && 'kind' in details) {
     if (details.kind === 'RequestVote') return 'requestVote.term'
     if (details.kind === 'InstallSnapshot') return 'installSnapshot.term'

@@ -1,3 +1,8 @@
+// Writes the "Not checked" section of a trace's report. The checker skips a rule wherever the trace lacks evidence that
+// the rule needs, such as the servers' logs or a message's term. For each kind of missing evidence, this section lists
+// the skipped rules and says how to supply it: by logging more, or with a mapping, which explains the program's own
+// names.
+
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { UncheckedRules } from '../checks/finding.ts'
@@ -13,7 +18,7 @@ export interface ReportedUncheckedRules extends UncheckedRules {
   readonly reason: string
   readonly sentence: string
   readonly hint: string
-  /** Whether a field that many rules need is missing throughout. A report leads with these. */
+  /** Whether a field that many rules need is missing throughout. A report lists such items first. */
   readonly isEssential: boolean
 }
 
@@ -31,7 +36,7 @@ export function describeUncheckedRules(
 export const formatRuleNames = (rules: UncheckedRules['rules']): string =>
   formatList(rules.map((rule) => t('“{name}”', { name: TRACE_RULE_TEXT[rule].name })))
 
-/** The fields of Figure 2's messages that give each kind of evidence. */
+/** The message fields, by their names in Figure 2, that supply each kind of evidence. */
 const MESSAGE_FIELDS: { readonly [Missing in MissingEvidence]?: readonly MissingField['meaning'][] } = {
   messageTerm: ['term'],
   entryId: ['prevLogIndex', 'prevLogTerm', 'lastLogIndex', 'lastLogTerm'],
@@ -42,8 +47,9 @@ const MESSAGE_FIELDS: { readonly [Missing in MissingEvidence]?: readonly Missing
 
 function describeItem(trace: ParsedTrace, unchecked: UncheckedRules): ReportedUncheckedRules {
   const { missing, rules, lines } = unchecked
-  const [reason, advice] = MISSING_EVIDENCE_TEXT[missing]
+  const { reason, advice } = MISSING_EVIDENCE_TEXT[missing]
   const fields = trace.missingFields.filter(({ meaning }) => MESSAGE_FIELDS[missing]?.includes(meaning))
+  // Users decide what a trace in Whitewater's own format records. With other formats, they can only add more servers.
   const isFixable = trace.format === 'native' || missing === 'otherServers'
   const hint = isFixable
     ? (suggestMapping(fields) ?? advice)
@@ -54,14 +60,17 @@ function describeItem(trace: ParsedTrace, unchecked: UncheckedRules): ReportedUn
   return { ...unchecked, line: lines[0] ?? 0, reason, sentence, hint, isEssential }
 }
 
-/** A trace that has nothing but messages leaves out the servers' state on purpose. */
+/**
+ * Whether the missing evidence is a field of the servers' state that no line shows. A trace without any state does not
+ * count, because it records only messages on purpose.
+ */
 function lacksStateThroughout({ events }: ParsedTrace, missing: MissingEvidence): boolean {
   const field = (['term', 'vote', 'role', 'commit', 'log'] as const).find((name) => name === missing)
   if (field === undefined || events.some(({ after }) => after[field] !== null)) return false
   return events.some(({ stated }) => stated.length > 0)
 }
 
-/** Returns `null` if the messages have no field that could stand for a missing one. */
+/** Suggests which of the program's fields to map to the missing ones. Returns `null` if there are no candidates. */
 function suggestMapping(fields: readonly MissingField[]): string | null {
   const names = [...new Set(fields.flatMap(({ candidates }) => candidates))]
   if (names.length === 0) return null
@@ -81,79 +90,97 @@ function suggestMapping(fields: readonly MissingField[]): string | null {
   )
 }
 
-const addState = (name: string, field: string) =>
-  [
-    t('The trace does not record {name}.', { name }),
-    t('Add “{field}” to each line on which the value changes.', { field }),
-  ] as const
-const addField = (...names: string[]) =>
-  [
-    t('Some messages have no recognizable {field}.', { field: formatList(names, 'disjunction') }),
-    t('Add the field to “msg”, or map your own field name to it under “fields”.'),
-  ] as const
+/** What a trace lacks, and how to add it. */
+interface MissingEvidenceText {
+  readonly reason: string
+  readonly advice: string
+}
 
-const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, readonly [reason: string, hint: string]>> = {
-  term: addState('currentTerm', 'term'),
-  vote: [
-    t('The trace does not record {name}.', { name: 'votedFor' }),
-    t('Add a “vote” field that uses the same server names as “node”.'),
-  ],
-  role: [
-    t('The trace does not show a recognizable role.'),
-    t('Add a “role” field, or map your role names under “roles”.'),
-  ],
-  commit: addState('commitIndex', 'commit'),
-  log: [
-    t('The trace does not show the log.'),
-    t('Add a “log” field, and also a “snap” field if your servers take snapshots.'),
-  ],
-  peer: [
-    t('Some messages do not name their sender or recipient.'),
-    t('Add a “peer” field to every “send” and “recv” line.'),
-  ],
-  messageTerm: addField('term'),
-  entryId: addField('prevLogIndex', 'lastLogIndex'),
-  entries: [
-    t('Some entries, or their terms, are not recognizable.'),
-    t('Give each entry a nonzero “term”, and under “fields”, map the field that holds the list of entries.'),
-  ],
-  leaderCommit: addField('leaderCommit'),
-  accepted: [
-    t('The outcome of some requests is unknown.'),
-    t('Add a “reply” field, or map the reply’s outcome field to success or voteGranted under “fields”.'),
-  ],
-  isAfterHandling: [
-    t('The lines show the state from before each message was handled.'),
-    t('Write each line after the state has changed.'),
-  ],
-  previousLine: [
-    t('The state before some lines is unknown, because lines are missing or the trace begins mid-run.'),
-    t('Begin with a “start” line for each server, and write a line on every return path of every handler.'),
-  ],
-  messageType: [
-    t('Some messages are missing or were not understood.'),
-    t('Record every RPC, and map your RPC names under “types”.'),
-  ],
-  members: [
-    t('The voters are unknown or are changing.'),
-    t('Add a “members” field to each line on which the configuration changes.'),
-  ],
-  otherServers: [
-    t('Some servers’ votes or logs are not in the trace.'),
-    t('Include the lines from every server. Use --merge if they are in several files.'),
-  ],
-  applies: [
-    t('The trace has no “apply” lines, though entries were committed.'),
-    t(
+const missingState = (name: string, field: string): MissingEvidenceText => ({
+  reason: t('The trace does not record {name}.', { name }),
+  advice: t('Add “{field}” to each line on which the value changes.', { field }),
+})
+const missingMessageField = (...names: string[]): MissingEvidenceText => ({
+  reason: t('Some messages have no recognizable {field}.', { field: formatList(names, 'disjunction') }),
+  advice: t('Add the field to “msg”, or map your own field name to it under “fields”.'),
+})
+
+const MISSING_EVIDENCE_TEXT: Readonly<Record<MissingEvidence, MissingEvidenceText>> = {
+  term: missingState('currentTerm', 'term'),
+  vote: {
+    reason: t('The trace does not record {name}.', { name: 'votedFor' }),
+    advice: t('Add a “vote” field that uses the same server names as “node”.'),
+  },
+  role: {
+    reason: t('The trace does not show a recognizable role.'),
+    advice: t('Add a “role” field, or map your role names under “roles”.'),
+  },
+  commit: missingState('commitIndex', 'commit'),
+  log: {
+    reason: t('The trace does not show the log.'),
+    advice: t('Add a “log” field, and also a “snap” field if your servers take snapshots.'),
+  },
+  peer: {
+    reason: t('Some messages do not name their sender or recipient.'),
+    advice: t('Add a “peer” field to every “send” and “recv” line.'),
+  },
+  messageTerm: missingMessageField('term'),
+  entryId: missingMessageField('prevLogIndex', 'lastLogIndex'),
+  entries: {
+    reason: t('Some entries, or their terms, are not recognizable.'),
+    advice: t(
+      'Give each entry a nonzero “term”, and under “fields”, map the field that holds the list of entries.',
+    ),
+  },
+  leaderCommit: missingMessageField('leaderCommit'),
+  accepted: {
+    reason: t('The outcome of some requests is unknown.'),
+    advice: t(
+      'Add a “reply” field, or map the reply’s outcome field to success or voteGranted under “fields”.',
+    ),
+  },
+  isAfterHandling: {
+    reason: t('The lines show the state from before each message was handled.'),
+    advice: t('Write each line after the state has changed.'),
+  },
+  previousLine: {
+    reason: t(
+      'The state before some lines is unknown, because lines are missing or the trace begins mid-run.',
+    ),
+    advice: t(
+      'Begin with a “start” line for each server, and write a line on every return path of every handler.',
+    ),
+  },
+  messageType: {
+    reason: t('Some messages are missing or were not understood.'),
+    advice: t('Record every RPC, and map your RPC names under “types”.'),
+  },
+  members: {
+    reason: t('The voters are unknown or are changing.'),
+    advice: t('Add a “members” field to each line on which the configuration changes.'),
+  },
+  otherServers: {
+    reason: t('Some servers’ votes or logs are not in the trace.'),
+    advice: t('Include the lines from every server. Use --merge if they are in several files.'),
+  },
+  applies: {
+    reason: t('The trace has no “apply” lines, though entries were committed.'),
+    advice: t(
       'Add these lines. If your program already has code to write them, then the program never applied an entry.',
     ),
-  ],
-  order: [t('The order of lines from different servers is unknown.'), t('Add a “t” field to every line.')],
-  timestamps: [t('The heartbeat interval cannot be measured.'), t('Add a “t” field to every line.')],
-  heartbeats: [
-    t('Too few heartbeats arrived within one term to measure their interval.'),
-    t(
+  },
+  order: {
+    reason: t('The order of lines from different servers is unknown.'),
+    advice: t('Add a “t” field to every line.'),
+  },
+  timestamps: {
+    reason: t('The heartbeat interval cannot be measured.'),
+    advice: t('Add a “t” field to every line.'),
+  },
+  heartbeats: {
+    reason: t('Too few heartbeats arrived within one term to measure their interval.'),
+    advice: t(
       'Either the trace leaves heartbeats out, or leaders send them too rarely to keep followers from timing out.',
     ),
-  ],
+  },
 }

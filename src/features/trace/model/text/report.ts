@@ -1,3 +1,7 @@
+// Builds the report on a trace that the page shows and the command line prints. The checker returns one finding for
+// each violation of a rule, and one bug can cause thousands. The report lists the first violation of each rule, and
+// folds its repetitions and its consequences into that item.
+
 import { group, groups } from 'd3-array'
 import { joinSentences } from '#core/i18n/join.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -21,9 +25,12 @@ export interface TraceReport {
   readonly problems: readonly ReportedTraceProblem[]
   /** Other departures from the paper, and the reasons for a lack of progress. */
   readonly warnings: readonly ReportedTraceProblem[]
-  /** How the last run ended, preceded by the first few earlier runs that hung. It is empty if there are no events. */
+  /**
+   * How the last run ended, preceded by the first few earlier runs that hung. A run is the life of one cluster, such as
+   * one test of a suite. The list is empty if there are no events.
+   */
   readonly progress: readonly ReportedProgress[]
-  /** Essential items come first. */
+  /** The rules that the trace has too little information to check. Fields that many rules need come first. */
   readonly notChecked: readonly ReportedUncheckedRules[]
   readonly unreadable: readonly UnreadableLine[]
   readonly conventions: TraceConventions
@@ -34,13 +41,14 @@ export interface TraceProblemSummary {
   readonly line: number
   readonly node: string
   readonly rule: TraceRuleId
+  /** Where the rule comes from, such as a section of the paper. */
   readonly section: string
   readonly sentence: string
 }
 
 /** The first violation of a rule in a trace, with its repetitions and consequences. */
 export interface ReportedTraceProblem extends TraceProblemSummary {
-  /** The values that prove it, or what it can lead to. */
+  /** The values that prove the violation, or what it can lead to. */
   readonly detail: string
   /** Which part of the implementation to inspect. */
   readonly hint: string
@@ -50,7 +58,7 @@ export interface ReportedTraceProblem extends TraceProblemSummary {
   readonly algorithmRule: RuleId | null
   /** The numbers of the later lines that break the same rule. */
   readonly again: number[]
-  /** The properties in Figure 3 whose violation it led to, directly or through another. */
+  /** The violations of Figure 3's properties that this one led to, directly or indirectly. */
   readonly then: TraceProblemSummary[]
 }
 
@@ -78,32 +86,34 @@ export function buildTraceReport(trace: ParsedTrace, verdict: TraceVerdict = che
 }
 
 /**
- * Lists the first violation of each rule, with the later ones under `again`. The first to break each property of
- * Figure 3 is listed as well, with that under `then`, because an earlier one may have done no harm.
+ * Chooses the findings that get an item in the report. A finding that an earlier one explains is a consequence, and
+ * appears only under `then` of its root cause. Of the others, each rule's first violation gets an item, which lists the
+ * later ones under `again`. That first violation may have done no harm, so for each property in Figure 3, the rule's
+ * first violation that led to breaking the property gets an item too.
  */
 function groupFindings(trace: ParsedTrace, findings: readonly TraceFinding[]): ReportedTraceProblem[] {
-  const rootCauses = findRootCauses(findings)
-  const consequences = group(rootCauses.keys(), (finding) => rootCauses.get(finding))
-  const byRule = group(
-    findings.filter((finding) => !rootCauses.has(finding)),
+  const rootCauseOf = findRootCauses(findings)
+  const consequencesOf = group(rootCauseOf.keys(), (finding) => rootCauseOf.get(finding))
+  const violationsByRule = group(
+    findings.filter((finding) => !rootCauseOf.has(finding)),
     ({ rule }) => rule,
   )
-  const findFirstCause = (all: readonly TraceFinding[], property: TraceRuleId) =>
-    all.find((finding) => consequences.get(finding)?.some(({ rule }) => rule === property))
-  const properties = [...new Set([...rootCauses.keys()].map(({ rule }) => rule))]
+  const brokenProperties = [...new Set([...rootCauseOf.keys()].map(({ rule }) => rule))]
+  const findFirstCause = (violations: readonly TraceFinding[], property: TraceRuleId) =>
+    violations.find((finding) => consequencesOf.get(finding)?.some(({ rule }) => rule === property))
   const listed = new Set(
-    [...byRule.values()].flatMap((all) => [
-      all[0],
-      ...properties.map((property) => findFirstCause(all, property)),
+    [...violationsByRule.values()].flatMap((violations) => [
+      violations[0],
+      ...brokenProperties.map((property) => findFirstCause(violations, property)),
     ]),
   )
   return findings
     .filter((finding) => listed.has(finding))
     .map((finding) => {
-      const [first, ...later] = byRule.get(finding.rule) ?? []
-      const repeats = finding === first ? later.filter((other) => !listed.has(other)) : []
+      const [first, ...later] = violationsByRule.get(finding.rule) ?? []
+      const repeats = finding === first ? later.filter((repeat) => !listed.has(repeat)) : []
       const again = [...new Set(repeats.map(({ line }) => line))].filter((line) => line !== finding.line)
-      const then = summarizeFirstOfEachRule(trace, consequences.get(finding) ?? [])
+      const then = summarizeFirstOfEachRule(trace, consequencesOf.get(finding) ?? [])
       return { ...describeTraceFinding(trace, finding), again, then }
     })
 }
@@ -112,7 +122,7 @@ function summarizeFirstOfEachRule(
   trace: ParsedTrace,
   findings: readonly TraceFinding[],
 ): TraceProblemSummary[] {
-  const firstOfEach = groups(findings, ({ rule }) => rule).flatMap(([, all]) => all.slice(0, 1))
+  const firstOfEach = groups(findings, ({ rule }) => rule).flatMap(([, violations]) => violations.slice(0, 1))
   return firstOfEach.map((finding) => {
     const { line, node, rule, section, sentence } = describeTraceFinding(trace, finding)
     return { line, node, rule, section, sentence }

@@ -1,3 +1,7 @@
+// Writes the "Progress" section of a trace's report: whether the cluster was still making progress at the end, since
+// which line it or one of its servers was stuck, and what each server did last. A trace can hold several runs, each the
+// life of one cluster, such as one test of a suite.
+
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { TraceEvent } from '../events/event.ts'
@@ -8,12 +12,12 @@ import { describeWait, STALL_TEXT } from './findings/stalls.ts'
 
 /** Whether a cluster was making progress when its run ended. */
 export interface ReportedProgress<Note = LineNote> {
-  /** Counts from 1. */
+  /** The run's number in the trace, counting from 1. */
   readonly run: number
   /** `partial` means that a majority was making progress, but another running server was not. */
   readonly status: 'progressing' | 'partial' | 'stalled' | 'unknown'
   readonly sentence: string
-  /** Where the cluster, or each server that was left out, stopped making progress. */
+  /** The line at which the cluster stopped making progress or, for `partial`, at which each lagging server did. */
   readonly since: readonly Note[]
   /** What each server did last. */
   readonly lastActions: readonly (Note & { readonly node: string })[]
@@ -32,13 +36,13 @@ export function describeProgress(
   { names, conventions }: Pick<ParsedTrace, 'names' | 'conventions'>,
   runs: readonly RunProgress[],
 ): ReportedProgress[] {
-  const f = createTraceFormatter(names, conventions)
+  const format = createTraceFormatter(names, conventions)
   const numbered = runs.map((progress, i) => ({ progress, run: i + 1 }))
   const hung = numbered
     .slice(0, -1)
     .filter(({ progress }) => progress.status === 'stalled' && progress.stall.isLasting)
   return [...hung.slice(0, MAX_EARLIER_RUNS), ...numbered.slice(-1)].map(({ progress, run }) => {
-    const { status, sentence, since } = describeStatus(progress, f)
+    const { status, sentence, since } = describeStatus(progress, format)
     return {
       run,
       status,
@@ -50,7 +54,7 @@ export function describeProgress(
       lastActions: progress.lastEvents.map((event) => ({
         line: event.line,
         node: names[event.node] ?? '',
-        sentence: joinSentences(describeAction(event, f), describeRole(event, f)),
+        sentence: joinSentences(describeAction(event, format), describeRole(event, format)),
       })),
     }
   })
@@ -58,7 +62,7 @@ export function describeProgress(
 
 function describeStatus(
   progress: RunProgress,
-  f: TraceFormatter,
+  format: TraceFormatter,
 ): Pick<ReportedProgress, 'status' | 'sentence' | 'since'> {
   if (progress.status === 'unknown') {
     const sentence = t(
@@ -73,7 +77,7 @@ function describeStatus(
       isLasting ? '' : t('The trace ends too soon to tell whether it would have recovered.'),
     )
     const { sentence: observation, hint = '' } = STALL_TEXT[symptom]
-    // Other stalls have a warning, which gives the hint.
+    // A stall that the test may have caused on purpose gets no warning, so its hint goes here. A warning has its own.
     const onset = joinSentences(observation, describeWait(wait.micros), mayBeIntended ? hint : '')
     return { status: 'stalled', sentence, since: [{ line: since.event.line, sentence: onset }] }
   }
@@ -82,22 +86,23 @@ function describeStatus(
     status: stragglers.length > 0 ? 'partial' : 'progressing',
     sentence: joinSentences(
       t('The cluster was making progress at the end: its leader, {server}, was in contact with a majority.', {
-        server: f.server(leader),
+        server: format.server(leader),
       }),
       commitIndex > 0
-        ? t('Entries were committed through index {index}.', { index: f.index(commitIndex) })
+        ? t('Entries were committed through index {index}.', { index: format.index(commitIndex) })
         : '',
       showsEnd ? '' : t('A deadlock that silenced all servers after their last lines would not show.'),
     ),
     since: stragglers.map((straggler) => ({
       line: straggler.since.event.line,
-      sentence: describeStraggler(straggler, f),
+      sentence: describeStraggler(straggler, format),
     })),
   }
 }
 
-function describeStraggler({ node, symptom }: Straggler, f: TraceFormatter): string {
-  const values = { server: f.server(node) }
+/** Describes a server that was not making progress although the cluster was. */
+function describeStraggler({ node, symptom }: Straggler, format: TraceFormatter): string {
+  const values = { server: format.server(node) }
   switch (symptom) {
     case 'silent':
       return t(
@@ -118,12 +123,12 @@ function describeStraggler({ node, symptom }: Straggler, f: TraceFormatter): str
   }
 }
 
-function describeAction({ node, kind, peer, message, index }: TraceEvent, f: TraceFormatter): string {
-  const server = f.server(node)
+function describeAction({ node, kind, peer, message, index }: TraceEvent, format: TraceFormatter): string {
+  const server = format.server(node)
   const rpc = {
     server,
-    peer: f.server(peer),
-    message: message?.kind === 'Other' ? message.name : f.message(message?.kind),
+    peer: format.server(peer),
+    message: message?.kind === 'Other' ? message.name : format.message(message?.kind),
   }
   switch (kind) {
     case 'start':
@@ -141,17 +146,17 @@ function describeAction({ node, kind, peer, message, index }: TraceEvent, f: Tra
     case 'apply':
       return t('{server} was applying entry {index}.', {
         server,
-        index: index === null ? '?' : f.index(index),
+        index: index === null ? '?' : format.index(index),
       })
     case 'state':
       return t('{server} recorded its state.', { server })
   }
 }
 
-function describeRole({ after: { role, term } }: TraceEvent, f: TraceFormatter): string {
+function describeRole({ after: { role, term } }: TraceEvent, format: TraceFormatter): string {
   if (role === null || term === null) return ''
   return t(
     'It was {role, select, leader {the leader} candidate {a candidate} follower {a follower} other {a pre-candidate}} in term {term}.',
-    { role, term: f.term(term) },
+    { role, term: format.term(term) },
   )
 }

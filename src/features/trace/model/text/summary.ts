@@ -1,3 +1,7 @@
+// The parts of a trace's report that the page and the command line word alike: the headline, references to lines, and
+// the list of conventions. Conventions are the traced program's own ways of naming and numbering things, such as
+// counting entries from 0, as the checker has inferred them.
+
 import { formatList } from '#core/i18n/join.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import type { TraceConventions } from '../normalize/conventions.ts'
@@ -21,15 +25,15 @@ export function getTraceOutcome(report: TraceReport): keyof typeof TRACE_OUTCOME
   if (report.warnings.length > 0) return 'warnings'
   const statuses = report.progress.map(({ status }) => status)
   if (statuses.includes('stalled') || statuses.includes('partial')) return 'stalled'
-  return report.notChecked.length + report.unreadable.length > 0 || statuses.includes('unknown')
-    ? 'partial'
-    : 'clean'
+  const isIncomplete =
+    report.notChecked.length > 0 || report.unreadable.length > 0 || statuses.includes('unknown')
+  return isIncomplete ? 'partial' : 'clean'
 }
 
 const MAX_LISTED_LINES = 8
 
 /**
- * Formats places in a trace as "Line 58" or "Lines 58, 59 and 20 more", or as "a.log:58" for merged files.
+ * Formats line numbers of a trace as "Line 58" or "Lines 58, 59 and 20 more", or as "a.log:58" for merged files.
  * `count` is the total if `lines` holds only the first few.
  */
 export function formatTraceLines(
@@ -75,6 +79,7 @@ export const TRACE_CONVENTION_LABELS: Readonly<Record<keyof TraceConventions, st
   roles: t('Roles'),
 }
 
+/** The labels of conventions' values, keyed by the value as a string. Other values are shown as they are. */
 const VALUE_LABELS: Readonly<Record<string, string>> = {
   true: t('yes'),
   false: t('no'),
@@ -86,7 +91,10 @@ const VALUE_LABELS: Readonly<Record<string, string>> = {
   us: 'µs',
 }
 
-/** Formats the value of a convention. A table of names becomes "yours = Raft's, …". */
+/**
+ * Formats the value of a convention. A table of names becomes a list such as "Ballot = RequestVote, Push =
+ * AppendEntries". It leaves out the names that differ from the paper's only in case and underscores.
+ */
 export function formatTraceConvention(
   value: TraceConventions[keyof TraceConventions] | string | null,
 ): string {
@@ -97,7 +105,10 @@ export function formatTraceConvention(
     .join(', ')
 }
 
-/** Describes how a trace was read, as "label: value" items. Redundant items are omitted. */
+/**
+ * Describes how a trace was read, as "label: value" items. It omits empty tables, and `firstCommitIndex`,
+ * `firstVoteIndex` and `firstAppliedIndex` where they equal `firstIndex`.
+ */
 export const describeTraceConventions = (conventions: TraceConventions): string[] =>
   Object.entries(TRACE_CONVENTION_LABELS).flatMap(([key, label]) => {
     const value = formatTraceConvention(conventions[key as keyof TraceConventions])

@@ -1,3 +1,6 @@
+// Serializes the simulator's messages for the `msg` and `reply` fields of a trace line, as in
+// `"msg":{"Term":2,"CandidateId":3,"LastLogIndex":1,"LastLogTerm":1}`.
+
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Message } from '#core/raft/model/messages.ts'

@@ -1,3 +1,11 @@
+// Writes a simulation as a trace, in the format in which users' own Raft programs log their events (docs/trace.md):
+//
+//   {"t":412031,"node":3,"event":"timeout","term":2,"vote":3,"role":"candidate"}
+//
+// A line shows a server's state after an event, so the writer collects an event's messages while the event runs, and
+// writes its lines when the next one begins. By default, a line has only the state that changed since the server's last
+// line.
+
 import { isServer, type Micros, type ServerId } from '#core/base/ids.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import { copyLog, entriesBetween, type Log } from '#core/raft/model/log.ts'
@@ -12,8 +20,9 @@ import type { World } from '#core/simulation/world.ts'
 import { serializeLogEntry, serializeMessageFields } from './message-fields.ts'
 
 /** A server's state as of its last written line. */
-interface Written {
+interface WrittenState {
   up: boolean
+  /** The result of `stateOf`. */
   readonly state: Record<string, unknown>
   log: Log
   snapshot: Snapshot | null
@@ -28,27 +37,31 @@ export interface TraceOutputLine {
   readonly [field: string]: unknown
 }
 
-/** Observes a simulation and emits it as trace lines (docs/trace.md). Call `end` after the run to flush. */
+/** Observes a simulation and passes its trace lines to `write`. Call `end` after the run to flush. */
 export class TraceWriter implements SimulationObserver {
   private readonly world: World
   private readonly write: (line: TraceOutputLine) => void
   /** Whether every line contains the full state instead of only the changes. */
-  private readonly whole: boolean
-  private readonly written: Written[] = []
+  private readonly repeatsFullState: boolean
+  /** Indexed by server ID minus 1, as `world.hosts` is. */
+  private readonly written: WrittenState[] = []
   private at = 0 as Micros
-  /** An election that an intervention forces is not written as a timeout. */
+  /** Whether the current event is an outside action. An election that it forces is not written as a timeout. */
   private isIntervention = false
+  /** The messages of the current event that have not been written yet. */
   private received: Message | null = null
   private sends: Message[] = []
 
-  constructor(world: World, write: (line: TraceOutputLine) => void, whole = false) {
+  constructor(world: World, write: (line: TraceOutputLine) => void, repeatsFullState = false) {
     this.world = world
     this.write = write
-    this.whole = whole
+    this.repeatsFullState = repeatsFullState
     this.at = world.now
+    // Write each server's `start` line.
     this.end()
   }
 
+  /** Called when an event begins. */
   event(_index: number, at: Micros, _cause: number, trigger: SimulationEventTrigger): void {
     this.end()
     this.isIntervention = trigger.kind === 'Act'
@@ -60,9 +73,10 @@ export class TraceWriter implements SimulationObserver {
     if (!isCopy && isServer(message.from) && isServer(message.to)) this.sends.push(message)
   }
 
+  /** Called when a message is delivered or lost. */
   ended({ message }: InFlightMessage, lost: MessageLossReason | null): void {
     if (lost !== null) return
-    // A resumed server receives several messages in one event.
+    // Flush the previous message first: a server that resumes after a pause receives several in one event.
     this.end()
     if (isServer(message.to)) this.received = message
   }
@@ -77,42 +91,47 @@ export class TraceWriter implements SimulationObserver {
     if (received !== null) this.writeReceived(received, sends)
     for (const host of this.world.hosts) this.writeChange(host)
     for (const message of sends)
-      this.line(message.from as ServerId, 'send', { peer: message.to, ...serializeMessage(message) })
+      this.writeLine(message.from as ServerId, 'send', { peer: message.to, ...serializeMessage(message) })
     for (const host of this.world.hosts) this.writeApplied(host)
   }
 
+  /** Writes a `recv` line, whose reply it removes from `sends`, or a `propose` line for an appended client command. */
   private writeReceived(message: Message, sends: Message[]): void {
     const to = message.to as ServerId
     if (message.kind === 'ClientRequest') {
       const { log, role } = (this.world.hosts[to - 1] as Host).server
       const entry = log.buffer[log.length - 1 - log.base]
-      if (role === 'leader' && entry !== undefined && log.length > (this.written[to - 1]?.log.length ?? 0))
-        this.line(to, 'propose', { index: entry.index, command: formatEntryPayload(entry.command) })
+      const hasLogGrown = log.length > (this.written[to - 1]?.log.length ?? 0)
+      if (role === 'leader' && entry !== undefined && hasLogGrown)
+        this.writeLine(to, 'propose', { index: entry.index, command: formatEntryPayload(entry.command) })
       return
     }
-    const answer = sends.findIndex((sent) => sent.to === message.from && sent.kind === `${message.kind}Reply`)
-    const [reply] = answer < 0 ? [] : sends.splice(answer, 1)
-    const replied = reply === undefined ? {} : { reply: serializeMessageFields(reply) }
-    this.line(to, 'recv', { peer: message.from, ...serializeMessage(message), ...replied })
+    const replyIndex = sends.findIndex(
+      (sent) => sent.to === message.from && sent.kind === `${message.kind}Reply`,
+    )
+    const [reply] = replyIndex < 0 ? [] : sends.splice(replyIndex, 1)
+    const replyField = reply === undefined ? {} : { reply: serializeMessageFields(reply) }
+    this.writeLine(to, 'recv', { peer: message.from, ...serializeMessage(message), ...replyField })
   }
 
+  /** Writes a line if a server is new, has crashed or restarted, or has changed in a way that no line shows yet. */
   private writeChange(host: Host): void {
     const { id, up, server } = host
     const written = this.written[id - 1]
-    if (written !== undefined && written.up !== up) {
-      written.up = up
-      if (up) this.line(id, 'start')
-      else this.write({ t: this.at, node: id, event: 'crash' })
-    } else if (written === undefined) {
-      this.line(id, 'start')
+    if (written === undefined) {
+      this.writeLine(id, 'start')
       if (!up) this.write({ t: this.at, node: id, event: 'crash' })
+    } else if (written.up !== up) {
+      written.up = up
+      if (up) this.writeLine(id, 'start')
+      else this.write({ t: this.at, node: id, event: 'crash' })
     } else if (up && this.hasChanged(host, written)) {
       const isTimeout = server.role === 'candidate' && server.currentTerm !== written.state['term']
-      this.line(id, isTimeout && !this.isIntervention ? 'timeout' : 'state')
+      this.writeLine(id, isTimeout && !this.isIntervention ? 'timeout' : 'state')
     }
   }
 
-  private hasChanged({ server }: Host, written: Written): boolean {
+  private hasChanged({ server }: Host, written: WrittenState): boolean {
     const now = stateOf(server)
     return Object.keys(now).some((key) => now[key] !== written.state[key]) || !isSameLog(server, written)
   }
@@ -122,20 +141,22 @@ export class TraceWriter implements SimulationObserver {
     if (!up || written === undefined || written.lastApplied === server.lastApplied) return
     const from = (written.lastApplied + 1) as typeof server.lastApplied
     for (const { index, command } of entriesBetween(server.log, from, server.lastApplied))
-      this.line(id, 'apply', { index, command: formatEntryPayload(command) })
-    Object.assign(this.written[id - 1] as Written, { lastApplied: server.lastApplied })
+      this.writeLine(id, 'apply', { index, command: formatEntryPayload(command) })
+    // `writeLine` has replaced the record that `written` refers to.
+    Object.assign(this.written[id - 1] as WrittenState, { lastApplied: server.lastApplied })
   }
 
-  private line(id: ServerId, event: string, about: object = {}): void {
+  /** Writes a line with the server's current state, and remembers that state. */
+  private writeLine(id: ServerId, event: string, eventFields: object = {}): void {
     const { server, up } = this.world.hosts[id - 1] as Host
     const written = this.written[id - 1]
     const state = stateOf(server)
-    const isWhole = this.whole || event === 'start' || written === undefined
+    const isWhole = this.repeatsFullState || event === 'start' || written === undefined
     const changed = isWhole
       ? state
       : Object.fromEntries(Object.entries(state).filter(([key, value]) => written.state[key] !== value))
     const log = isWhole ? logOf(server) : logSince(server, written)
-    this.write({ t: this.at, node: id, event, ...about, ...changed, ...log })
+    this.write({ t: this.at, node: id, event, ...eventFields, ...changed, ...log })
     const lastApplied = event === 'start' ? server.lastApplied : (written?.lastApplied ?? 0)
     this.written[id - 1] = { up, state, log: copyLog(server.log), snapshot: server.snapshot, lastApplied }
   }
@@ -143,22 +164,28 @@ export class TraceWriter implements SimulationObserver {
 
 const serializeMessage = (message: Message) => ({ type: message.kind, msg: serializeMessageFields(message) })
 
+/** Returns a line's state fields other than the log. `members` is `null` during a joint configuration. */
 function stateOf(server: Host['server']): Record<string, unknown> {
   const { currentTerm: term, votedFor: vote, role, commitIndex: commit } = server
   const { voters, next } = currentConfiguration(server)
   return { term, vote, role, commit, members: next === null ? voters : null }
 }
 
-type StoredLog = Pick<Written, 'log' | 'snapshot'>
+type StoredLog = Pick<WrittenState, 'log' | 'snapshot'>
 
-const isSameLog = ({ log: a, snapshot }: StoredLog, { log: b, snapshot: other }: StoredLog): boolean =>
-  a.buffer === b.buffer && a.length === b.length && snapshot === other
+/** An entry in a buffer is never overwritten, so logs with the same buffer and length have the same entries. */
+const isSameLog = (now: StoredLog, before: StoredLog): boolean =>
+  now.log.buffer === before.log.buffer &&
+  now.log.length === before.log.length &&
+  now.snapshot === before.snapshot
 
+/** Returns the fields that give a whole log. `logFrom` is needed if the log keeps entries that the snapshot covers. */
 function logOf({ log, snapshot }: StoredLog): object {
   const entries = log.buffer.slice(0, log.length - log.base).map(serializeLogEntry)
   if (snapshot === null) return { log: entries }
   const { lastIncludedIndex, lastIncludedTerm } = snapshot
-  // The log's own boundary is what the server compares with prevLogTerm, even if a bug has made it wrong.
+  // Write the log's own base and term rather than the snapshot's. They are what the server compares with prevLogTerm,
+  // even if a bug has made them wrong.
   if (log.base >= lastIncludedIndex) return { snap: [log.base, log.baseTerm], log: entries }
   return { snap: [lastIncludedIndex, lastIncludedTerm], logFrom: log.base + 1, log: entries }
 }
@@ -166,11 +193,11 @@ function logOf({ log, snapshot }: StoredLog): object {
 /** Returns only the appended entries if the log merely grew, and otherwise the whole log. */
 function logSince(now: StoredLog, before: StoredLog): object {
   if (isSameLog(now, before)) return {}
-  const [log, was] = [now.log, before.log]
-  if (log.buffer !== was.buffer || now.snapshot !== before.snapshot || log.length < was.length)
+  const [log, oldLog] = [now.log, before.log]
+  if (log.buffer !== oldLog.buffer || now.snapshot !== before.snapshot || log.length < oldLog.length)
     return logOf(now)
   return {
-    logFrom: was.length + 1,
-    log: log.buffer.slice(was.length - was.base, log.length - log.base).map(serializeLogEntry),
+    logFrom: oldLog.length + 1,
+    log: log.buffer.slice(oldLog.length - oldLog.base, log.length - log.base).map(serializeLogEntry),
   }
 }

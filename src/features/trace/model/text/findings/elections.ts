@@ -1,8 +1,14 @@
+// What the trace checker's report says when a user's Raft program breaks a rule about voting or becoming leader.
+//
+// For each rule, `describe` returns a sentence about what the server did, and then the evidence or the consequence.
+// `hint` says where to look in the program, and `field` is the field of the trace line to highlight. `safeVariant` is
+// added when the violation is only a warning, because a safe variant of Raft would do the same.
+
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 
-/** The text of the findings about voting and becoming leader. */
+/** The text for each election rule, by the rule's ID. */
 export const ELECTION_FINDINGS = {
   VotesOncePerTerm: {
     name: t('one vote per term'),
@@ -13,18 +19,21 @@ export const ELECTION_FINDINGS = {
     safeVariant: t(
       'This is safe only if a candidate that gives its vote away never goes on to win that term.',
     ),
-    describe: (server, details, f) => {
-      const [candidate, first] = [f.server(details.candidate), f.server(details.first)]
-      const values = { server, candidate, first, term: f.term(details.term) }
+    describe: (server, details, format) => {
+      const [candidate, first] = [format.server(details.candidate), format.server(details.first)]
+      const values = { server, candidate, first, term: format.term(details.term) }
+      const describeVotes = () => {
+        if (candidate === server)
+          return t('{server} voted for itself in term {term}, though it had voted for {first}.', values)
+        if (first === server)
+          return t('{server} voted for {candidate} in term {term}, though it had voted for itself.', values)
+        return t(
+          /* id: traceVotedTwice */ '{server} voted for {candidate} in term {term}, though it had voted for {first}.',
+          values,
+        )
+      }
       return [
-        candidate === server
-          ? t('{server} voted for itself in term {term}, though it had voted for {first}.', values)
-          : first === server
-            ? t('{server} voted for {candidate} in term {term}, though it had voted for itself.', values)
-            : t(
-                /* id: traceVotedTwice */ '{server} voted for {candidate} in term {term}, though it had voted for {first}.',
-                values,
-              ),
+        describeVotes(),
         t('If a server votes twice in a term, two candidates can each get a majority.'),
       ]
     },
@@ -35,19 +44,19 @@ export const ELECTION_FINDINGS = {
     hint: t(
       'Check that every path that grants a vote compares the logs: lastLogTerm first, and lastLogIndex only if the terms are equal.',
     ),
-    describe: (server, { peer, own, theirs, isLogKnown }, f) => [
+    describe: (server, { peer, own: voterLast, theirs: candidateLast, isLogKnown }, format) => [
       t(
         /* id: traceVotedForStaleLog */ '{server} voted for {candidate}, though {server}’s log is more up-to-date.',
         {
           server,
-          candidate: f.server(peer),
+          candidate: format.server(peer),
         },
       ),
       joinSentences(
         isLogKnown
-          ? f.describeLogEnd(server, own)
-          : t('{server} had acknowledged {entry}.', { server, entry: f.entry(own) }),
-        f.describeLogEnd(f.server(peer), theirs),
+          ? format.describeLogEnd(server, voterLast)
+          : t('{server} had acknowledged {entry}.', { server, entry: format.entry(voterLast) }),
+        format.describeLogEnd(format.server(peer), candidateLast),
       ),
     ],
   },
@@ -55,11 +64,11 @@ export const ELECTION_FINDINGS = {
     name: t('votes are recorded'),
     field: 'vote',
     hint: t('Check that the RequestVote handler sets votedFor before it replies.'),
-    describe: (server, { peer, term }, f) => [
+    describe: (server, { peer, term }, format) => [
       t('{server} voted for {candidate} in term {term}, but did not record the vote in votedFor.', {
         server,
-        candidate: f.server(peer),
-        term: f.term(term),
+        candidate: format.server(peer),
+        term: format.term(term),
       }),
       t('The server can now vote again in the same term, which can produce two leaders.'),
     ],
@@ -70,11 +79,11 @@ export const ELECTION_FINDINGS = {
     hint: t(
       'Check the conditions for a vote. Compare lastLogTerm before lastLogIndex, and grant the vote even if the logs are equally up-to-date or the same candidate asks again.',
     ),
-    describe: (server, { peer, term }, f) => [
+    describe: (server, { peer, term }, format) => [
       t('{server} refused to vote for {candidate} in term {term}, though Figure 2 says to grant the vote.', {
         server,
-        candidate: f.server(peer),
-        term: f.term(term),
+        candidate: format.server(peer),
+        term: format.term(term),
       }),
       t(
         'The server had not voted for anyone else in this term, and the candidate’s log is at least as up-to-date as its own.',
@@ -85,8 +94,11 @@ export const ELECTION_FINDINGS = {
     name: t('each election has a new term'),
     field: 'term',
     hint: t('Increment currentTerm at every election timeout, even if the server is already a candidate.'),
-    describe: (server, { term }, f) => [
-      t('{server} started an election without advancing beyond term {term}.', { server, term: f.term(term) }),
+    describe: (server, { term }, format) => [
+      t('{server} started an election without advancing beyond term {term}.', {
+        server,
+        term: format.term(term),
+      }),
       t(
         'Servers that have already voted in that term cannot change their votes, so a split vote may never end.',
       ),
@@ -97,10 +109,10 @@ export const ELECTION_FINDINGS = {
     field: 'vote',
     hint: t('Set votedFor to the server’s own ID when it starts an election.'),
     safeVariant: t('This is safe only if the server refuses other candidates for the rest of the term.'),
-    describe: (server, { term }, f) => [
+    describe: (server, { term }, format) => [
       t('{server} asked for votes in term {term}, but did not record its own vote in votedFor.', {
         server,
-        term: f.term(term),
+        term: format.term(term),
       }),
       t('The server can now vote again in the same term, which can produce two leaders.'),
     ],
@@ -111,10 +123,10 @@ export const ELECTION_FINDINGS = {
     hint: t(
       'Ignore the election timer while the server leads. If it stepped down or restarted first, record that with a “state” or “start” line.',
     ),
-    describe: (server, { term }, f) => [
+    describe: (server, { term }, format) => [
       t('{server} started an election while it was the leader of term {term}.', {
         server,
-        term: f.term(term),
+        term: format.term(term),
       }),
       t('This ends its own term, and the cluster has no leader until the election is over.'),
     ],
@@ -126,28 +138,28 @@ export const ELECTION_FINDINGS = {
       'Take lastLogIndex and lastLogTerm from the last entry in the log, or from the snapshot if the log is empty.',
     ),
     safeVariant: t('These values cannot win extra votes, but they may cost some.'),
-    describe: (server, { own, claimed }, f) => {
+    describe: (server, { own: actual, claimed }, format) => {
       const values = {
         server,
-        term: f.term(claimed.term),
-        claimed: f.entry(claimed),
-        entry: f.entry(own),
-        isEmpty: own.index === 0,
+        term: format.term(claimed.term),
+        claimed: format.entry(claimed),
+        entry: format.entry(actual),
+        isEmpty: actual.index === 0,
       }
-      return [
-        claimed.index > 0
-          ? t(
-              '{server}’s RequestVote says that its log ends with {claimed}, but the log {isEmpty, select, true {is empty} other {ends with {entry}}}.',
-              values,
-            )
-          : claimed.term > 0
-            ? t(
-                '{server}’s RequestVote has lastLogTerm {term}, but its log {isEmpty, select, true {is empty} other {ends with {entry}}}.',
-                values,
-              )
-            : t('{server}’s RequestVote says that its log is empty, but the log ends with {entry}.', values),
-        t('Voters rely on these values to decide whose log is more up-to-date.'),
-      ]
+      const describeMismatch = () => {
+        if (claimed.index > 0)
+          return t(
+            '{server}’s RequestVote says that its log ends with {claimed}, but the log {isEmpty, select, true {is empty} other {ends with {entry}}}.',
+            values,
+          )
+        if (claimed.term > 0)
+          return t(
+            '{server}’s RequestVote has lastLogTerm {term}, but its log {isEmpty, select, true {is empty} other {ends with {entry}}}.',
+            values,
+          )
+        return t('{server}’s RequestVote says that its log is empty, but the log ends with {entry}.', values)
+      }
+      return [describeMismatch(), t('Voters rely on these values to decide whose log is more up-to-date.')]
     },
   },
   ElectedByMajority: {
@@ -156,14 +168,21 @@ export const ELECTION_FINDINGS = {
     hint: t(
       'Count each server’s vote only once, count only replies to this term’s requests, and step down on seeing a higher term.',
     ),
-    describe: (server, { term, supporters, servers, keptRole, isAheadOfReplies }, f) => {
-      const values = { server, term: f.term(term), count: servers, supporters: f.servers(supporters) }
+    describe: (server, { term, supporters, servers, keptRole, isAheadOfReplies }, format) => {
+      const values = {
+        server,
+        term: format.term(term),
+        count: servers,
+        supporters: format.servers(supporters),
+      }
+      const describePromotion = () => {
+        if (keptRole) return t('{server} remained leader when it moved to term {term}.', values)
+        return isAheadOfReplies
+          ? t('{server} became leader of term {term} before it had received a majority of votes.', values)
+          : t('{server} became leader of term {term} without a majority of votes.', values)
+      }
       return [
-        keptRole
-          ? t('{server} remained leader when it moved to term {term}.', values)
-          : isAheadOfReplies
-            ? t('{server} became leader of term {term} before it had received a majority of votes.', values)
-            : t('{server} became leader of term {term} without a majority of votes.', values),
+        describePromotion(),
         isAheadOfReplies
           ? t(
               'Of the {count} servers, it had votes only from {supporters}. Enough others had voted for it, but their replies had not arrived.',
@@ -177,8 +196,8 @@ export const ELECTION_FINDINGS = {
     name: t('only a candidate becomes leader'),
     field: 'role',
     hint: t('Count a vote only if the server is still a candidate in the term in which it sent the request.'),
-    describe: (server, { term }, f) => [
-      t('{server} went from follower to leader within term {term}.', { server, term: f.term(term) }),
+    describe: (server, { term }, format) => [
+      t('{server} went from follower to leader within term {term}.', { server, term: format.term(term) }),
       t('A server that has stepped down or restarted must win a new election to become leader.'),
     ],
   },
@@ -188,12 +207,12 @@ export const ELECTION_FINDINGS = {
     hint: t(
       'Become a follower on seeing a higher term, or on receiving an AppendEntries request whose term equals currentTerm.',
     ),
-    describe: (server, { peer, term, kind }, f) => [
+    describe: (server, { peer, term, kind }, format) => [
       t('{server} remained a candidate after receiving {peer}’s {message} in term {term}.', {
         server,
-        peer: f.server(peer),
-        message: f.message(kind),
-        term: f.term(term),
+        peer: format.server(peer),
+        message: format.message(kind),
+        term: format.term(term),
       }),
       kind === 'AppendEntries'
         ? t('The term already has a leader, and another election would disrupt the cluster.')

@@ -1,3 +1,7 @@
+// What the texts of the trace checker's findings, its reports of a violated rule, have in common. The checker numbers
+// entries and terms from 1, as the paper does. The texts convert them back, so that the author of a program that counts
+// from 0 reads the same numbers in the report as in the trace.
+
 import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { TraceFindingDetails, TraceRuleId } from '../../checks/finding.ts'
@@ -6,14 +10,19 @@ import type { TraceConventions } from '../../normalize/conventions.ts'
 
 const MAX_COMMAND_LENGTH = 40
 
-/** Formats servers, indexes and terms the way the traced program writes them. */
+/** Formats servers, indexes and terms the way the traced program writes them. A server is an index into `names`. */
 export function createTraceFormatter(
   names: readonly string[],
   { firstIndex, firstCommitIndex, firstTerm }: TraceConventions,
 ) {
-  const server = (node: number | null) => (names[node ?? -1] ?? '?').replace(/^\d+$/, 'S$&')
+  const server = (node: number | null) => {
+    const name = node === null ? undefined : names[node]
+    if (name === undefined) return '?'
+    return /^\d+$/.test(name) ? `S${name}` : name
+  }
   const index = (value: number) => value + firstIndex - 1
   const term = (value: number) => value + firstTerm - 1
+  // Term 0 means that the trace does not show the entry's term.
   const entry = (id: RecordedEntryId) =>
     id.term > 0
       ? t('entry {index} from term {term}', { index: index(id.index), term: term(id.term) })
@@ -47,11 +56,11 @@ export type TraceFormatter = ReturnType<typeof createTraceFormatter>
 /** How a rule is named, and how a violation of it is explained to the program's author. */
 interface TraceRuleText<Rule extends TraceRuleId> {
   readonly name: string
-  /** The trace field to highlight, if a single one is at fault. */
+  /** The trace field to highlight, if a single one is at fault. A message's fields are capitalized, as in `Term`. */
   readonly field?: string
   /** Which part of the implementation to inspect. It names only causes that the evidence allows. */
   readonly hint: string | ((details: TraceFindingDetails<Rule>) => string)
-  /** Why a violation of this safety rule is only a warning, where a safe variant of Raft would do the same. */
+  /** Added when a violation is only a warning, because a safe variant of Raft would do the same. */
   readonly safeVariant?: string
   /** `server` is the name of the server at fault. The detail gives the evidence or the consequence. */
   readonly describe: (

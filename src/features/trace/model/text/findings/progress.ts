@@ -1,9 +1,15 @@
+// What the trace checker's report says when a user's Raft program fails to make progress: elections fail, followers
+// never catch up, or entries are never committed or applied.
+//
+// For each rule, `describe` returns the symptom and then the evidence for it, with durations given in microseconds.
+// `hint` says where to look in the program, and `field` is the field of the trace line to highlight.
+
 import { describeDuration } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 import { describeWait, STALL_TEXT } from './stalls.ts'
 
-/** How `count` elections of a streak failed, and what to check. */
+/** The ways in which consecutive elections can fail. `count` is how many of them failed in that way. */
 const FAILED_ELECTION_TEXT = {
   splitVote: {
     describe: (count: number) =>
@@ -66,7 +72,7 @@ const FAILED_ELECTION_TEXT = {
   },
 }
 
-/** The text of the findings about a lack of progress. */
+/** The text for each rule about progress, by the rule's ID. */
 export const PROGRESS_FINDINGS = {
   NextIndexBacksOff: {
     name: t('nextIndex backs off'),
@@ -74,8 +80,8 @@ export const PROGRESS_FINDINGS = {
     hint: t(
       'Decrease nextIndex when a follower rejects AppendEntries in the current term, and check the follower’s hint.',
     ),
-    describe: (server, { follower, index, count }, f) => {
-      const values = { server, follower: f.server(follower), index: f.index(index), count }
+    describe: (server, { follower, index, count }, format) => {
+      const values = { server, follower: format.server(follower), index: format.index(index), count }
       return [
         t(
           '{server} never lowered prevLogIndex below {index}, though {follower} rejected {count} requests in a row.',
@@ -95,11 +101,11 @@ export const PROGRESS_FINDINGS = {
         : t(
             'Either a request from the leader does not reset the election timer, or a timer that has already fired still starts an election after the reset. Check both.',
           ),
-    describe: (server, { peer, micros, interval }, f) => [
+    describe: (server, { peer, micros, interval }, format) => [
       t('{server} timed out {duration} after hearing from its leader, {leader}.', {
         server,
         duration: describeDuration(micros),
-        leader: f.server(peer),
+        leader: format.server(peer),
       }),
       t('Requests were arriving about every {interval}, so no election was needed.', {
         interval: describeDuration(interval),
@@ -125,10 +131,10 @@ export const PROGRESS_FINDINGS = {
   ElectionsSucceed: {
     name: t('elections produce a leader'),
     hint: ({ cause }) => FAILED_ELECTION_TEXT[cause].hint,
-    describe: (_, { cause, term, count, countWithCause }, f) => [
+    describe: (_, { cause, term, count, countWithCause }, format) => [
       t('{count} elections in a row produced no leader, starting in term {term}.', {
         count,
-        term: f.term(term),
+        term: format.term(term),
       }),
       FAILED_ELECTION_TEXT[cause].describe(countWithCause),
     ],
@@ -178,10 +184,10 @@ export const PROGRESS_FINDINGS = {
             'The next heartbeat was not even due. Check that every request from the leader resets the election timer, and that the timeout is several heartbeat intervals long.',
           )
     },
-    describe: (_, { term, count, silence }, f) => [
+    describe: (_, { term, count, silence }, format) => [
       t('{count} leaders in a row were deposed by their own followers, starting in term {term}.', {
         count,
-        term: f.term(term),
+        term: format.term(term),
       }),
       t(
         'Each leader was running and within reach. The followers typically timed out {duration} after last hearing from it.',
@@ -196,8 +202,8 @@ export const PROGRESS_FINDINGS = {
     hint: t(
       'Check which entries the leader sends, and make sure that it updates matchIndex and then commitIndex after each reply.',
     ),
-    describe: (server, { cause, index, count }, f) => {
-      const values = { server, index: f.index(index) }
+    describe: (server, { cause, index, count }, format) => {
+      const values = { server, index: format.index(index) }
       return [
         cause === 'uncommitted'
           ? t('{server} never committed entry {index}, though a majority stored it.', values)
@@ -211,7 +217,7 @@ export const PROGRESS_FINDINGS = {
   },
   FollowerCatchesUp: {
     name: t('followers catch up'),
-    hint: ({ obstacle }) =>
+    hint: ({ obstacle: reason }) =>
       ({
         snapshotIgnored: t(
           'Snapshots kept arriving without changing the log. Check when the follower installs one, and that the leader then moves nextIndex past it.',
@@ -228,9 +234,9 @@ export const PROGRESS_FINDINGS = {
         entriesNotSent: t(
           'The follower was not rejecting them. Unless messages were lost, check which entries the leader sends, and that it sends them again until they are acknowledged.',
         ),
-      })[obstacle],
-    describe: (server, { leader, count }, f) => [
-      t('{server} never caught up with its leader, {leader}.', { server, leader: f.server(leader) }),
+      })[reason],
+    describe: (server, { leader, count }, format) => [
+      t('{server} never caught up with its leader, {leader}.', { server, leader: format.server(leader) }),
       t('It lacked a committed entry, and its last {count} requests left its log unchanged.', { count }),
     ],
   },
@@ -240,11 +246,11 @@ export const PROGRESS_FINDINGS = {
     hint: t(
       'Set leaderCommit to the current commitIndex in every AppendEntries request, including heartbeats.',
     ),
-    describe: (server, { follower, index, count }, f) => [
+    describe: (server, { follower, index, count }, format) => [
       t('{server} committed entry {index}, but never told {follower}, which stores it.', {
         server,
-        index: f.index(index),
-        follower: f.server(follower),
+        index: format.index(index),
+        follower: format.server(follower),
       }),
       t('The next {count} requests to arrive all had a lower leaderCommit.', { count }),
     ],
@@ -255,11 +261,11 @@ export const PROGRESS_FINDINGS = {
     hint: t(
       'Update commitIndex from leaderCommit on every successful AppendEntries request, including heartbeats.',
     ),
-    describe: (server, { commit, leaderCommit, count }, f) => [
+    describe: (server, { commit, leaderCommit, count }, format) => [
       t('{server} left its commitIndex at {index}, though leaderCommit was {leaderCommit}.', {
         server,
-        index: f.commitIndex(commit),
-        leaderCommit: f.commitIndex(leaderCommit),
+        index: format.commitIndex(commit),
+        leaderCommit: format.commitIndex(leaderCommit),
       }),
       t('It accepted {count} requests that allowed it to advance its commitIndex.', { count }),
     ],
@@ -270,8 +276,8 @@ export const PROGRESS_FINDINGS = {
     hint: t(
       'Whenever commitIndex advances, wake the code that applies entries. Also check that this code is not blocked.',
     ),
-    describe: (server, { index, count }, f) => [
-      t('{server} committed entry {index}, but never applied it.', { server, index: f.index(index) }),
+    describe: (server, { index, count }, format) => [
+      t('{server} committed entry {index}, but never applied it.', { server, index: format.index(index) }),
       t('It handled {count} more events afterward.', { count }),
     ],
   },

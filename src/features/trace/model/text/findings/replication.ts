@@ -1,7 +1,14 @@
+// What the trace checker's report says when a user's Raft program breaks a rule about replicating, committing or
+// compacting the log.
+//
+// Each rule has a `hint` about where to look in the program, and usually a `field` of the trace line to highlight.
+// `describe` returns two texts: what the server did, and the evidence or the consequence. Its `format` writes servers,
+// indexes and terms as the program does. `safeVariant` is added when a violation is only a warning.
+
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 
-/** The text of the findings about replicating, committing and compacting the log. */
+/** The text for each replication rule, by the rule's ID. */
 export const REPLICATION_FINDINGS = {
   ConsistencyCheck: {
     name: t('the consistency check'),
@@ -12,28 +19,25 @@ export const REPLICATION_FINDINGS = {
     safeVariant: t(
       'This heartbeat changed nothing, which is safe only if the leader does not take the reply as a match.',
     ),
-    describe: (server, { peer, prev, ownTerm, length }, f) => {
-      const values = { server, index: f.index(prev.index), term: f.term(prev.term) }
-      return [
-        t(
-          '{server} accepted {leader}’s AppendEntries, though {server}’s log does not match at prevLogIndex.',
-          {
-            server,
-            leader: f.server(peer),
-          },
-        ),
-        ownTerm !== null
-          ? t('prevLogTerm is {term}, but {server}’s entry {index} is from term {ownTerm}.', {
-              ...values,
-              ownTerm: f.term(ownTerm),
-            })
-          : length === 0
-            ? t('prevLogIndex is {index}, but {server}’s log is empty.', values)
-            : t('prevLogIndex is {index}, but {server}’s log ends with entry {last}.', {
-                ...values,
-                last: f.index(length),
-              }),
-      ]
+    describe: (server, { peer, prev, ownTerm, length }, format) => {
+      const values = { server, index: format.index(prev.index), term: format.term(prev.term) }
+      const sentence = t(
+        '{server} accepted {leader}’s AppendEntries, though {server}’s log does not match at prevLogIndex.',
+        { server, leader: format.server(peer) },
+      )
+      const describeMismatch = () => {
+        if (ownTerm !== null)
+          return t('prevLogTerm is {term}, but {server}’s entry {index} is from term {ownTerm}.', {
+            ...values,
+            ownTerm: format.term(ownTerm),
+          })
+        if (length === 0) return t('prevLogIndex is {index}, but {server}’s log is empty.', values)
+        return t('prevLogIndex is {index}, but {server}’s log ends with entry {last}.', {
+          ...values,
+          last: format.index(length),
+        })
+      }
+      return [sentence, describeMismatch()]
     },
   },
   AcceptsMatchingEntries: {
@@ -42,8 +46,8 @@ export const REPLICATION_FINDINGS = {
     hint: t(
       'Check how prevLogIndex and prevLogTerm are tested, including at a snapshot boundary, and make sure that only conflicts truncate the log.',
     ),
-    describe: (server, { peer, prev, acknowledgedIndex }, f) => {
-      const values = { server, leader: f.server(peer), index: f.index(prev.index) }
+    describe: (server, { peer, prev, acknowledgedIndex }, format) => {
+      const values = { server, leader: format.server(peer), index: format.index(prev.index) }
       return acknowledgedIndex === null
         ? [
             t(
@@ -55,7 +59,7 @@ export const REPLICATION_FINDINGS = {
         : [
             t(
               '{server} rejected a request with prevLogIndex {index} after acknowledging entry {acknowledged} in the same term.',
-              { ...values, acknowledged: f.index(acknowledgedIndex) },
+              { ...values, acknowledged: format.index(acknowledgedIndex) },
             ),
             t(
               'It may have deleted entries that the leader relies on. Add the “log” field to the trace to find out.',
@@ -69,8 +73,8 @@ export const REPLICATION_FINDINGS = {
     hint: t(
       'Truncate the log only at an entry whose term differs from that of the leader’s entry. When installing a snapshot whose last entry matches the log, keep the entries that follow it.',
     ),
-    describe: (server, { first, last, trigger, peer, wereUnneeded }, f) => {
-      const values = { server, entries: f.entries(first, last), leader: f.server(peer) }
+    describe: (server, { first, last, trigger, peer, wereUnneeded }, format) => {
+      const values = { server, entries: format.entries(first, last), leader: format.server(peer) }
       return [
         {
           appendEntries: t(
@@ -99,8 +103,8 @@ export const REPLICATION_FINDINGS = {
     hint: t(
       'Compare each new entry with the log. At the first difference, truncate the log and append the remaining new entries.',
     ),
-    describe: (server, { peer, entry, fault }, f) => {
-      const values = { server, leader: f.server(peer), entry: f.entry(entry) }
+    describe: (server, { peer, entry, fault }, format) => {
+      const values = { server, leader: format.server(peer), entry: format.entry(entry) }
       return fault === 'missing'
         ? [
             t('{server} acknowledged {entry}, but does not have it.', values),
@@ -116,15 +120,15 @@ export const REPLICATION_FINDINGS = {
     name: t('followers append only the leader’s entries'),
     field: 'log',
     hint: t('Skip entries that the log already has, and accept client commands only as leader.'),
-    describe: (server, { index, term, isProposal }, f) => [
+    describe: (server, { index, term, isProposal }, format) => [
       isProposal
         ? t('{server} appended a command at index {index}, though it is not the leader.', {
             server,
-            index: f.index(index),
+            index: format.index(index),
           })
         : t('{server} appended {entry}, though the leader’s request has no entry at that index.', {
             server,
-            entry: f.entry({ index, term }),
+            entry: format.entry({ index, term }),
           }),
       t('Its log can now differ from the leader’s in a way that the consistency check does not detect.'),
     ],
@@ -138,12 +142,12 @@ export const REPLICATION_FINDINGS = {
     safeVariant: t(
       'This is safe only if the follower checks that its log matches the leader’s that far, as it does here.',
     ),
-    describe: (server, { commit, limit, peer, leaderCommit }, f) => {
+    describe: (server, { commit, limit, peer, leaderCommit }, format) => {
       const values = {
         server,
-        index: f.commitIndex(commit),
-        leader: f.server(peer),
-        limit: f.commitIndex(limit),
+        index: format.commitIndex(commit),
+        leader: format.server(peer),
+        limit: format.commitIndex(limit),
       }
       if (peer === null)
         return [
@@ -161,7 +165,7 @@ export const REPLICATION_FINDINGS = {
               values,
             ),
         leaderCommit !== null && leaderCommit < commit
-          ? t('leaderCommit is {index}.', { index: f.commitIndex(leaderCommit) })
+          ? t('leaderCommit is {index}.', { index: format.commitIndex(leaderCommit) })
           : t('Entries that the request has not verified can differ from the leader’s.'),
       ]
     },
@@ -170,15 +174,16 @@ export const REPLICATION_FINDINGS = {
     name: t('snapshots cover committed entries'),
     field: 'snap',
     hint: t('Check where lastIncludedIndex and lastIncludedTerm are set, and which entries stay in the log.'),
-    describe: (server, { fault, index, term, other }, f) => {
-      const values = { server, index: f.index(index), term: f.term(term) }
+    // `other` is what contradicts the snapshot: the entry's real term or, in the last case, the server's commitIndex.
+    describe: (server, { fault, index, term, other }, format) => {
+      const values = { server, index: format.index(index), term: format.term(term) }
       if (fault === 'wrongTerm')
         return [
           t(
             '{server}’s snapshot records term {term} for entry {index}, but that entry is from term {ownTerm}.',
             {
               ...values,
-              ownTerm: f.term(other),
+              ownTerm: format.term(other),
             },
           ),
           t('Elections and the consistency check both rely on this term.'),
@@ -188,14 +193,14 @@ export const REPLICATION_FINDINGS = {
           t('{server} kept the entries beyond the end of a snapshot that conflicts with its log.', values),
           t('The snapshot ends with {entry}, but {server}’s entry there was from term {ownTerm}.', {
             server,
-            entry: f.entry({ index, term }),
-            ownTerm: f.term(other),
+            entry: format.entry({ index, term }),
+            ownTerm: format.term(other),
           }),
         ]
       return [
         t('{server} took a snapshot through entry {index}, though its commitIndex was {commitIndex}.', {
           ...values,
-          commitIndex: f.commitIndex(other),
+          commitIndex: format.commitIndex(other),
         }),
         t('A new leader can still replace an entry that is not committed.'),
       ]
@@ -205,12 +210,12 @@ export const REPLICATION_FINDINGS = {
     name: t('new entries have the leader’s term'),
     field: 'log',
     hint: t('Give each new entry the leader’s currentTerm.'),
-    describe: (server, { index, entryTerm, term }, f) => [
+    describe: (server, { index, entryTerm, term }, format) => [
       t('{server} appended entry {index} with term {entryTerm}, though it is the leader of term {term}.', {
         server,
-        index: f.index(index),
-        entryTerm: f.term(entryTerm),
-        term: f.term(term),
+        index: format.index(index),
+        entryTerm: format.term(entryTerm),
+        term: format.term(term),
       }),
       t('Another leader may have created a different entry with the same index and term.'),
     ],
@@ -219,11 +224,11 @@ export const REPLICATION_FINDINGS = {
     name: t('only a leader sends AppendEntries'),
     field: 'Term',
     hint: t('Build the whole request under the lock, after checking that the server is still the leader.'),
-    describe: (server, { term, kind }, f) => [
+    describe: (server, { term, kind }, format) => [
       t('{server} sent {message} in term {term}, though it had stepped down on entering that term.', {
         server,
-        message: f.message(kind),
-        term: f.term(term),
+        message: format.message(kind),
+        term: format.term(term),
       }),
       t('The receiver takes it for that term’s leader, and can replace committed entries with the sender’s.'),
     ],
@@ -231,8 +236,10 @@ export const REPLICATION_FINDINGS = {
   RequestMatchesLeader: {
     name: t('requests match the leader’s state'),
     hint: t('Build the whole request under the lock, after checking that the server is still the leader.'),
-    describe: (server, { fault, peer, index, value, own }, f) => {
-      const follower = f.server(peer)
+    // For a wrong entry, `value` is its term in the request, and `own` its term in the leader's log, which is negative
+    // if the log has no such entry. For a wrong leaderCommit, `index` is that, and `own` the leader's commitIndex.
+    describe: (server, { fault, peer, index, value, own }, format) => {
+      const follower = format.server(peer)
       return fault === 'entry'
         ? [
             t(
@@ -240,17 +247,17 @@ export const REPLICATION_FINDINGS = {
               {
                 server,
                 follower,
-                entry: f.entry({ index, term: value }),
+                entry: format.entry({ index, term: value }),
               },
             ),
             own < 0
               ? t('Its log had no entry at that index.')
-              : t('The leader’s entry at that index was from term {term}.', { term: f.term(own) }),
+              : t('The leader’s entry at that index was from term {term}.', { term: format.term(own) }),
           ]
         : [
             t(
               '{server} sent {follower} a leaderCommit of {index}, though its own commitIndex was at most {commitIndex}.',
-              { server, follower, index: f.commitIndex(index), commitIndex: f.commitIndex(own) },
+              { server, follower, index: format.commitIndex(index), commitIndex: format.commitIndex(own) },
             ),
             t('{follower} may apply entries that a later leader replaces.', { follower }),
           ]
@@ -263,11 +270,11 @@ export const REPLICATION_FINDINGS = {
     safeVariant: t(
       'This is safe only if the leader always waits, as it seems to here, until every server stores the entry.',
     ),
-    describe: (server, { index, entryTerm, term }, f) => [
+    describe: (server, { index, entryTerm, term }, format) => [
       t('{server} committed {entry} directly, though it is the leader of term {term}.', {
         server,
-        entry: f.entry({ index, term: entryTerm }),
-        term: f.term(term),
+        entry: format.entry({ index, term: entryTerm }),
+        term: format.term(term),
       }),
       t('An entry from an earlier term can be overwritten even when a majority stores it (Figure 8).'),
     ],
@@ -278,8 +285,13 @@ export const REPLICATION_FINDINGS = {
     hint: t(
       'Set matchIndex from the request that was acknowledged, not from the current log, and check how the majority is computed.',
     ),
-    describe: (server, { index, supporters, servers, isAheadOfReplies }, f) => {
-      const values = { server, index: f.index(index), count: servers, supporters: f.servers(supporters) }
+    describe: (server, { index, supporters, servers, isAheadOfReplies }, format) => {
+      const values = {
+        server,
+        index: format.index(index),
+        count: servers,
+        supporters: format.servers(supporters),
+      }
       if (isAheadOfReplies)
         return [
           t('{server} committed entry {index} before a majority had acknowledged it.', values),

@@ -1,18 +1,22 @@
+// What the trace checker's report says when a user's Raft program violates one of the five safety properties in Figure
+// 3. `describe` returns a sentence about the violation and a second one with the evidence or the consequence. In its
+// details, `other` is the second server involved. `hint` says where to look in the program.
+
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 
-/** The text of the findings about the safety properties in Figure 3. */
+/** The text for each safety property, by its ID. */
 export const SAFETY_FINDINGS = {
   ElectionSafety: {
     name: t('Election Safety'),
     hint: t(
       'Check how votes are granted and counted, and make sure that a server stops sending messages as leader once it steps down.',
     ),
-    describe: (server, { other, term }, f) => [
+    describe: (server, { other, term }, format) => [
       t(/* id: traceTwoLeaders */ '{server} and {other} both acted as leader in term {term}.', {
         server,
-        other: f.server(other),
-        term: f.term(term),
+        other: format.server(other),
+        term: format.term(term),
       }),
       t('At most one leader can be elected in a term.'),
     ],
@@ -21,10 +25,10 @@ export const SAFETY_FINDINGS = {
     name: t('Leader Append-Only'),
     field: 'log',
     hint: t('Find all code that shortens the log, and check whether a leader can run it.'),
-    describe: (server, { first, last }, f) => [
+    describe: (server, { first, last }, format) => [
       t('{server} deleted or overwrote {entries} while it was leader.', {
         server,
-        entries: f.entries(first, last),
+        entries: format.entries(first, last),
       }),
       t('A leader only appends to its log.'),
     ],
@@ -35,8 +39,8 @@ export const SAFETY_FINDINGS = {
     hint: t(
       'Check how the AppendEntries handler uses prevLogIndex and prevLogTerm, and where it stores entries.',
     ),
-    describe: (server, { other, index, term, differsBefore }, f) => {
-      const values = { server, other: f.server(other), entry: f.entry({ index, term }) }
+    describe: (server, { other, index, term, differsBefore }, format) => {
+      const values = { server, other: format.server(other), entry: format.entry({ index, term }) }
       return [
         differsBefore
           ? t(
@@ -55,14 +59,14 @@ export const SAFETY_FINDINGS = {
     hint: t(
       'Check how voters compare logs, when the leader advances commitIndex, and whether logs are saved.',
     ),
-    describe: (server, { term, index, other }, f) => [
+    describe: (server, { term, index, other }, format) => [
       t(
         /* id: traceLeaderLacksEntry */ '{server} became leader of term {term} without entry {index}, which {other} had committed.',
         {
           server,
-          term: f.term(term),
-          index: f.index(index),
-          other: f.server(other),
+          term: format.term(term),
+          index: format.index(index),
+          other: format.server(other),
         },
       ),
       t('The new leader can overwrite that entry on the other servers.'),
@@ -71,22 +75,22 @@ export const SAFETY_FINDINGS = {
   StateMachineSafety: {
     name: t('State Machine Safety'),
     hint: t('Check when servers advance commitIndex and how they apply entries.'),
-    describe: (server, { other, index, commands, terms }, f) => {
-      const values = { server, other: f.server(other), index: f.index(index) }
+    describe: (server, { other, index, commands, terms }, format) => {
+      const values = { server, other: format.server(other), index: format.index(index) }
       return terms === null
         ? [
             t('{server} and {other} applied different commands at index {index}.', values),
             t('{server} applied “{command}”, and {other} applied “{otherCommand}”.', {
               ...values,
-              command: f.command(commands[0]),
-              otherCommand: f.command(commands[1]),
+              command: format.command(commands[0]),
+              otherCommand: format.command(commands[1]),
             }),
           ]
         : [
             t('{server} and {other} committed different entries at index {index}.', values),
             t('One is from term {term}, and the other from term {otherTerm}.', {
-              term: f.term(terms[0]),
-              otherTerm: f.term(terms[1]),
+              term: format.term(terms[0]),
+              otherTerm: format.term(terms[1]),
             }),
           ]
     },

@@ -1,7 +1,14 @@
+// What the trace checker's report says when a server of a user's Raft program mishandles its term, its persistent state
+// or its state machine.
+//
+// `describe` returns what the server did, followed by the evidence or the consequence. `hint` says where to look in the
+// program. `field` names the field of the trace line to highlight, and is capitalized if it belongs to a message.
+// `safeVariant` is added when the violation is only a warning, because a safe variant of Raft would do the same.
+
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 
-/** The text of the findings about a server’s term, persistent state and state machine. */
+/** The text for each rule about a server's state, by the rule's ID. */
 export const SERVER_STATE_FINDINGS = {
   TermIncreases: {
     name: t('currentTerm never decreases'),
@@ -12,8 +19,8 @@ export const SERVER_STATE_FINDINGS = {
     safeVariant: t(
       'No other server had seen the lost term, so this is safe if terms are always saved before they are sent.',
     ),
-    describe: (server, { term, oldTerm, isRestart }, f) => {
-      const values = { server, term: f.term(term), oldTerm: f.term(oldTerm) }
+    describe: (server, { term, oldTerm, isRestart }, format) => {
+      const values = { server, term: format.term(term), oldTerm: format.term(oldTerm) }
       return [
         isRestart
           ? t(
@@ -36,9 +43,9 @@ export const SERVER_STATE_FINDINGS = {
     safeVariant: t(
       'This is safe only if the vote can no longer be counted, or the server refuses other candidates for the rest of the term.',
     ),
-    describe: (server, { term, candidate, isRestart }, f) => {
-      const name = f.server(candidate)
-      const values = { server, candidate: name, isSelf: name === server, term: f.term(term) }
+    describe: (server, { term, candidate, isRestart }, format) => {
+      const name = format.server(candidate)
+      const values = { server, candidate: name, isSelf: name === server, term: format.term(term) }
       return [
         isRestart
           ? t(
@@ -59,11 +66,11 @@ export const SERVER_STATE_FINDINGS = {
     hint: t(
       'Clear votedFor wherever the server adopts a higher term, unless you store the term of each vote.',
     ),
-    describe: (server, { candidate, term }, f) => [
+    describe: (server, { candidate, term }, format) => [
       t('{server} entered term {term}, but its votedFor still names {candidate}, from an earlier term.', {
         server,
-        term: f.term(term),
-        candidate: f.server(candidate),
+        term: format.term(term),
+        candidate: format.server(candidate),
       }),
       t('A server that seems to have voted already refuses other candidates, so elections can fail.'),
     ],
@@ -74,12 +81,12 @@ export const SERVER_STATE_FINDINGS = {
     hint: t(
       'Make sure that every change to the log is saved before the server replies, and check how the log is read back.',
     ),
-    describe: (server, { first, last, isCounted }, f) => [
-      t('{server} lost {entries} when it restarted.', { server, entries: f.entries(first, last) }),
+    describe: (server, { first, last, isCounted }, format) => [
+      t('{server} lost {entries} when it restarted.', { server, entries: format.entries(first, last) }),
       isCounted
         ? t(
             'It had acknowledged or committed entry {index}, so a leader may have counted that copy toward a majority.',
-            { index: f.index(first) },
+            { index: format.index(first) },
           )
         : t('This is safe only if no leader has counted a lost copy toward a majority.'),
     ],
@@ -100,13 +107,13 @@ export const SERVER_STATE_FINDINGS = {
     field: 'term',
     hint: t('Compare the term of every request and every reply with currentTerm before doing anything else.'),
     safeVariant: t('Ignoring the message is as safe as losing it, but it can delay or prevent elections.'),
-    describe: (server, { peer, kind, term, messageTerm }, f) => [
+    describe: (server, { peer, kind, term, messageTerm }, format) => [
       t('{server} stayed in term {term}, though {peer}’s {message} has term {messageTerm}.', {
         server,
-        term: f.term(term),
-        peer: f.server(peer),
-        message: f.message(kind),
-        messageTerm: f.term(messageTerm),
+        term: format.term(term),
+        peer: format.server(peer),
+        message: format.message(kind),
+        messageTerm: format.term(messageTerm),
       }),
       t('A server that sees a higher term adopts it and becomes a follower.'),
     ],
@@ -115,11 +122,11 @@ export const SERVER_STATE_FINDINGS = {
     name: t('commitIndex never decreases'),
     field: 'commit',
     hint: t('Never decrease commitIndex. If the server restarted here, add a “start” line.'),
-    describe: (server, { commit, oldCommit }, f) => [
+    describe: (server, { commit, oldCommit }, format) => [
       t(/* id: traceCommitLowered */ '{server} lowered its commitIndex from {from} to {to}.', {
         server,
-        from: f.commitIndex(oldCommit),
-        to: f.commitIndex(commit),
+        from: format.commitIndex(oldCommit),
+        to: format.commitIndex(commit),
       }),
       t('A committed entry stays committed, even if a delayed or shorter request does not include it.'),
     ],
@@ -128,11 +135,11 @@ export const SERVER_STATE_FINDINGS = {
     name: t('only committed entries are applied'),
     field: 'index',
     hint: t('Check that the loop that applies entries stops at commitIndex.'),
-    describe: (server, { index, commit }, f) => [
+    describe: (server, { index, commit }, format) => [
       t('{server} applied entry {index}, though its commitIndex was {commitIndex}.', {
         server,
-        index: f.index(index),
-        commitIndex: f.commitIndex(commit),
+        index: format.index(index),
+        commitIndex: format.commitIndex(commit),
       }),
       t('A new leader can still replace an entry that is not committed.'),
     ],
@@ -144,8 +151,8 @@ export const SERVER_STATE_FINDINGS = {
       'Check how lastApplied is updated, including by snapshots, and make sure that only one thread applies entries.',
     ),
     safeVariant: t('This is safe only if the state machine was first reset or restored from the snapshot.'),
-    describe: (server, { index, lastIndex }, f) => {
-      const values = { server, index: f.index(index), previous: f.index(lastIndex) }
+    describe: (server, { index, lastIndex }, format) => {
+      const values = { server, index: format.index(index), previous: format.index(lastIndex) }
       return [
         index === lastIndex
           ? t(/* id: traceAppliedTwice */ '{server} applied entry {index} twice.', values)
@@ -158,15 +165,15 @@ export const SERVER_STATE_FINDINGS = {
     name: t('requests from earlier terms are rejected'),
     field: 'Term',
     hint: t('Begin each handler by rejecting a request whose term is lower than currentTerm.'),
-    describe: (server, { peer, kind, term, messageTerm }, f) => [
+    describe: (server, { peer, kind, term, messageTerm }, format) => [
       t(
         '{server} accepted {peer}’s {message} from term {messageTerm}, though it was already in term {term}.',
         {
           server,
-          peer: f.server(peer),
-          message: f.message(kind),
-          messageTerm: f.term(messageTerm),
-          term: f.term(term),
+          peer: format.server(peer),
+          message: format.message(kind),
+          messageTerm: format.term(messageTerm),
+          term: format.term(term),
         },
       ),
       t('The sender’s term is over, and a later leader may have made different decisions.'),
@@ -176,13 +183,13 @@ export const SERVER_STATE_FINDINGS = {
     name: t('replies carry currentTerm'),
     field: 'Term',
     hint: t('Set the reply’s term on every return path, after currentTerm has been updated.'),
-    describe: (server, { peer, kind, term, replyTerm, isSenderBehind }, f) => {
+    describe: (server, { peer, kind, term, replyTerm, isSenderBehind }, format) => {
       const values = {
         server,
-        peer: f.server(peer),
-        message: f.message(kind),
-        term: f.term(term),
-        replyTerm: f.term(replyTerm),
+        peer: format.server(peer),
+        message: format.message(kind),
+        term: format.term(term),
+        replyTerm: format.term(replyTerm),
       }
       return [
         t('{server}’s {message} to {peer} has term {replyTerm}, though {server} was in term {term}.', values),

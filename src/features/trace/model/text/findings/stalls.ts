@@ -1,8 +1,11 @@
+// What the trace checker's report says about a stall: a cluster that had stopped making progress when its trace ended.
+// The report quotes the line at which the stall began, and "from here on" refers to that line.
+
 import { describeDuration } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { StallSymptom } from '../../progress/progress.ts'
 
-/** What a trace shows from the line at which a stall begins, and the causes that would look like that. */
+/** For each symptom, a `sentence` about what the trace shows, and a `hint` about what could cause that. */
 export const STALL_TEXT: Readonly<
   Record<StallSymptom, { readonly sentence: string; readonly hint?: string }>
 > = {
@@ -68,6 +71,6 @@ export const STALL_TEXT: Readonly<
   },
 }
 
-/** Says how many µs a run went on after a line. Returns '' for 0, which stands for unknown. */
+/** Says how long the cluster ran after a line. `micros` is 0 if that is unknown, and then the text is empty. */
 export const describeWait = (micros: number): string =>
   micros > 0 ? t('The run went on for at least {duration}.', { duration: describeDuration(micros) }) : ''
