@@ -31,7 +31,7 @@ interface ObservedState {
 }
 
 /** One state transition of a server, and what triggered it, as seen from outside the server. */
-export interface ObservedStep {
+export interface ObservedTransition {
   readonly server: ServerId
   readonly before: ObservedState
   readonly after: ObservedState
@@ -57,7 +57,7 @@ export interface ObservedStep {
  * @param decisions The caller's facts about how the server answered the message, such as a granted vote.
  */
 export const deriveStateFacts = (
-  transition: ObservedStep,
+  transition: ObservedTransition,
   decisions: readonly ServerFact[],
 ): ServerFact[] => [
   ...termFacts(transition),
@@ -96,7 +96,7 @@ function termFacts({
   after: { term },
   received,
   server,
-}: ObservedStep): RaftFact[] {
+}: ObservedTransition): RaftFact[] {
   if (role === null || was === null || term === null || term <= was) return []
   if (received?.term !== term) return []
   const { from, kind: message } = received
@@ -104,7 +104,14 @@ function termFacts({
 }
 
 /** Facts about elections and role changes (Raft §5.2). */
-function roleFacts({ before, after, isTimeout, server, findLeader, countVotes }: ObservedStep): RaftFact[] {
+function roleFacts({
+  before,
+  after,
+  isTimeout,
+  server,
+  findLeader,
+  countVotes,
+}: ObservedTransition): RaftFact[] {
   const { role, term } = after
   if (term === null) return []
   const hasNewRoleOrTerm = before.role !== null && (role !== before.role || term > (before.term ?? term))
@@ -124,7 +131,7 @@ function roleFacts({ before, after, isTimeout, server, findLeader, countVotes }:
 }
 
 /** Facts about log changes (Raft §5.3). */
-function logFacts(transition: ObservedStep): RaftFact[] {
+function logFacts(transition: ObservedTransition): RaftFact[] {
   const { before, after, received, server, findLeader } = transition
   const oldLog = before.log
   const newLog = after.log
@@ -164,7 +171,7 @@ function logFacts(transition: ObservedStep): RaftFact[] {
 }
 
 /** Facts about installing a snapshot (Raft §7). */
-function snapshotFacts({ received, server }: ObservedStep, oldLog: Log, newLog: Log): RaftFact[] {
+function snapshotFacts({ received, server }: ObservedTransition, oldLog: Log, newLog: Log): RaftFact[] {
   const { base: lastIncludedIndex, baseTerm: lastIncludedTerm } = newLog
   if (received?.kind !== 'InstallSnapshot' || newLog.base < oldLog.base) return []
   const counts = { kept: newLog.length - newLog.base, dropped: Math.max(0, oldLog.length - newLog.length) }
@@ -175,7 +182,7 @@ function snapshotFacts({ received, server }: ObservedStep, oldLog: Log, newLog: 
 }
 
 /** Facts about an advance of commitIndex (Raft §5.3, §5.4.2). */
-function commitFacts({ before, after, server, findLeader, listHolders }: ObservedStep): RaftFact[] {
+function commitFacts({ before, after, server, findLeader, listHolders }: ObservedTransition): RaftFact[] {
   const { commit: last, log, term, role } = after
   if (before.commit === null || last === null || log === null || term === null || role === null) return []
   if (last <= before.commit || last > log.length) return []

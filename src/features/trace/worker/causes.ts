@@ -21,32 +21,32 @@ const NOT_FOUND = -1
  */
 export function findTraceEventCauses(replay: TraceReplay, event: number): CausalEvent[] {
   const milestones = [event, lastChangeBefore(replay, event)]
-  const steps = new Set([
+  const eventIndexes = new Set([
     ...milestones.flatMap((milestone) => chainTo(replay, milestone)),
     ...recentCrashes(replay, event),
   ])
-  return [...steps]
+  return [...eventIndexes]
     .sort((a, b) => a - b)
-    .map((step) => {
-      const link = toCausalEvent(replay, step)
-      return milestones.includes(step) ? { ...link, isMilestone: true } : link
+    .map((eventIndex) => {
+      const link = toCausalEvent(replay, eventIndex)
+      return milestones.includes(eventIndex) ? { ...link, isMilestone: true } : link
     })
 }
 
 /** Returns a trace event and its chain of causes, newest first. */
 export const findTraceCausalChain = (replay: TraceReplay, event: number): CausalEvent[] =>
-  chainTo(replay, event).map((step) => toCausalEvent(replay, step))
+  chainTo(replay, event).map((eventIndex) => toCausalEvent(replay, eventIndex))
 
-function toCausalEvent(replay: TraceReplay, step: number): CausalEvent {
-  const at = replay.timeOf(step)
+function toCausalEvent(replay: TraceReplay, eventIndex: number): CausalEvent {
+  const at = replay.timeOf(eventIndex)
   // Several transitions can share a time. `skip` is this one's place among them, counted from 1.
-  const countBeforeThatTime = replay.stepsBy(at - 1)
-  const skip = step + 1 - countBeforeThatTime
+  const countBeforeThatTime = replay.transitionsBy(at - 1)
+  const skip = eventIndex + 1 - countBeforeThatTime
   return {
-    event: step,
+    event: eventIndex,
     at,
     skip,
-    subject: { kind: 'facts', facts: deriveReplayFacts(replay, step) },
+    subject: { kind: 'facts', facts: deriveReplayFacts(replay, eventIndex) },
     isMilestone: false,
   }
 }
@@ -54,27 +54,35 @@ function toCausalEvent(replay: TraceReplay, step: number): CausalEvent {
 /** Returns `event` followed by its transitive causes, newest first. */
 function chainTo(replay: TraceReplay, event: number): number[] {
   const chain: number[] = []
-  for (let step = event; step !== NOT_FOUND && !chain.includes(step); step = causeOf(replay, step))
-    chain.push(step)
+  for (
+    let eventIndex = event;
+    eventIndex !== NOT_FOUND && !chain.includes(eventIndex);
+    eventIndex = causeOf(replay, eventIndex)
+  )
+    chain.push(eventIndex)
   return chain
 }
 
 /** Returns the transition that directly caused the given one, or `NOT_FOUND`. */
-function causeOf(replay: TraceReplay, step: number): number {
+function causeOf(replay: TraceReplay, eventIndex: number): number {
   const { events, senders } = replay.timeline
-  const { kind, message, node, peer, after } = events[step] as TraceEvent
-  if (kind === 'recv') return senders[step] as number
+  const { kind, message, node, peer, after } = events[eventIndex] as TraceEvent
+  if (kind === 'recv') return senders[eventIndex] as number
   if (kind !== 'send' || message === null) return NOT_FOUND
   // A reply is caused by its request, which is taken to be the last message received from that peer.
   if (isReplyMessage(message))
-    return replay.lastStep(node, step, (earlier) => earlier.kind === 'recv' && earlier.peer === peer)
+    return replay.findLastEventIndex(
+      node,
+      eventIndex,
+      (earlier) => earlier.kind === 'recv' && earlier.peer === peer,
+    )
   // A request with entries is caused by the last change to the sender's log.
   if (message.kind === 'AppendEntries' && (message.entries?.length ?? 0) > 0)
-    return replay.lastStep(node, step, (earlier) => earlier.before.log !== earlier.after.log)
+    return replay.findLastEventIndex(node, eventIndex, (earlier) => earlier.before.log !== earlier.after.log)
   // Any other request is caused by the sender's entering its current role and term.
-  return replay.lastStep(
+  return replay.findLastEventIndex(
     node,
-    step,
+    eventIndex,
     (earlier) => earlier.before.role !== after.role || earlier.before.term !== after.term,
   )
 }
@@ -82,7 +90,7 @@ function causeOf(replay: TraceReplay, step: number): number {
 /** Returns the same server's last transition before `event` that changed its log or cast a vote, or `NOT_FOUND`. */
 function lastChangeBefore(replay: TraceReplay, event: number): number {
   const { node } = replay.timeline.events[event] as TraceEvent
-  return replay.lastStep(node, event, ({ before, after }) => {
+  return replay.findLastEventIndex(node, event, ({ before, after }) => {
     const hasVoted = replay.votedFor(after) !== null && after.vote !== before.vote
     return before.log !== after.log || hasVoted
   })
@@ -92,7 +100,7 @@ function lastChangeBefore(replay: TraceReplay, event: number): number {
 function recentCrashes(replay: TraceReplay, event: number): number[] {
   const start = replay.runStartOf(event)
   const crashes = replay.statusChanges.filter(
-    ({ event: step, state }) => step >= start && step < event && state === 'down',
+    ({ event: eventIndex, state }) => eventIndex >= start && eventIndex < event && state === 'down',
   )
   return crashes.slice(-MAX_CRASHES).map((crash) => crash.event)
 }

@@ -80,7 +80,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
     const refilledEnd = Math.min(replay.length, position + EVENTS_AFTER)
     while (this.end < refilledEnd) {
       if (this.end % EVENTS_PER_DEADLINE_CHECK === 0 && isPastDeadline()) return false
-      this.writeStep(this.end)
+      this.writeEvent(this.end)
       this.end++
     }
     this.evictOldest()
@@ -88,10 +88,10 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   }
 
   /** Records a transition's facts, except the least important ones, and the messages that it puts in flight. */
-  private writeStep(step: number): void {
-    for (const fact of deriveReplayFacts(this.replay, step))
-      if (factImportance(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, step, fact))
-    while ((this.replay.messages[this.nextSerial]?.after ?? Infinity) <= step)
+  private writeEvent(eventIndex: number): void {
+    for (const fact of deriveReplayFacts(this.replay, eventIndex))
+      if (factImportance(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, eventIndex, fact))
+    while ((this.replay.messages[this.nextSerial]?.after ?? Infinity) <= eventIndex)
       this.writeMessage(this.nextSerial++)
   }
 

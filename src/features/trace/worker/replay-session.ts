@@ -84,7 +84,7 @@ export class TraceReplaySession implements TraceWorkerApi {
 
   /** Returns the playback position just after a line's transition, and the server that wrote the line. */
   positionOf(line: number): TraceLinePosition {
-    const eventCount = this.replay.stepsThroughLine(line)
+    const eventCount = this.replay.transitionsThroughLine(line)
     const server = nodeIndexToServerId(this.replay.timeline.events[eventCount - 1]?.node ?? 0)
     return { eventCount, at: this.replay.timeOf(eventCount - 1), server }
   }
@@ -101,7 +101,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     const { line } = replay.timeline.events[Math.max(0, eventCount - 1)] ?? { line: 1 }
     const texts = this.lineStore.readLines(replay.recording, listLinesAround(replay.recording, line))
     const lines = [...texts].map(([nearbyLine, text]): TraceFileLine => {
-      const lineEventCount = replay.stepsThroughLine(nearbyLine)
+      const lineEventCount = replay.transitionsThroughLine(nearbyLine)
       const event = replay.timeline.events[lineEventCount - 1]
       return event === undefined
         ? { line: nearbyLine, text, server: null, eventCount: null }
@@ -113,7 +113,7 @@ export class TraceReplaySession implements TraceWorkerApi {
   /** Returns the frame at a position. What a trace does not record, such as cut links and clients, is left empty. */
   frame({ position, window, lastDelta }: WorkerRequestParams['frame']): Frame {
     const { replay } = this
-    const eventCount = this.stepsAt(position)
+    const eventCount = this.transitionsAt(position)
     const traceEndsAt = replay.timeOf(replay.length - 1)
     const lastEventAt = eventCount === 0 ? ZERO : replay.timeOf(eventCount - 1)
     const nextEventAt = eventCount < replay.length ? replay.timeOf(eventCount) : Number.POSITIVE_INFINITY
@@ -129,7 +129,7 @@ export class TraceReplaySession implements TraceWorkerApi {
       time,
       reached: true,
       until: Math.min(nextEventAt, Math.ceil(flightsChangeAt)) as Micros,
-      eventCountNow: eventCount === 0 ? 0 : eventCount - replay.stepsBy(lastEventAt - 1),
+      eventCountNow: eventCount === 0 ? 0 : eventCount - replay.transitionsBy(lastEventAt - 1),
       committed: replay.committedBy(eventCount),
       at: lastEventAt,
       scriptDone: 0,
@@ -166,13 +166,13 @@ export class TraceReplaySession implements TraceWorkerApi {
   }
 
   /** Returns the number of transitions that have been played at a position. */
-  private stepsAt(position: RunPosition): number {
+  private transitionsAt(position: RunPosition): number {
     const { replay } = this
     if (position.kind === 'events') return Math.max(0, Math.min(replay.length, position.eventCount))
     const { at, eventCountAtTime } = position
-    if (eventCountAtTime === undefined) return replay.stepsBy(at)
+    if (eventCountAtTime === undefined) return replay.transitionsBy(at)
     // Count all transitions before that time, and at most `eventCountAtTime` of those at exactly that time.
-    return Math.min(replay.stepsBy(at), replay.stepsBy(at - 1) + eventCountAtTime)
+    return Math.min(replay.transitionsBy(at), replay.transitionsBy(at - 1) + eventCountAtTime)
   }
 
   /** Returns the position just after the next or previous event of a kind, searching from the event count `from`. */
@@ -181,14 +181,14 @@ export class TraceReplaySession implements TraceWorkerApi {
     const searchedTo = replay.timeOf(replay.length - 1)
     // Going backward, skip the transition at `from - 1`, which would lead to the current position again.
     const start = direction === 1 ? from : from - 2
-    for (let step = start; step >= 0 && step < replay.length; step += direction)
-      if (this.isLandmark(what, step)) return { eventCount: step + 1, searchedTo }
+    for (let eventIndex = start; eventIndex >= 0 && eventIndex < replay.length; eventIndex += direction)
+      if (this.isLandmark(what, eventIndex)) return { eventCount: eventIndex + 1, searchedTo }
     return { eventCount: null, searchedTo }
   }
 
   /** Whether a transition is of the kind to jump to. `act` stands for an outside action on the cluster. */
-  private isLandmark(what: WorkerRequestParams['find']['what'], step: number): boolean {
-    const facts = deriveReplayFacts(this.replay, step)
+  private isLandmark(what: WorkerRequestParams['find']['what'], eventIndex: number): boolean {
+    const facts = deriveReplayFacts(this.replay, eventIndex)
     switch (what) {
       case 'notable':
         return facts.some((fact) => factImportance(fact) === 'notable')
@@ -210,9 +210,9 @@ export class TraceReplaySession implements TraceWorkerApi {
     const entryTermIn = ({ log }: TraceServerState) =>
       log === null || index > log.length ? undefined : log.buffer[index - 1 - log.base]?.term
     const entryTerm = entryTermIn(this.replay.serverAt(node, eventCount).state)
-    for (let step = eventCount - 1; step >= 0; step--) {
-      const event = this.replay.timeline.events[step]
-      if (event?.node === node && entryTermIn(event.before) !== entryTerm) return { event: step }
+    for (let eventIndex = eventCount - 1; eventIndex >= 0; eventIndex--) {
+      const event = this.replay.timeline.events[eventIndex]
+      if (event?.node === node && entryTermIn(event.before) !== entryTerm) return { event: eventIndex }
     }
     return { event: NO_EVENT }
   }
@@ -252,8 +252,8 @@ function describeLastEvent(replay: TraceReplay, eventCount: number): Frame['last
 }
 
 /** Lists the variables that a transition changed. A value that was or is unknown does not count as changed. */
-function listRecordedChanges(replay: TraceReplay, step: number): VariableChange[] {
-  const event = replay.timeline.events[step]
+function listRecordedChanges(replay: TraceReplay, eventIndex: number): VariableChange[] {
+  const event = replay.timeline.events[eventIndex]
   if (event === undefined) return []
   const { node, before, after } = event
   const server = nodeIndexToServerId(node)

@@ -4,16 +4,16 @@
 
 import type { TraceRun } from '../events/event.ts'
 import { TraceHistory } from '../history/history.ts'
-import type { TraceStep } from '../history/step.ts'
+import type { TraceTransition } from '../history/transition.ts'
 import type { RunProgress, StallSymptom } from '../progress/progress.ts'
 import type { TraceFinding, TraceRuleId, TraceVerdict, UncheckedRules } from './finding.ts'
 import { progressAtEnd } from './rules/cluster-progress.ts'
-import type { MissingEvidence, StepEvidence, StepWith } from './rules/evidence.ts'
+import type { MissingEvidence, TransitionEvidence, TransitionWith } from './rules/evidence.ts'
 import type { TraceRule } from './rules/rule.ts'
 import { holds, type RuleResult, unchecked } from './rules/rule-result.ts'
 import { TRACE_RULES } from './rules/rules.ts'
 
-type AnyRule = TraceRule<StepEvidence, object>
+type AnyRule = TraceRule<TransitionEvidence, object>
 
 const RULES = Object.entries(TRACE_RULES).map(([id, rule]) => ({
   ...(rule as AnyRule),
@@ -30,7 +30,7 @@ const RULES_AFTER_TERM_LOSS: readonly TraceRuleId[] = [
   'VotesOncePerTerm',
 ]
 /** How many transitions are checked between yields. */
-const STEPS_PER_SLICE = 1000
+const TRANSITIONS_PER_SLICE = 1000
 /** How many line numbers are listed for each kind of missing evidence. */
 const MAX_UNCHECKED_LINES = 20
 
@@ -51,20 +51,20 @@ export function* checkTraceIncrementally({
 }): Generator<void, TraceVerdict> {
   const findings: TraceFinding[][] = []
   const progress: RunProgress[] = []
-  const uncheckedSteps = new UncheckedSteps()
+  const uncheckedTransitions = new UncheckedTransitions()
   for (const [run, traceRun] of runs.entries()) {
     const history = new TraceHistory(traceRun)
     const runFindings: PlacedFinding[] = []
-    for (const step of history.steps) {
-      if (step.causalPosition % STEPS_PER_SLICE === 0) yield
-      checkStep(step, { history, run, runFindings, uncheckedSteps })
+    for (const transition of history.transitions) {
+      if (transition.causalPosition % TRANSITIONS_PER_SLICE === 0) yield
+      checkTransition(transition, { history, run, runFindings, uncheckedTransitions })
     }
     runFindings.sort((a, b) => a.place - b.place)
     const withoutRepeats = runFindings.filter((finding) => !hasSpecificWarning(finding, runFindings))
     findings.push(removeExplained(withoutRepeats))
     progress.push(progressAtEnd(history))
   }
-  return { findings: findings.flat(), unchecked: uncheckedSteps.list(), progress }
+  return { findings: findings.flat(), unchecked: uncheckedTransitions.list(), progress }
 }
 
 /** A finding with its sort key, `place`: its position in the causal order of its run. */
@@ -75,18 +75,21 @@ interface RunCheck {
   readonly history: TraceHistory
   readonly run: number
   readonly runFindings: PlacedFinding[]
-  readonly uncheckedSteps: UncheckedSteps
+  readonly uncheckedTransitions: UncheckedTransitions
 }
 
 /** Applies every rule to one transition, and records the results. */
-function checkStep(step: TraceStep, { history, run, runFindings, uncheckedSteps }: RunCheck): void {
-  const { message } = step.event
-  if (message?.kind === 'Other' && !message.isKnown) uncheckedSteps.add(step, 'messageType')
+function checkTransition(
+  transition: TraceTransition,
+  { history, run, runFindings, uncheckedTransitions }: RunCheck,
+): void {
+  const { message } = transition.event
+  if (message?.kind === 'Other' && !message.isKnown) uncheckedTransitions.add(transition, 'messageType')
   for (const rule of RULES) {
-    const result = applyRule(rule, step, history)
-    if (result.kind === 'unchecked') uncheckedSteps.add(step, result.missing, rule.id)
+    const result = applyRule(rule, transition, history)
+    if (result.kind === 'unchecked') uncheckedTransitions.add(transition, result.missing, rule.id)
     if (result.kind !== 'violates') continue
-    const { at = step, server = at.node, isSafeVariant = false } = result
+    const { at = transition, server = at.node, isSafeVariant = false } = result
     const severity = isSafeVariant ? 'warning' : rule.severity
     const details = result.details as TraceFinding['details']
     runFindings.push({
@@ -102,27 +105,27 @@ function checkStep(step: TraceStep, { history, run, runFindings, uncheckedSteps 
 }
 
 /** Checks one rule at one transition, if the rule applies there and the trace shows all the evidence that it needs. */
-function applyRule(rule: AnyRule, step: TraceStep, history: TraceHistory): RuleResult<object> {
-  if (!rule.when(step)) return holds()
-  const unknownEvidence = rule.needs.find((need) => step[need] === null)
-  if (unknownEvidence !== undefined) return unchecked(explainUnknown(unknownEvidence, step))
-  return rule.check(step as StepWith<StepEvidence>, history)
+function applyRule(rule: AnyRule, transition: TraceTransition, history: TraceHistory): RuleResult<object> {
+  if (!rule.when(transition)) return holds()
+  const unknownEvidence = rule.needs.find((need) => transition[need] === null)
+  if (unknownEvidence !== undefined) return unchecked(explainUnknown(unknownEvidence, transition))
+  return rule.check(transition as TransitionWith<TransitionEvidence>, history)
 }
 
 /** Collects the transitions at which rules could not be checked, by the evidence that was missing. */
-class UncheckedSteps {
+class UncheckedTransitions {
   private readonly byEvidence = new Map<MissingEvidence, UncheckedRules>()
   /** The last transition counted for each kind of evidence, so that several rules do not count the same one again. */
-  private readonly lastCounted = new Map<MissingEvidence, TraceStep>()
+  private readonly lastCounted = new Map<MissingEvidence, TraceTransition>()
 
-  add(step: TraceStep, missing: MissingEvidence, rule?: TraceRuleId): void {
+  add(transition: TraceTransition, missing: MissingEvidence, rule?: TraceRuleId): void {
     const summary = this.byEvidence.get(missing) ?? { missing, rules: [], lines: [], count: 0 }
     this.byEvidence.set(missing, summary)
     if (rule !== undefined && !summary.rules.includes(rule)) summary.rules.push(rule)
-    if (this.lastCounted.get(missing) === step) return
-    this.lastCounted.set(missing, step)
+    if (this.lastCounted.get(missing) === transition) return
+    this.lastCounted.set(missing, transition)
     summary.count++
-    if (summary.count <= MAX_UNCHECKED_LINES) summary.lines.push(step.event.line)
+    if (summary.count <= MAX_UNCHECKED_LINES) summary.lines.push(transition.event.line)
   }
 
   list(): UncheckedRules[] {
@@ -175,12 +178,12 @@ const JUST_AFTER = 0.5
  * writes the `apply` lines before its own line, which is the one that shows the bug. So a consequence on such an
  * `apply` line is sorted after the handler's line, to come after its cause.
  */
-function placeFinding(step: TraceStep, severity: TraceFinding['severity']): number {
-  if (severity !== 'consequence') return step.causalPosition
-  let handlerLine = step
-  while (handlerLine.next !== null && handlerLine.appliedIndex > (step.commit ?? 0))
+function placeFinding(transition: TraceTransition, severity: TraceFinding['severity']): number {
+  if (severity !== 'consequence') return transition.causalPosition
+  let handlerLine = transition
+  while (handlerLine.next !== null && handlerLine.appliedIndex > (transition.commit ?? 0))
     handlerLine = handlerLine.next
-  return handlerLine === step ? step.causalPosition : handlerLine.causalPosition + JUST_AFTER
+  return handlerLine === transition ? transition.causalPosition : handlerLine.causalPosition + JUST_AFTER
 }
 
 /** The field of a server's state that each kind of evidence about the previous state comes from. */
@@ -190,7 +193,7 @@ const STATE_FIELD_OF = { oldTerm: 'term', oldRole: 'role', oldCommit: 'commit', 
  * Says why some evidence is unknown at a transition. If the line itself has a value for the field, the cause is a
  * missing previous line. Otherwise, the trace lacks the field.
  */
-function explainUnknown(need: StepEvidence, { event }: TraceStep): MissingEvidence {
+function explainUnknown(need: TransitionEvidence, { event }: TraceTransition): MissingEvidence {
   const field = STATE_FIELD_OF[need as keyof typeof STATE_FIELD_OF] ?? need
   const lineHasField = (event.after[field] ?? null) !== null
   return lineHasField ? 'previousLine' : field

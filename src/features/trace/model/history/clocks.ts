@@ -8,8 +8,8 @@
 import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { SendReceivePairing } from '../order/message-pairing.ts'
-import type { TraceStep } from './step.ts'
 import type { TermRecords } from './terms.ts'
+import type { TraceTransition } from './transition.ts'
 
 /** What a run shows about the order of different servers' transitions. */
 export class ServerClocks {
@@ -26,7 +26,7 @@ export class ServerClocks {
   constructor(
     { events, servers }: Pick<TraceRun, 'events' | 'servers'>,
     pairing: SendReceivePairing,
-    steps: readonly TraceStep[],
+    transitions: readonly TraceTransition[],
     terms: TermRecords,
   ) {
     // If the servers' files were only concatenated, the writer changes less often than there are servers.
@@ -35,21 +35,21 @@ export class ServerClocks {
     this.isInOrder = pairing.isInOrder && serverSwitches >= servers.length
     this.hasOrder = this.isInOrder || servers.length === 1 || this.hasTimestamps
 
-    const delays = measureRequestDelays(events, pairing, steps, terms)
+    const delays = measureRequestDelays(events, pairing, transitions, terms)
     // A request's apparent delay is its true delay plus how far the receiver's clock is ahead of the sender's. No true
     // delay is negative, so the receiver's clock is ahead by at most the smallest apparent delay.
-    for (const { step, micros } of delays) {
-      const key = pairKey(step.node, step.peer)
+    for (const { transition, micros } of delays) {
+      const key = pairKey(transition.node, transition.peer)
       this.maxLeadMicros.set(key, Math.min(micros, this.maxLeadMicros.get(key) ?? micros))
     }
     this.mayBeSkewed =
       delays.some(({ micros }) => micros < 0) ||
       hasReceiptBeforeSend(events, pairing, this.isInOrder) ||
-      hasFollowerWithUncheckedClock(events, pairing, steps)
+      hasFollowerWithUncheckedClock(events, pairing, transitions)
   }
 
   /** Whether `first` can have happened before `second`, even if the causal order puts it later. */
-  mayPrecede(first: TraceStep, second: TraceStep): boolean {
+  mayPrecede(first: TraceTransition, second: TraceTransition): boolean {
     if (first.causalPosition <= second.causalPosition) return true
     if (first.node === second.node) return false
     // Without skew, the order of the file is conclusive if it has one. Otherwise, the timestamps are.
@@ -83,11 +83,11 @@ function hasReceiptBeforeSend(
 function hasFollowerWithUncheckedClock(
   events: readonly TraceEvent[],
   { equals: identicalMessages }: SendReceivePairing,
-  steps: readonly TraceStep[],
+  transitions: readonly TraceTransition[],
 ): boolean {
   const delivered = identicalMessages.filter(({ received }) => received.length > 0)
   const checkedServers = new Set(delivered.map(({ sent }) => firstEventAmong(sent, events)?.node))
-  return steps.some(
+  return transitions.some(
     ({ received, peer }) =>
       received?.kind === 'AppendEntriesReply' && peer !== null && !checkedServers.has(peer),
   )
@@ -100,30 +100,30 @@ function hasFollowerWithUncheckedClock(
 function measureRequestDelays(
   events: readonly TraceEvent[],
   { equals: identicalMessages }: SendReceivePairing,
-  steps: readonly TraceStep[],
+  transitions: readonly TraceTransition[],
   terms: TermRecords,
-): { readonly step: TraceStep; readonly micros: number }[] {
+): { readonly transition: TraceTransition; readonly micros: number }[] {
   const sendTimes = new Map(
     identicalMessages.map(({ sent, received }) => [
       firstEventAmong(received, events),
       firstEventAmong(sent, events)?.at,
     ]),
   )
-  const proposals = steps.filter(({ event }) => event.kind === 'propose')
+  const proposals = transitions.filter(({ event }) => event.kind === 'propose')
   const proposalTimes = new Map(proposals.map(({ term, log, event }) => [`${term} ${log?.length}`, event.at]))
-  const requests = steps.filter(
+  const requests = transitions.filter(
     ({ received }) => received?.kind === 'RequestVote' || isLeaderRequest(received),
   )
-  return requests.map((step) => {
-    const { peer, messageTerm, coveredIndex, event } = step
+  return requests.map((transition) => {
+    const { peer, messageTerm, coveredIndex, event } = transition
     // A request cannot be sent before its sender is in the term, or before its last entry has been proposed.
-    const termStartTime = findEarliestTimeInTerm(terms.get(peer, messageTerm).steps)
+    const termStartTime = findEarliestTimeInTerm(terms.get(peer, messageTerm).transitions)
     const proposalTime = proposalTimes.get(`${messageTerm} ${coveredIndex}`)
     const lowerBounds = [termStartTime, proposalTime, sendTimes.get(event)].filter(
       (time) => time !== undefined,
     )
     const earliestSendTime = Math.max(...lowerBounds)
-    return { step, micros: event.at - earliestSendTime }
+    return { transition, micros: event.at - earliestSendTime }
   })
 }
 
@@ -139,6 +139,6 @@ function firstEventAmong(
  * Returns the earliest time at which a server can have entered a term, given its transitions in that term. If the first
  * one is a timeout, the term began then. Otherwise, it may have begun right after the server's previous line.
  */
-function findEarliestTimeInTerm([first]: readonly TraceStep[]): number | undefined {
+function findEarliestTimeInTerm([first]: readonly TraceTransition[]): number | undefined {
   return first?.event.kind === 'timeout' ? first.event.at : first?.previous?.event.at
 }

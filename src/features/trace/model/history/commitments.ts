@@ -5,25 +5,26 @@
 
 import { isLeaderRequest, type RecordedEntryId } from '../events/parsed-line.ts'
 import { listNamedEntries, outcomeOf } from './logs.ts'
-import type { TraceStep } from './step.ts'
+import type { TraceTransition } from './transition.ts'
 
 /**
  * Fills in, for each transition, what its server had announced, acknowledged and heard from a leader before it.
  * Requests and replies must already be paired.
  */
-export function recordCommitments(steps: readonly TraceStep[]): void {
-  for (const step of steps) {
-    const { next } = step
+export function recordCommitments(transitions: readonly TraceTransition[]): void {
+  for (const transition of transitions) {
+    const { next } = transition
     if (next === null) continue
-    next.announcedTerm = announcedTermAfter(step)
-    next.lastLeaderContact = step.event.starts || hearsFromLeader(step) ? step : step.lastLeaderContact
-    next.acceptedEntry = next.followsGap ? null : acceptedEntryAfter(step)
-    next.acknowledged = acknowledgedAfter(step)
+    next.announcedTerm = announcedTermAfter(transition)
+    next.lastLeaderContact =
+      transition.event.starts || hearsFromLeader(transition) ? transition : transition.lastLeaderContact
+    next.acceptedEntry = next.followsGap ? null : acceptedEntryAfter(transition)
+    next.acknowledged = acknowledgedAfter(transition)
   }
 }
 
 /** Returns the highest term that the server has sent. PreVote messages do not count, since they do not start a term. */
-function announcedTermAfter({ announcedTerm, term, sent }: TraceStep): number {
+function announcedTermAfter({ announcedTerm, term, sent }: TraceTransition): number {
   // If the server has fallen back to a lower term, continue from that term, so that the fall is reported only once.
   const earlier = Math.min(announcedTerm, term ?? announcedTerm)
   const revealsTerm = sent !== null && !sent.kind.startsWith('PreVote') && sent.kind !== 'Other'
@@ -31,7 +32,7 @@ function announcedTermAfter({ announcedTerm, term, sent }: TraceStep): number {
 }
 
 /** Whether a transition receives a leader's request that is not known to be from an earlier term. */
-function hearsFromLeader({ received, messageTerm, term }: TraceStep): boolean {
+function hearsFromLeader({ received, messageTerm, term }: TraceTransition): boolean {
   return isLeaderRequest(received) && (messageTerm === null || messageTerm >= (term ?? 0))
 }
 
@@ -39,23 +40,23 @@ function hearsFromLeader({ received, messageTerm, term }: TraceStep): boolean {
  * Returns the last entry of the latest leader's request that the server has accepted, or `null` if there is none to
  * use.
  */
-function acceptedEntryAfter(step: TraceStep): RecordedEntryId | null {
-  const request = findAcceptedRequest(step)
-  if (request === null || !isLeaderRequest(request.received)) return step.acceptedEntry
+function acceptedEntryAfter(transition: TraceTransition): RecordedEntryId | null {
+  const request = findAcceptedRequest(transition)
+  if (request === null || !isLeaderRequest(request.received)) return transition.acceptedEntry
   // The entry only stands in for an unknown log, so it is not needed if the trace shows the log.
-  if (step.log !== null) return null
+  if (transition.log !== null) return null
   const index = knownCoveredIndex(request)
   return listNamedEntries(request.received).find((entry) => entry.index === index) ?? null
 }
 
 /** Returns the highest index that the server has acknowledged and still stores, with the term in which it did so. */
-function acknowledgedAfter(step: TraceStep): TraceStep['acknowledged'] {
-  const earlier = keepAcknowledged(step)
-  const request = findAcceptedRequest(step)
+function acknowledgedAfter(transition: TraceTransition): TraceTransition['acknowledged'] {
+  const earlier = keepAcknowledged(transition)
+  const request = findAcceptedRequest(transition)
   if (request === null) return earlier
   const index = knownCoveredIndex(request)
   if (index <= (earlier?.index ?? 0)) return earlier
-  return { index: Math.min(index, step.log?.length ?? index), term: request.messageTerm }
+  return { index: Math.min(index, transition.log?.length ?? index), term: request.messageTerm }
 }
 
 /** Returns the part of the earlier acknowledgment that is certainly still in the log after a transition. */
@@ -63,7 +64,7 @@ function keepAcknowledged({
   acknowledged,
   followsGap,
   unchangedLength,
-}: TraceStep): TraceStep['acknowledged'] {
+}: TraceTransition): TraceTransition['acknowledged'] {
   if (followsGap || acknowledged === null) return null
   return acknowledged.index > unchangedLength ? { ...acknowledged, index: unchangedLength } : acknowledged
 }
@@ -72,13 +73,13 @@ function keepAcknowledged({
  * Returns the transition that received the request which this one grants or accepts. Returns `null` if this one sends
  * no such reply, or if the server is known to be in another term than the request.
  */
-function findAcceptedRequest(step: TraceStep): TraceStep | null {
-  if (outcomeOf(step.sent) !== true) return null
-  const request = step.requestStep ?? step
-  return step.term === null || step.term === request.messageTerm ? request : null
+function findAcceptedRequest(transition: TraceTransition): TraceTransition | null {
+  if (outcomeOf(transition.sent) !== true) return null
+  const request = transition.requestTransition ?? transition
+  return transition.term === null || transition.term === request.messageTerm ? request : null
 }
 
 /** Returns the index up to which the server acknowledged a request, or 0 if the trace does not show how far. */
-function knownCoveredIndex({ coveredIndex }: TraceStep): number {
+function knownCoveredIndex({ coveredIndex }: TraceTransition): number {
   return Number.isFinite(coveredIndex) ? coveredIndex : 0
 }

@@ -6,7 +6,7 @@
 import { max, median, min } from 'd3-array'
 import type { TraceMessage } from '../events/parsed-line.ts'
 import { isLessUpToDate, lastEntryOf, outcomeOf } from './logs.ts'
-import type { TraceStep } from './step.ts'
+import type { TraceTransition } from './transition.ts'
 
 const MIN_HEARTBEAT_SAMPLES = 3
 /** A leader that was heard from within this many heartbeat intervals counts as alive. */
@@ -39,21 +39,23 @@ export interface ProgramHabits {
 }
 
 /** Infers a program's habits from the transitions of one run, whose requests and replies are already paired. */
-export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
-  const appends = steps.filter((step) => step.received?.kind === 'AppendEntries' && step.isInOwnTerm)
-  const repliesAtOnce = inferRepliesAtOnce(steps, appends)
+export function inferHabits(transitions: readonly TraceTransition[]): ProgramHabits {
+  const appends = transitions.filter(
+    (transition) => transition.received?.kind === 'AppendEntries' && transition.isInOwnTerm,
+  )
+  const repliesAtOnce = inferRepliesAtOnce(transitions, appends)
   const heartbeatMicros = measureHeartbeats(appends)
-  const logsMessages = steps.some(({ event }) => event.message !== null)
-  const showsOneServer = steps.every(({ node }) => node === steps[0]?.node)
+  const logsMessages = transitions.some(({ event }) => event.message !== null)
+  const showsOneServer = transitions.every(({ node }) => node === transitions[0]?.node)
   return {
-    hasExactReplyTerms: steps.every(hasExactReplyTerm),
+    hasExactReplyTerms: transitions.every(hasExactReplyTerm),
     repliesAtOnce,
-    logsReplies: steps.some(({ sent }) => sent?.kind.endsWith('Reply')),
+    logsReplies: transitions.some(({ sent }) => sent?.kind.endsWith('Reply')),
     savesInBackground: !repliesAtOnce && (logsMessages || showsOneServer),
-    ignoresCandidates: inferIgnoresCandidates(steps, heartbeatMicros ?? 0),
-    ignoredReplyKinds: findIgnoredReplyKinds(steps),
+    ignoresCandidates: inferIgnoresCandidates(transitions, heartbeatMicros ?? 0),
+    ignoredReplyKinds: findIgnoredReplyKinds(transitions),
     heartbeatMicros,
-    longestApplyMicros: measureLongestApply(steps),
+    longestApplyMicros: measureLongestApply(transitions),
   }
 }
 
@@ -61,17 +63,20 @@ export function inferHabits(steps: readonly TraceStep[]): ProgramHabits {
  * Whether the requests that can make a server save its state are all answered with the timestamp of their receipt.
  * Those are `appends` (each AppendEntries from the receiver's own term), granted votes and snapshots.
  */
-function inferRepliesAtOnce(steps: readonly TraceStep[], appends: readonly TraceStep[]): boolean {
-  const votes = steps.filter(({ received, accepted }) => received?.kind === 'RequestVote' && accepted)
+function inferRepliesAtOnce(
+  transitions: readonly TraceTransition[],
+  appends: readonly TraceTransition[],
+): boolean {
+  const votes = transitions.filter(({ received, accepted }) => received?.kind === 'RequestVote' && accepted)
   // Some programs log no reply to InstallSnapshot, since it holds only a term. Their snapshots are left out.
-  const snapshots = steps.filter(({ received }) => received?.kind === 'InstallSnapshot')
-  const logsSnapshotReplies = snapshots.some(({ replyStep }) => replyStep !== null)
+  const snapshots = transitions.filter(({ received }) => received?.kind === 'InstallSnapshot')
+  const logsSnapshotReplies = snapshots.some(({ replyTransition }) => replyTransition !== null)
   // Skip an unanswered request at the end of a server's lines or before a gap: its reply may have been cut off.
   const requests = [...appends, ...votes, ...(logsSnapshotReplies ? snapshots : [])].filter(
-    ({ next, replyStep }) => replyStep !== null || (next !== null && !next.followsGap),
+    ({ next, replyTransition }) => replyTransition !== null || (next !== null && !next.followsGap),
   )
-  const isAnsweredAtOnce = ({ event, replyStep }: TraceStep) =>
-    !event.isLoggedBeforeHandling && replyStep?.event.at === event.at
+  const isAnsweredAtOnce = ({ event, replyTransition }: TraceTransition) =>
+    !event.isLoggedBeforeHandling && replyTransition?.event.at === event.at
   return requests.length > 0 && requests.every(isAnsweredAtOnce)
 }
 
@@ -79,13 +84,13 @@ function inferRepliesAtOnce(steps: readonly TraceStep[], appends: readonly Trace
  * Returns `false` if a transition sends a reply whose term is unknown or outdated, or receives a successful reply whose
  * term is left at 0. PreVote is exempt.
  */
-function hasExactReplyTerm({ sent, received, term, requestStep }: TraceStep): boolean {
+function hasExactReplyTerm({ sent, received, term, requestTransition }: TraceTransition): boolean {
   const receivesSuccessWithoutTerm =
     received?.term === 0 && outcomeOf(received) === true && received.kind !== 'PreVoteReply'
   if (receivesSuccessWithoutTerm) return false
   if (!sent?.kind.endsWith('Reply') || sent.kind === 'PreVoteReply') return true
   // A reply is outdated if its term is below both the request's and the server's.
-  const lowestExactTerm = Math.min(requestStep?.messageTerm ?? 0, term ?? Number.POSITIVE_INFINITY)
+  const lowestExactTerm = Math.min(requestTransition?.messageTerm ?? 0, term ?? Number.POSITIVE_INFINITY)
   return sent.term !== null && sent.term >= lowestExactTerm
 }
 
@@ -93,29 +98,29 @@ function hasExactReplyTerm({ sent, received, term, requestStep }: TraceStep): bo
  * Returns the median time in µs between heartbeats, or `null` if there are too few. A leader sends new entries at once,
  * so only the pauses before requests that are empty or not accepted are measured.
  */
-function measureHeartbeats(appends: readonly TraceStep[]): number | null {
-  const latestByServer: TraceStep[] = []
+function measureHeartbeats(appends: readonly TraceTransition[]): number | null {
+  const latestByServer: TraceTransition[] = []
   const pauses: number[] = []
-  for (const step of appends) {
-    const last = latestByServer[step.node]
-    latestByServer[step.node] = step
-    const isHeartbeat = !step.entries?.length || !step.accepted
-    if (!isHeartbeat || last === undefined || last.messageTerm !== step.messageTerm) continue
-    const pause = step.event.at - last.event.at
+  for (const transition of appends) {
+    const last = latestByServer[transition.node]
+    latestByServer[transition.node] = transition
+    const isHeartbeat = !transition.entries?.length || !transition.accepted
+    if (!isHeartbeat || last === undefined || last.messageTerm !== transition.messageTerm) continue
+    const pause = transition.event.at - last.event.at
     if (pause > 0) pauses.push(pause)
   }
   return pauses.length < MIN_HEARTBEAT_SAMPLES ? null : (median(pauses) ?? null)
 }
 
-function measureLongestApply(steps: readonly TraceStep[]): number {
-  const applies = steps.filter(({ appliedIndex }) => appliedIndex > 0)
+function measureLongestApply(transitions: readonly TraceTransition[]): number {
+  const applies = transitions.filter(({ appliedIndex }) => appliedIndex > 0)
   return max(applies, measureApplyDelay) ?? 0
 }
 
 /**
  * Returns how many µs an entry waited to be applied, from the first line since the last `apply` to show it committed.
  */
-function measureApplyDelay(apply: TraceStep): number {
+function measureApplyDelay(apply: TraceTransition): number {
   let dueSince = apply
   while (dueSince.previous?.appliedIndex === 0 && (dueSince.previous.commit ?? 0) >= apply.appliedIndex)
     dueSince = dueSince.previous
@@ -123,7 +128,7 @@ function measureApplyDelay(apply: TraceStep): number {
 }
 
 /** Whether a transition's server leads, or has reason to believe that another one does. */
-export const mayKnowLeader = ({ followsGap, role, lastLeaderContact }: TraceStep): boolean =>
+export const mayKnowLeader = ({ followsGap, role, lastLeaderContact }: TraceTransition): boolean =>
   followsGap || role === 'leader' || (role !== 'candidate' && lastLeaderContact !== null)
 
 /**
@@ -134,26 +139,28 @@ export const mayKnowLeader = ({ followsGap, role, lastLeaderContact }: TraceStep
  * - Maybe, in any other case.
  */
 function inferIgnoresCandidates(
-  steps: readonly TraceStep[],
+  transitions: readonly TraceTransition[],
   heartbeatMicros: number,
 ): ProgramHabits['ignoresCandidates'] {
-  const requests = steps.filter(({ received }) => received?.kind === 'RequestVote')
+  const requests = transitions.filter(({ received }) => received?.kind === 'RequestVote')
   const ignoredRequests = requests.filter(({ ignoresTerm }) => ignoresTerm)
-  if (ignoredRequests.some((step) => mayKnowLeader(step) && refusesEligibleCandidate(step))) return 'yes'
-  if (ignoredRequests.some((step) => step.replyStep !== null && !mayKnowLeader(step))) return 'no'
-  if (steps.some(receivesLeadershipTransfer)) return 'maybe'
+  if (ignoredRequests.some((transition) => mayKnowLeader(transition) && refusesEligibleCandidate(transition)))
+    return 'yes'
+  if (ignoredRequests.some((transition) => transition.replyTransition !== null && !mayKnowLeader(transition)))
+    return 'no'
+  if (transitions.some(receivesLeadershipTransfer)) return 'maybe'
   const shortestSilence = min(requests, measureDeposedLeaderSilence)
   if (shortestSilence === undefined) return 'maybe'
   return shortestSilence > LIVE_LEADER_HEARTBEATS * heartbeatMicros ? 'maybe' : 'no'
 }
 
 /** Whether a server withholds its vote from a candidate whose log is at least as up-to-date as its own. */
-function refusesEligibleCandidate({ entryId, log, accepted }: TraceStep): boolean {
+function refusesEligibleCandidate({ entryId, log, accepted }: TraceTransition): boolean {
   if (entryId === null || log === null || accepted) return false
   return !isLessUpToDate(entryId, lastEntryOf(log))
 }
 
-function receivesLeadershipTransfer({ received }: TraceStep): boolean {
+function receivesLeadershipTransfer({ received }: TraceTransition): boolean {
   return received?.kind === 'Other' && /timeout_?now|transfer/i.test(received.name)
 }
 
@@ -161,8 +168,8 @@ function receivesLeadershipTransfer({ received }: TraceStep): boolean {
  * If a transition makes its server leave a leader's term, returns how many µs ago the server last heard from that
  * leader, which is 0 for the leader itself. Otherwise returns `undefined`.
  */
-function measureDeposedLeaderSilence(step: TraceStep): number | undefined {
-  const { term, oldTerm, oldRole, lastLeaderContact, event } = step
+function measureDeposedLeaderSilence(transition: TraceTransition): number | undefined {
+  const { term, oldTerm, oldRole, lastLeaderContact, event } = transition
   if (term === null || oldTerm === null || term <= oldTerm) return undefined
   if (oldRole === 'leader') return 0
   return lastLeaderContact?.messageTerm === oldTerm ? event.at - lastLeaderContact.event.at : undefined
@@ -172,23 +179,23 @@ function measureDeposedLeaderSilence(step: TraceStep): number | undefined {
  * Returns the kinds of replies in which a server ignored a higher term while it was waiting for them. It was waiting
  * if it still had the role that sends such requests, and every request that got this reply was from its current term.
  */
-function findIgnoredReplyKinds(steps: readonly TraceStep[]): Set<string | undefined> {
-  const lowestRequestTerms = findLowestRequestTerms(steps)
-  const isAwaited = ({ node, peer, role, term, received }: TraceStep) => {
+function findIgnoredReplyKinds(transitions: readonly TraceTransition[]): Set<string | undefined> {
+  const lowestRequestTerms = findLowestRequestTerms(transitions)
+  const isAwaited = ({ node, peer, role, term, received }: TraceTransition) => {
     const requestingRole = received?.kind === 'RequestVoteReply' ? 'candidate' : 'leader'
     return role === requestingRole && lowestRequestTerms.get(replyKey(peer, node, received)) === term
   }
-  const ignoredReplies = steps.filter((step) => step.ignoresTerm && isAwaited(step))
+  const ignoredReplies = transitions.filter((transition) => transition.ignoresTerm && isAwaited(transition))
   return new Set(ignoredReplies.map(({ received }) => received?.kind))
 }
 
 /** Maps each `replyKey` to the lowest term among the requests that got such a reply. An unknown term counts as 0. */
-function findLowestRequestTerms(steps: readonly TraceStep[]): Map<string, number> {
+function findLowestRequestTerms(transitions: readonly TraceTransition[]): Map<string, number> {
   const lowestTerms = new Map<string, number>()
-  for (const { node, peer, sent, requestStep } of steps) {
+  for (const { node, peer, sent, requestTransition } of transitions) {
     if (!sent?.kind.endsWith('Reply')) continue
     const key = replyKey(node, peer, sent)
-    const requestTerm = requestStep?.messageTerm ?? 0
+    const requestTerm = requestTransition?.messageTerm ?? 0
     lowestTerms.set(key, Math.min(requestTerm, lowestTerms.get(key) ?? requestTerm))
   }
   return lowestTerms

@@ -13,22 +13,22 @@ import { inferHabits, type ProgramHabits } from './habits.ts'
 import { BEYOND_LOG, findTerm, UNKNOWN_ENTRY_TERM } from './logs.ts'
 import { findLateServers, membershipSeemsToChange } from './membership.ts'
 import { pairRequestsWithReplies } from './replies.ts'
-import { TraceStep } from './step.ts'
 import { type TermHistory, TermRecords } from './terms.ts'
+import { TraceTransition } from './transition.ts'
 
 /** A run's transitions, and what can be inferred from all of them together. */
 export class TraceHistory {
   /** In causal order: a message is sent before it is received. */
-  readonly steps: TraceStep[]
+  readonly transitions: TraceTransition[]
   readonly servers: readonly number[]
   /** The choices that the traced program makes where Raft leaves it free, such as when it saves its state. */
   readonly habits: ProgramHabits
   /** Each server's last transition, indexed by server. A server that wrote no line has none. */
-  readonly lastSteps: (TraceStep | undefined)[] = []
+  readonly lastTransitions: (TraceTransition | undefined)[] = []
   /** The kinds of events and messages that occur, such as `apply`, `recv RequestVote` and `send PreVote`. */
   readonly recordedKinds = new Set<string>()
   /** For each index, the term of the entry that was first committed there, and the transition that showed it. */
-  readonly committed = new Map<number, { readonly term: number; readonly step: TraceStep }>()
+  readonly committed = new Map<number, { readonly term: number; readonly transition: TraceTransition }>()
   /** The indexes that any server applies. */
   readonly appliedIndexes = new Set<number>()
   /** The servers that are assumed to be voters, but may have joined during the run. */
@@ -47,30 +47,30 @@ export class TraceHistory {
 
   constructor({ events, servers, recordsMembers }: TraceRun) {
     const pairing = pairSendsWithReceives(events)
-    const steps = createSteps(events, pairing)
-    pairRequestsWithReplies(steps)
-    recordCommitments(steps)
-    this.steps = steps
+    const transitions = createTransitions(events, pairing)
+    pairRequestsWithReplies(transitions)
+    recordCommitments(transitions)
+    this.transitions = transitions
     this.servers = servers
-    this.habits = inferHabits(steps)
-    this.terms = new TermRecords(steps, this.habits)
-    for (const step of steps) {
-      this.lastSteps[step.node] = step
-      this.recordKinds(step)
-      this.appliedIndexes.add(step.appliedIndex)
-      this.recordCommittedEntries(step)
+    this.habits = inferHabits(transitions)
+    this.terms = new TermRecords(transitions, this.habits)
+    for (const transition of transitions) {
+      this.lastTransitions[transition.node] = transition
+      this.recordKinds(transition)
+      this.appliedIndexes.add(transition.appliedIndex)
+      this.recordCommittedEntries(transition)
     }
 
     const hasFixedVoters = !recordsMembers && !membershipSeemsToChange(events)
     this.fixedVoters = hasFixedVoters ? servers : null
-    this.lateServers = hasFixedVoters ? findLateServers(steps) : new Set()
+    this.lateServers = hasFixedVoters ? findLateServers(transitions) : new Set()
 
-    this.clocks = new ServerClocks({ events, servers }, pairing, steps, this.terms)
+    this.clocks = new ServerClocks({ events, servers }, pairing, transitions, this.terms)
     this.hasOrder = this.clocks.hasOrder
     this.hasTimestamps = this.clocks.hasTimestamps
     this.hasDuplicates = hasDuplicatedMessage(pairing)
     this.hasLateLines = this.clocks.isInOrder && !this.hasDuplicates && logsReceiptBeforeSend(pairing)
-    this.recordHeardMatches(findSendingSteps(events, pairing, steps))
+    this.recordHeardMatches(findSendingTransitions(events, pairing, transitions))
   }
 
   /** Returns what a server did in a term. The record is empty if the trace shows nothing. */
@@ -79,7 +79,7 @@ export class TraceHistory {
   }
 
   /** Returns the voters in the configuration of a transition's server, or `null` if they are unknown. */
-  votersAt({ before, after }: TraceStep): readonly number[] | null {
+  votersAt({ before, after }: TraceTransition): readonly number[] | null {
     // Judge an election by the old configuration, because it is decided before the new leader can change that.
     const isElected = before.role !== 'leader' && after.role === 'leader'
     if (isElected && before.members !== null) return before.members
@@ -90,19 +90,19 @@ export class TraceHistory {
    * Whether a transition skips a term that its server may have led. A cluster's only voter wins without any messages,
    * so no line has to show that term.
    */
-  mayHaveLedUnseen(step: TraceStep): boolean {
-    const skipsTerm = (step.term ?? 0) > (step.oldTerm ?? 0) + 1
-    return skipsTerm && this.isOnlyVoter(step)
+  mayHaveLedUnseen(transition: TraceTransition): boolean {
+    const skipsTerm = (transition.term ?? 0) > (transition.oldTerm ?? 0) + 1
+    return skipsTerm && this.isOnlyVoter(transition)
   }
 
   /**
    * Whether a cluster's only voter enters a new term as its leader at a transition. The trace need not show the
    * election, or a restart before it.
    */
-  electsItself(step: TraceStep): boolean {
-    const { role, term, oldTerm } = step
+  electsItself(transition: TraceTransition): boolean {
+    const { role, term, oldTerm } = transition
     const entersNewTerm = oldTerm !== null && (term ?? 0) > oldTerm
-    return role === 'leader' && entersNewTerm && this.isOnlyVoter(step)
+    return role === 'leader' && entersNewTerm && this.isOnlyVoter(transition)
   }
 
   /**
@@ -122,48 +122,50 @@ export class TraceHistory {
    * Returns the index up to which a server's log can have matched the log of the leader of `term`, by the time of the
    * given transition. It is 0 if nothing shows a match.
    */
-  findMatch(node: number, term: number, step: TraceStep): number {
+  findMatch(node: number, term: number, transition: TraceTransition): number {
     const { matches } = this.inTerm(node, term)
-    const earlierMatches = countLeadingMatches(matches, (match) => this.mayPrecede(match.step, step))
+    const earlierMatches = countLeadingMatches(matches, (match) =>
+      this.mayPrecede(match.transition, transition),
+    )
     return matches[earlierMatches - 1]?.index ?? 0
   }
 
   /** Whether `first` can have happened before `second`, given what is known about the servers' clocks. */
-  mayPrecede(first: TraceStep, second: TraceStep): boolean {
+  mayPrecede(first: TraceTransition, second: TraceTransition): boolean {
     return this.clocks.mayPrecede(first, second)
   }
 
-  private isOnlyVoter(step: TraceStep): boolean {
-    const voters = this.votersAt(step)
-    return voters?.length === 1 && voters[0] === step.node
+  private isOnlyVoter(transition: TraceTransition): boolean {
+    const voters = this.votersAt(transition)
+    return voters?.length === 1 && voters[0] === transition.node
   }
 
-  private recordKinds({ event, received, sent }: TraceStep): void {
+  private recordKinds({ event, received, sent }: TraceTransition): void {
     this.recordedKinds.add(event.kind)
     if (received !== null) this.recordedKinds.add(`recv ${received.kind}`)
     if (sent !== null) this.recordedKinds.add(`send ${sent.kind}`)
   }
 
   /** Records the entries that a transition is the first to show as committed. */
-  private recordCommittedEntries(step: TraceStep): void {
-    const { log, commit, before, after } = step
+  private recordCommittedEntries(transition: TraceTransition): void {
+    const { log, commit, before, after } = transition
     if (log === null || before === after) return
     const lowest = Math.max(1, log.base)
     const highest = Math.min(commit ?? 0, log.length)
     for (let index = highest; index >= lowest && !this.committed.has(index); index--)
-      this.committed.set(index, { term: findTerm(log, index), step })
+      this.committed.set(index, { term: findTerm(log, index), transition })
   }
 
   /**
    * Records, for each reply that a leader received, the highest index that the follower can have acknowledged to it so
    * far. This is a separate pass because it needs the clocks, which are derived from the finished term records.
    */
-  private recordHeardMatches(sendingSteps: ReadonlyMap<TraceEvent, TraceStep>): void {
+  private recordHeardMatches(sendingTransitions: ReadonlyMap<TraceEvent, TraceTransition>): void {
     for (const [term, { replies, heardMatches }] of this.terms.list())
       for (const [follower, receipts] of replies) {
         let highest = 0
         const matches = receipts.map((receipt) => {
-          const latestSend = sendingSteps.get(receipt.event) ?? receipt
+          const latestSend = sendingTransitions.get(receipt.event) ?? receipt
           highest = Math.max(highest, this.findAcknowledgedIndex(receipt, term, latestSend))
           return highest
         })
@@ -175,7 +177,11 @@ export class TraceHistory {
    * Returns the highest index that a received AppendEntries reply can acknowledge, or 0 for a refusal or another
    * message. That is no more than the follower had at `latestSend`, the last transition by which it must have replied.
    */
-  private findAcknowledgedIndex({ received, peer }: TraceStep, term: number, latestSend: TraceStep): number {
+  private findAcknowledgedIndex(
+    { received, peer }: TraceTransition,
+    term: number,
+    latestSend: TraceTransition,
+  ): number {
     if (peer === null || received?.kind !== 'AppendEntriesReply' || received.success === false) return 0
     const match = this.findMatch(peer, term, latestSend)
     return Math.min(match, received.match ?? match)
@@ -183,38 +189,43 @@ export class TraceHistory {
 }
 
 /** Returns a transition for each event, in causal order and linked to the same server's neighboring transitions. */
-function createSteps(events: readonly TraceEvent[], pairing: SendReceivePairing): TraceStep[] {
+function createTransitions(events: readonly TraceEvent[], pairing: SendReceivePairing): TraceTransition[] {
   const followsGap = findGaps(events, pairing)
-  const steps: TraceStep[] = []
-  const latest: (TraceStep | undefined)[] = []
+  const transitions: TraceTransition[] = []
+  const latest: (TraceTransition | undefined)[] = []
   for (const position of computeCausalOrder(events, pairing)) {
     const event = events[position] as TraceEvent
-    const step = new TraceStep(event, steps.length, latest[event.node] ?? null, followsGap(event))
-    steps.push(step)
-    latest[event.node] = step
+    const transition = new TraceTransition(
+      event,
+      transitions.length,
+      latest[event.node] ?? null,
+      followsGap(event),
+    )
+    transitions.push(transition)
+    latest[event.node] = transition
   }
-  return steps
+  return transitions
 }
 
 /**
  * Maps events that receive a message to the transitions that sent it. Only messages with an `id` are included, since
  * the pairing of others is a guess.
  */
-function findSendingSteps(
+function findSendingTransitions(
   events: readonly TraceEvent[],
   { senders }: SendReceivePairing,
-  steps: readonly TraceStep[],
-): Map<TraceEvent, TraceStep> {
-  const stepsWithId = new Map(
-    steps.filter(({ event }) => event.id !== null).map((step) => [step.event, step]),
+  transitions: readonly TraceTransition[],
+): Map<TraceEvent, TraceTransition> {
+  const transitionsWithId = new Map(
+    transitions.filter(({ event }) => event.id !== null).map((transition) => [transition.event, transition]),
   )
-  const sendingSteps = new Map<TraceEvent, TraceStep>()
+  const sendingTransitions = new Map<TraceEvent, TraceTransition>()
   for (const [position, event] of events.entries()) {
     if (event.id === null) continue
-    const send = stepsWithId.get(events[senders[position] as number] as TraceEvent)
-    if (send !== undefined) sendingSteps.set(event, send)
+    const send = transitionsWithId.get(events[senders[position] as number] as TraceEvent)
+    if (send !== undefined) sendingTransitions.set(event, send)
   }
-  return sendingSteps
+  return sendingTransitions
 }
 
 /** Whether some message was received more often than it was sent. */

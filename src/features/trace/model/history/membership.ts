@@ -2,7 +2,7 @@
 // a majority, and a trace need not record its configurations.
 
 import type { TraceEvent } from '../events/event.ts'
-import type { TraceStep } from './step.ts'
+import type { TraceTransition } from './transition.ts'
 
 /**
  * Matches the text of a log entry that looks like a membership change, such as `{"config":…}`,
@@ -15,11 +15,11 @@ const CONFIGURATION_COMMAND =
  * Returns the servers that first start after an entry is committed. They may be new members, or just slow. The argument
  * is the run's transitions in order: its lines, each with the server's state before and after.
  */
-export function findLateServers(steps: readonly TraceStep[]): Set<number> {
-  const firstCommitPosition = steps.findIndex(({ commit, event }) => commit && !event.starts)
+export function findLateServers(transitions: readonly TraceTransition[]): Set<number> {
+  const firstCommitPosition = transitions.findIndex(({ commit, event }) => commit && !event.starts)
   if (firstCommitPosition === -1) return new Set()
-  const isFirstStart = ({ previous, event }: TraceStep) => previous === null && event.starts
-  const lateStarts = steps.slice(firstCommitPosition).filter(isFirstStart)
+  const isFirstStart = ({ previous, event }: TraceTransition) => previous === null && event.starts
+  const lateStarts = transitions.slice(firstCommitPosition).filter(isFirstStart)
   return new Set(lateStarts.map(({ node }) => node))
 }
 

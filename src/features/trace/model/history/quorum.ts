@@ -6,7 +6,7 @@
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { TraceHistory } from './history.ts'
-import type { TraceStep } from './step.ts'
+import type { TraceTransition } from './transition.ts'
 
 /** The voters who backed a leader's decision, grouped by how certain that is and by whether the leader knew. */
 export interface SupportTally {
@@ -36,31 +36,31 @@ type Support = 'heard' | 'unheard' | 'none' | 'unknown'
 export const isMajorityOf = (count: number, voters: readonly number[]): boolean => 2 * count > voters.length
 
 /** Whether a transition's server gets replies in its term that name no sender, so that they cannot be counted. */
-export function hasRepliesFromUnknownPeer(history: TraceHistory, { node, term }: TraceStep): boolean {
+export function hasRepliesFromUnknownPeer(history: TraceHistory, { node, term }: TraceTransition): boolean {
   const { grants, replies } = history.inTerm(node, term)
   return grants.has(null) || replies.has(null)
 }
 
-/** Counts the `voters` who had voted for the server that becomes leader of `term` at `step`. */
+/** Counts the `voters` who had voted for the server that becomes leader of `term` at `transition`. */
 export function tallyVotes(
   history: TraceHistory,
-  step: TraceStep,
+  transition: TraceTransition,
   { term, voters }: { readonly term: number; readonly voters: readonly number[] },
 ): SupportTally {
-  return tally(history, voters, (voter) => findVoteSupport({ history, step, term, voter }))
+  return tally(history, voters, (voter) => findVoteSupport({ history, transition, term, voter }))
 }
 
-/** Counts the `voters` who stored entry `index` when the leader of `term` commits it at `step`. */
+/** Counts the `voters` who stored entry `index` when the leader of `term` commits it at `transition`. */
 export function tallyCopies(
   history: TraceHistory,
-  step: TraceStep,
+  transition: TraceTransition,
   {
     term,
     index,
     voters,
   }: { readonly term: number; readonly index: number; readonly voters: readonly number[] },
 ): SupportTally {
-  return tally(history, voters, (voter) => findCommitSupport({ history, step, term, voter }, index))
+  return tally(history, voters, (voter) => findCommitSupport({ history, transition, term, voter }, index))
 }
 
 function tally(
@@ -84,25 +84,25 @@ function tally(
   }
 }
 
-/** Asks whether `voter` backed what the leader of `term` decides at `step`. */
+/** Asks whether `voter` backed what the leader of `term` decides at `transition`. */
 interface SupportQuery {
   readonly history: TraceHistory
-  readonly step: TraceStep
+  readonly transition: TraceTransition
   readonly term: number
   readonly voter: number
 }
 
 function findVoteSupport(query: SupportQuery): Support {
-  const { history, step, term, voter } = query
-  const candidate = step.node
+  const { history, transition, term, voter } = query
+  const candidate = transition.node
   if (voter === candidate) return 'heard'
   const arrival = history.inTerm(candidate, term).grants.get(voter)
-  const hasArrived = arrival !== undefined && arrival.causalPosition <= step.causalPosition
+  const hasArrived = arrival !== undefined && arrival.causalPosition <= transition.causalPosition
   const vote = history.inTerm(voter, term).votes.get(candidate)
   // If the program's replies can carry an outdated term, this one may be from another election. It then counts only if
   // the voter's own lines confirm the vote.
   if (hasArrived && (history.habits.hasExactReplyTerms || vote !== undefined)) return 'heard'
-  if (vote !== undefined && history.mayPrecede(vote, step)) return 'unheard'
+  if (vote !== undefined && history.mayPrecede(vote, transition)) return 'unheard'
   return mayHaveVotedUnseen(query) ? 'unknown' : 'none'
 }
 
@@ -110,26 +110,26 @@ function findVoteSupport(query: SupportQuery): Support {
  * Whether the voter may have cast a vote that the trace does not show. That is ruled out only if the voter's lines
  * would show the vote, or the candidate's would show the reply.
  */
-function mayHaveVotedUnseen({ history, step, term, voter }: SupportQuery): boolean {
+function mayHaveVotedUnseen({ history, transition, term, voter }: SupportQuery): boolean {
   const { recordedKinds } = history
   if (history.inTerm(voter, term).hasGap) return true
-  const lastStep = history.lastSteps[voter]
+  const lastTransition = history.lastTransitions[voter]
   const wouldShowVote =
-    lastStep !== undefined &&
-    lastStep.causalPosition > step.causalPosition &&
-    (lastStep.vote !== null || recordedKinds.has('send RequestVoteReply'))
+    lastTransition !== undefined &&
+    lastTransition.causalPosition > transition.causalPosition &&
+    (lastTransition.vote !== null || recordedKinds.has('send RequestVoteReply'))
   const mayHaveReplied =
-    history.inTerm(step.node, term).grants.has(voter) || !recordedKinds.has('recv RequestVoteReply')
+    history.inTerm(transition.node, term).grants.has(voter) || !recordedKinds.has('recv RequestVoteReply')
   return mayHaveReplied && !wouldShowVote
 }
 
 /** Says whether the voter stored entry `index` when the leader committed it, and whether the leader had heard so. */
 function findCommitSupport(query: SupportQuery, index: number): Support {
-  const { history, step, term, voter } = query
-  if (voter === step.node) return mayStoreEntry(step, index) ? 'heard' : 'none'
+  const { history, transition, term, voter } = query
+  if (voter === transition.node) return mayStoreEntry(transition, index) ? 'heard' : 'none'
   const replies = findArrivedReplies(query)
   if (replies.acknowledgedIndex >= index) return 'heard'
-  const hasEntry = history.findMatch(voter, term, step) >= index
+  const hasEntry = history.findMatch(voter, term, transition) >= index
   const mayHaveAcknowledged =
     mayLackFollowerLines(query, replies) || mayHaveRepliedBeforeLogging(query, replies, index)
   if (mayHaveAcknowledged) return hasEntry ? 'heard' : 'unknown'
@@ -137,22 +137,25 @@ function findCommitSupport(query: SupportQuery, index: number): Support {
   return mayHaveReplicatedUnseen(query) ? 'unknown' : 'none'
 }
 
-function mayStoreEntry({ log }: TraceStep, index: number): boolean {
+function mayStoreEntry({ log }: TraceTransition, index: number): boolean {
   return log === null || index <= log.length
 }
 
 /** The replies from one follower that its leader has received so far. */
 interface ArrivedReplies {
   readonly count: number
-  readonly latest: TraceStep | undefined
+  readonly latest: TraceTransition | undefined
   /** How far they can have acknowledged the log, according to the follower's lines. */
   readonly acknowledgedIndex: number
 }
 
-function findArrivedReplies({ history, step, term, voter }: SupportQuery): ArrivedReplies {
-  const { replies, heardMatches } = history.inTerm(step.node, term)
+function findArrivedReplies({ history, transition, term, voter }: SupportQuery): ArrivedReplies {
+  const { replies, heardMatches } = history.inTerm(transition.node, term)
   const arrivals = replies.get(voter) ?? []
-  const count = countLeadingMatches(arrivals, ({ causalPosition }) => causalPosition <= step.causalPosition)
+  const count = countLeadingMatches(
+    arrivals,
+    ({ causalPosition }) => causalPosition <= transition.causalPosition,
+  )
   return { count, latest: arrivals[count - 1], acknowledgedIndex: heardMatches.get(voter)?.[count - 1] ?? 0 }
 }
 
@@ -161,18 +164,21 @@ function findArrivedReplies({ history, step, term, voter }: SupportQuery): Arriv
  * replies than the follower has logged, and the follower's lines omit replication or end early.
  */
 function mayLackFollowerLines(query: SupportQuery, replies: ArrivedReplies): boolean {
-  const { history, step, term, voter } = query
+  const { history, transition, term, voter } = query
   const { matchAtReplies: loggedReplies, hasGap } = history.inTerm(voter, term)
   if (hasGap) return true
-  const lastStep = history.lastSteps[voter]
-  const endsEarly = lastStep !== undefined && lastStep.causalPosition < step.causalPosition
+  const lastTransition = history.lastTransitions[voter]
+  const endsEarly = lastTransition !== undefined && lastTransition.causalPosition < transition.causalPosition
   return replies.count > loggedReplies.length && (isReplicationUntraced(query) || endsEarly)
 }
 
 /** Whether the follower's lines show neither its log nor the requests that it receives. */
 function isReplicationUntraced({ history, voter }: SupportQuery): boolean {
-  const lastStep = history.lastSteps[voter]
-  return lastStep === undefined || (lastStep.log === null && !history.recordedKinds.has('recv AppendEntries'))
+  const lastTransition = history.lastTransitions[voter]
+  return (
+    lastTransition === undefined ||
+    (lastTransition.log === null && !history.recordedKinds.has('recv AppendEntries'))
+  )
 }
 
 /** A line that is written after its handler's reply was sent is assumed to be at most this late. */
@@ -187,7 +193,7 @@ function mayHaveRepliedBeforeLogging(query: SupportQuery, replies: ArrivedReplie
   const { latest: reply, count } = replies
   const { matches, matchAtReplies } = history.inTerm(voter, term)
   const matchesWithoutEntry = countLeadingMatches(matches, (match) => match.index < index)
-  const storing = matches[matchesWithoutEntry]?.step
+  const storing = matches[matchesWithoutEntry]?.transition
   if (reply === undefined || storing === undefined) return false
 
   // Without duplicates, the nth reply to arrive can be the nth that the follower logs.

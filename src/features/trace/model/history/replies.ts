@@ -4,43 +4,46 @@
 
 import { group } from 'd3-array'
 import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
-import type { TraceStep } from './step.ts'
+import type { TraceTransition } from './transition.ts'
 
 /** Beyond this many unanswered requests in a queue, the oldest is forgotten. The limit keeps checking time linear. */
 const MAX_PENDING_REQUESTS = 250
 
-/** Sets `replyStep` and `requestStep` of a run's transitions, where the pairing is unambiguous. */
-export function pairRequestsWithReplies(steps: readonly TraceStep[]): void {
-  const answersLatestRequest = everyReplyFollowsItsRequest(steps)
-  for (const serverSteps of group(steps, ({ node }) => node).values())
-    pairStepsOfServer(serverSteps, answersLatestRequest)
+/** Sets `replyTransition` and `requestTransition` of a run's transitions, where the pairing is unambiguous. */
+export function pairRequestsWithReplies(transitions: readonly TraceTransition[]): void {
+  const answersLatestRequest = everyReplyFollowsItsRequest(transitions)
+  for (const serverTransitions of group(transitions, ({ node }) => node).values())
+    pairTransitionsOfServer(serverTransitions, answersLatestRequest)
 }
 
-function pairStepsOfServer(steps: readonly TraceStep[], answersLatestRequest: boolean): void {
+function pairTransitionsOfServer(
+  transitions: readonly TraceTransition[],
+  answersLatestRequest: boolean,
+): void {
   const pending = new PendingRequests(answersLatestRequest)
-  for (const step of steps) {
-    if (step.event.starts || step.followsGap) pending.clear()
-    const hasReplyOnSameLine = step.event.reply !== null
-    if (hasReplyOnSameLine) link(step, step)
-    else pending.addIfRequest(step)
-    const request = pending.takeAnsweredBy(step)
-    if (request !== undefined) link(request, step)
+  for (const transition of transitions) {
+    if (transition.event.starts || transition.followsGap) pending.clear()
+    const hasReplyOnSameLine = transition.event.reply !== null
+    if (hasReplyOnSameLine) link(transition, transition)
+    else pending.addIfRequest(transition)
+    const request = pending.takeAnsweredBy(transition)
+    if (request !== undefined) link(request, transition)
   }
 }
 
-function link(request: TraceStep, reply: TraceStep): void {
-  request.replyStep = reply
-  reply.requestStep = request
+function link(request: TraceTransition, reply: TraceTransition): void {
+  request.replyTransition = reply
+  reply.requestTransition = request
 }
 
 /** Returns the reply that a transition sends on a `send` line of its own, or `null`. */
-function separateReplyOf({ event, sent }: TraceStep): TraceMessage | null {
+function separateReplyOf({ event, sent }: TraceTransition): TraceMessage | null {
   return event.kind === 'send' && sent !== null && isReplyMessage(sent) ? sent : null
 }
 
 /** The unanswered requests of one kind from one peer, oldest first. */
 interface RequestQueue {
-  readonly requests: TraceStep[]
+  readonly requests: TraceTransition[]
   /** Whether the latest request arrived while another one was waiting. */
   isAmbiguous: boolean
 }
@@ -59,12 +62,12 @@ class PendingRequests {
     this.queues.clear()
   }
 
-  addIfRequest(step: TraceStep): void {
-    const { received, peer } = step
+  addIfRequest(transition: TraceTransition): void {
+    const { received, peer } = transition
     if (received === null || isReplyMessage(received)) return
     const queue = this.queueFor(peer, `${received.kind}Reply`)
     queue.isAmbiguous = queue.requests.length > 0
-    queue.requests.push(step)
+    queue.requests.push(transition)
     if (queue.requests.length > MAX_PENDING_REQUESTS) queue.requests.shift()
   }
 
@@ -72,10 +75,10 @@ class PendingRequests {
    * Removes and returns the request that a `send` line answers. If it is unclear which request that is, this drops the
    * oldest one and returns `undefined`. It also returns `undefined` for a line that sends no reply.
    */
-  takeAnsweredBy(step: TraceStep): TraceStep | undefined {
-    const reply = separateReplyOf(step)
+  takeAnsweredBy(transition: TraceTransition): TraceTransition | undefined {
+    const reply = separateReplyOf(transition)
     if (reply === null) return undefined
-    const queue = this.queueFor(step.peer, reply.kind)
+    const queue = this.queueFor(transition.peer, reply.kind)
     const request = this.findAnswered(queue, reply)
     if (request === undefined) queue.requests.shift()
     else queue.requests.splice(queue.requests.indexOf(request), 1)
@@ -86,7 +89,10 @@ class PendingRequests {
    * Identifies a reply's request by the best evidence available: an RPC ID, the program's habit of answering the latest
    * request, the index that the reply acknowledges, or there being only one request to answer.
    */
-  private findAnswered({ requests, isAmbiguous }: RequestQueue, reply: TraceMessage): TraceStep | undefined {
+  private findAnswered(
+    { requests, isAmbiguous }: RequestQueue,
+    reply: TraceMessage,
+  ): TraceTransition | undefined {
     if (reply.rpc !== undefined) return requests.findLast(({ received }) => received?.rpc === reply.rpc)
     if (this.answersLatestRequest) return requests.at(-1)
     if (reply.kind === 'AppendEntriesReply' && reply.match !== null)
@@ -108,18 +114,18 @@ class PendingRequests {
  * Whether every reply has a line of its own and answers the last message that its server received, with no other reply
  * in between.
  */
-function everyReplyFollowsItsRequest(steps: readonly TraceStep[]): boolean {
-  const latestByServer: (TraceStep | undefined)[] = []
-  for (const step of steps) {
-    if (step.event.reply !== null) return false
-    const isReply = separateReplyOf(step) !== null
-    if (isReply && !canAnswer(step, latestByServer[step.node])) return false
-    if (isReply || step.received !== null) latestByServer[step.node] = step
+function everyReplyFollowsItsRequest(transitions: readonly TraceTransition[]): boolean {
+  const latestByServer: (TraceTransition | undefined)[] = []
+  for (const transition of transitions) {
+    if (transition.event.reply !== null) return false
+    const isReply = separateReplyOf(transition) !== null
+    if (isReply && !canAnswer(transition, latestByServer[transition.node])) return false
+    if (isReply || transition.received !== null) latestByServer[transition.node] = transition
   }
   return true
 }
 
-function canAnswer(reply: TraceStep, request: TraceStep | undefined): boolean {
+function canAnswer(reply: TraceTransition, request: TraceTransition | undefined): boolean {
   if (request === undefined || request.received === null) return false
   const isMatchingKind = reply.sent?.kind === `${request.received.kind}Reply`
   return isMatchingKind && reply.peer === request.peer && !predates(reply, request)
@@ -129,7 +135,7 @@ function canAnswer(reply: TraceStep, request: TraceStep | undefined): boolean {
  * Whether a reply was built before a request arrived, and so cannot answer it. A true answer has the term that the
  * server had before the request or the request's own, or 0 if the program leaves the field unset.
  */
-function predates(reply: TraceStep, request: TraceStep): boolean {
+function predates(reply: TraceTransition, request: TraceTransition): boolean {
   const replyTerm = reply.messageTerm
   const lowestPossibleTerm = Math.min(request.oldTerm ?? 0, request.messageTerm ?? 0)
   return replyTerm !== null && replyTerm > 0 && replyTerm < lowestPossibleTerm

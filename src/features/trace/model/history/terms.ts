@@ -6,12 +6,12 @@ import type { Log } from '#core/raft/model/log.ts'
 import { isLeaderRequest, isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 import type { ProgramHabits } from './habits.ts'
 import { lastEntryOf } from './logs.ts'
-import type { TraceStep } from './step.ts'
+import type { TraceTransition } from './transition.ts'
 
 /** What one server did in one term. Where a map is keyed by sender, `null` holds the messages that name none. */
 export class TermHistory {
   /** The server's transitions that show it in this term. */
-  readonly steps: TraceStep[] = []
+  readonly transitions: TraceTransition[] = []
   /** Whether some of its lines from this term may be missing. */
   hasGap = false
   hasLed = false
@@ -22,15 +22,15 @@ export class TermHistory {
   /** Whether it deleted entries while it led, so that `leaderLogs` may differ from the logs that it had earlier. */
   hasRewrittenLog = false
   /** The first transition that shows its vote for each candidate. An empty votedFor is filed under `NO_VOTE`. */
-  readonly votes = new Map<number, TraceStep>()
+  readonly votes = new Map<number, TraceTransition>()
   /** The first transition at which it received each server's vote, or a reply that may be one. */
-  readonly grants = new Map<number | null, TraceStep>()
+  readonly grants = new Map<number | null, TraceTransition>()
   /** The transitions at which it received each follower's replies. */
-  readonly replies = new Map<number | null, TraceStep[]>()
+  readonly replies = new Map<number | null, TraceTransition[]>()
   /** Parallel to `replies`: the highest index that the follower can have acknowledged by each of those replies. */
   readonly heardMatches = new Map<number | null, number[]>()
   /** The index up to which its log may have matched the leader's, at each transition that raised that index. */
-  readonly matches: { readonly step: TraceStep; readonly index: number }[] = []
+  readonly matches: { readonly transition: TraceTransition; readonly index: number }[] = []
   /** The index up to which its log may have matched the leader's, at each of its replies to the leader. */
   readonly matchAtReplies: number[] = []
 }
@@ -46,15 +46,15 @@ export class TermRecords {
   private readonly byServer: Map<number, TermHistory>[] = []
   private readonly habits: ProgramHabits
 
-  /** `steps` are in causal order, with their requests and replies paired. */
-  constructor(steps: readonly TraceStep[], habits: ProgramHabits) {
+  /** `transitions` are in causal order, with their requests and replies paired. */
+  constructor(transitions: readonly TraceTransition[], habits: ProgramHabits) {
     this.habits = habits
-    for (const step of steps) {
-      if (step.followsGap) this.recordGap(step)
-      this.recordState(step)
-      this.recordMatchShownByLog(step)
-      if (step.received !== null) this.recordReceived(step, step.received)
-      if (step.sent !== null) this.recordSent(step, step.sent)
+    for (const transition of transitions) {
+      if (transition.followsGap) this.recordGap(transition)
+      this.recordState(transition)
+      this.recordMatchShownByLog(transition)
+      if (transition.received !== null) this.recordReceived(transition, transition.received)
+      if (transition.sent !== null) this.recordSent(transition, transition.sent)
     }
   }
 
@@ -69,7 +69,7 @@ export class TermRecords {
     return this.byServer.flatMap((terms) => [...terms])
   }
 
-  private getOrCreate({ node }: TraceStep, term: number): TermHistory {
+  private getOrCreate({ node }: TraceTransition, term: number): TermHistory {
     this.byServer[node] ??= new Map()
     const history = this.byServer[node].get(term) ?? new TermHistory()
     this.byServer[node].set(term, history)
@@ -79,21 +79,21 @@ export class TermRecords {
   /**
    * Marks the terms from which lines may be missing before a transition: all between those on either side of the gap.
    */
-  private recordGap(step: TraceStep): void {
-    const termBefore = step.previous?.event.after.term ?? 0
-    const termAfter = step.event.after.term ?? step.messageTerm ?? termBefore
+  private recordGap(transition: TraceTransition): void {
+    const termBefore = transition.previous?.event.after.term ?? 0
+    const termAfter = transition.event.after.term ?? transition.messageTerm ?? termBefore
     const lowerTerm = Math.min(termBefore, termAfter)
     const firstTerm = Math.max(lowerTerm, termAfter - MAX_TERMS_IN_GAP)
-    for (let term = firstTerm; term <= termAfter; term++) this.getOrCreate(step, term).hasGap = true
+    for (let term = firstTerm; term <= termAfter; term++) this.getOrCreate(transition, term).hasGap = true
   }
 
-  private recordState(step: TraceStep): void {
-    const { term, vote, role, log, commit } = step
+  private recordState(transition: TraceTransition): void {
+    const { term, vote, role, log, commit } = transition
     if (term === null) return
-    const history = this.getOrCreate(step, term)
-    history.steps.push(step)
+    const history = this.getOrCreate(transition, term)
+    history.transitions.push(transition)
     history.highestCommit = Math.max(history.highestCommit, commit ?? Number.POSITIVE_INFINITY)
-    if (vote !== null) this.recordVote(step, term, vote)
+    if (vote !== null) this.recordVote(transition, term, vote)
     if (role !== 'leader') return
 
     history.hasLed = true
@@ -101,29 +101,29 @@ export class TermRecords {
     const supersedesLastVersion = history.leaderLogs.at(-1)?.base === log.base
     if (supersedesLastVersion) history.leaderLogs.pop()
     history.leaderLogs.push(log)
-    const deletesEntries = step.unchangedLength < (step.oldLog?.length ?? 0)
-    if (step.oldRole === 'leader' && deletesEntries) history.hasRewrittenLog = true
+    const deletesEntries = transition.unchangedLength < (transition.oldLog?.length ?? 0)
+    if (transition.oldRole === 'leader' && deletesEntries) history.hasRewrittenLog = true
   }
 
   /**
    * Records that the server's whole log matches the log of the leader that created its last entry. By Log Matching, a
    * log that ends with an entry of some term is a prefix of the log of that term's leader.
    */
-  private recordMatchShownByLog(step: TraceStep): void {
-    const { log, before, after } = step
-    if (log !== null && before !== after) this.recordMatch(step, lastEntryOf(log).term, log.length)
+  private recordMatchShownByLog(transition: TraceTransition): void {
+    const { log, before, after } = transition
+    if (log !== null && before !== after) this.recordMatch(transition, lastEntryOf(log).term, log.length)
   }
 
-  private recordReceived(step: TraceStep, message: TraceMessage): void {
-    const { peer } = step
-    const term = this.termOfReceived(step, message)
-    const { grants, replies } = this.getOrCreate(step, term)
-    if (message.kind === 'RequestVote' && mayGrantVote(step)) this.recordVote(step, term, peer)
-    if (isLeaderRequest(message)) this.recordMatch(step, term, step.coveredIndex)
-    if (mayBeGrant(message) && !grants.has(peer)) grants.set(peer, step)
+  private recordReceived(transition: TraceTransition, message: TraceMessage): void {
+    const { peer } = transition
+    const term = this.termOfReceived(transition, message)
+    const { grants, replies } = this.getOrCreate(transition, term)
+    if (message.kind === 'RequestVote' && mayGrantVote(transition)) this.recordVote(transition, term, peer)
+    if (isLeaderRequest(message)) this.recordMatch(transition, term, transition.coveredIndex)
+    if (mayBeGrant(message) && !grants.has(peer)) grants.set(peer, transition)
     if (isFollowerReply(message)) {
       const fromPeer = replies.get(peer) ?? []
-      fromPeer.push(step)
+      fromPeer.push(transition)
       replies.set(peer, fromPeer)
     }
   }
@@ -132,33 +132,33 @@ export class TermRecords {
    * Returns the term to file a received message under. That is the message's own, except for a reply in a program whose
    * replies can carry an outdated term. Such a reply is filed under the receiver's term.
    */
-  private termOfReceived(step: TraceStep, message: TraceMessage): number {
+  private termOfReceived(transition: TraceTransition, message: TraceMessage): number {
     const hasExactTerm = this.habits.hasExactReplyTerms || !isReplyMessage(message)
     const messageTerm = hasExactTerm ? message.term : null
-    return messageTerm ?? step.term ?? UNKNOWN_TERM
+    return messageTerm ?? transition.term ?? UNKNOWN_TERM
   }
 
   /** Records a vote or a follower's reply that the server sends, under the term of the request that it answers. */
-  private recordSent(step: TraceStep, message: TraceMessage): void {
-    const term = (step.requestStep ?? step).messageTerm ?? step.term ?? UNKNOWN_TERM
-    const { matches, matchAtReplies } = this.getOrCreate(step, term)
-    if (mayBeGrant(message)) this.recordVote(step, term, step.peer)
+  private recordSent(transition: TraceTransition, message: TraceMessage): void {
+    const term = (transition.requestTransition ?? transition).messageTerm ?? transition.term ?? UNKNOWN_TERM
+    const { matches, matchAtReplies } = this.getOrCreate(transition, term)
+    if (mayBeGrant(message)) this.recordVote(transition, term, transition.peer)
     if (isFollowerReply(message)) matchAtReplies.push(matches.at(-1)?.index ?? 0)
   }
 
-  private recordVote(step: TraceStep, term: number, candidate: number | null): void {
-    const { votes } = this.getOrCreate(step, term)
-    if (candidate !== null && !votes.has(candidate)) votes.set(candidate, step)
+  private recordVote(transition: TraceTransition, term: number, candidate: number | null): void {
+    const { votes } = this.getOrCreate(transition, term)
+    if (candidate !== null && !votes.has(candidate)) votes.set(candidate, transition)
   }
 
-  private recordMatch(step: TraceStep, term: number, index: number): void {
-    const { matches } = this.getOrCreate(step, term)
-    if (index > (matches.at(-1)?.index ?? 0)) matches.push({ step, index })
+  private recordMatch(transition: TraceTransition, term: number, index: number): void {
+    const { matches } = this.getOrCreate(transition, term)
+    if (index > (matches.at(-1)?.index ?? 0)) matches.push({ transition, index })
   }
 }
 
 /** Whether the server granted a RequestVote, or may have because the trace shows neither the outcome nor votedFor. */
-const mayGrantVote = ({ accepted, vote }: TraceStep): boolean =>
+const mayGrantVote = ({ accepted, vote }: TraceTransition): boolean =>
   accepted === true || (accepted === null && vote === null)
 
 const mayBeGrant = (message: TraceMessage): boolean =>

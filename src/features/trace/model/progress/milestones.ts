@@ -8,7 +8,7 @@ import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
 import { lastEntryOf } from '../history/logs.ts'
 import { isMajorityOf } from '../history/quorum.ts'
-import type { TraceStep } from '../history/step.ts'
+import type { TraceTransition } from '../history/transition.ts'
 import { estimateElectionTimeout } from './waiting.ts'
 
 /**
@@ -19,7 +19,7 @@ export const MIN_CONTACTS_TO_COMMIT = 20
 
 /** A transition that shows `leader` in contact with a majority of the voters. */
 export interface QuorumContact {
-  readonly step: TraceStep
+  readonly transition: TraceTransition
   readonly leader: number
   readonly term: number | null
 }
@@ -28,34 +28,35 @@ export interface QuorumContact {
 export class Milestones {
   lastQuorum: QuorumContact | null = null
   /** The transitions that raised the highest commitIndex of the cluster, in order. */
-  readonly commits: TraceStep[] = []
+  readonly commits: TraceTransition[] = []
   /**
    * Since when a commit has been due: the first contact after the last commit at which the leader had an uncommitted
    * entry of its own term.
    */
-  pendingSince: TraceStep | null = null
+  pendingSince: TraceTransition | null = null
   /** How many contacts the leaders have had with such an entry since then. */
   pendingContacts = 0
   /**
    * The elections that have led to nothing: those won since the last commit, and since a leader last kept its majority
    * for a whole election timeout.
    */
-  fruitlessWins: TraceStep[] = []
+  fruitlessWins: TraceTransition[] = []
   private readonly timeoutMicros: number
   /** For each leader, the servers that it has reached in its latest term since it last had a majority. */
   private readonly rounds = new Map<number, { readonly term: number | null; readonly reached: Set<number> }>()
-  private readonly latestSteps = new Map<number, TraceStep>()
+  private readonly latestTransitions = new Map<number, TraceTransition>()
   private readonly history: TraceHistory
 
   constructor(history: TraceHistory) {
     this.history = history
     this.timeoutMicros = estimateElectionTimeout(history)
-    for (const step of history.steps) {
-      this.latestSteps.set(step.node, step)
-      if ((step.commit ?? 0) > this.commitIndex) this.recordCommit(step)
-      if (winsElection(step)) this.fruitlessWins.push(step)
-      if (this.leadsWithMajority(step)) this.recordQuorum({ step, leader: step.node, term: step.term })
-      else this.recordExchange(step)
+    for (const transition of history.transitions) {
+      this.latestTransitions.set(transition.node, transition)
+      if ((transition.commit ?? 0) > this.commitIndex) this.recordCommit(transition)
+      if (winsElection(transition)) this.fruitlessWins.push(transition)
+      if (this.leadsWithMajority(transition))
+        this.recordQuorum({ transition, leader: transition.node, term: transition.term })
+      else this.recordExchange(transition)
     }
   }
 
@@ -64,8 +65,8 @@ export class Milestones {
     return this.commits.at(-1)?.commit ?? 0
   }
 
-  private recordCommit(step: TraceStep): void {
-    this.commits.push(step)
+  private recordCommit(transition: TraceTransition): void {
+    this.commits.push(transition)
     this.fruitlessWins = []
     this.clearPending()
   }
@@ -79,38 +80,42 @@ export class Milestones {
    * Whether a leader's transition proves by itself that the leader has a majority. Winning an election and committing
    * an entry both take one, and a cluster's only voter always has one.
    */
-  private leadsWithMajority(step: TraceStep): boolean {
-    if (step.role !== 'leader') return false
-    return winsElection(step) || this.commits.at(-1) === step || this.history.votersAt(step)?.length === 1
+  private leadsWithMajority(transition: TraceTransition): boolean {
+    if (transition.role !== 'leader') return false
+    return (
+      winsElection(transition) ||
+      this.commits.at(-1) === transition ||
+      this.history.votersAt(transition)?.length === 1
+    )
   }
 
   /** If a transition shows a leader reaching a follower, adds the follower to that leader's current round. */
-  private recordExchange(step: TraceStep): void {
-    const exchange = findExchange(step)
+  private recordExchange(transition: TraceTransition): void {
+    const exchange = findExchange(transition)
     if (exchange === null) return
     const { leader, follower } = exchange
-    const term = step.term ?? step.messageTerm
+    const term = transition.term ?? transition.messageTerm
     const earlier = this.rounds.get(leader)
     const round = earlier?.term === term ? earlier : { term, reached: new Set([leader]) }
     this.rounds.set(leader, round)
     round.reached.add(follower)
-    const voters = this.history.votersAt(step) ?? this.history.servers
+    const voters = this.history.votersAt(transition) ?? this.history.servers
     const reachedVoters = voters.filter((voter) => round.reached.has(voter))
-    if (isMajorityOf(reachedVoters.length, voters)) this.recordQuorum({ step, leader, term })
+    if (isMajorityOf(reachedVoters.length, voters)) this.recordQuorum({ transition, leader, term })
   }
 
   private recordQuorum(contact: QuorumContact): void {
-    const { step, leader, term } = contact
+    const { transition, leader, term } = contact
     this.rounds.delete(leader)
     this.lastQuorum = contact
     const isEstablished = this.hasTermLastedOneTimeout(contact)
-    if (isEstablished && !winsElection(step)) this.fruitlessWins = []
+    if (isEstablished && !winsElection(transition)) this.fruitlessWins = []
 
-    const { log = null, commit = null } = this.latestSteps.get(leader) ?? {}
+    const { log = null, commit = null } = this.latestTransitions.get(leader) ?? {}
     if (log === null || commit === null) return
     const hasUncommittedEntry = log.length > this.commitIndex
     if (hasUncommittedEntry && lastEntryOf(log).term === term) {
-      this.pendingSince ??= step
+      this.pendingSince ??= transition
       this.pendingContacts++
       return
     }
@@ -121,22 +126,22 @@ export class Milestones {
   }
 
   /** Whether a contact comes at least an election timeout into its term. Without timestamps, that is assumed. */
-  private hasTermLastedOneTimeout({ step, term }: QuorumContact): boolean {
-    const [firstInTerm = step] = this.history.inTerm(step.node, term).steps
-    return !this.history.hasTimestamps || step.event.at - firstInTerm.event.at >= this.timeoutMicros
+  private hasTermLastedOneTimeout({ transition, term }: QuorumContact): boolean {
+    const [firstInTerm = transition] = this.history.inTerm(transition.node, term).transitions
+    return !this.history.hasTimestamps || transition.event.at - firstInTerm.event.at >= this.timeoutMicros
   }
 }
 
-const winsElection = ({ role, event }: TraceStep): boolean =>
+const winsElection = ({ role, event }: TraceTransition): boolean =>
   role === 'leader' && event.before.role !== 'leader'
 
 /**
  * Returns the two servers if a transition shows a leader reaching a follower in its term. Not every program answers
  * heartbeats, so a request that arrives is enough.
  */
-function findExchange(step: TraceStep): { leader: number; follower: number } | null {
-  const { node, peer, received, role, isInOwnTerm } = step
-  const leavesTermUnset = step.messageTerm === 0
+function findExchange(transition: TraceTransition): { leader: number; follower: number } | null {
+  const { node, peer, received, role, isInOwnTerm } = transition
+  const leavesTermUnset = transition.messageTerm === 0
   if (peer === null || !(isInOwnTerm || leavesTermUnset)) return null
   if (isLeaderRequest(received)) return { leader: peer, follower: node }
   return received?.kind === 'AppendEntriesReply' && role === 'leader'

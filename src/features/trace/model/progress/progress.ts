@@ -13,11 +13,11 @@ import type { TraceEvent } from '../events/event.ts'
 import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
 import { isMajorityOf } from '../history/quorum.ts'
-import type { TraceStep } from '../history/step.ts'
+import type { TraceTransition } from '../history/transition.ts'
 import { listDepositionStreaks, MIN_DEPOSED_LEADERS } from './depositions.ts'
 import { MIN_CONTACTS_TO_COMMIT, Milestones, type QuorumContact } from './milestones.ts'
 import { findUnappliedEntry } from './unapplied.ts'
-import { createWaitMeter, LONG_WAIT_TIMEOUTS, listStepsSince, type Wait } from './waiting.ts'
+import { createWaitMeter, LONG_WAIT_TIMEOUTS, listTransitionsSince, type Wait } from './waiting.ts'
 
 /** Whether a cluster was making progress when its run ended. `lastEvents` has one event for each traced server. */
 export type RunProgress = { readonly lastEvents: readonly TraceEvent[] } & (
@@ -59,7 +59,7 @@ export type StallSymptom =
 /** A lack of progress from the transition `since` to the end of the run. */
 interface Stall {
   readonly symptom: StallSymptom
-  readonly since: TraceStep
+  readonly since: TraceTransition
   readonly wait: Wait
   /** Whether it is more than an ordinary election or repair that the end of the trace cut short. */
   readonly isLasting: boolean
@@ -78,7 +78,7 @@ export interface Straggler {
    * - `unapplied`: it does not apply a committed entry.
    */
   readonly symptom: 'silent' | 'silentOrCutOff' | 'noLeader' | 'behind' | 'unapplied'
-  readonly since: TraceStep
+  readonly since: TraceTransition
   readonly wait: Wait
 }
 
@@ -97,16 +97,18 @@ interface RunEnd {
   readonly history: TraceHistory
   readonly milestones: Milestones
   /** The run's first transition. */
-  readonly first: TraceStep
+  readonly first: TraceTransition
   readonly voters: readonly number[]
   /** The last transition of each voter that has any. */
-  readonly lastSteps: readonly TraceStep[]
-  readonly waitSince: (step: TraceStep) => Wait
+  readonly lastTransitions: readonly TraceTransition[]
+  readonly waitSince: (transition: TraceTransition) => Wait
 }
 
 /** Says whether a run's cluster was making progress at its last line, and if not, since when. */
 export function assessProgress(history: TraceHistory): RunProgress {
-  const lastEvents = history.lastSteps.flatMap((step) => (step ? [findLastAction(step).event] : []))
+  const lastEvents = history.lastTransitions.flatMap((transition) =>
+    transition ? [findLastAction(transition).event] : [],
+  )
   const end = gatherEvidence(history)
   if (end === null) return { status: 'unknown', lastEvents }
   const { lastQuorum, commitIndex } = end.milestones
@@ -117,12 +119,12 @@ export function assessProgress(history: TraceHistory): RunProgress {
     (hasLeader ? findStuckEntry(end) : describeLackOfLeader(end))
   if (stall !== null) return { status: 'stalled', stall, lastEvents }
   if (lastQuorum === null) return { status: 'unknown', lastEvents }
-  const stragglers = end.lastSteps.flatMap((last) => findStraggler(last, lastQuorum, end) ?? [])
+  const stragglers = end.lastTransitions.flatMap((last) => findStraggler(last, lastQuorum, end) ?? [])
   return {
     status: 'progressing',
     leader: lastQuorum.leader,
     commitIndex,
-    showsEnd: history.hasTimestamps && end.lastSteps.every(hasCrashed),
+    showsEnd: history.hasTimestamps && end.lastTransitions.every(hasCrashed),
     stragglers,
     lastEvents,
   }
@@ -132,60 +134,63 @@ export function assessProgress(history: TraceHistory): RunProgress {
  * Collects the evidence about a run's end. Returns `null` if the trace would not show progress even if there was some.
  */
 function gatherEvidence(history: TraceHistory): RunEnd | null {
-  const [first] = history.steps
+  const [first] = history.transitions
   if (first === undefined || !history.hasOrder || !wouldShowHeartbeats(history)) return null
   const milestones = new Milestones(history)
-  const voters = history.votersAt(milestones.lastQuorum?.step ?? first)
+  const voters = history.votersAt(milestones.lastQuorum?.transition ?? first)
   if (voters === null) return null
-  const lastSteps = voters.flatMap((voter) => history.lastSteps[voter] ?? [])
-  if (!isMajorityOf(lastSteps.length, voters)) return null
-  return { history, milestones, first, voters, lastSteps, waitSince: createWaitMeter(history) }
+  const lastTransitions = voters.flatMap((voter) => history.lastTransitions[voter] ?? [])
+  if (!isMajorityOf(lastTransitions.length, voters)) return null
+  return { history, milestones, first, voters, lastTransitions, waitSince: createWaitMeter(history) }
 }
 
 /**
  * Whether a working leader would be visible in the trace. It would if the trace shows some leader's request. If it
  * shows none, only a complete record of roles or of received messages proves that none was sent.
  */
-function wouldShowHeartbeats({ steps, recordedKinds, servers }: TraceHistory): boolean {
-  if (steps.some(({ received, peer }) => isLeaderRequest(received) && peer !== null)) return true
-  const hadNoHeartbeatsToSend = ({ role }: TraceStep) =>
+function wouldShowHeartbeats({ transitions, recordedKinds, servers }: TraceHistory): boolean {
+  if (transitions.some(({ received, peer }) => isLeaderRequest(received) && peer !== null)) return true
+  const hadNoHeartbeatsToSend = ({ role }: TraceTransition) =>
     role !== null && (role !== 'leader' || servers.length === 1)
-  if (steps.every(hadNoHeartbeatsToSend)) return true
-  const isUnderstood = ({ received, peer, isAfterHandling }: TraceStep) =>
+  if (transitions.every(hadNoHeartbeatsToSend)) return true
+  const isUnderstood = ({ received, peer, isAfterHandling }: TraceTransition) =>
     received === null || (received.kind !== 'Other' && peer !== null && isAfterHandling !== null)
-  return recordedKinds.has('recv') && steps.every(isUnderstood)
+  return recordedKinds.has('recv') && transitions.every(isUnderstood)
 }
 
 /** Returns the last thing that a server did itself, given its last transition. A final `crash` line is skipped. */
-const findLastAction = (last: TraceStep): TraceStep => (hasCrashed(last) ? (last.previous ?? last) : last)
+const findLastAction = (last: TraceTransition): TraceTransition =>
+  hasCrashed(last) ? (last.previous ?? last) : last
 
-const hasCrashed = ({ event }: TraceStep): boolean => event.kind === 'crash'
+const hasCrashed = ({ event }: TraceTransition): boolean => event.kind === 'crash'
 
 /** Whether the run went on after a transition for longer than work in flight would explain. */
-const isLongAgo = (step: TraceStep, { waitSince }: RunEnd): boolean =>
-  waitSince(step).timeouts >= NOTICEABLE_WAIT_TIMEOUTS
+const isLongAgo = (transition: TraceTransition, { waitSince }: RunEnd): boolean =>
+  waitSince(transition).timeouts >= NOTICEABLE_WAIT_TIMEOUTS
 
 /** Whether so many voters meet a condition at their last transition that the other voters are no majority. */
-const blocksMajority = ({ voters, lastSteps }: RunEnd, isAffected: (last: TraceStep) => boolean): boolean =>
-  !isMajorityOf(voters.length - lastSteps.filter(isAffected).length, voters)
+const blocksMajority = (
+  { voters, lastTransitions }: RunEnd,
+  isAffected: (last: TraceTransition) => boolean,
+): boolean => !isMajorityOf(voters.length - lastTransitions.filter(isAffected).length, voters)
 
 /**
  * Whether the leader that last reached a majority still leads at the end of the run. Its crash does not count if all
  * voters crash, because that is how a test ends.
  */
-function isStillLeading({ step, leader, term }: QuorumContact, end: RunEnd): boolean {
-  if (isLongAgo(step, end)) return false
-  const isInLaterTerm = (last: TraceStep) => term !== null && last.term !== null && last.term > term
+function isStillLeading({ transition, leader, term }: QuorumContact, end: RunEnd): boolean {
+  if (isLongAgo(transition, end)) return false
+  const isInLaterTerm = (last: TraceTransition) => term !== null && last.term !== null && last.term > term
   if (blocksMajority(end, isInLaterTerm)) return false
-  const last = end.history.lastSteps[leader]
+  const last = end.history.lastTransitions[leader]
   // If only the followers' lines show this leader, there is nothing more to check.
   if (last === undefined || !end.history.inTerm(leader, term).hasLed) return true
-  if (hasCrashed(last) && !end.lastSteps.every(hasCrashed)) return false
+  if (hasCrashed(last) && !end.lastTransitions.every(hasCrashed)) return false
   const { role } = findLastAction(last)
   return role === null || role === 'leader'
 }
 
-function createStall(symptom: StallSymptom, since: TraceStep, { waitSince }: RunEnd): Stall {
+function createStall(symptom: StallSymptom, since: TraceTransition, { waitSince }: RunEnd): Stall {
   const wait = waitSince(since)
   return { symptom, since, wait, isLasting: wait.timeouts >= LONG_WAIT_TIMEOUTS, mayBeIntended: false }
 }
@@ -216,13 +221,13 @@ function findFruitlessWins(end: RunEnd): Stall | null {
 }
 
 function describeLackOfLeader(end: RunEnd): Stall {
-  const since = end.milestones.lastQuorum?.step ?? end.first
+  const since = end.milestones.lastQuorum?.transition ?? end.first
   const stall = createStall('noLeader', since, end)
-  const isDown = (last: TraceStep) => hasCrashed(last) && isLongAgo(last, end)
+  const isDown = (last: TraceTransition) => hasCrashed(last) && isLongAgo(last, end)
   if (blocksMajority(end, isDown)) return { ...stall, symptom: 'majorityDown', mayBeIntended: true }
 
   // The stall is not lasting if a server started recently, since the others may have been waiting for that server.
-  const lastStart = end.history.steps.findLast(({ event }) => event.starts) ?? since
+  const lastStart = end.history.transitions.findLast(({ event }) => event.starts) ?? since
   if (!stall.isLasting || end.waitSince(lastStart).timeouts < LONG_WAIT_TIMEOUTS)
     return { ...stall, isLasting: false }
   const symptom = nameLackOfLeader(since, end)
@@ -234,27 +239,27 @@ function describeLackOfLeader(end: RunEnd): Stall {
 }
 
 /** Says why no leader has reached a majority after the transition `since`. */
-function nameLackOfLeader(since: TraceStep, end: RunEnd): StallSymptom {
-  const steps = end.history.steps.slice(since.causalPosition + 1)
-  const elections = steps.filter(startsElection)
+function nameLackOfLeader(since: TraceTransition, end: RunEnd): StallSymptom {
+  const transitions = end.history.transitions.slice(since.causalPosition + 1)
+  const elections = transitions.filter(startsElection)
   const middleElection = elections[Math.floor(elections.length / 2)]
   if (middleElection === undefined) return 'noElections'
   if (blocksMajority(end, (last) => isSilent(last, end))) return 'majoritySilent'
   // Judge which servers can communicate by the messages that arrive during the later half of the elections.
-  const receipts = steps.filter(
+  const receipts = transitions.filter(
     ({ causalPosition, received }) => causalPosition >= middleElection.causalPosition && received !== null,
   )
   const connected = new Set(receipts.flatMap(({ node, peer }) => (node === peer ? [] : [node, peer])))
   return blocksMajority(end, ({ node }) => !connected.has(node)) ? 'electionsUnanswered' : 'electionsFail'
 }
 
-const isSilent = (last: TraceStep, end: RunEnd): boolean => isLongAgo(findLastAction(last), end)
+const isSilent = (last: TraceTransition, end: RunEnd): boolean => isLongAgo(findLastAction(last), end)
 
 /** Whether a cluster that once worked now behaves as if it was partitioned. */
 function mayBePartition(symptom: StallSymptom, end: RunEnd): boolean {
   if (end.milestones.lastQuorum === null) return false
   if (symptom !== 'electionsUnanswered' && symptom !== 'majoritySilent') return false
-  return end.lastSteps.every(
+  return end.lastTransitions.every(
     (last) => isSilentWhenCutOff(findLastAction(last), end.history) || !isSilent(last, end),
   )
 }
@@ -263,10 +268,10 @@ function mayBePartition(symptom: StallSymptom, end: RunEnd): boolean {
  * Whether a partition could explain why a server writes no lines. A leader has no timeouts to record, and neither has a
  * server whose PreVote reaches nobody (Thesis §9.6).
  */
-const isSilentWhenCutOff = ({ role }: TraceStep, { recordedKinds }: TraceHistory): boolean =>
+const isSilentWhenCutOff = ({ role }: TraceTransition, { recordedKinds }: TraceHistory): boolean =>
   role === null || role === 'leader' || recordedKinds.has('recv PreVote')
 
-function startsElection({ event, role, term, oldTerm }: TraceStep): boolean {
+function startsElection({ event, role, term, oldTerm }: TraceTransition): boolean {
   const asksForVotes = event.message?.kind === 'RequestVote' || event.message?.kind === 'PreVote'
   return event.kind === 'timeout' || asksForVotes || (role === 'candidate' && term !== oldTerm)
 }
@@ -290,16 +295,16 @@ function findStuckEntry(end: RunEnd): Stall | null {
  * `findOnset` is given a voter's last action, and returns where that voter's problem began, or `null` if it has none.
  */
 function findMajorityOnset(
-  { lastSteps, voters }: RunEnd,
-  findOnset: (last: TraceStep) => TraceStep | null,
-): TraceStep | null {
-  const onsets = lastSteps.flatMap((last) => findOnset(findLastAction(last)) ?? [])
+  { lastTransitions, voters }: RunEnd,
+  findOnset: (last: TraceTransition) => TraceTransition | null,
+): TraceTransition | null {
+  const onsets = lastTransitions.flatMap((last) => findOnset(findLastAction(last)) ?? [])
   if (!isMajorityOf(onsets.length, voters)) return null
   return greatest(onsets, ({ causalPosition }) => causalPosition) ?? null
 }
 
 /** Returns a server's last action if it applies an entry there and has more to apply, and otherwise `null`. */
-function findInterruptedApply(last: TraceStep, end: RunEnd): TraceStep | null {
+function findInterruptedApply(last: TraceTransition, end: RunEnd): TraceTransition | null {
   // Only a `crash` line can follow a last action. If the run ended soon afterward, the server had no time for more.
   const isStoppedByTest = last.next !== null && !isLongAgo(last, end)
   if (isStoppedByTest) return null
@@ -307,17 +312,17 @@ function findInterruptedApply(last: TraceStep, end: RunEnd): TraceStep | null {
 }
 
 /** Returns the transition since which a server has had a committed entry to apply, if that was too long ago. */
-function findOverdueApply(last: TraceStep, { history }: RunEnd): TraceStep | null {
+function findOverdueApply(last: TraceTransition, { history }: RunEnd): TraceTransition | null {
   const unapplied = findUnappliedEntry(last, history)
   if (!unapplied?.isOverdue || unapplied.mayLackLines) return null
-  return unapplied.stepsWhileDue[0] ?? null
+  return unapplied.transitionsWhileDue[0] ?? null
 }
 
 /**
  * Returns the first symptom that a server has had for too long, or `null` if it has none. A server that crashed at
  * least one election timeout before the end is no straggler.
  */
-function findStraggler(last: TraceStep, { leader }: QuorumContact, end: RunEnd): Straggler | null {
+function findStraggler(last: TraceTransition, { leader }: QuorumContact, end: RunEnd): Straggler | null {
   if (hasCrashed(last) && end.waitSince(last).timeouts >= 1) return null
   const { node } = last
   const action = findLastAction(last)
@@ -332,7 +337,7 @@ function findStraggler(last: TraceStep, { leader }: QuorumContact, end: RunEnd):
   for (const { symptom, since } of onsets) {
     if (since === null) continue
     const wait = end.waitSince(since)
-    const requests = listStepsSince(since, action).filter(({ received }) => isLeaderRequest(received))
+    const requests = listTransitionsSince(since, action).filter(({ received }) => isLeaderRequest(received))
     const allowedTimeouts =
       requests.length >= MIN_REQUESTS_TO_CATCH_UP ? NOTICEABLE_WAIT_TIMEOUTS : LONG_WAIT_TIMEOUTS
     if (wait.timeouts >= allowedTimeouts) return { node, symptom, since, wait }
@@ -341,28 +346,28 @@ function findStraggler(last: TraceStep, { leader }: QuorumContact, end: RunEnd):
 }
 
 /** Returns the last transition at which a server started, stepped down as leader, or received a leader's request. */
-function findLastTimeWithLeader(last: TraceStep): TraceStep {
-  const isInContact = ({ event, received, role, oldRole }: TraceStep) =>
+function findLastTimeWithLeader(last: TraceTransition): TraceTransition {
+  const isInContact = ({ event, received, role, oldRole }: TraceTransition) =>
     event.starts || isLeaderRequest(received) || (oldRole === 'leader' && role !== 'leader')
-  let step = last
-  while (step.previous !== null && !isInContact(step)) step = step.previous
-  return step
+  let transition = last
+  while (transition.previous !== null && !isInContact(transition)) transition = transition.previous
+  return transition
 }
 
 /** Returns the transition since which a server's commitIndex has stood still below the leader's, if it does. */
 function findMissedCommit(
-  last: TraceStep,
+  last: TraceTransition,
   leader: number,
   { history, milestones }: RunEnd,
-): TraceStep | null {
-  const leaderCommit = history.lastSteps[leader]?.commit ?? null
+): TraceTransition | null {
+  const leaderCommit = history.lastTransitions[leader]?.commit ?? null
   if (last.commit === null || leaderCommit === null) return null
   const commit = Math.max(last.commit, last.log?.base ?? 0)
   if (commit >= leaderCommit) return null
-  const firstMissedCommit = milestones.commits.find((step) => (step.commit ?? 0) > commit)
+  const firstMissedCommit = milestones.commits.find((transition) => (transition.commit ?? 0) > commit)
   if (firstMissedCommit === undefined) return null
-  const lastChange = listStepsSince(firstMissedCommit, last).findLast(
-    (step) => step.event.starts || step.commit !== step.oldCommit,
+  const lastChange = listTransitionsSince(firstMissedCommit, last).findLast(
+    (transition) => transition.event.starts || transition.commit !== transition.oldCommit,
   )
   return lastChange ?? firstMissedCommit
 }

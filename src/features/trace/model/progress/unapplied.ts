@@ -4,7 +4,7 @@
 import type { Log } from '#core/raft/model/log.ts'
 import type { TraceHistory } from '../history/history.ts'
 import { findTerm } from '../history/logs.ts'
-import type { TraceStep } from '../history/step.ts'
+import type { TraceTransition } from '../history/transition.ts'
 
 /** An entry is overdue after this many times the heartbeat interval or the run's slowest apply, whichever is longer. */
 const OVERDUE_FACTOR = 4
@@ -17,7 +17,7 @@ const MAX_LINES_WHILE_DUE = 4
 interface UnappliedEntry {
   readonly index: number
   /** The server's transitions since it could have applied the entry. */
-  readonly stepsWhileDue: readonly TraceStep[]
+  readonly transitionsWhileDue: readonly TraceTransition[]
   /**
    * Whether the server has gone on for several heartbeats, and far longer than applying takes elsewhere in the run. It
    * is `false` if the heartbeat interval is unknown.
@@ -31,34 +31,34 @@ interface UnappliedEntry {
  * Returns the first committed entry, other than a no-op, that a server has not applied by the transition `end`. Returns
  * `null` if there is none, or the trace does not show it.
  */
-export function findUnappliedEntry(end: TraceStep, history: TraceHistory): UnappliedEntry | null {
+export function findUnappliedEntry(end: TraceTransition, history: TraceHistory): UnappliedEntry | null {
   const { log, commit } = end
   if (log === null || commit === null || !history.recordedKinds.has('apply')) return null
-  const { lastApplied, stepsSince } = findLastApplied(end)
+  const { lastApplied, transitionsSince } = findLastApplied(end)
   const index = findNextToApply({ log, commit }, lastApplied, history)
   if (index > Math.min(commit, log.length)) return null
-  const stepsWhileDue = stepsSince.filter((step) => (step.commit ?? 0) >= index)
+  const transitionsWhileDue = transitionsSince.filter((transition) => (transition.commit ?? 0) >= index)
   const { heartbeatMicros, longestApplyMicros } = history.habits
-  const waitMicros = end.event.at - (stepsWhileDue[0] ?? end).event.at
+  const waitMicros = end.event.at - (transitionsWhileDue[0] ?? end).event.at
   const limitMicros =
     OVERDUE_FACTOR * Math.max(heartbeatMicros ?? Number.POSITIVE_INFINITY, longestApplyMicros)
   return {
     index,
-    stepsWhileDue,
-    isOverdue: stepsWhileDue.length > MAX_LINES_WHILE_DUE && waitMicros > limitMicros,
-    mayLackLines: stepsSince.some(({ followsGap }) => followsGap),
+    transitionsWhileDue,
+    isOverdue: transitionsWhileDue.length > MAX_LINES_WHILE_DUE && waitMicros > limitMicros,
+    mayLackLines: transitionsSince.some(({ followsGap }) => followsGap),
   }
 }
 
 /** Returns lastApplied as of a transition, and the server's transitions since it last applied an entry or started. */
-function findLastApplied(end: TraceStep): { lastApplied: number; stepsSince: TraceStep[] } {
-  const latestFirst: TraceStep[] = []
-  let step = end
-  while (step.previous !== null && step.appliedIndex === 0 && !step.event.starts) {
-    latestFirst.push(step)
-    step = step.previous
+function findLastApplied(end: TraceTransition): { lastApplied: number; transitionsSince: TraceTransition[] } {
+  const latestFirst: TraceTransition[] = []
+  let transition = end
+  while (transition.previous !== null && transition.appliedIndex === 0 && !transition.event.starts) {
+    latestFirst.push(transition)
+    transition = transition.previous
   }
-  return { lastApplied: step.appliedIndex, stepsSince: latestFirst.reverse() }
+  return { lastApplied: transition.appliedIndex, transitionsSince: latestFirst.reverse() }
 }
 
 /** Returns the first index beyond lastApplied, the snapshot, and any committed no-ops that follow them. */

@@ -5,7 +5,7 @@
 import { max, quantile, sum } from 'd3-array'
 import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
-import type { TraceStep } from '../history/step.ts'
+import type { TraceTransition } from '../history/transition.ts'
 
 /** A wait of this many election timeouts is too long for chance. */
 export const LONG_WAIT_TIMEOUTS = 5
@@ -30,32 +30,37 @@ export interface Wait {
  * Returns a function that measures the wait from a transition to the end of its run. The servers' clocks need not
  * agree, so each is read separately, and the longest reading counts.
  */
-export function createWaitMeter(history: TraceHistory): (since: TraceStep) => Wait {
+export function createWaitMeter(history: TraceHistory): (since: TraceTransition) => Wait {
   const timeoutMicros = estimateElectionTimeout(history)
   return (since) => {
-    const byServer = history.servers.map((server) => listStepsSince(since, history.lastSteps[server]))
+    const byServer = history.servers.map((server) =>
+      listTransitionsSince(since, history.lastTransitions[server]),
+    )
     if (!history.hasTimestamps) return { micros: 0, timeouts: max(byServer, countTimeouts) ?? 0 }
-    const micros = max(byServer, (steps) => sum(steps.slice(1), measurePause)) ?? 0
+    const micros = max(byServer, (transitions) => sum(transitions.slice(1), measurePause)) ?? 0
     return { micros, timeouts: micros / timeoutMicros }
   }
 }
 
 /** Lists, oldest first, the transitions of one server up to `last` that do not precede `since`. */
-export function listStepsSince(since: TraceStep, last: TraceStep | undefined): TraceStep[] {
-  const steps: TraceStep[] = []
-  let step = last ?? null
-  while (step !== null && step.causalPosition >= since.causalPosition) {
-    steps.push(step)
-    step = step.previous
+export function listTransitionsSince(
+  since: TraceTransition,
+  last: TraceTransition | undefined,
+): TraceTransition[] {
+  const transitions: TraceTransition[] = []
+  let transition = last ?? null
+  while (transition !== null && transition.causalPosition >= since.causalPosition) {
+    transitions.push(transition)
+    transition = transition.previous
   }
-  return steps.reverse()
+  return transitions.reverse()
 }
 
 /**
  * Estimates the length in µs of one of a run's longer election timeouts, from the silences before its `timeout` lines.
  */
-export function estimateElectionTimeout({ steps, habits }: TraceHistory): number {
-  const silences = steps.filter(({ event }) => event.kind === 'timeout').map(measurePause)
+export function estimateElectionTimeout({ transitions, habits }: TraceHistory): number {
+  const silences = transitions.filter(({ event }) => event.kind === 'timeout').map(measurePause)
   const microsBySilences = quantile(silences, LONG_TIMEOUT_QUANTILE) ?? 0
   const microsByHeartbeats = MIN_HEARTBEATS_PER_TIMEOUT * (habits.heartbeatMicros ?? 0)
   return Math.max(microsBySilences, microsByHeartbeats) || DEFAULT_TIMEOUT_MICROS
@@ -65,12 +70,12 @@ export function estimateElectionTimeout({ steps, habits }: TraceHistory): number
  * Estimates how many election timeouts a server's transitions span in a trace without timestamps. The server's own
  * timeouts and its leader's requests are then the only clock.
  */
-const countTimeouts = (steps: readonly TraceStep[]): number =>
-  steps.filter(({ event }) => event.kind === 'timeout').length +
-  steps.filter(({ received }) => isLeaderRequest(received)).length / MAX_HEARTBEATS_PER_TIMEOUT
+const countTimeouts = (transitions: readonly TraceTransition[]): number =>
+  transitions.filter(({ event }) => event.kind === 'timeout').length +
+  transitions.filter(({ received }) => isLeaderRequest(received)).length / MAX_HEARTBEATS_PER_TIMEOUT
 
 /**
  * Returns the µs since the server's previous line. It is 0 at a start, since a restarted server may have a new clock.
  */
-const measurePause = ({ event, previous }: TraceStep): number =>
+const measurePause = ({ event, previous }: TraceTransition): number =>
   previous === null || event.starts ? 0 : event.at - previous.event.at

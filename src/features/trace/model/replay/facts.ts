@@ -2,7 +2,11 @@
 // records such as BecameLeader or VoteRefused, and captions are written from them. A trace has no facts, so they are
 // derived here from each transition: one line of the trace, with the server's state before and after.
 
-import { deriveStateFacts, listReferenceFacts, type ObservedStep } from '#analysis/queries/state-facts.ts'
+import {
+  deriveStateFacts,
+  listReferenceFacts,
+  type ObservedTransition,
+} from '#analysis/queries/state-facts.ts'
 import { type LogIndex, logIndex, type ServerId, term as toTerm } from '#core/base/ids.ts'
 import type { ServerFact } from '#core/bugs/bugs.ts'
 import { type Log, termAt } from '#core/raft/model/log.ts'
@@ -14,18 +18,18 @@ import { toPeerMessage } from './peer-message.ts'
 import { nodeIndexToServerId, type TraceReplay } from './replay.ts'
 
 /** A trace event, with its replay, its index in that replay, and the ID under which its server is drawn. */
-interface ReplayStep extends TraceEvent {
+interface ReplayedEvent extends TraceEvent {
   readonly replay: TraceReplay
-  readonly step: number
+  readonly eventIndex: number
   readonly server: ServerId
 }
 
 /**
- * Derives simulator facts, such as BecameLeader, from the trace event at index `step`. A fact is omitted if
+ * Derives simulator facts, such as BecameLeader, from the trace event at index `eventIndex`. A fact is omitted if
  * it would state a value that the trace does not show.
  */
-export function deriveReplayFacts(replay: TraceReplay, step: number): readonly Fact[] {
-  const event = replay.timeline.events[step]
+export function deriveReplayFacts(replay: TraceReplay, eventIndex: number): readonly Fact[] {
+  const event = replay.timeline.events[eventIndex]
   if (event === undefined) return []
   const server = nodeIndexToServerId(event.node)
   const { before, after, kind, starts } = event
@@ -33,17 +37,26 @@ export function deriveReplayFacts(replay: TraceReplay, step: number): readonly F
     if (after.log === null) return []
     const lastIndex = logIndex(after.log.length)
     if (kind === 'crash') return [{ kind: 'ServerCrashed', server, lastIndex, unwritten: null }]
-    const isFirstStart = replay.previousEvent(step) === undefined
+    const isFirstStart = replay.previousEvent(eventIndex) === undefined
     return isFirstStart ? [] : [{ kind: 'ServerRestarted', server, lastIndex }]
   }
-  const context = { ...event, replay, step, server }
+  const context = { ...event, replay, eventIndex, server }
   if (before === after) return replyFacts(context)
   const facts = deriveStateFacts(observe(context), replyFacts(context))
   return facts.map((fact) => markRepeatedCommit(fact, context))
 }
 
 /** Describes a transition in the form that `deriveStateFacts` needs to turn a change of state into facts. */
-function observe({ server, before, after, kind, message, peer, replay, step }: ReplayStep): ObservedStep {
+function observe({
+  server,
+  before,
+  after,
+  kind,
+  message,
+  peer,
+  replay,
+  eventIndex,
+}: ReplayedEvent): ObservedTransition {
   const isReceived = kind === 'recv' && message !== null && message.kind !== 'Other' && peer !== NO_PEER
   return {
     server,
@@ -51,12 +64,12 @@ function observe({ server, before, after, kind, message, peer, replay, step }: R
     after,
     isTimeout: kind === 'timeout',
     received: isReceived ? { kind: message.kind, term: message.term, from: nodeIndexToServerId(peer) } : null,
-    findLeader: () => replay.leaderAt(step),
+    findLeader: () => replay.leaderAt(eventIndex),
     countVotes: () => ({
-      voters: replay.votersOf(step),
-      servers: replay.configurationOf(after, step).length,
+      voters: replay.votersOf(eventIndex),
+      servers: replay.configurationOf(after, eventIndex).length,
     }),
-    listHolders: (log, index) => replay.holdersOf(log, index, step + 1),
+    listHolders: (log, index) => replay.holdersOf(log, index, eventIndex + 1),
   }
 }
 
@@ -67,7 +80,7 @@ function observe({ server, before, after, kind, message, peer, replay, step }: R
 const WITHOUT_REASON = ['voteTwice', 'voteWithoutComparing'] as const
 
 /** Returns the facts about a reply that the event sends: a refusal, a granted vote or an accepted heartbeat. */
-function replyFacts(context: ReplayStep): ServerFact[] {
+function replyFacts(context: ReplayedEvent): ServerFact[] {
   const { peer, after, message, kind, server } = context
   const reply = kind === 'send' ? message : context.reply
   if (reply === null || peer === NO_PEER) return []
@@ -98,7 +111,7 @@ function replyFacts(context: ReplayStep): ServerFact[] {
  * Returns the facts of the given kinds that the built-in Raft emits for the same request in the same state.
  * They supply the reason for a decision, which traces do not record.
  */
-function referenceFacts(event: ReplayStep, kinds: readonly Fact['kind'][]): ServerFact[] {
+function referenceFacts(event: ReplayedEvent, kinds: readonly Fact['kind'][]): ServerFact[] {
   const { replay, server, before, peer, message: request } = event
   const { term: currentTerm, log } = before
   if (event.kind !== 'recv' || request === null || currentTerm === null || log === null) return []
@@ -119,10 +132,10 @@ function referenceFacts(event: ReplayStep, kinds: readonly Fact['kind'][]): Serv
 }
 
 /** Adds `committedBefore` to a Committed fact if some server had committed any of its entries before. */
-function markRepeatedCommit(fact: ServerFact, { after: { log }, replay, step }: ReplayStep): Fact {
+function markRepeatedCommit(fact: ServerFact, { after: { log }, replay, eventIndex }: ReplayedEvent): Fact {
   if (fact.kind !== 'Committed' || log === null) return fact
   const { first, last } = fact
-  const highest = replay.findHighestCommit(step)
+  const highest = replay.findHighestCommit(eventIndex)
   const committedBefore = logIndex(Math.min(last, highest?.commit ?? 0))
   // A faulty program may have committed a different entry at that index.
   const isRepeated =

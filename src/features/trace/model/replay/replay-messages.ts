@@ -43,41 +43,52 @@ export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] 
   const receiptsWithoutSend: number[] = []
 
   // 1. Messages with both ends in the trace, which also show the typical latency.
-  events.forEach((event, step) => {
+  events.forEach((event, eventIndex) => {
     const { kind, node, peer, message } = event
     if (kind !== 'recv' || message === null || peer === NO_PEER || !canDraw(message)) return
-    const sent = senders[step] as number
-    if (sent === NO_SENDER) receiptsWithoutSend.push(step)
+    const sent = senders[eventIndex] as number
+    if (sent === NO_SENDER) receiptsWithoutSend.push(eventIndex)
     else {
       isReceived[sent] = 1
       const sentAt = times[sent] as number
-      const endsAt = times[step] as number
+      const endsAt = times[eventIndex] as number
       const request = requestOf(events[sent])
-      const flight = { sent, arrived: step, sentAt, endsAt, after: sent }
+      const flight = { sent, arrived: eventIndex, sentAt, endsAt, after: sent }
       messages.push({ from: peer, to: node, said: message, request, ...flight })
     }
   })
   const halfLatency = estimateHalfLatency(messages)
 
   // 2. Messages that only the recipient logged.
-  for (const step of receiptsWithoutSend) messages.push(estimateSending(timeline, step, halfLatency))
+  for (const eventIndex of receiptsWithoutSend)
+    messages.push(estimateSending(timeline, eventIndex, halfLatency))
 
   // 3. Messages that only the sender logged.
-  events.forEach((event, step) => {
+  events.forEach((event, eventIndex) => {
     const message = findSentMessage(event)
-    if (message === null || isReceived[step] === 1 || !canDraw(message)) return
-    const sentAt = times[step] as number
+    if (message === null || isReceived[eventIndex] === 1 || !canDraw(message)) return
+    const sentAt = times[eventIndex] as number
     const { node: from, peer: to } = event
-    const flight = { sent: step, arrived: NOT_LOGGED, sentAt, endsAt: sentAt + halfLatency, after: step }
+    const flight = {
+      sent: eventIndex,
+      arrived: NOT_LOGGED,
+      sentAt,
+      endsAt: sentAt + halfLatency,
+      after: eventIndex,
+    }
     messages.push({ from, to, said: message, request: requestOf(event), ...flight })
   })
   return messages.sort((a, b) => a.after - b.after || a.sentAt - b.sentAt)
 }
 
 /** Returns the message that a transition receives, as if it had been sent `halfLatency` µs earlier. */
-function estimateSending({ events, times }: TraceTimeline, step: number, halfLatency: number): ReplayMessage {
-  const { peer: from, node: to, message } = events[step] as TraceEvent
-  const endsAt = times[step] as number
+function estimateSending(
+  { events, times }: TraceTimeline,
+  eventIndex: number,
+  halfLatency: number,
+): ReplayMessage {
+  const { peer: from, node: to, message } = events[eventIndex] as TraceEvent
+  const endsAt = times[eventIndex] as number
   const sentAt = Math.max(0, endsAt - halfLatency)
   const eventCountWhenSent = countLeadingMatches(times, (time) => time <= sentAt)
   return {
@@ -86,10 +97,10 @@ function estimateSending({ events, times }: TraceTimeline, step: number, halfLat
     said: message as TraceMessage,
     request: null,
     sent: NOT_LOGGED,
-    arrived: step,
+    arrived: eventIndex,
     sentAt,
     endsAt,
-    after: Math.min(step, eventCountWhenSent) - 1,
+    after: Math.min(eventIndex, eventCountWhenSent) - 1,
   }
 }
 

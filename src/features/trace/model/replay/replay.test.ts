@@ -49,7 +49,7 @@ test('a replayed trace matches the original run’s state at all times', () => {
   const world = new World(setup)
   for (let time = 5; time < 1500; time += 5) {
     advanceWorldTo(world, millis(time))
-    const over = replay.stepsBy(millis(time))
+    const over = replay.transitionsBy(millis(time))
     for (const [node, { server, up }] of world.hosts.entries()) {
       const { currentTerm, role, commitIndex, log, votedFor } = server
       const shown = replay.serverAt(node, over)
@@ -90,7 +90,7 @@ test('keeps messages whose send line is missing', () => {
 
 test('derives facts from trace events like simulated ones', () => {
   const replay = replayOf(traceOf(420))
-  const facts = replay.timeline.events.flatMap((_, step) => deriveReplayFacts(replay, step))
+  const facts = replay.timeline.events.flatMap((_, eventIndex) => deriveReplayFacts(replay, eventIndex))
   const notable = facts.filter(({ kind }) => !kind.startsWith('Heartbeat')).map(formatFactAsData)
   expect(notable).toMatchInlineSnapshot(`
     [
@@ -131,7 +131,9 @@ test('an entry stays committed after the only server that knew it has restarted'
   const twice = RARE_RUNS.committedTwice
   const script = [...twice.script, scriptItemAt(140, { kind: 'Restart', server: 1 })]
   const replay = replayOf(traceOf(600, { ...twice, script }))
-  const facts = Array.from({ length: replay.length }, (_, step) => deriveReplayFacts(replay, step)).flat()
+  const facts = Array.from({ length: replay.length }, (_, eventIndex) =>
+    deriveReplayFacts(replay, eventIndex),
+  ).flat()
   expect(facts.findLast(({ kind }) => kind === 'Committed')).toMatchObject({ last: 3, committedBefore: 2 })
-  expect(replay.committedBy(replay.stepsBy(millis(150)))).toBe(2)
+  expect(replay.committedBy(replay.transitionsBy(millis(150)))).toBe(2)
 })

@@ -33,11 +33,11 @@ export class TraceReplay {
   /** The ID of each server, in the order of `recording.names`. */
   readonly ids: readonly ServerId[]
   /** The transitions of each server, in ascending order. */
-  private readonly steps: readonly (readonly number[])[]
+  private readonly eventIndexes: readonly (readonly number[])[]
   /** For each line number, the number of events up to and including that line's, or 0 if the line has no event. */
   private readonly eventCountByLine: Int32Array
   /** For each transition, the one that has reached the highest commitIndex so far in the same run. */
-  private readonly highestCommitSteps: Int32Array
+  private readonly highestCommitTransitions: Int32Array
   /** The leader of each term, keyed by run and term. */
   private readonly leaders = new Map<string, ServerId>()
 
@@ -47,18 +47,18 @@ export class TraceReplay {
     this.ids = names.map((_, node) => nodeIndexToServerId(node))
     this.timeline = buildTraceTimeline(recording.runs)
     this.messages = collectReplayMessages(this.timeline)
-    const steps: number[][] = names.map(() => [])
-    this.timeline.events.forEach(({ node, before, after }, step) => {
-      steps[node]?.push(step)
+    const eventIndexes: number[][] = names.map(() => [])
+    this.timeline.events.forEach(({ node, before, after }, eventIndex) => {
+      eventIndexes[node]?.push(eventIndex)
       if (after.role === 'leader' && after.term !== null && after !== before)
-        this.leaders.set(`${this.runOf(step)} ${after.term}`, nodeIndexToServerId(node))
+        this.leaders.set(`${this.runOf(eventIndex)} ${after.term}`, nodeIndexToServerId(node))
     })
-    this.steps = steps
+    this.eventIndexes = eventIndexes
     this.eventCountByLine = new Int32Array((events.at(-1)?.line ?? 0) + 1)
-    this.timeline.events.forEach(({ line }, step) => {
-      this.eventCountByLine[line] = step + 1
+    this.timeline.events.forEach(({ line }, eventIndex) => {
+      this.eventCountByLine[line] = eventIndex + 1
     })
-    this.highestCommitSteps = this.listHighestCommitSteps()
+    this.highestCommitTransitions = this.listHighestCommitTransitions()
     this.statusChanges = this.listStatusChanges()
   }
 
@@ -81,65 +81,68 @@ export class TraceReplay {
   }
 
   /** Returns the leader of the term that a transition's server is in, or `null` if the trace shows none. */
-  leaderAt(step: number): ServerId | null {
-    return this.leaders.get(`${this.runOf(step)} ${this.timeline.events[step]?.after.term}`) ?? null
+  leaderAt(eventIndex: number): ServerId | null {
+    return (
+      this.leaders.get(`${this.runOf(eventIndex)} ${this.timeline.events[eventIndex]?.after.term}`) ?? null
+    )
   }
 
   /** Returns the voters in a state's configuration, or all servers of the run if the trace does not name them. */
-  configurationOf({ members }: TraceServerState, step: number): ServerId[] {
+  configurationOf({ members }: TraceServerState, eventIndex: number): ServerId[] {
     // A member that never appears in the trace has a negative index.
     const nodes = members?.every((node) => node >= 0)
       ? members
-      : this.recording.runs[this.runOf(step)]?.servers
+      : this.recording.runs[this.runOf(eventIndex)]?.servers
     return nodes?.map(nodeIndexToServerId) ?? []
   }
 
-  private runOf(step: number): number {
-    return Math.max(0, countLeadingMatches(this.timeline.starts, (start) => start <= step) - 1)
+  private runOf(eventIndex: number): number {
+    return Math.max(0, countLeadingMatches(this.timeline.starts, (start) => start <= eventIndex) - 1)
   }
 
   /** Returns the first transition of the run to which the given one belongs. */
-  runStartOf(step: number): number {
-    return this.timeline.starts[this.runOf(step)] ?? 0
+  runStartOf(eventIndex: number): number {
+    return this.timeline.starts[this.runOf(eventIndex)] ?? 0
   }
 
-  timeOf(step: number): Micros {
-    return Math.round(this.timeline.times[step] ?? 0) as Micros
+  timeOf(eventIndex: number): Micros {
+    return Math.round(this.timeline.times[eventIndex] ?? 0) as Micros
   }
 
   /** Returns the number of transitions up to and including the event on `line`, or 0 if the line has no event. */
-  stepsThroughLine(line: number): number {
+  transitionsThroughLine(line: number): number {
     return this.eventCountByLine[line] ?? 0
   }
 
   /** Returns the number of transitions at or before time `at` (µs). */
-  stepsBy(at: number): number {
+  transitionsBy(at: number): number {
     return countLeadingMatches(this.timeline.times, (time) => Math.round(time) <= at)
   }
 
   /** Returns the previous event of the same server in the same run, if there is one. */
-  previousEvent(step: number): TraceEvent | undefined {
+  previousEvent(eventIndex: number): TraceEvent | undefined {
     const { events } = this.timeline
-    const event = events[step]
-    return event && events[this.lastStep(event.node, step, () => true)]
+    const event = events[eventIndex]
+    return event && events[this.findLastEventIndex(event.node, eventIndex, () => true)]
   }
 
   /** Returns a server's state after `eventCount` events. It is unknown until the server's first line in the run. */
   serverAt(node: number, eventCount: number): { readonly state: TraceServerState; readonly isUp: boolean } {
-    const steps = this.steps[node] ?? []
-    const last = steps[countLeadingMatches(steps, (step) => step < eventCount) - 1] ?? NO_EVENT
+    const eventIndexes = this.eventIndexes[node] ?? []
+    const last =
+      eventIndexes[countLeadingMatches(eventIndexes, (eventIndex) => eventIndex < eventCount) - 1] ?? NO_EVENT
     const event = last < this.runStartOf(eventCount - 1) ? undefined : this.timeline.events[last]
     return { state: event?.after ?? UNKNOWN_SERVER_STATE, isUp: event?.kind !== 'crash' }
   }
 
   /** Returns the server's last transition before `before`, in the same run, that `matches`, or `NO_EVENT` (-1). */
-  lastStep(node: number, before: number, matches: (event: TraceEvent) => boolean): number {
-    const steps = this.steps[node] ?? []
+  findLastEventIndex(node: number, before: number, matches: (event: TraceEvent) => boolean): number {
+    const eventIndexes = this.eventIndexes[node] ?? []
     const runStart = this.runStartOf(before)
-    for (let i = countLeadingMatches(steps, (step) => step < before) - 1; i >= 0; i--) {
-      const step = steps[i] as number
-      if (step < runStart) break
-      if (matches(this.timeline.events[step] as TraceEvent)) return step
+    for (let i = countLeadingMatches(eventIndexes, (eventIndex) => eventIndex < before) - 1; i >= 0; i--) {
+      const eventIndex = eventIndexes[i] as number
+      if (eventIndex < runStart) break
+      if (matches(this.timeline.events[eventIndex] as TraceEvent)) return eventIndex
     }
     return NO_EVENT
   }
@@ -163,20 +166,20 @@ export class TraceReplay {
    * Returns the servers whose votes a leader had when the given transition elected it, including itself. Returns an
    * empty list if the trace does not show a majority.
    */
-  votersOf(step: number): readonly ServerId[] {
+  votersOf(eventIndex: number): readonly ServerId[] {
     const { events } = this.timeline
-    const { node, after } = events[step] as TraceEvent
+    const { node, after } = events[eventIndex] as TraceEvent
     const voters = new Set([node])
-    const steps = this.steps[node] ?? []
+    const eventIndexes = this.eventIndexes[node] ?? []
     // Go back through the leader's transitions in this term.
-    for (let i = countLeadingMatches(steps, (index) => index <= step) - 1; i >= 0; i--) {
-      const earlier = steps[i] as number
+    for (let i = countLeadingMatches(eventIndexes, (index) => index <= eventIndex) - 1; i >= 0; i--) {
+      const earlier = eventIndexes[i] as number
       const { message, peer, after: earlierState, kind } = events[earlier] as TraceEvent
-      if (earlierState.term !== after.term || earlier < this.runStartOf(step)) break
+      if (earlierState.term !== after.term || earlier < this.runStartOf(eventIndex)) break
       if (kind !== 'recv' || message?.kind !== 'RequestVoteReply') continue
       if (message.granted && message.term === after.term) voters.add(peer)
     }
-    const configuration = this.configurationOf(after, step)
+    const configuration = this.configurationOf(after, eventIndex)
     const counted = this.idsOf((voter) => voters.has(voter)).filter((id) => configuration.includes(id))
     return 2 * counted.length > configuration.length ? counted : []
   }
@@ -189,15 +192,15 @@ export class TraceReplay {
 
   /** Returns the server state with the highest commitIndex so far in the current run, after `eventCount` events. */
   findHighestCommit(eventCount: number): TraceServerState | undefined {
-    return this.timeline.events[this.highestCommitSteps[eventCount - 1] ?? NO_EVENT]?.after
+    return this.timeline.events[this.highestCommitTransitions[eventCount - 1] ?? NO_EVENT]?.after
   }
 
-  private listHighestCommitSteps(): Int32Array {
+  private listHighestCommitTransitions(): Int32Array {
     const { events } = this.timeline
     let highest = 0
-    return Int32Array.from(events, ({ after }, step) => {
+    return Int32Array.from(events, ({ after }, eventIndex) => {
       const isHigher = (after.commit ?? 0) > (events[highest]?.after.commit ?? 0)
-      if (isHigher || this.runOf(step) !== this.runOf(highest)) highest = step
+      if (isHigher || this.runOf(eventIndex) !== this.runOf(highest)) highest = eventIndex
       return highest
     })
   }

@@ -26,7 +26,7 @@ const RUN_GAP_MICROS = 200_000
 /** Timestamps that advance by fewer µs per event than this are treated as sequence numbers. */
 const MIN_MICROS_PER_EVENT = 10
 /** The time between transitions in a trace without timestamps. */
-const STEP_MICROS = 1000
+const EVENT_SPACING_MICROS = 1000
 
 /** Sorts trace events chronologically, corrects clock skew, and places consecutive runs on one time axis. */
 export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
@@ -41,22 +41,22 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
     const pairs = pairSendsWithReceives(run)
     const order = computeCausalOrder(run, pairs)
     // `order` and `pairs` refer to events by their index in the run's file order. This maps those to transitions.
-    const steps = new Int32Array(run.length)
+    const eventIndexes = new Int32Array(run.length)
     order.forEach((fileIndex, i) => {
-      steps[fileIndex] = first + i
+      eventIndexes[fileIndex] = first + i
       events.push(run[fileIndex] as TraceEvent)
     })
     const nearest = nearestSenders(pairs)
     order.forEach((fileIndex, i) => {
       const sender = nearest[fileIndex] as number
-      senders[first + i] = sender === NO_SENDER ? NO_SENDER : (steps[sender] as number)
+      senders[first + i] = sender === NO_SENDER ? NO_SENDER : (eventIndexes[sender] as number)
     })
     end = assignTimes(events, senders, times, first, first === 0 ? 0 : end + RUN_GAP_MICROS)
   }
   const hasClock = end >= MIN_MICROS_PER_EVENT * events.length
   return {
     events,
-    times: hasClock ? times : times.map((_, step) => step * STEP_MICROS),
+    times: hasClock ? times : times.map((_, eventIndex) => eventIndex * EVENT_SPACING_MICROS),
     senders,
     starts,
     hasClock,
@@ -95,16 +95,16 @@ function assignTimes(
   const lagByServer: number[] = []
   const firstTimestamp = events[first]?.at ?? 0
   let latest = beginMicros
-  for (let step = first; step < events.length; step++) {
-    const { node, at } = events[step] as TraceEvent
-    const sender = senders[step] as number
+  for (let eventIndex = first; eventIndex < events.length; eventIndex++) {
+    const { node, at } = events[eventIndex] as TraceEvent
+    const sender = senders[eventIndex] as number
     const lag = lagByServer[node] ?? 0
     const serverTime = at - firstTimestamp + beginMicros + lag
-    const hasEarlierSend = sender !== NO_SENDER && sender < step
+    const hasEarlierSend = sender !== NO_SENDER && sender < eventIndex
     const sentAt = hasEarlierSend ? (times[sender] as number) : serverTime
     if (sentAt > serverTime) lagByServer[node] = lag + sentAt - serverTime
     latest = Math.max(latest, serverTime, sentAt)
-    times[step] = latest
+    times[eventIndex] = latest
   }
   return latest
 }

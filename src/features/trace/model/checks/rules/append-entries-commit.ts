@@ -8,10 +8,10 @@
 import { max } from 'd3-array'
 import type { TraceHistory } from '../../history/history.ts'
 import { lastCoveredIndex } from '../../history/logs.ts'
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 import { showsRequests } from './append-entries-log.ts'
 import { appliesInHandlers } from './apply.ts'
-import type { StepWith } from './evidence.ts'
+import type { TransitionWith } from './evidence.ts'
 import { findSnapshotRequest } from './install-snapshot.ts'
 import { changes, defineRule, MAX_HANDLER_MICROS, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
@@ -29,17 +29,18 @@ const NO_REQUEST = { peer: null, leaderCommit: null }
 const followerCommitIndex = defineRule({
   section: '§5.3',
   severity: 'problem',
-  when: (step) => changes(step, 'commit') && step.role !== 'leader' && step.oldRole !== 'leader',
+  when: (transition) =>
+    changes(transition, 'commit') && transition.role !== 'leader' && transition.oldRole !== 'leader',
   needs: ['commit', 'oldCommit', 'role', 'oldRole'],
-  check(step, history) {
-    const { commit, oldCommit } = step
-    if (commit <= Math.max(oldCommit, findTrustedSnapshotIndex(step, history))) return holds()
-    if (history.mayHaveLedUnseen(step)) return holds()
+  check(transition, history) {
+    const { commit, oldCommit } = transition
+    if (commit <= Math.max(oldCommit, findTrustedSnapshotIndex(transition, history))) return holds()
+    if (history.mayHaveLedUnseen(transition)) return holds()
 
-    const requests = listRequestsBehindCommit(step, history)
+    const requests = listRequestsBehindCommit(transition, history)
     const hasNoRequest = requests.length === 0
-    if (hasNoRequest && mayCommitWithoutRequest(step)) return holds()
-    if (hasNoRequest && !showsRequests(step, history)) return unchecked('messageType')
+    if (hasNoRequest && mayCommitWithoutRequest(transition)) return holds()
+    if (hasNoRequest && !showsRequests(transition, history)) return unchecked('messageType')
     if (requests.some(omitsLeaderCommit)) return unchecked('leaderCommit')
     const limit = max(requests, findCommitLimit) ?? 0
     if (commit <= limit) return holds()
@@ -47,7 +48,7 @@ const followerCommitIndex = defineRule({
     const { peer, leaderCommit } = requests[0] ?? NO_REQUEST
     return violates(
       { commit, limit, peer, leaderCommit },
-      { isSafeVariant: knowsEntryIsCommitted(step, leaderCommit, history) },
+      { isSafeVariant: knowsEntryIsCommitted(transition, leaderCommit, history) },
     )
   },
 })
@@ -56,43 +57,48 @@ const followerCommitIndex = defineRule({
  * Returns the index up to which a server's snapshot proves that entries are committed. A snapshot from another
  * server counts, but one that the server may have taken itself at this transition does not.
  */
-function findTrustedSnapshotIndex(step: TraceStep, history: TraceHistory): number {
-  const mayBeOwnSnapshot = isStateLineWithoutInstall(step, history) && !step.event.isLoggedBeforeHandling
-  const { snapshot, log } = mayBeOwnSnapshot ? step.before : step.after
+function findTrustedSnapshotIndex(transition: TraceTransition, history: TraceHistory): number {
+  const mayBeOwnSnapshot =
+    isStateLineWithoutInstall(transition, history) && !transition.event.isLoggedBeforeHandling
+  const { snapshot, log } = mayBeOwnSnapshot ? transition.before : transition.after
   return Math.max(snapshot ?? 0, log?.base ?? 0)
 }
 
 /** Whether a transition is a `state` line that certainly installs no snapshot from another server. */
-function isStateLineWithoutInstall(step: TraceStep, history: TraceHistory): boolean {
-  const { event, log, oldLog } = step
+function isStateLineWithoutInstall(transition: TraceTransition, history: TraceHistory): boolean {
+  const { event, log, oldLog } = transition
   if (event.kind !== 'state' || oldLog === null) return false
   const snapshotIsWithinOldLog = (log?.base ?? 0) <= oldLog.length
-  return snapshotIsWithinOldLog && findSnapshotRequest(step, history) === undefined
+  return snapshotIsWithinOldLog && findSnapshotRequest(transition, history) === undefined
 }
 
 /**
  * Lists the transitions that received a leader's request which may have raised commitIndex, the likeliest first. The
  * `possibleCauses` are the transition's own request or, for other lines, the nearest ones before and after it.
  */
-function listRequestsBehindCommit(step: TraceStep, history: TraceHistory): TraceStep[] {
-  const nearby = isStateLineWithoutInstall(step, history)
-    ? step.possibleCauses.filter((request) => mayHaveArrivedBy(request, step, history))
-    : step.possibleCauses
-  return nearby.length > 0 ? nearby : listDeferredRequest(step)
+function listRequestsBehindCommit(transition: TraceTransition, history: TraceHistory): TraceTransition[] {
+  const nearby = isStateLineWithoutInstall(transition, history)
+    ? transition.possibleCauses.filter((request) => mayHaveArrivedBy(request, transition, history))
+    : transition.possibleCauses
+  return nearby.length > 0 ? nearby : listDeferredRequest(transition)
 }
 
 /** Whether a request was handled before a `state` line, or its handler may have written that line before its own. */
-function mayHaveArrivedBy(request: TraceStep, step: TraceStep, history: TraceHistory): boolean {
+function mayHaveArrivedBy(
+  request: TraceTransition,
+  transition: TraceTransition,
+  history: TraceHistory,
+): boolean {
   // A handler that applies entries has to wait for the state machine, so its own line can come any time later.
   const handlersMayBeSlow = appliesInHandlers(history)
-  return request.event.at - step.event.at <= MAX_HANDLER_MICROS || handlersMayBeSlow
+  return request.event.at - transition.event.at <= MAX_HANDLER_MICROS || handlersMayBeSlow
 }
 
 /**
  * Lists the leader's last request, if any, since a background thread may act on it later. Lists nothing if the
  * transition is handling a reply.
  */
-function listDeferredRequest({ lastLeaderContact, received }: TraceStep): TraceStep[] {
+function listDeferredRequest({ lastLeaderContact, received }: TraceTransition): TraceTransition[] {
   if (received?.kind.endsWith('Reply')) return []
   return lastLeaderContact?.received ? [lastLeaderContact] : []
 }
@@ -101,16 +107,21 @@ function listDeferredRequest({ lastLeaderContact, received }: TraceStep): TraceS
  * Whether commitIndex can rise at a transition without a leader's request. A candidate can win and commit between two
  * lines, and etcd starts with committed entries.
  */
-function mayCommitWithoutRequest({ oldRole, event }: TraceStep): boolean {
+function mayCommitWithoutRequest({ oldRole, event }: TraceTransition): boolean {
   return oldRole === 'candidate' || event.isLoggedBeforeHandling
 }
 
-function omitsLeaderCommit(request: TraceStep): boolean {
+function omitsLeaderCommit(request: TraceTransition): boolean {
   return receives(request, 'AppendEntries') && request.leaderCommit === null
 }
 
 /** Returns the highest commitIndex that a request allows. Without prevLogIndex, only leaderCommit limits it. */
-function findCommitLimit({ leaderCommit, received, accepted, entryId: prevLogEntry }: TraceStep): number {
+function findCommitLimit({
+  leaderCommit,
+  received,
+  accepted,
+  entryId: prevLogEntry,
+}: TraceTransition): number {
   if (accepted === false) return 0
   const lastNewEntry = prevLogEntry === null ? Number.POSITIVE_INFINITY : lastCoveredIndex(received)
   return Math.min(leaderCommit ?? lastNewEntry, lastNewEntry)
@@ -121,14 +132,14 @@ function findCommitLimit({ leaderCommit, received, accepted, entryId: prevLogEnt
  * leaderCommit as far as earlier requests of the same leader have matched its log.
  */
 function knowsEntryIsCommitted(
-  step: StepWith<'commit'>,
+  transition: TransitionWith<'commit'>,
   leaderCommit: number | null,
   history: TraceHistory,
 ): boolean {
-  const { node, term, commit } = step
+  const { node, term, commit } = transition
   if (leaderCommit === null || commit > leaderCommit) return false
   if (term === null) return true
-  const lastIndexMatchingLeader = history.findMatch(node, term, step)
+  const lastIndexMatchingLeader = history.findMatch(node, term, transition)
   return commit <= lastIndexMatchingLeader
 }
 

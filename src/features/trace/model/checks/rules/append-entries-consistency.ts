@@ -8,8 +8,8 @@ import type { Log } from '#core/raft/model/log.ts'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, isKnownTerm, lacksEntry } from '../../history/logs.ts'
-import type { TraceStep } from '../../history/step.ts'
-import type { StepWith } from './evidence.ts'
+import type { TraceTransition } from '../../history/transition.ts'
+import type { TransitionWith } from './evidence.ts'
 import { defineRule, receives } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
@@ -17,9 +17,9 @@ import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
  * Whether a transition receives an AppendEntries. A heartbeat without prevLogIndex does not count: it has nothing to
  * check.
  */
-export function namesPreviousEntry(step: TraceStep): boolean {
-  const isBareHeartbeat = step.entryId === null && step.entries?.length === 0
-  return receives(step, 'AppendEntries') && !isBareHeartbeat
+export function namesPreviousEntry(transition: TraceTransition): boolean {
+  const isBareHeartbeat = transition.entryId === null && transition.entries?.length === 0
+  return receives(transition, 'AppendEntries') && !isBareHeartbeat
 }
 
 /**
@@ -31,22 +31,25 @@ export function namesPreviousEntry(step: TraceStep): boolean {
 const consistencyCheck = defineRule({
   section: '§5.3',
   severity: 'problem',
-  when: (step) => namesPreviousEntry(step) && step.accepted !== false,
+  when: (transition) => namesPreviousEntry(transition) && transition.accepted !== false,
   needs: ['accepted', 'entryId', 'log', 'peer'],
-  check(step) {
-    const { entryId: prev, peer } = step
-    const logAfter = findLogAfterHandling(step)
+  check(transition) {
+    const { entryId: prev, peer } = transition
+    const logAfter = findLogAfterHandling(transition)
     if (logAfter === null) return holds()
-    const acknowledgesPrev = step.coveredIndex >= prev.index
+    const acknowledgesPrev = transition.coveredIndex >= prev.index
     if (!acknowledgesPrev) return holds()
-    const logBefore = step.oldLog ?? logAfter
+    const logBefore = transition.oldLog ?? logAfter
     if (!lacksEntry(logBefore, prev)) return holds()
-    if (mayHaveGainedPrevUnseen(step, logAfter)) return holds()
+    if (mayHaveGainedPrevUnseen(transition, logAfter)) return holds()
 
     const ownTerm = prev.index > logBefore.length ? null : findTerm(logBefore, prev.index)
     return violates(
       { peer, prev, ownTerm, length: logBefore.length },
-      { at: step.decidingStep, isSafeVariant: isHeartbeatWithoutEffect(step, logBefore, logAfter) },
+      {
+        at: transition.decidingTransition,
+        isSafeVariant: isHeartbeatWithoutEffect(transition, logBefore, logAfter),
+      },
     )
   },
 })
@@ -55,17 +58,17 @@ const consistencyCheck = defineRule({
  * Returns the follower's log after it has handled a request, or `null` if that is unknown. If a request is logged
  * before it is handled, only a reply in the same term shows the resulting log.
  */
-function findLogAfterHandling({ event, log, replyStep, messageTerm }: TraceStep): Log | null {
+function findLogAfterHandling({ event, log, replyTransition, messageTerm }: TraceTransition): Log | null {
   if (!event.isLoggedBeforeHandling) return log
-  return replyStep?.term === messageTerm ? replyStep.log : null
+  return replyTransition?.term === messageTerm ? replyTransition.log : null
 }
 
 /**
  * Whether the follower may have had `prev` although its previous line does not show it. That line may be outdated,
  * or lack a snapshot or a leader's no-op that was added in the background.
  */
-function mayHaveGainedPrevUnseen(step: StepWith<'entryId'>, logAfter: Log): boolean {
-  const { entryId: prev, event, oldRole, oldTerm } = step
+function mayHaveGainedPrevUnseen(transition: TransitionWith<'entryId'>, logAfter: Log): boolean {
+  const { entryId: prev, event, oldRole, oldTerm } = transition
   if (lacksEntry(logAfter, prev)) return false
   const isInSnapshot = logAfter.base >= prev.index
   const mayBeOwnNoOp = oldRole !== 'follower' && prev.term === oldTerm
@@ -73,8 +76,10 @@ function mayHaveGainedPrevUnseen(step: StepWith<'entryId'>, logAfter: Log): bool
 }
 
 /** Whether a request has no entries and changes neither the log nor commitIndex. */
-function isHeartbeatWithoutEffect(step: TraceStep, logBefore: Log, logAfter: Log): boolean {
-  return step.entries?.length === 0 && logBefore === logAfter && step.commit === step.oldCommit
+function isHeartbeatWithoutEffect(transition: TraceTransition, logBefore: Log, logAfter: Log): boolean {
+  return (
+    transition.entries?.length === 0 && logBefore === logAfter && transition.commit === transition.oldCommit
+  )
 }
 
 /** A refusal of a request that matched the log. */
@@ -94,21 +99,22 @@ type NeedlessRefusal = {
 const acceptsMatchingEntries = defineRule({
   section: '§5.3',
   severity: 'warning',
-  when: (step) => namesPreviousEntry(step) && step.accepted === false && step.role !== 'candidate',
+  when: (transition) =>
+    namesPreviousEntry(transition) && transition.accepted === false && transition.role !== 'candidate',
   needs: ['entryId', 'messageTerm', 'peer', 'isAfterHandling'],
-  check(step, history): RuleResult<NeedlessRefusal> {
-    const { entryId: prev, messageTerm, peer, oldLog, log, acknowledged, decidingStep } = step
-    if (isFromEarlierTerm(step)) return holds()
+  check(transition, history): RuleResult<NeedlessRefusal> {
+    const { entryId: prev, messageTerm, peer, oldLog, log, acknowledged, decidingTransition } = transition
+    if (isFromEarlierTerm(transition)) return holds()
 
     if (oldLog !== null && log !== null) {
       if (!certainlyMatches(oldLog, prev)) return holds()
-      if (startsAmongCommitted(step, log)) return holds()
-      return violates({ peer, prev, acknowledgedIndex: null }, { at: decidingStep })
+      if (startsAmongCommitted(transition, log)) return holds()
+      return violates({ peer, prev, acknowledgedIndex: null }, { at: decidingTransition })
     }
 
     const hasAcknowledgedPrev = acknowledged?.term === messageTerm && prev.index <= acknowledged.index
     if (!hasAcknowledgedPrev || mayHaveDroppedAcknowledged(history)) return unchecked('log')
-    return violates({ peer, prev, acknowledgedIndex: acknowledged.index }, { at: decidingStep })
+    return violates({ peer, prev, acknowledgedIndex: acknowledged.index }, { at: decidingTransition })
   },
 })
 
@@ -116,8 +122,8 @@ const acceptsMatchingEntries = defineRule({
  * Whether a request's term is lower than the receiver's, so that step 1 refuses it whatever the log holds. The
  * reply's term counts too, because it can be later than the one on the request's line.
  */
-function isFromEarlierTerm({ messageTerm, term, replyStep }: StepWith<'messageTerm'>): boolean {
-  return messageTerm < Math.max(term ?? 0, replyStep?.sent?.term ?? 0)
+function isFromEarlierTerm({ messageTerm, term, replyTransition }: TransitionWith<'messageTerm'>): boolean {
+  return messageTerm < Math.max(term ?? 0, replyTransition?.sent?.term ?? 0)
 }
 
 /** Whether a log is known to contain `prev`. Every log matches at index 0. */
@@ -129,7 +135,7 @@ function certainlyMatches(log: Log, prev: RecordedEntryId): boolean {
  * Whether a request starts before the follower's last committed entry. Such a request is outdated, so some
  * programs refuse it without looking at their log.
  */
-function startsAmongCommitted({ entryId: prev, commit }: StepWith<'entryId'>, log: Log): boolean {
+function startsAmongCommitted({ entryId: prev, commit }: TransitionWith<'entryId'>, log: Log): boolean {
   return prev.index < Math.max(log.base, commit ?? 0)
 }
 

@@ -18,16 +18,16 @@ import {
   termsDiffer,
   UNKNOWN_ENTRY_TERM,
 } from '../../history/logs.ts'
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 import { namesPreviousEntry } from './append-entries-consistency.ts'
-import type { StepWith } from './evidence.ts'
+import type { TransitionWith } from './evidence.ts'
 import { findSnapshotRequest } from './install-snapshot.ts'
 import { changes, defineRule } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
 /** Whether a request that caused a transition's change would show in the trace, and would have been understood. */
-export function showsRequests(step: TraceStep, history: TraceHistory): boolean {
-  const latestMessage = step.received ?? step.previous?.received
+export function showsRequests(transition: TraceTransition, history: TraceHistory): boolean {
+  const latestMessage = transition.received ?? transition.previous?.received
   return history.recordedKinds.has('recv AppendEntries') && latestMessage?.kind !== 'Other'
 }
 
@@ -39,14 +39,15 @@ export function showsRequests(step: TraceStep, history: TraceHistory): boolean {
 const deletesOnlyConflicts = defineRule({
   section: '§5.3',
   severity: 'problem',
-  when: (step) => changes(step, 'log') && !(step.role === 'leader' && step.oldRole === 'leader'),
+  when: (transition) =>
+    changes(transition, 'log') && !(transition.role === 'leader' && transition.oldRole === 'leader'),
   needs: ['log', 'oldLog', 'isAfterHandling'],
-  check(step, history) {
-    const keepsEveryEntry = step.unchangedLength >= step.oldLog.length
+  check(transition, history) {
+    const keepsEveryEntry = transition.unchangedLength >= transition.oldLog.length
     if (keepsEveryEntry) return holds()
-    const deletion = describeDeletion(step, history)
+    const deletion = describeDeletion(transition, history)
     const { first, request } = deletion
-    if (request === undefined && !showsRequests(step, history)) return unchecked('messageType')
+    if (request === undefined && !showsRequests(transition, history)) return unchecked('messageType')
     if (followsConflict(deletion)) return holds()
     if (mayHideConflict(deletion)) return unchecked('entries')
     if (mayBeLostInUnloggedRestart(deletion, history)) return holds()
@@ -55,7 +56,7 @@ const deletesOnlyConflicts = defineRule({
     const dropsEntriesNobodyCounted = wereUnneeded && request === undefined
     const peer = request?.peer ?? null
     return violates(
-      { first, last: step.oldLog.length, trigger: nameTrigger(deletion), peer, wereUnneeded },
+      { first, last: transition.oldLog.length, trigger: nameTrigger(deletion), peer, wereUnneeded },
       { isSafeVariant: dropsEntriesNobodyCounted },
     )
   },
@@ -63,24 +64,26 @@ const deletesOnlyConflicts = defineRule({
 
 /** A transition that removes or replaces the end of its server's log. */
 interface Deletion {
-  readonly step: StepWith<'log' | 'oldLog'>
+  readonly transition: TransitionWith<'log' | 'oldLog'>
   /** The first deleted entry that the snapshot does not cover, or the last deleted one if it covers them all. */
   readonly first: number
   /** The transitions that received a leader's request which may have caused the deletion. */
-  readonly requests: readonly TraceStep[]
+  readonly requests: readonly TraceTransition[]
   /** The likeliest of the `requests`, if there are any. */
-  readonly request: TraceStep | undefined
+  readonly request: TraceTransition | undefined
   /** The entries that those requests name. */
   readonly namedEntries: readonly RecordedEntryId[]
 }
 
-function describeDeletion(step: StepWith<'log' | 'oldLog'>, history: TraceHistory): Deletion {
-  const snapshotRequest = findSnapshotRequest(step, history)
-  const requests = snapshotRequest ? [snapshotRequest, ...step.possibleCauses] : step.possibleCauses
-  const lastKept = Math.max(step.unchangedLength, step.log.base)
+function describeDeletion(transition: TransitionWith<'log' | 'oldLog'>, history: TraceHistory): Deletion {
+  const snapshotRequest = findSnapshotRequest(transition, history)
+  const requests = snapshotRequest
+    ? [snapshotRequest, ...transition.possibleCauses]
+    : transition.possibleCauses
+  const lastKept = Math.max(transition.unchangedLength, transition.log.base)
   return {
-    step,
-    first: Math.min(lastKept + 1, step.oldLog.length),
+    transition,
+    first: Math.min(lastKept + 1, transition.oldLog.length),
     requests,
     request: requests[0],
     namedEntries: requests.flatMap(({ received }) => listNamedEntries(received)),
@@ -88,18 +91,18 @@ function describeDeletion(step: StepWith<'log' | 'oldLog'>, history: TraceHistor
 }
 
 /** Whether a request differs from the old log at or before the first deleted entry. */
-function followsConflict({ step, first, namedEntries }: Deletion): boolean {
-  return namedEntries.some((entry) => entry.index <= first && lacksEntry(step.oldLog, entry))
+function followsConflict({ transition, first, namedEntries }: Deletion): boolean {
+  return namedEntries.some((entry) => entry.index <= first && lacksEntry(transition.oldLog, entry))
 }
 
 /**
  * Whether there may be a conflict that the trace does not show, because it omits a request's entries or the terms
  * of those that were stored.
  */
-function mayHideConflict({ step, requests, namedEntries }: Deletion): boolean {
+function mayHideConflict({ transition, requests, namedEntries }: Deletion): boolean {
   const omitsEntries = requests.some(({ received }) => !Number.isFinite(lastCoveredIndex(received)))
   const omitsTerms = namedEntries.some(({ index, term }) => index > 0 && term === UNKNOWN_ENTRY_TERM)
-  const storesOtherEntries = step.log.length > step.unchangedLength
+  const storesOtherEntries = transition.log.length > transition.unchangedLength
   return omitsEntries || (omitsTerms && storesOtherEntries)
 }
 
@@ -108,10 +111,10 @@ function mayHideConflict({ step, requests, namedEntries }: Deletion): boolean {
  * Other servers may have committed them, but then the restart also takes commitIndex back below them.
  */
 function mayBeLostInUnloggedRestart(deletion: Deletion, history: TraceHistory): boolean {
-  const { step, first, request } = deletion
+  const { transition, first, request } = deletion
   if (!history.habits.savesInBackground) return false
   if (request !== undefined && !showsAcknowledgments(history)) return false
-  const endsAboveCommit = step.commit !== null && first > step.commit
+  const endsAboveCommit = transition.commit !== null && first > transition.commit
   return wereUnacknowledged(deletion, history) && (wereUncommitted(deletion) || endsAboveCommit)
 }
 
@@ -128,18 +131,18 @@ function showsAcknowledgments({ recordedKinds, habits }: TraceHistory): boolean 
  * Whether no leader can have counted this server's copies of the deleted entries. A leader counts its own entries
  * without acknowledging them, unless it has only just elected itself.
  */
-function wereUnacknowledged({ step, first }: Deletion, history: TraceHistory): boolean {
-  const countsOwnEntries = step.role === 'leader' && !history.electsItself(step)
-  return first > (step.acknowledged?.index ?? 0) && !countsOwnEntries
+function wereUnacknowledged({ transition, first }: Deletion, history: TraceHistory): boolean {
+  const countsOwnEntries = transition.role === 'leader' && !history.electsItself(transition)
+  return first > (transition.acknowledged?.index ?? 0) && !countsOwnEntries
 }
 
 /**
  * Whether the deleted entries were beyond the server's commitIndex before the transition. A line other than the
  * request's own may hide a restart, which resets commitIndex, so there the commitIndex after the transition counts too.
  */
-function wereUncommitted({ step, first, request }: Deletion): boolean {
-  if (first > (step.oldCommit ?? 0)) return true
-  return request !== step && first > (step.commit ?? 0)
+function wereUncommitted({ transition, first, request }: Deletion): boolean {
+  if (first > (transition.oldCommit ?? 0)) return true
+  return request !== transition && first > (transition.commit ?? 0)
 }
 
 /**
@@ -147,21 +150,21 @@ function wereUncommitted({ step, first, request }: Deletion): boolean {
  * lacks them or, if there is no request, they were never acknowledged.
  */
 function deletesUnneededEntries(deletion: Deletion, history: TraceHistory): boolean {
-  const { step, first, request } = deletion
+  const { transition, first, request } = deletion
   if (!wereUncommitted(deletion)) return false
   if (request === undefined) return wereUnacknowledged(deletion, history)
   const termInLeaderLog = history.findLeaderTerm(request.peer, request.messageTerm, first)
-  return isBeyondLog(termInLeaderLog) || termsDiffer(termInLeaderLog, findTerm(step.oldLog, first))
+  return isBeyondLog(termInLeaderLog) || termsDiffer(termInLeaderLog, findTerm(transition.oldLog, first))
 }
 
 type DeletionTrigger = 'installSnapshot' | 'compaction' | 'appendEntries' | 'election' | 'other'
 
 /** Names what a server was doing when it deleted entries. */
-function nameTrigger({ step, request }: Deletion): DeletionTrigger {
+function nameTrigger({ transition, request }: Deletion): DeletionTrigger {
   if (request?.received?.kind === 'InstallSnapshot') return 'installSnapshot'
-  if (step.log.base > step.oldLog.base) return 'compaction'
+  if (transition.log.base > transition.oldLog.base) return 'compaction'
   if (request !== undefined) return 'appendEntries'
-  return step.role === 'leader' ? 'election' : 'other'
+  return transition.role === 'leader' ? 'election' : 'other'
 }
 
 /** An entry that a follower should have stored or deleted when it accepted a request. */
@@ -180,30 +183,34 @@ type StorageFault = {
 const storesEntries = defineRule({
   section: '§5.3',
   severity: 'problem',
-  when: (step) => namesPreviousEntry(step) && step.accepted === true,
+  when: (transition) => namesPreviousEntry(transition) && transition.accepted === true,
   needs: ['entryId', 'entries', 'log', 'peer', 'isAfterHandling'],
-  check(step): RuleResult<StorageFault> {
-    const { peer, log } = step
-    const logsUntilReply = [log, step.stateAfterHandler.log ?? log, step.replyStep?.log ?? log]
+  check(transition): RuleResult<StorageFault> {
+    const { peer, log } = transition
+    const logsUntilReply = [
+      log,
+      transition.stateAfterHandler.log ?? log,
+      transition.replyTransition?.log ?? log,
+    ]
     const isNeverStored = (entry: RecordedEntryId) =>
       logsUntilReply.every((version) => lacksEntry(version, entry))
-    const [prev, ...newEntries] = listNamedEntries(step.received)
+    const [prev, ...newEntries] = listNamedEntries(transition.received)
     if (prev === undefined || isNeverStored(prev)) return holds()
 
     const missing = newEntries.find(isNeverStored)
     if (missing !== undefined)
-      return violates({ peer, entry: missing, fault: 'missing' }, { at: step.decidingStep })
+      return violates({ peer, entry: missing, fault: 'missing' }, { at: transition.decidingTransition })
 
-    const lastAcknowledged = step.coveredIndex
+    const lastAcknowledged = transition.coveredIndex
     const keepsLaterEntries = log.length > lastAcknowledged
-    if (!keepsLaterEntries || !replacesEntryUpTo(step, lastAcknowledged)) return holds()
+    if (!keepsLaterEntries || !replacesEntryUpTo(transition, lastAcknowledged)) return holds()
     const firstKept = { index: lastAcknowledged + 1, term: findTerm(log, lastAcknowledged + 1) }
     return violates({ peer, entry: firstKept, fault: 'keptAfterConflict' })
   },
 })
 
 /** Whether a transition overwrites an entry at or before `index`, which means that the request had a conflict there. */
-function replacesEntryUpTo({ oldLog, unchangedLength }: TraceStep, index: number): boolean {
+function replacesEntryUpTo({ oldLog, unchangedLength }: TraceTransition, index: number): boolean {
   return oldLog !== null && unchangedLength < Math.min(oldLog.length, index)
 }
 
@@ -216,18 +223,20 @@ function replacesEntryUpTo({ oldLog, unchangedLength }: TraceStep, index: number
 const appendsOnlyLeaderEntries = defineRule({
   section: '§5.3',
   severity: 'problem',
-  when: (step) => changes(step, 'log') && step.role !== 'leader' && step.oldRole !== 'leader',
+  when: (transition) =>
+    changes(transition, 'log') && transition.role !== 'leader' && transition.oldRole !== 'leader',
   needs: ['log', 'oldLog', 'role', 'oldRole', 'isAfterHandling'],
-  check(step, history) {
-    const { index, term } = lastEntryOf(step.log)
-    const appendsEntries = index > Math.max(step.oldLog.length, step.log.base)
+  check(transition, history) {
+    const { index, term } = lastEntryOf(transition.log)
+    const appendsEntries = index > Math.max(transition.oldLog.length, transition.log.base)
     if (!appendsEntries) return holds()
-    if (step.event.kind === 'propose') return violates({ index, term, isProposal: true })
-    if (mayHaveAppendedAsLeader(step, term, history)) return holds()
-    if (mayHaveComeWithSnapshot(step)) return holds()
+    if (transition.event.kind === 'propose') return violates({ index, term, isProposal: true })
+    if (mayHaveAppendedAsLeader(transition, term, history)) return holds()
+    if (mayHaveComeWithSnapshot(transition)) return holds()
 
-    const lastRequestedIndex = max(step.possibleCauses, ({ received }) => lastCoveredIndex(received))
-    if (lastRequestedIndex === undefined && !showsRequests(step, history)) return unchecked('messageType')
+    const lastRequestedIndex = max(transition.possibleCauses, ({ received }) => lastCoveredIndex(received))
+    if (lastRequestedIndex === undefined && !showsRequests(transition, history))
+      return unchecked('messageType')
     if (index <= (lastRequestedIndex ?? 0)) return holds()
     return violates({ index, term, isProposal: false })
   },
@@ -237,17 +246,21 @@ const appendsOnlyLeaderEntries = defineRule({
  * Whether the server may have been the leader of `entryTerm`. A candidate can win, append and step down between
  * two lines.
  */
-function mayHaveAppendedAsLeader(step: TraceStep, entryTerm: number, history: TraceHistory): boolean {
-  const ledThatTerm = history.inTerm(step.node, entryTerm).hasLed
-  const ranInThatTerm = step.oldRole === 'candidate' && step.oldTerm === entryTerm
-  return ledThatTerm || ranInThatTerm || history.mayHaveLedUnseen(step)
+function mayHaveAppendedAsLeader(
+  transition: TraceTransition,
+  entryTerm: number,
+  history: TraceHistory,
+): boolean {
+  const ledThatTerm = history.inTerm(transition.node, entryTerm).hasLed
+  const ranInThatTerm = transition.oldRole === 'candidate' && transition.oldTerm === entryTerm
+  return ledThatTerm || ranInThatTerm || history.mayHaveLedUnseen(transition)
 }
 
 /**
  * Whether the new entries may have arrived as part of a snapshot. Some programs send snapshots, together with
  * later entries, in an AppendEntries without entries.
  */
-function mayHaveComeWithSnapshot({ log, oldLog, entries }: StepWith<'log' | 'oldLog'>): boolean {
+function mayHaveComeWithSnapshot({ log, oldLog, entries }: TransitionWith<'log' | 'oldLog'>): boolean {
   return log.base > oldLog.length && entries?.length === 0
 }
 

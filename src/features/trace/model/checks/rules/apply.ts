@@ -6,7 +6,7 @@
 // the middle of a message handler, so `apply` lines can be out of order with the server's other lines.
 
 import type { TraceHistory } from '../../history/history.ts'
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 import { defineRule, oncePerRun } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
@@ -20,34 +20,34 @@ const MAX_HANDLER_DELAY_RATIO = 100
 
 /** A server's nearest transitions before and after a series of `apply` transitions. */
 interface Neighbors {
-  readonly previous: TraceStep | null
-  next: TraceStep | null
+  readonly previous: TraceTransition | null
+  next: TraceTransition | null
 }
 
 /** The neighbors of each `apply` transition. The transitions of one series share the same object. */
-const neighborsOfApplies = oncePerRun(({ steps }) => {
-  const neighbors = new Map<TraceStep | null, Neighbors>()
-  for (const step of steps.filter(({ event }) => event.kind === 'apply')) {
-    const ofSeries = neighbors.get(step.previous) ?? { previous: step.previous, next: null }
-    ofSeries.next = step.next
-    neighbors.set(step, ofSeries)
+const neighborsOfApplies = oncePerRun(({ transitions }) => {
+  const neighbors = new Map<TraceTransition | null, Neighbors>()
+  for (const transition of transitions.filter(({ event }) => event.kind === 'apply')) {
+    const ofSeries = neighbors.get(transition.previous) ?? { previous: transition.previous, next: null }
+    ofSeries.next = transition.next
+    neighbors.set(transition, ofSeries)
   }
   return neighbors
 })
 
-function findNeighbors(apply: TraceStep, history: TraceHistory): Readonly<Neighbors> {
+function findNeighbors(apply: TraceTransition, history: TraceHistory): Readonly<Neighbors> {
   return neighborsOfApplies(history).get(apply) ?? { previous: null, next: null }
 }
 
-function appliesEntry(step: TraceStep): boolean {
-  return step.appliedIndex > 0 && !isFromBeforeRestart(step)
+function appliesEntry(transition: TraceTransition): boolean {
+  return transition.appliedIndex > 0 && !isFromBeforeRestart(transition)
 }
 
 /**
  * Whether an `apply` line follows a restart in the trace, but has an earlier timestamp. Applying takes no lock, so
  * a stopped server's last `apply` line can be written after its restart.
  */
-function isFromBeforeRestart({ event, previous }: TraceStep): boolean {
+function isFromBeforeRestart({ event, previous }: TraceTransition): boolean {
   let earlierLine = previous
   for (let i = 0; i < MAX_OVERTAKING_LINES; i++) {
     if (earlierLine === null || earlierLine.event.at <= event.at) return false
@@ -71,15 +71,15 @@ const appliesCommitted = defineRule({
   severity: 'problem',
   when: appliesEntry,
   needs: ['commit'],
-  check(step, history) {
-    if (!isAheadOfCommit(step)) return holds()
-    const { appliedIndex: index, commit } = step
-    const { previous, next } = findNeighbors(step, history)
+  check(transition, history) {
+    if (!isAheadOfCommit(transition)) return holds()
+    const { appliedIndex: index, commit } = transition
+    const { previous, next } = findNeighbors(transition, history)
     if (isStillUncommittedAt(next, index)) return violates({ index, commit })
 
     const showsMessages = history.recordedKinds.has('recv')
     if (!showsMessages) {
-      const endsAsFollower = next === null && step.role === 'follower'
+      const endsAsFollower = next === null && transition.role === 'follower'
       return endsAsFollower ? violates({ index, commit }) : holds()
     }
 
@@ -88,7 +88,7 @@ const appliesCommitted = defineRule({
   },
 })
 
-function isAheadOfCommit({ appliedIndex, commit, after }: TraceStep): boolean {
+function isAheadOfCommit({ appliedIndex, commit, after }: TraceTransition): boolean {
   return commit !== null && appliedIndex > Math.max(commit, after.snapshot ?? 0)
 }
 
@@ -96,15 +96,15 @@ function isAheadOfCommit({ appliedIndex, commit, after }: TraceStep): boolean {
  * Whether the server's next line shows that entry `index` is still uncommitted. After a crash, a restart or
  * missing lines, the next line says nothing about the earlier commitIndex.
  */
-function isStillUncommittedAt(next: TraceStep | null, index: number): boolean {
+function isStillUncommittedAt(next: TraceTransition | null, index: number): boolean {
   if (next === null || next.commit === null) return false
   if (next.event.starts || next.event.kind === 'crash' || next.followsGap) return false
   return index > Math.max(next.commit, next.stateAfterHandler.commit ?? 0)
 }
 
 /** Whether a transition accepts, or replies to, a request that covers entry `index` but whose leaderCommit does not. */
-function acceptsAsUncommitted(step: TraceStep | null, index: number): boolean {
-  const request = step?.requestStep ?? step
+function acceptsAsUncommitted(transition: TraceTransition | null, index: number): boolean {
+  const request = transition?.requestTransition ?? transition
   if (request === null || request.leaderCommit === null) return false
   return request.coveredIndex >= index && request.leaderCommit < index
 }
@@ -114,10 +114,10 @@ function acceptsAsUncommitted(step: TraceStep | null, index: number): boolean {
  * before its own line, which is the first to show the new commitIndex.
  */
 export const appliesInHandlers = oncePerRun((history) =>
-  history.steps.filter(isAheadOfCommit).some((apply) => mayBelongToNextHandler(apply, history)),
+  history.transitions.filter(isAheadOfCommit).some((apply) => mayBelongToNextHandler(apply, history)),
 )
 
-function mayBelongToNextHandler(apply: TraceStep, history: TraceHistory): boolean {
+function mayBelongToNextHandler(apply: TraceTransition, history: TraceHistory): boolean {
   const { previous, next } = findNeighbors(apply, history)
   if (previous === null || next === null) return false
   const sincePrevious = apply.event.at - previous.event.at
@@ -133,21 +133,25 @@ function mayBelongToNextHandler(apply: TraceStep, history: TraceHistory): boolea
 const appliesInOrder = defineRule({
   section: 'Fig. 2',
   severity: 'problem',
-  when: (step) => step.event.starts || appliesEntry(step),
+  when: (transition) => transition.event.starts || appliesEntry(transition),
   needs: [],
-  check(step, history) {
-    const lastApply = swapLastApply(step, history)
-    if (lastApply === undefined || step.appliedIndex === 0) return holds()
-    const index = step.appliedIndex
+  check(transition, history) {
+    const lastApply = swapLastApply(transition, history)
+    if (lastApply === undefined || transition.appliedIndex === 0) return holds()
+    const index = transition.appliedIndex
     const lastIndex = lastApply.appliedIndex
     if (index === lastIndex + 1) return holds()
 
     const goesBack = index <= lastIndex
-    const stepsSince = listStepsAfter(lastApply, step)
-    if (stepsSince.some(({ followsGap }) => followsGap)) return unchecked('previousLine')
-    if (goesBack && stepsSince.some((step) => mayHideRestart(step, index))) return unchecked('previousLine')
+    const transitionsSince = listTransitionsAfter(lastApply, transition)
+    if (transitionsSince.some(({ followsGap }) => followsGap)) return unchecked('previousLine')
+    if (goesBack && transitionsSince.some((transition) => mayHideRestart(transition, index)))
+      return unchecked('previousLine')
 
-    const snapshotIndexes = listRestorableSnapshots({ lastApply, apply: step, stepsSince }, history)
+    const snapshotIndexes = listRestorableSnapshots(
+      { lastApply, apply: transition, transitionsSince },
+      history,
+    )
     if (goesBack) return violates({ index, lastIndex }, { isSafeVariant: startsOver(index, snapshotIndexes) })
     if (maySkip(index - 1, snapshotIndexes, history)) return holds()
     return violates({ index, lastIndex })
@@ -155,22 +159,26 @@ const appliesInOrder = defineRule({
 })
 
 /** For each server, the last `apply` transition checked since it started. */
-const lastApplies = oncePerRun((): (TraceStep | undefined)[] => [])
+const lastApplies = oncePerRun((): (TraceTransition | undefined)[] => [])
 
 /** Remembers an `apply` transition, or forgets the last one at a restart. Returns the one remembered until now. */
-function swapLastApply(step: TraceStep, history: TraceHistory): TraceStep | undefined {
+function swapLastApply(transition: TraceTransition, history: TraceHistory): TraceTransition | undefined {
   const byServer = lastApplies(history)
-  const lastApply = byServer[step.node]
-  byServer[step.node] = step.appliedIndex > 0 ? step : undefined
+  const lastApply = byServer[transition.node]
+  byServer[transition.node] = transition.appliedIndex > 0 ? transition : undefined
   return lastApply
 }
 
 /** Lists a server's transitions after `start`, up to and including `end`, the latest first. */
-function listStepsAfter(start: TraceStep, end: TraceStep): TraceStep[] {
-  const steps: TraceStep[] = []
-  for (let step: TraceStep | null = end; step !== null && step !== start; step = step.previous)
-    steps.push(step)
-  return steps
+function listTransitionsAfter(start: TraceTransition, end: TraceTransition): TraceTransition[] {
+  const transitions: TraceTransition[] = []
+  for (
+    let transition: TraceTransition | null = end;
+    transition !== null && transition !== start;
+    transition = transition.previous
+  )
+    transitions.push(transition)
+  return transitions
 }
 
 /**
@@ -178,7 +186,10 @@ function listStepsAfter(start: TraceStep, end: TraceStep): TraceStep[] {
  * copied a lower leaderCommit and then applied the entry right after it, because a restarted server would apply
  * its log from the start.
  */
-function mayHideRestart({ commit, oldCommit, leaderCommit, log }: TraceStep, appliedIndex: number): boolean {
+function mayHideRestart(
+  { commit, oldCommit, leaderCommit, log }: TraceTransition,
+  appliedIndex: number,
+): boolean {
   if (commit === null || oldCommit === null || commit >= oldCommit) return false
   const skipsCommittedEntries = log !== null && commit > log.base && appliedIndex === commit + 1
   const copiesLeaderCommit = commit === leaderCommit
@@ -187,9 +198,9 @@ function mayHideRestart({ commit, oldCommit, leaderCommit, log }: TraceStep, app
 
 /** Two successive `apply` transitions of a server, and its transitions after the first up to the second. */
 interface SuccessiveApplies {
-  readonly lastApply: TraceStep
-  readonly apply: TraceStep
-  readonly stepsSince: readonly TraceStep[]
+  readonly lastApply: TraceTransition
+  readonly apply: TraceTransition
+  readonly transitionsSince: readonly TraceTransition[]
 }
 
 /**
@@ -198,13 +209,13 @@ interface SuccessiveApplies {
  * before the entry that the second line applies.
  */
 function listRestorableSnapshots(
-  { lastApply, apply, stepsSince }: SuccessiveApplies,
+  { lastApply, apply, transitionsSince }: SuccessiveApplies,
   history: TraceHistory,
 ): number[] {
   const { next } = findNeighbors(apply, history)
-  const storedSnapshots = [lastApply, apply, next].map((step) => step?.after.snapshot ?? 0)
-  const receivedSnapshots = stepsSince
-    .filter((step) => step.received?.kind === 'InstallSnapshot')
+  const storedSnapshots = [lastApply, apply, next].map((transition) => transition?.after.snapshot ?? 0)
+  const receivedSnapshots = transitionsSince
+    .filter((transition) => transition.received?.kind === 'InstallSnapshot')
     .map(({ entryId }) => entryId?.index ?? apply.appliedIndex - 1)
   return [...storedSnapshots, ...receivedSnapshots]
 }

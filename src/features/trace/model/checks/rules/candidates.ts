@@ -9,8 +9,8 @@ import { NO_VOTE } from '../../events/event.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf } from '../../history/logs.ts'
 import { hasRepliesFromUnknownPeer, tallyVotes } from '../../history/quorum.ts'
-import type { TraceStep } from '../../history/step.ts'
-import type { StepWith } from './evidence.ts'
+import type { TraceTransition } from '../../history/transition.ts'
+import type { TransitionWith } from './evidence.ts'
 import { showsVotes } from './request-vote.ts'
 import { becomesLeader, changes, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
@@ -22,14 +22,14 @@ import { holds, unchecked, violates } from './rule-result.ts'
 const electionIncrementsTerm = defineRule({
   section: '§5.2',
   severity: 'warning',
-  when: (step) =>
-    step.role === 'candidate' &&
-    step.previous !== null &&
-    (step.event.kind === 'timeout' || changes(step, 'role')),
+  when: (transition) =>
+    transition.role === 'candidate' &&
+    transition.previous !== null &&
+    (transition.event.kind === 'timeout' || changes(transition, 'role')),
   needs: ['term', 'oldTerm', 'isAfterHandling'],
-  check(step, history) {
-    if (handlerChangesTerm(step) || !startsElection(step, history)) return holds()
-    return violates({ term: step.term })
+  check(transition, history) {
+    if (handlerChangesTerm(transition) || !startsElection(transition, history)) return holds()
+    return violates({ term: transition.term })
   },
 })
 
@@ -37,13 +37,13 @@ const electionIncrementsTerm = defineRule({
  * Whether the handler of a transition changes currentTerm. A handler can show its new term on its own line, on a later
  * one, or on a `state` line just before.
  */
-function handlerChangesTerm({ term, oldTerm, previous, stateAfterHandler }: StepWith<'term'>): boolean {
+function handlerChangesTerm({ term, oldTerm, previous, stateAfterHandler }: TransitionWith<'term'>): boolean {
   const hasJustChanged = previous?.event.kind === 'state' && previous.oldTerm !== term
   return term !== oldTerm || stateAfterHandler.term !== term || hasJustChanged
 }
 
 /** Whether a candidate certainly begins an election at a transition, rather than just taking the role. */
-function startsElection({ oldRole, next, event }: TraceStep, history: TraceHistory): boolean {
+function startsElection({ oldRole, next, event }: TraceTransition, history: TraceHistory): boolean {
   const hasWonPreVote = oldRole === 'pre-candidate'
   const asksForVotesNext = next?.sent?.kind === 'RequestVote'
   return hasWonPreVote || asksForVotesNext || (event.kind === 'timeout' && timeoutsShowElections(history))
@@ -53,9 +53,9 @@ function startsElection({ oldRole, next, event }: TraceStep, history: TraceHisto
  * Whether this program's `timeout` lines show the state after an election has begun. They do not if it uses
  * PreVote, or writes the line first.
  */
-const timeoutsShowElections = oncePerRun(({ recordedKinds, steps }) => {
+const timeoutsShowElections = oncePerRun(({ recordedKinds, transitions }) => {
   if (recordedKinds.has('recv PreVote') || recordedKinds.has('send PreVote')) return false
-  return steps.some(
+  return transitions.some(
     ({ event, role, oldRole }) => event.kind === 'timeout' && role === 'candidate' && oldRole === 'follower',
   )
 })
@@ -67,14 +67,14 @@ const timeoutsShowElections = oncePerRun(({ recordedKinds, steps }) => {
 const votesForItself = defineRule({
   section: '§5.2',
   severity: 'problem',
-  when: (step) => step.role === 'candidate' && changes(step, 'term'),
+  when: (transition) => transition.role === 'candidate' && changes(transition, 'term'),
   needs: ['term', 'vote', 'isAfterHandling'],
   check({ node, term }, history) {
-    const { steps, hasGap: mayLackLines } = history.inTerm(node, term)
-    if (steps.some(({ vote }) => vote === node) || candidatesAskThemselves(history)) return holds()
+    const { transitions, hasGap: mayLackLines } = history.inTerm(node, term)
+    if (transitions.some(({ vote }) => vote === node) || candidatesAskThemselves(history)) return holds()
     const asksForVotes = voteRequests(history).get(node)?.has(term) ?? false
     // If the term has only one line, and that is not the timeout, the vote may have been due on the next one.
-    const mayEndBeforeVote = steps.length === 1 && steps[0]?.event.kind !== 'timeout'
+    const mayEndBeforeVote = transitions.length === 1 && transitions[0]?.event.kind !== 'timeout'
     if (!asksForVotes || mayEndBeforeVote) return holds()
     if (mayLackLines) return unchecked('previousLine')
     if (!showsVotes(history)) return unchecked('vote')
@@ -83,26 +83,26 @@ const votesForItself = defineRule({
 })
 
 /** The transitions that send or receive RequestVote, by candidate and term. */
-const voteRequests = oncePerRun(({ steps }) =>
+const voteRequests = oncePerRun(({ transitions }) =>
   group(
-    steps.filter(({ event }) => event.message?.kind === 'RequestVote'),
+    transitions.filter(({ event }) => event.message?.kind === 'RequestVote'),
     ({ sender }) => sender,
     ({ messageTerm }) => messageTerm,
   ),
 )
 
-const candidatesAskThemselves = oncePerRun(({ steps }) =>
-  steps.some(({ event, node, peer }) => event.message?.kind === 'RequestVote' && peer === node),
+const candidatesAskThemselves = oncePerRun(({ transitions }) =>
+  transitions.some(({ event, node, peer }) => event.message?.kind === 'RequestVote' && peer === node),
 )
 
 /**
  * Whether the program treats being a candidate as having voted for itself, which is safe. That shows when a candidate
  * with an empty votedFor refuses a rival whose log would deserve the vote.
  */
-const roleStandsInForVote = oncePerRun(({ steps }) =>
-  steps.some((step) => {
-    const { role, vote, accepted, isInOwnTerm, entryId: rivalsLastEntry, log } = step
-    const refusesRival = receives(step, 'RequestVote') && isInOwnTerm && accepted === false
+const roleStandsInForVote = oncePerRun(({ transitions }) =>
+  transitions.some((transition) => {
+    const { role, vote, accepted, isInOwnTerm, entryId: rivalsLastEntry, log } = transition
+    const refusesRival = receives(transition, 'RequestVote') && isInOwnTerm && accepted === false
     if (!refusesRival || role !== 'candidate' || vote !== NO_VOTE) return false
     return rivalsLastEntry !== null && log !== null && !isLessUpToDate(rivalsLastEntry, lastEntryOf(log))
   }),
@@ -112,7 +112,8 @@ const roleStandsInForVote = oncePerRun(({ steps }) =>
 const leaderStartsNoElection = defineRule({
   section: '§5.2',
   severity: 'warning',
-  when: (step) => step.role === 'candidate' && step.oldRole === 'leader' && !step.event.starts,
+  when: (transition) =>
+    transition.role === 'candidate' && transition.oldRole === 'leader' && !transition.event.starts,
   needs: ['term', 'oldTerm', 'isAfterHandling'],
   check({ term, oldTerm, received }) {
     const mayHaveSeenHigherTerm = term > oldTerm + 1 || received !== null
@@ -126,12 +127,12 @@ const electedByMajority = defineRule({
   severity: 'problem',
   when: becomesLeader,
   needs: ['role', 'term', 'oldRole'],
-  check(step, history) {
-    const { term, oldRole, messageTerm } = step
-    const voters = history.votersAt(step)
+  check(transition, history) {
+    const { term, oldRole, messageTerm } = transition
+    const voters = history.votersAt(transition)
     if (voters === null) return unchecked('members')
-    if (hasRepliesFromUnknownPeer(history, step)) return unchecked('peer')
-    const votes = tallyVotes(history, step, { term, voters })
+    if (hasRepliesFromUnknownPeer(history, transition)) return unchecked('peer')
+    const votes = tallyVotes(history, transition, { term, voters })
     // `proven` voters certainly cast their vote, and `heard` ones also had their reply arrive. `possible` and
     // `possiblyHeard` add the voters about whom the trace shows too little.
     const { voterCount, majority, proven, possible, heard, possiblyHeard } = votes
@@ -139,7 +140,7 @@ const electedByMajority = defineRule({
     if (possible.length < majority)
       return violates({ ...details, supporters: proven, isAheadOfReplies: false })
     if (proven.length < majority) return unchecked('otherServers')
-    const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedVotes(step, history)
+    const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedVotes(transition, history)
     if (isAheadOfReplies) return violates({ ...details, supporters: heard, isAheadOfReplies })
     return history.hasOrder ? holds() : unchecked('order')
   },
@@ -149,9 +150,9 @@ const electedByMajority = defineRule({
  * Whether every vote that a new leader counted must be in the trace by this transition. A win can be logged before the
  * replies that it counted, unless it is on the line that handles the last one.
  */
-function followsAllCountedVotes(step: TraceStep, history: TraceHistory): boolean {
-  const mayLackLines = history.inTerm(step.node, step.term).hasGap
-  return receives(step, 'RequestVoteReply') && !step.event.isLoggedBeforeHandling && !mayLackLines
+function followsAllCountedVotes(transition: TraceTransition, history: TraceHistory): boolean {
+  const mayLackLines = history.inTerm(transition.node, transition.term).hasGap
+  return receives(transition, 'RequestVoteReply') && !transition.event.isLoggedBeforeHandling && !mayLackLines
 }
 
 /**
@@ -163,11 +164,11 @@ const electedAsCandidate = defineRule({
   severity: 'warning',
   when: becomesLeader,
   needs: ['role', 'oldRole', 'term', 'oldTerm'],
-  check(step, history) {
-    const { oldRole, term, oldTerm } = step
+  check(transition, history) {
+    const { oldRole, term, oldTerm } = transition
     const wasFollowerInThisTerm = oldRole === 'follower' && term === oldTerm
     if (!wasFollowerInThisTerm) return holds()
-    const voters = history.votersAt(step)
+    const voters = history.votersAt(transition)
     if (voters === null) return unchecked('members')
     if (voters.length <= 1) return holds()
     return violates({ term })
@@ -184,10 +185,10 @@ const candidateStepsDown = defineRule({
   when: ({ received, role, isInOwnTerm }) =>
     role === 'candidate' && isInOwnTerm && received !== null && !received.kind.startsWith('PreVote'),
   needs: ['term', 'messageTerm', 'peer', 'isAfterHandling'],
-  check(step) {
-    const { term, peer, received, stateAfterHandler } = step
+  check(transition) {
+    const { term, peer, received, stateAfterHandler } = transition
     const remainsCandidate = stateAfterHandler.role === 'candidate' && stateAfterHandler.term === term
-    const mustStepDown = receives(step, 'AppendEntries') || adoptsSendersTerm(step)
+    const mustStepDown = receives(transition, 'AppendEntries') || adoptsSendersTerm(transition)
     if (!remainsCandidate || !mustStepDown) return holds()
     return violates({ peer, term, kind: received?.kind })
   },
@@ -197,7 +198,7 @@ const candidateStepsDown = defineRule({
  * Whether the server certainly took its new term from the message. If it may have voted for itself, the term can
  * also come from an election of its own.
  */
-function adoptsSendersTerm({ node, term, oldTerm, vote }: StepWith<'term'>): boolean {
+function adoptsSendersTerm({ node, term, oldTerm, vote }: TransitionWith<'term'>): boolean {
   const entersTerm = oldTerm !== null && term > oldTerm
   const mayHaveVotedForItself = vote === null || vote === node
   return entersTerm && !mayHaveVotedForItself

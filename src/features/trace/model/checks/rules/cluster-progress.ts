@@ -7,7 +7,7 @@
 import { median } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 import { listDepositionStreaks, MIN_DEPOSED_LEADERS } from '../../progress/depositions.ts'
 import { assessProgress } from '../../progress/progress.ts'
 import { createWaitMeter, LONG_WAIT_TIMEOUTS } from '../../progress/waiting.ts'
@@ -17,7 +17,7 @@ import { holds, unchecked, violates } from './rule-result.ts'
 /** Whether a run's cluster was making progress at its last line. */
 export const progressAtEnd = oncePerRun(assessProgress)
 
-const isFirstStepOfRun = ({ causalPosition }: TraceStep): boolean => causalPosition === 0
+const isFirstTransitionOfRun = ({ causalPosition }: TraceTransition): boolean => causalPosition === 0
 
 /**
  * A cluster is available as long as a majority of its servers are running and can communicate (§2).
@@ -28,7 +28,7 @@ const isFirstStepOfRun = ({ causalPosition }: TraceStep): boolean => causalPosit
 const clusterMakesProgress = defineRule({
   section: '§5.6',
   severity: 'warning',
-  when: isFirstStepOfRun,
+  when: isFirstTransitionOfRun,
   needs: [],
   check(_, history) {
     const progress = progressAtEnd(history)
@@ -67,7 +67,7 @@ const serverKeepsRunning = defineRule({
 })
 
 /** Whether, after a leader's last transition, another server answers one of its requests with a higher term. */
-function isSentHigherTerm(last: TraceStep, history: TraceHistory): boolean {
+function isSentHigherTerm(last: TraceTransition, history: TraceHistory): boolean {
   const { term } = last
   const replies = listRepliesAfter(last, history)
   return replies.some(({ sent }) => term !== null && (sent?.term ?? term) > term)
@@ -103,15 +103,21 @@ const serverReceivesMessages = defineRule({
 })
 
 /** Returns a server's latest transition up to `end` that receives a message or starts it, or else its first. */
-function findLastReceiptOrStart(end: TraceStep): TraceStep {
-  let step = end
-  while (step.previous !== null && step.received === null && !step.event.starts) step = step.previous
-  return step
+function findLastReceiptOrStart(end: TraceTransition): TraceTransition {
+  let transition = end
+  while (transition.previous !== null && transition.received === null && !transition.event.starts)
+    transition = transition.previous
+  return transition
 }
 
 /** Lists the later transitions at which other servers reply to a transition's server. */
-const listRepliesAfter = ({ node, causalPosition }: TraceStep, { steps }: TraceHistory): TraceStep[] =>
-  steps.slice(causalPosition).filter(({ peer, requestStep }) => peer === node && requestStep !== null)
+const listRepliesAfter = (
+  { node, causalPosition }: TraceTransition,
+  { transitions }: TraceHistory,
+): TraceTransition[] =>
+  transitions
+    .slice(causalPosition)
+    .filter(({ peer, requestTransition }) => peer === node && requestTransition !== null)
 
 /**
  * A leader sends heartbeats often enough to keep its followers from timing out: broadcastTime ≪ electionTimeout.
@@ -124,14 +130,14 @@ const leadersStayInOffice = defineRule({
   severity: 'warning',
   when: ({ event }) => event.kind === 'timeout',
   needs: ['term'],
-  check(step, history) {
-    const streak = streaksByFirstTimeout(history).get(step) ?? []
+  check(transition, history) {
+    const streak = streaksByFirstTimeout(history).get(transition) ?? []
     if (streak.length < MIN_DEPOSED_LEADERS) return holds()
     if (!history.hasTimestamps) return unchecked('timestamps')
     const silence = median(streak, ({ timeout, lastContact }) => timeout.event.at - lastContact.event.at) ?? 0
     const interval = history.habits.heartbeatMicros
     return violates({
-      term: step.term - 1,
+      term: transition.term - 1,
       count: streak.length,
       silence,
       hadHeartbeats: streak.some(({ lastContact }) => isLeaderRequest(lastContact.received)),

@@ -7,8 +7,8 @@ import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { isLessUpToDate, lastEntryOf } from '../../history/logs.ts'
 import { isMajorityOf } from '../../history/quorum.ts'
-import type { TraceStep } from '../../history/step.ts'
-import type { StepWith } from './evidence.ts'
+import type { TraceTransition } from '../../history/transition.ts'
+import type { TransitionWith } from './evidence.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, violates } from './rule-result.ts'
 
@@ -24,13 +24,13 @@ const MIN_FAILED_ELECTIONS = 6
 const electionsSucceed = defineRule({
   section: '§5.2',
   severity: 'warning',
-  when: (step) => receives(step, 'RequestVote'),
+  when: (transition) => receives(transition, 'RequestVote'),
   needs: ['messageTerm', 'peer'],
-  check(step, history) {
-    const { messageTerm: term, peer: candidate } = step
+  check(transition, history) {
+    const { messageTerm: term, peer: candidate } = transition
     const failures = failedElections(history)
     const failure = failures.get(term)
-    if (failure?.firstRequest !== step) return holds()
+    if (failure?.firstRequest !== transition) return holds()
     const continuesStreak = failures.has(term - 1)
     if (continuesStreak) return holds()
 
@@ -59,10 +59,10 @@ function listStreakFrom(firstTerm: number, failures: ReadonlyMap<number, FailedE
 /** The RequestVote messages of one term that reached other servers before those had moved on to a later term. */
 interface Election {
   readonly term: number
-  readonly firstRequest: TraceStep
+  readonly firstRequest: TraceTransition
   readonly candidates: Set<number>
   readonly receivers: Set<number>
-  readonly refusals: TraceStep[]
+  readonly refusals: TraceTransition[]
 }
 
 type FailureCause =
@@ -82,15 +82,15 @@ type FailureCause =
   | 'refused'
 
 interface FailedElection {
-  readonly firstRequest: TraceStep
+  readonly firstRequest: TraceTransition
   readonly cause: FailureCause
 }
 
 /** By term, the elections that produced no leader for a cause that the network does not explain. */
 const failedElections = oncePerRun((history) => {
-  const ledTerms = findLedTerms(history.steps)
+  const ledTerms = findLedTerms(history.transitions)
   const failures = new Map<number, FailedElection>()
-  for (const election of listElections(history.steps)) {
+  for (const election of listElections(history.transitions)) {
     if (ledTerms.has(election.term)) continue
     const cause = findFailureCause(election, history)
     if (cause !== null) failures.set(election.term, { firstRequest: election.firstRequest, cause })
@@ -99,22 +99,22 @@ const failedElections = oncePerRun((history) => {
 })
 
 /** Returns the terms in which some server shows itself as leader, or a leader's request appears. */
-function findLedTerms(steps: readonly TraceStep[]): Set<number | null> {
+function findLedTerms(transitions: readonly TraceTransition[]): Set<number | null> {
   const terms = new Set<number | null>()
-  for (const step of steps) {
-    if (step.role === 'leader') terms.add(step.term)
-    if (isLeaderRequest(step.event.message)) terms.add(step.messageTerm)
+  for (const transition of transitions) {
+    if (transition.role === 'leader') terms.add(transition.term)
+    if (isLeaderRequest(transition.event.message)) terms.add(transition.messageTerm)
   }
   return terms
 }
 
-function listElections(steps: readonly TraceStep[]): Election[] {
+function listElections(transitions: readonly TraceTransition[]): Election[] {
   const elections = new Map<number, Election>()
-  for (const step of steps.filter(receivesTimelyVoteRequest)) {
-    const { messageTerm: term, peer, node } = step
+  for (const transition of transitions.filter(receivesTimelyVoteRequest)) {
+    const { messageTerm: term, peer, node } = transition
     const election = elections.get(term) ?? {
       term,
-      firstRequest: step,
+      firstRequest: transition,
       candidates: new Set(),
       receivers: new Set(),
       refusals: [],
@@ -122,15 +122,17 @@ function listElections(steps: readonly TraceStep[]): Election[] {
     elections.set(term, election)
     election.candidates.add(peer)
     election.receivers.add(node)
-    if (step.accepted === false) election.refusals.push(step)
+    if (transition.accepted === false) election.refusals.push(transition)
   }
   return [...elections.values()]
 }
 
 /** Whether a transition receives another server's RequestVote, and has not yet moved on to a later term. */
-function receivesTimelyVoteRequest(step: TraceStep): step is StepWith<'messageTerm' | 'peer'> {
-  const { messageTerm, peer, node, term } = step
-  if (!receives(step, 'RequestVote') || messageTerm === null || peer === null) return false
+function receivesTimelyVoteRequest(
+  transition: TraceTransition,
+): transition is TransitionWith<'messageTerm' | 'peer'> {
+  const { messageTerm, peer, node, term } = transition
+  if (!receives(transition, 'RequestVote') || messageTerm === null || peer === null) return false
   return peer !== node && messageTerm >= (term ?? 0)
 }
 
@@ -146,7 +148,7 @@ function findFailureCause(election: Election, history: TraceHistory): FailureCau
   if (rightfulWinner !== undefined)
     return explainUnusedVotes(history.inTerm(rightfulWinner, term).grants.values(), term, isMajority)
   const abstention = election.refusals.find(
-    (step) => step.ignoresTerm || !takesPart(step.node, election, history),
+    (transition) => transition.ignoresTerm || !takesPart(transition.node, election, history),
   )
   if (abstention !== undefined) return explainAbstention(abstention, history)
   const hasRivals = candidates.some((node) => receivers.has(node))
@@ -157,25 +159,25 @@ function findFailureCause(election: Election, history: TraceHistory): FailureCau
  * Says why a candidate for which a majority voted did not win, given the transitions at which it received those votes.
  */
 function explainUnusedVotes(
-  grants: Iterable<TraceStep>,
+  grants: Iterable<TraceTransition>,
   term: number,
   isMajority: (count: number) => boolean,
 ): FailureCause | null {
   const arrivals = [...grants].filter(({ node, peer }) => peer !== node)
-  const timely = arrivals.filter((step) => step.role === 'candidate' && step.term === term)
-  const late = arrivals.filter((step) => step.term !== null && step.term > term)
+  const timely = arrivals.filter((transition) => transition.role === 'candidate' && transition.term === term)
+  const late = arrivals.filter((transition) => transition.term !== null && transition.term > term)
   const ownVote = 1
   const timelyCount = ownVote + timely.length
   if (!isMajority(timelyCount)) return isMajority(timelyCount + late.length) ? 'lateVotes' : null
-  const hasEarlierTerm = ({ messageTerm }: TraceStep) =>
+  const hasEarlierTerm = ({ messageTerm }: TraceTransition) =>
     messageTerm !== null && messageTerm > 0 && messageTerm < term
   return timely.some(hasEarlierTerm) ? 'outdatedVotes' : 'majorityIgnored'
 }
 
 /** Whether a server runs in an election, or grants its vote to a candidate. */
 function takesPart(server: number, { term, candidates }: Election, history: TraceHistory): boolean {
-  const { steps, votes } = history.inTerm(server, term)
-  if (steps[0]?.role === 'candidate') return true
+  const { transitions, votes } = history.inTerm(server, term)
+  if (transitions[0]?.role === 'candidate') return true
   return [...candidates].some((candidate) => candidate === server || votes.has(candidate))
 }
 
@@ -183,7 +185,7 @@ function takesPart(server: number, { term, candidates }: Election, history: Trac
  * Says why a server voted for nobody. Returns `null` if the trace does not show why, or if the server may have been
  * right to ignore candidates because it still had a leader (Thesis §4.2.3).
  */
-function explainAbstention(refusal: TraceStep, { habits }: TraceHistory): FailureCause | null {
+function explainAbstention(refusal: TraceTransition, { habits }: TraceHistory): FailureCause | null {
   const { ignoresTerm, entryId: candidatesLastEntry, log } = refusal
   if (ignoresTerm) return habits.ignoresCandidates === 'no' ? 'termIgnored' : null
   if (candidatesLastEntry === null || log === null) return null

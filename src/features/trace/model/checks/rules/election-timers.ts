@@ -8,7 +8,7 @@
 import { extent } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 import { defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
@@ -20,7 +20,7 @@ import { holds, unchecked, violates } from './rule-result.ts'
 const heartbeatResetsTimer = defineRule({
   section: '§5.2',
   severity: 'warning',
-  when: (step) => step.event.kind === 'timeout' && followedLeader(step),
+  when: (transition) => transition.event.kind === 'timeout' && followedLeader(transition),
   needs: ['isAfterHandling'],
   check({ event, lastLeaderContact }, history) {
     const interval = history.habits.heartbeatMicros
@@ -42,19 +42,23 @@ const heartbeatResetsTimer = defineRule({
  * Whether a timeout may have lost a race with the leader's last request. That is possible if the timer, as reset by the
  * request before that one, could have expired by `timeoutAt`.
  */
-function mayHaveExpiredFirst(lastContact: TraceStep, timeoutAt: number, history: TraceHistory): boolean {
+function mayHaveExpiredFirst(
+  lastContact: TraceTransition,
+  timeoutAt: number,
+  history: TraceHistory,
+): boolean {
   const range = timeoutRange(history)
   const earlier = lastContact.lastLeaderContact
   return range !== null && earlier !== null && timeoutAt - earlier.event.at >= range.shortest
 }
 
 /** The range of the timeouts that no request from a leader can have affected. */
-const timeoutRange = oncePerRun(({ steps }) =>
-  measureTimeouts(listTimerWaits(steps).filter(({ start }) => !isLeaderRequest(start.received))),
+const timeoutRange = oncePerRun(({ transitions }) =>
+  measureTimeouts(listTimerWaits(transitions).filter(({ start }) => !isLeaderRequest(start.received))),
 )
 
 /** Whether, until this transition, the server was following a leader that it had heard from in its current term. */
-function followedLeader({ lastLeaderContact, oldRole, oldTerm }: TraceStep): boolean {
+function followedLeader({ lastLeaderContact, oldRole, oldTerm }: TraceTransition): boolean {
   if (oldRole === 'candidate' || lastLeaderContact === null) return false
   return lastLeaderContact.messageTerm === (oldTerm ?? lastLeaderContact.term)
 }
@@ -63,7 +67,7 @@ function followedLeader({ lastLeaderContact, oldRole, oldTerm }: TraceStep): boo
  * Whether the leader's requests reach back a whole heartbeat interval before a timeout, with no heartbeat missing
  * between them. Otherwise, a correct timer may have fired just as the first heartbeat after a silence arrived.
  */
-function hadSteadyHeartbeats(lastContact: TraceStep, timeoutAt: number, interval: number): boolean {
+function hadSteadyHeartbeats(lastContact: TraceTransition, timeoutAt: number, interval: number): boolean {
   let contact = lastContact
   while (timeoutAt - contact.event.at < interval) {
     const earlier = contact.lastLeaderContact
@@ -102,8 +106,8 @@ const timerResetsOnlyForCause = defineRule({
   severity: 'warning',
   when: ({ event }) => event.kind === 'recv' || event.kind === 'timeout',
   needs: ['isAfterHandling'],
-  check(step, history) {
-    const postponed = postponedTimeouts(history).get(step)
+  check(transition, history) {
+    const postponed = postponedTimeouts(history).get(transition)
     if (postponed === undefined) return holds()
     const { micros, count, longest } = postponed
     return violates({ micros, count, longest })
@@ -112,9 +116,9 @@ const timerResetsOnlyForCause = defineRule({
 
 /** A server's stretch from one reason to reset its timer to the next, with the requests that it refused meanwhile. */
 interface TimerWait {
-  readonly start: TraceStep
-  end: TraceStep
-  readonly refusals: TraceStep[]
+  readonly start: TraceTransition
+  end: TraceTransition
+  readonly refusals: TraceTransition[]
 }
 
 /** The range of a run's undisturbed election timeouts, in µs. */
@@ -126,7 +130,7 @@ interface TimeoutRange {
 /** A wait that lasted too long, as if refusing requests had reset the server's timer. */
 interface PostponedTimeout {
   /** The transition that shows it: the late timeout, or else the last refusal. */
-  readonly step: TraceStep
+  readonly transition: TraceTransition
   /** How long the server had waited by then. */
   readonly micros: number
   /** How many requests it had refused. */
@@ -136,51 +140,55 @@ interface PostponedTimeout {
 }
 
 /** The postponed timeouts of a run by the transition that shows them, or none if they form no pattern. */
-const postponedTimeouts = oncePerRun(({ steps, recordedKinds }): Map<TraceStep, PostponedTimeout> => {
-  const waits = listTimerWaits(steps)
-  const range = measureTimeouts(waits)
-  // Waits cannot be measured in a run with PreVote, where a failed round resets the timer without a `timeout` line.
-  if (range === null || recordedKinds.has('recv PreVote')) return new Map()
-  // Ignore the waits that begin after the run's last timeout, since a test may have stopped the timers by then.
-  const lastTimeoutPosition = steps.findLast(({ event }) => event.kind === 'timeout')?.causalPosition ?? 0
-  const postponed = waits
-    .filter(({ start }) => start.causalPosition < lastTimeoutPosition)
-    .map((wait) => findPostponement(wait, range))
-    .filter((timeout) => timeout !== null)
-  if (!formsPattern(postponed)) return new Map()
-  return new Map(postponed.map((timeout) => [timeout.step, timeout]))
-})
+const postponedTimeouts = oncePerRun(
+  ({ transitions, recordedKinds }): Map<TraceTransition, PostponedTimeout> => {
+    const waits = listTimerWaits(transitions)
+    const range = measureTimeouts(waits)
+    // Waits cannot be measured in a run with PreVote, where a failed round resets the timer without a `timeout` line.
+    if (range === null || recordedKinds.has('recv PreVote')) return new Map()
+    // Ignore the waits that begin after the run's last timeout, since a test may have stopped the timers by then.
+    const lastTimeoutPosition =
+      transitions.findLast(({ event }) => event.kind === 'timeout')?.causalPosition ?? 0
+    const postponed = waits
+      .filter(({ start }) => start.causalPosition < lastTimeoutPosition)
+      .map((wait) => findPostponement(wait, range))
+      .filter((timeout) => timeout !== null)
+    if (!formsPattern(postponed)) return new Map()
+    return new Map(postponed.map((timeout) => [timeout.transition, timeout]))
+  },
+)
 
 /** Divides each server's transitions into waits. A new wait begins wherever a correct server may reset its timer. */
-function listTimerWaits(steps: readonly TraceStep[]): TimerWait[] {
+function listTimerWaits(transitions: readonly TraceTransition[]): TimerWait[] {
   const waits: TimerWait[] = []
   const currentWaits = new Map<number, TimerWait>()
-  for (const step of steps) {
-    const current = currentWaits.get(step.node)
-    if (current !== undefined) current.end = step
-    if (mayResetTimer(step)) {
-      const wait = { start: step, end: step, refusals: [] }
-      currentWaits.set(step.node, wait)
+  for (const transition of transitions) {
+    const current = currentWaits.get(transition.node)
+    if (current !== undefined) current.end = transition
+    if (mayResetTimer(transition)) {
+      const wait = { start: transition, end: transition, refusals: [] }
+      currentWaits.set(transition.node, wait)
       waits.push(wait)
-    } else if (refusesRequest(step)) current?.refusals.push(step)
+    } else if (refusesRequest(transition)) current?.refusals.push(transition)
   }
   return waits
 }
 
 /** Whether a correct server may reset its election timer at a transition, or has none that the trace can follow. */
-function mayResetTimer(step: TraceStep): boolean {
-  const { event, received, role, oldRole } = step
-  const startsElection = event.kind === 'timeout' || (role === 'candidate' && step.term !== step.oldTerm)
+function mayResetTimer(transition: TraceTransition): boolean {
+  const { event, received, role, oldRole } = transition
+  const startsElection =
+    event.kind === 'timeout' || (role === 'candidate' && transition.term !== transition.oldTerm)
   const changesRoleByItself = event.kind === 'state' && role !== oldRole
-  const hasNoKnownTimer = event.starts || step.followsGap || role === 'leader' || oldRole === 'leader'
-  const heedsRequest = received !== null && !received.kind.endsWith('Reply') && !refusesRequest(step)
+  const hasNoKnownTimer = event.starts || transition.followsGap || role === 'leader' || oldRole === 'leader'
+  const heedsRequest = received !== null && !received.kind.endsWith('Reply') && !refusesRequest(transition)
   return startsElection || changesRoleByItself || hasNoKnownTimer || heedsRequest
 }
 
 /** Whether a transition denies a vote, or receives a request from the leader of an earlier term. */
-function refusesRequest(step: TraceStep): boolean {
-  if (receives(step, 'RequestVote')) return step.accepted === false
-  const { received, messageTerm, term } = step
+function refusesRequest(transition: TraceTransition): boolean {
+  if (receives(transition, 'RequestVote')) return transition.accepted === false
+  const { received, messageTerm, term } = transition
   return isLeaderRequest(received) && messageTerm !== null && term !== null && messageTerm < term
 }
 
@@ -202,11 +210,11 @@ function findPostponement(wait: TimerWait, range: TimeoutRange): PostponedTimeou
   const { start, refusals, end } = wait
   const lastRefusal = refusals.at(-1)
   if (lastRefusal === undefined || mayHaveBeenPaused(wait, range)) return null
-  const step = isOneTimeoutAfter(lastRefusal, end, range) ? end : lastRefusal
-  const micros = step.event.at - start.event.at
-  const isVoter = step.after.members?.includes(step.node) ?? true
+  const transition = isOneTimeoutAfter(lastRefusal, end, range) ? end : lastRefusal
+  const micros = transition.event.at - start.event.at
+  const isVoter = transition.after.members?.includes(transition.node) ?? true
   if (!isVoter || micros <= POSTPONED_FACTOR * range.longest) return null
-  return { step, micros, count: refusals.length, longest: range.longest }
+  return { transition, micros, count: refusals.length, longest: range.longest }
 }
 
 /**
@@ -221,7 +229,11 @@ function mayHaveBeenPaused({ start, refusals }: TimerWait, { longest }: TimeoutR
 }
 
 /** Whether `end` is a timeout that came just when it would if the refusal had reset the timer. */
-function isOneTimeoutAfter(refusal: TraceStep, end: TraceStep, { shortest, longest }: TimeoutRange): boolean {
+function isOneTimeoutAfter(
+  refusal: TraceTransition,
+  end: TraceTransition,
+  { shortest, longest }: TimeoutRange,
+): boolean {
   if (end.event.kind !== 'timeout') return false
   const micros = end.event.at - refusal.event.at
   return micros >= (1 - TIMEOUT_TOLERANCE) * shortest && micros <= (1 + TIMEOUT_TOLERANCE) * longest

@@ -2,10 +2,10 @@
 // a transition (one line of the trace, with the server's state before and after). Where some is missing, the rule is
 // reported as not checked, with the reason.
 
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 
 /** The values of a transition that a rule can require. */
-export type StepEvidence =
+export type TransitionEvidence =
   // The server's state after the line.
   | 'term'
   | 'vote'
@@ -30,7 +30,7 @@ export type StepEvidence =
 
 /** Something that a trace lacks, and without which some rules cannot be checked. */
 export type MissingEvidence =
-  | Exclude<StepEvidence, `old${string}`>
+  | Exclude<TransitionEvidence, `old${string}`>
   /** The server's previous line, or others before this one, may be missing. */
   | 'previousLine'
   /** A message was not recognized, or the trace does not record the kind that is needed. */
@@ -48,6 +48,6 @@ export type MissingEvidence =
   | 'order'
 
 /** A transition at which the given values are known. */
-export type StepWith<Needs extends StepEvidence> = TraceStep & {
-  readonly [K in Needs]: NonNullable<TraceStep[K]>
+export type TransitionWith<Needs extends TransitionEvidence> = TraceTransition & {
+  readonly [K in Needs]: NonNullable<TraceTransition[K]>
 }

@@ -10,10 +10,10 @@ import { extent, least } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry } from '../../history/logs.ts'
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 import { findUnappliedEntry } from '../../progress/unapplied.ts'
 import { estimateElectionTimeout } from '../../progress/waiting.ts'
-import type { StepWith } from './evidence.ts'
+import type { TransitionWith } from './evidence.ts'
 import { isStuck, MIN_BACKGROUND_REPEATS, MIN_REPEATS } from './is-stuck.ts'
 import { comesBefore, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
@@ -28,35 +28,36 @@ import { holds, unchecked, violates } from './rule-result.ts'
 const followerLearnsCommit = defineRule({
   section: '§5.3',
   severity: 'warning',
-  when: (step) => receives(step, 'AppendEntries') && step.accepted === true && step.entryId !== null,
+  when: (transition) =>
+    receives(transition, 'AppendEntries') && transition.accepted === true && transition.entryId !== null,
   needs: ['commit', 'leaderCommit', 'log', 'isAfterHandling'],
-  check(step, history) {
-    const { commit, leaderCommit, log } = step
-    const allowedCommit = Math.min(leaderCommit, step.coveredIndex)
+  check(transition, history) {
+    const { commit, leaderCommit, log } = transition
+    const allowedCommit = Math.min(leaderCommit, transition.coveredIndex)
     if (allowedCommit <= Math.max(commit, log.base)) return holds()
-    const mayAwaitCurrentTerm = findTerm(log, allowedCommit) !== step.term
+    const mayAwaitCurrentTerm = findTerm(log, allowedCommit) !== transition.term
     if (mayAwaitCurrentTerm) return holds()
 
-    const { count, hasJustBecomeStuck } = recordMissedChance(step, history)
+    const { count, hasJustBecomeStuck } = recordMissedChance(transition, history)
     if (!hasJustBecomeStuck) return holds()
     return violates({ commit, leaderCommit, count })
   },
 })
 
 /** For each server, its latest series of missed chances, all at the same commitIndex. */
-const missedChancesByServer = oncePerRun(() => new Map<number, TraceStep[]>())
+const missedChancesByServer = oncePerRun(() => new Map<number, TraceTransition[]>())
 
 /**
  * Adds a transition to its server's series of missed chances, or starts a new series if commitIndex has changed.
  * @returns The length of the series, and whether this transition is the one that makes it count as stuck.
  */
-function recordMissedChance(step: StepWith<'commit'>, history: TraceHistory) {
+function recordMissedChance(transition: TransitionWith<'commit'>, history: TraceHistory) {
   const byServer = missedChancesByServer(history)
-  const earlier = byServer.get(step.node) ?? []
-  const series = earlier[0]?.commit === step.commit ? earlier : []
+  const earlier = byServer.get(transition.node) ?? []
+  const series = earlier[0]?.commit === transition.commit ? earlier : []
   const wasStuck = isStuck(series, MIN_REPEATS, history)
-  series.push(step)
-  byServer.set(step.node, series)
+  series.push(transition)
+  byServer.set(transition.node, series)
   return { count: series.length, hasJustBecomeStuck: !wasStuck && isStuck(series, MIN_REPEATS, history) }
 }
 
@@ -78,14 +79,14 @@ const appliesCommittedEntries = defineRule({
     if (!history.recordedKinds.has('apply')) return unchecked('applies')
     const unapplied = findUnappliedEntry(end, history)
     if (unapplied === null) return holds()
-    const { index, stepsWhileDue, mayLackLines, isOverdue } = unapplied
+    const { index, transitionsWhileDue, mayLackLines, isOverdue } = unapplied
     if (mayLackLines) return unchecked('previousLine')
-    const [commitStep = end, ...laterSteps] = stepsWhileDue
-    const delayMicros = end.event.at - commitStep.event.at
+    const [commitTransition = end, ...laterTransitions] = transitionsWhileDue
+    const delayMicros = end.event.at - commitTransition.event.at
     const isUsualDelay = delayMicros < UNUSUAL_DELAY_FACTOR * history.habits.longestApplyMicros
     if (isUsualDelay) return holds()
-    if (!isOverdue && !isStuck(stepsWhileDue, MIN_BACKGROUND_REPEATS, history)) return holds()
-    return violates({ index, count: laterSteps.length }, { at: commitStep })
+    if (!isOverdue && !isStuck(transitionsWhileDue, MIN_BACKGROUND_REPEATS, history)) return holds()
+    return violates({ index, count: laterTransitions.length }, { at: commitTransition })
   },
 })
 
@@ -105,8 +106,8 @@ const followerCatchesUp = defineRule({
   when: ({ next, role }) => next === null && role === 'follower',
   needs: ['term', 'log'],
   check(end, history) {
-    const requests = listRequestsWithoutProgress(history.inTerm(end.node, end.term).steps).filter((request) =>
-      lacksCommittedEntry(request, history),
+    const requests = listRequestsWithoutProgress(history.inTerm(end.node, end.term).transitions).filter(
+      (request) => lacksCommittedEntry(request, history),
     )
     const [first] = requests
     if (first === undefined || !isStuck(requests, MIN_FRUITLESS_REQUESTS, history)) return holds()
@@ -122,9 +123,9 @@ const followerCatchesUp = defineRule({
  * Lists the leader's requests that a follower has received since the last progress. Progress is a change in the
  * follower's log, or the rejection of a lower prevLogIndex than any before, which shows the leader backing up.
  */
-function listRequestsWithoutProgress(steps: readonly TraceStep[]): TraceStep[] {
-  const requests = listStepsSinceLogChanged(steps).filter(
-    (step) => isLeaderRequest(step.received) && step.isInOwnTerm,
+function listRequestsWithoutProgress(transitions: readonly TraceTransition[]): TraceTransition[] {
+  const requests = listTransitionsSinceLogChanged(transitions).filter(
+    (transition) => isLeaderRequest(transition.received) && transition.isInOwnTerm,
   )
   const lowestRejection = least(requests, ({ accepted, entryId: prev }) =>
     accepted === false ? prev?.index : undefined,
@@ -133,25 +134,27 @@ function listRequestsWithoutProgress(steps: readonly TraceStep[]): TraceStep[] {
 }
 
 /** Lists a server's transitions after the last one that changed its log, or all of them if none did. */
-function listStepsSinceLogChanged(steps: readonly TraceStep[]): readonly TraceStep[] {
-  const lastChange = steps.findLast(
+function listTransitionsSinceLogChanged(transitions: readonly TraceTransition[]): readonly TraceTransition[] {
+  const lastChange = transitions.findLast(
     ({ log, oldLog, unchangedLength }) =>
       log?.length !== oldLog?.length || unchangedLength < (log?.length ?? 0),
   )
-  return lastChange === undefined ? steps : steps.slice(steps.indexOf(lastChange) + 1)
+  return lastChange === undefined ? transitions : transitions.slice(transitions.indexOf(lastChange) + 1)
 }
 
 /**
  * Whether a follower lacks an entry that was committed before it received a request. Two entries are tried: the one
  * at the request's leaderCommit, and the first one beyond the follower's log.
  */
-function lacksCommittedEntry(request: TraceStep, { committed }: TraceHistory): boolean {
+function lacksCommittedEntry(request: TraceTransition, { committed }: TraceHistory): boolean {
   const { log, leaderCommit } = request
   if (log === null) return false
   return [leaderCommit ?? 0, log.length + 1].some((index) => {
     const entry = committed.get(index)
     return (
-      entry !== undefined && comesBefore(entry.step, request) && lacksEntry(log, { index, term: entry.term })
+      entry !== undefined &&
+      comesBefore(entry.transition, request) &&
+      lacksEntry(log, { index, term: entry.term })
     )
   })
 }
@@ -160,7 +163,7 @@ function lacksCommittedEntry(request: TraceStep, { committed }: TraceHistory): b
 type Obstacle = 'snapshotIgnored' | 'snapshotNotSent' | 'rejected' | 'entriesIgnored' | 'entriesNotSent'
 
 /** Names what keeps a follower from catching up, given the requests that made no progress. */
-function nameObstacle(requests: readonly TraceStep[], needsSnapshot: boolean): Obstacle {
+function nameObstacle(requests: readonly TraceTransition[], needsSnapshot: boolean): Obstacle {
   if (requests.some((request) => receives(request, 'InstallSnapshot'))) return 'snapshotIgnored'
   if (needsSnapshot) return 'snapshotNotSent'
   // Skip the first request, which may be the rejection that still counted as progress.
@@ -184,10 +187,11 @@ const leaderSendsCommit = defineRule({
   check({ node: follower, term, commit, log }, history) {
     const index = Math.max(commit, log.base) + 1
     const committed = history.committed.get(index)
-    if (committed?.step.term !== term || lacksEntry(log, { index, term: committed.term })) return holds()
+    if (committed?.transition.term !== term || lacksEntry(log, { index, term: committed.term }))
+      return holds()
     const laterInTerm = history
       .inTerm(follower, term)
-      .steps.filter((step) => comesBefore(committed.step, step))
+      .transitions.filter((transition) => comesBefore(committed.transition, transition))
     const requests = laterInTerm.filter(
       ({ received, isInOwnTerm, leaderCommit }) => received !== null && isInOwnTerm && leaderCommit !== null,
     )
@@ -197,7 +201,10 @@ const leaderSendsCommit = defineRule({
     if (!isStuck(requests, MIN_REPEATS, history)) return holds()
     if (!history.hasTimestamps) return unchecked('timestamps')
     if (mayBeOneBurst(requests, history)) return holds()
-    return violates({ follower, index, count: requests.length }, { at: first, server: committed.step.node })
+    return violates(
+      { follower, index, count: requests.length },
+      { at: first, server: committed.transition.node },
+    )
   },
 })
 
@@ -205,7 +212,7 @@ const leaderSendsCommit = defineRule({
  * Whether the requests all arrived within one election timeout. They then prove nothing, because a burst of
  * commands can put many requests in flight that are outdated when they arrive.
  */
-function mayBeOneBurst(requests: readonly TraceStep[], history: TraceHistory): boolean {
+function mayBeOneBurst(requests: readonly TraceTransition[], history: TraceHistory): boolean {
   const [first = 0, last = 0] = extent(requests, ({ event }) => event.at)
   return last - first < estimateElectionTimeout(history)
 }

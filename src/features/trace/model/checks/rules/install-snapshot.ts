@@ -7,7 +7,7 @@
 import { rollup } from 'd3-array'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, termsDiffer, UNKNOWN_ENTRY_TERM } from '../../history/logs.ts'
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 import { changes, comesBefore, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, type RuleResult, violates } from './rule-result.ts'
 
@@ -35,21 +35,22 @@ type SnapshotFault = {
 const snapshotIsCommitted = defineRule({
   section: '§7',
   severity: 'problem',
-  when: (step) => changes(step, 'snapshot') && (step.after.snapshot ?? 0) > (step.before.snapshot ?? 0),
+  when: (transition) =>
+    changes(transition, 'snapshot') && (transition.after.snapshot ?? 0) > (transition.before.snapshot ?? 0),
   needs: ['log', 'oldLog', 'commit', 'isAfterHandling'],
-  check(step, history): RuleResult<SnapshotFault> {
-    const { log, oldLog, commit } = step
+  check(transition, history): RuleResult<SnapshotFault> {
+    const { log, oldLog, commit } = transition
     const index: number = log.base
     const term: number = log.baseTerm
     const termInOldLog = findTerm(oldLog, index)
-    const request = findSnapshotRequest(step, history)
+    const request = findSnapshotRequest(transition, history)
     const isFromLeader = request !== undefined
 
     const trueTerm = isFromLeader ? (request.entryId?.term ?? UNKNOWN_ENTRY_TERM) : termInOldLog
     if (termsDiffer(term, trueTerm)) return violates({ fault: 'wrongTerm', index, term, other: trueTerm })
 
     // Look for kept entries only on the request's own line. On a later line, entries after the snapshot may be new.
-    const keepsLaterEntries = request === step && log.length > index
+    const keepsLaterEntries = request === transition && log.length > index
     if (keepsLaterEntries && termsDiffer(term, termInOldLog))
       return violates({ fault: 'keptAfterConflict', index, term, other: termInOldLog })
 
@@ -63,26 +64,32 @@ const snapshotIsCommitted = defineRule({
  * there is none. A program may install a snapshot long after its handler has returned, so the request need not be
  * nearby.
  */
-export function findSnapshotRequest(step: TraceStep, history: TraceHistory): TraceStep | undefined {
-  const snapshotIndex = step.log?.base
-  const keepsSnapshot = snapshotIndex === step.oldLog?.base
-  if (keepsSnapshot && !receives(step, 'InstallSnapshot')) return undefined
+export function findSnapshotRequest(
+  transition: TraceTransition,
+  history: TraceHistory,
+): TraceTransition | undefined {
+  const snapshotIndex = transition.log?.base
+  const keepsSnapshot = snapshotIndex === transition.oldLog?.base
+  if (keepsSnapshot && !receives(transition, 'InstallSnapshot')) return undefined
 
-  const nearby = step.possibleCauses.find((cause) => mayOfferSnapshot(cause, snapshotIndex))
+  const nearby = transition.possibleCauses.find((cause) => mayOfferSnapshot(cause, snapshotIndex))
   if (nearby !== undefined) return nearby
-  const firstRequest = firstSnapshotRequests(history).get(snapshotKey(step.node, snapshotIndex))
-  return firstRequest !== undefined && comesBefore(firstRequest, step) ? firstRequest : undefined
+  const firstRequest = firstSnapshotRequests(history).get(snapshotKey(transition.node, snapshotIndex))
+  return firstRequest !== undefined && comesBefore(firstRequest, transition) ? firstRequest : undefined
 }
 
 /** Whether a transition receives a snapshot that ends at `index`, or whose end the trace omits. */
-function mayOfferSnapshot(step: TraceStep, index: number | undefined): boolean {
-  return receives(step, 'InstallSnapshot') && (step.entryId === null || step.entryId.index === index)
+function mayOfferSnapshot(transition: TraceTransition, index: number | undefined): boolean {
+  return (
+    receives(transition, 'InstallSnapshot') &&
+    (transition.entryId === null || transition.entryId.index === index)
+  )
 }
 
 /** The first transition at which each server received each snapshot. */
-const firstSnapshotRequests = oncePerRun(({ steps }) =>
+const firstSnapshotRequests = oncePerRun(({ transitions }) =>
   rollup(
-    steps.filter((step) => receives(step, 'InstallSnapshot')),
+    transitions.filter((transition) => receives(transition, 'InstallSnapshot')),
     ([first]) => first,
     ({ node, entryId }) => snapshotKey(node, entryId?.index),
   ),

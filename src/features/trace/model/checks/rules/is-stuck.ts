@@ -2,7 +2,7 @@
 // stuck.
 
 import type { TraceHistory } from '../../history/history.ts'
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 
 /** How often something has to happen before it counts as stuck. */
 export const MIN_REPEATS = 5
@@ -15,7 +15,11 @@ export const MIN_BACKGROUND_REPEATS = 2 * MIN_REPEATS
  * Whether a symptom has occurred at least `minCount` times, and over too long a time to be one burst of messages. The
  * first argument lists one server's transitions (lines of the trace) that show the symptom, oldest first.
  */
-export function isStuck(steps: readonly TraceStep[], minCount: number, { habits }: TraceHistory): boolean {
-  const durationMicros = (steps.at(-1)?.event.at ?? 0) - (steps[0]?.event.at ?? 0)
-  return steps.length >= minCount && durationMicros >= MIN_HEARTBEATS * (habits.heartbeatMicros ?? 0)
+export function isStuck(
+  transitions: readonly TraceTransition[],
+  minCount: number,
+  { habits }: TraceHistory,
+): boolean {
+  const durationMicros = (transitions.at(-1)?.event.at ?? 0) - (transitions[0]?.event.at ?? 0)
+  return transitions.length >= minCount && durationMicros >= MIN_HEARTBEATS * (habits.heartbeatMicros ?? 0)
 }

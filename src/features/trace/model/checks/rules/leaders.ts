@@ -16,8 +16,8 @@ import {
   UNKNOWN_ENTRY_TERM,
 } from '../../history/logs.ts'
 import { hasRepliesFromUnknownPeer, tallyCopies } from '../../history/quorum.ts'
-import type { TraceStep } from '../../history/step.ts'
-import type { StepWith } from './evidence.ts'
+import type { TraceTransition } from '../../history/transition.ts'
+import type { TransitionWith } from './evidence.ts'
 import { changes, defineRule, MAX_HANDLER_MICROS, oncePerRun, receives } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
@@ -25,7 +25,7 @@ import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 const appendsInOwnTerm = defineRule({
   section: '§5.3',
   severity: 'problem',
-  when: (step) => changes(step, 'log') && step.role === 'leader',
+  when: (transition) => changes(transition, 'log') && transition.role === 'leader',
   needs: ['log', 'oldLog', 'term', 'oldTerm', 'isAfterHandling'],
   check({ log, oldLog, term, oldTerm }, history) {
     const hasAppendedInThisTerm = term === oldTerm && log.length > Math.max(oldLog.length, log.base)
@@ -41,8 +41,8 @@ const appendsInOwnTerm = defineRule({
  * Whether the trace shows the term of some log's last entry. If so, a term of 0 is taken to be the program's own
  * value, and not an unknown term.
  */
-const showsEntryTerms = oncePerRun(({ steps }) =>
-  steps.some(({ log }) => log !== null && isKnownTerm(findTerm(log, log.length))),
+const showsEntryTerms = oncePerRun(({ transitions }) =>
+  transitions.some(({ log }) => log !== null && isKnownTerm(findTerm(log, log.length))),
 )
 
 /**
@@ -55,14 +55,14 @@ const onlyLeaderSendsRequests = defineRule({
   severity: 'problem',
   when: ({ event }) => isLeaderRequest(event.message),
   needs: ['messageTerm', 'peer'],
-  check(step, history) {
-    const { messageTerm: term } = step
-    const sender = step.received ? step.peer : step.node
-    const { steps, hasGap: mayLackLines } = history.inTerm(sender, term)
-    const wasDeposedByTerm = steps[0]?.oldRole === 'leader' && !steps[0].event.starts
-    if (!wasDeposedByTerm || !steps.every(({ role }) => role === 'follower')) return holds()
+  check(transition, history) {
+    const { messageTerm: term } = transition
+    const sender = transition.received ? transition.peer : transition.node
+    const { transitions, hasGap: mayLackLines } = history.inTerm(sender, term)
+    const wasDeposedByTerm = transitions[0]?.oldRole === 'leader' && !transitions[0].event.starts
+    if (!wasDeposedByTerm || !transitions.every(({ role }) => role === 'follower')) return holds()
     if (mayLackLines) return unchecked('previousLine')
-    return violates({ term, kind: step.event.message?.kind }, { server: sender })
+    return violates({ term, kind: transition.event.message?.kind }, { server: sender })
   },
 })
 
@@ -76,16 +76,16 @@ const requestMatchesLeader = defineRule({
   severity: 'problem',
   when: ({ event }) => isLeaderRequest(event.message),
   needs: ['messageTerm', 'peer'],
-  check(step, history) {
-    const { received, messageTerm } = step
-    const leader = received ? step.peer : step.node
-    const follower = received ? step.node : step.peer
+  check(transition, history) {
+    const { received, messageTerm } = transition
+    const leader = received ? transition.peer : transition.node
+    const follower = received ? transition.node : transition.peer
     const { hasLed, hasRewrittenLog, hasGap: mayLackLines } = history.inTerm(leader, messageTerm)
     const isLeadersLogKnown = hasLed && !hasRewrittenLog
     const isCheckedAtSender = received !== null && history.recordedKinds.has(`send ${received.kind}`)
     if (!isLeadersLogKnown || isCheckedAtSender) return holds()
     if (mayLackLines) return unchecked('previousLine')
-    const mismatch = findForeignEntry(step, history) ?? findExcessiveCommit(step, history)
+    const mismatch = findForeignEntry(transition, history) ?? findExcessiveCommit(transition, history)
     if (mismatch === null) return holds()
     return violates({ ...mismatch, peer: follower }, { server: leader })
   },
@@ -103,8 +103,11 @@ interface RequestMismatch {
 }
 
 /** Returns the first entry that the request carries or refers to, but that is not in the leader's log. */
-function findForeignEntry(step: StepWith<'messageTerm'>, history: TraceHistory): RequestMismatch | null {
-  const { sender: leader, messageTerm: leaderTerm, event } = step
+function findForeignEntry(
+  transition: TransitionWith<'messageTerm'>,
+  history: TraceHistory,
+): RequestMismatch | null {
+  const { sender: leader, messageTerm: leaderTerm, event } = transition
   for (const { index, term } of listNamedEntries(event.message)) {
     const termInLeaderLog = history.findLeaderTerm(leader, leaderTerm, index)
     // The leader may have appended entries that none of its lines show, but only with its own term.
@@ -115,33 +118,36 @@ function findForeignEntry(step: StepWith<'messageTerm'>, history: TraceHistory):
 }
 
 /** Returns the request's leaderCommit if it is higher than the leader's commitIndex can have been. */
-function findExcessiveCommit(step: StepWith<'messageTerm'>, history: TraceHistory): RequestMismatch | null {
-  const leaderCommit = step.leaderCommit ?? 0
-  const highestCommit = findHighestPossibleCommit(step, history)
+function findExcessiveCommit(
+  transition: TransitionWith<'messageTerm'>,
+  history: TraceHistory,
+): RequestMismatch | null {
+  const leaderCommit = transition.leaderCommit ?? 0
+  const highestCommit = findHighestPossibleCommit(transition, history)
   if (leaderCommit > highestCommit)
     return { fault: 'commit', index: leaderCommit, value: 0, own: highestCommit }
   return null
 }
 
 /** Returns how high the leader's commitIndex can have been when it built the request, which may be `Infinity`. */
-function findHighestPossibleCommit(step: StepWith<'messageTerm'>, history: TraceHistory): number {
-  const { sender: leader, messageTerm, received } = step
-  const { steps, highestCommit } = history.inTerm(leader, messageTerm)
+function findHighestPossibleCommit(transition: TransitionWith<'messageTerm'>, history: TraceHistory): number {
+  const { sender: leader, messageTerm, received } = transition
+  const { transitions, highestCommit } = history.inTerm(leader, messageTerm)
   // In a program that sends without delay, a `send` line shows the state from which the request was built. Otherwise,
   // the request may date from any time in the leader's term.
-  const isSentAtOnce = received === null && step.term === messageTerm && history.habits.repliesAtOnce
-  const shownCommit = isSentAtOnce ? (step.commit ?? highestCommit) : highestCommit
-  const latestSource = isSentAtOnce ? step : steps.findLast(({ role }) => role === 'leader')
+  const isSentAtOnce = received === null && transition.term === messageTerm && history.habits.repliesAtOnce
+  const shownCommit = isSentAtOnce ? (transition.commit ?? highestCommit) : highestCommit
+  const latestSource = isSentAtOnce ? transition : transitions.findLast(({ role }) => role === 'leader')
   // The leader may commit more in the background, which only its next line shows.
-  const next = findNextStepBeforeCrash(latestSource)
+  const next = findNextTransitionBeforeCrash(latestSource)
   if (next !== null) return Math.max(shownCommit, next.commit ?? highestCommit)
   // Only the receiver has logged this request, so the leader may have built it after its own last line.
   if (received !== null) return Number.POSITIVE_INFINITY
   return shownCommit
 }
 
-function findNextStepBeforeCrash(step: TraceStep | undefined): TraceStep | null {
-  const next = step?.next ?? null
+function findNextTransitionBeforeCrash(transition: TraceTransition | undefined): TraceTransition | null {
+  const next = transition?.next ?? null
   if (next === null || next.event.starts || next.event.kind === 'crash') return null
   return next
 }
@@ -152,21 +158,21 @@ const commitsOwnTerm = defineRule({
   severity: 'problem',
   when: commitsAsLeader,
   needs: ['commit', 'oldCommit', 'oldRole', 'oldTerm', 'log'],
-  check(step, history) {
-    const { commit: index, log } = step
-    if (!commitsEntryOfOtherTerm(step) || commitsOnlySnapshot(step)) return holds()
+  check(transition, history) {
+    const { commit: index, log } = transition
+    if (!commitsEntryOfOtherTerm(transition) || commitsOnlySnapshot(transition)) return holds()
     return violates(
-      { index, entryTerm: findTerm(log, index), term: leaderTermOf(step) },
-      { isSafeVariant: knowsAllStoreEntry(step, history) },
+      { index, entryTerm: findTerm(log, index), term: leaderTermOf(transition) },
+      { isSafeVariant: knowsAllStoreEntry(transition, history) },
     )
   },
 })
 
 /** Whether a leader's commitIndex rises at a transition, or may do so. */
-function commitsAsLeader(step: TraceStep): boolean {
-  const { role, commit, oldCommit } = step
-  const mayLead = role === null || role === 'leader' || mayStepDownAfterCommitting(step)
-  if (!mayLead || !changes(step, 'commit')) return false
+function commitsAsLeader(transition: TraceTransition): boolean {
+  const { role, commit, oldCommit } = transition
+  const mayLead = role === null || role === 'leader' || mayStepDownAfterCommitting(transition)
+  if (!mayLead || !changes(transition, 'commit')) return false
   return commit === null || oldCommit === null || commit > oldCommit
 }
 
@@ -174,25 +180,28 @@ function commitsAsLeader(step: TraceStep): boolean {
  * Whether a server that was leader handles a vote request or a reply, which may depose it. These messages carry no
  * leaderCommit, so any new commitIndex on the line is one that it set as leader.
  */
-function mayStepDownAfterCommitting({ oldRole, received, event }: TraceStep): boolean {
+function mayStepDownAfterCommitting({ oldRole, received, event }: TraceTransition): boolean {
   if (oldRole !== 'leader' || received === null || event.isLoggedBeforeHandling) return false
   return /Vote|Reply/.test(received.kind)
 }
 
 /** Returns the term in which the server led, even if it steps down on this line. */
-function leaderTermOf({ role, term, oldTerm }: TraceStep): number {
+function leaderTermOf({ role, term, oldTerm }: TraceTransition): number {
   return (role === 'leader' ? term : oldTerm) ?? 0
 }
 
-function commitsEntryOfOtherTerm(step: StepWith<'commit'>): boolean {
-  return step.log !== null && termsDiffer(findTerm(step.log, step.commit), leaderTermOf(step))
+function commitsEntryOfOtherTerm(transition: TransitionWith<'commit'>): boolean {
+  return (
+    transition.log !== null &&
+    termsDiffer(findTerm(transition.log, transition.commit), leaderTermOf(transition))
+  )
 }
 
 /**
  * Whether the new commitIndex lies within the server's snapshot. A snapshot holds only committed entries, so
  * commitIndex may catch up with it at any time.
  */
-function commitsOnlySnapshot({ commit, before }: StepWith<'commit'>): boolean {
+function commitsOnlySnapshot({ commit, before }: TransitionWith<'commit'>): boolean {
   return commit <= (before.snapshot ?? 0)
 }
 
@@ -200,10 +209,14 @@ function commitsOnlySnapshot({ commit, before }: StepWith<'commit'>): boolean {
  * Whether the leader can know that every voter stores the entry at its commitIndex. In that case, §5.4.2 allows
  * for committing an entry from an earlier term.
  */
-function knowsAllStoreEntry(step: StepWith<'commit'>, history: TraceHistory): boolean {
-  const voters = history.votersAt(step) ?? history.servers
-  const copies = tallyCopies(history, step, { term: leaderTermOf(step), index: step.commit, voters })
-  const knownCopies = followsAllCountedReplies(step, history) ? copies.possiblyHeard : copies.possible
+function knowsAllStoreEntry(transition: TransitionWith<'commit'>, history: TraceHistory): boolean {
+  const voters = history.votersAt(transition) ?? history.servers
+  const copies = tallyCopies(history, transition, {
+    term: leaderTermOf(transition),
+    index: transition.commit,
+    voters,
+  })
+  const knownCopies = followsAllCountedReplies(transition, history) ? copies.possiblyHeard : copies.possible
   return knownCopies.length === copies.voterCount
 }
 
@@ -216,14 +229,14 @@ const commitsOnMajority = defineRule({
   severity: 'problem',
   when: commitsAsLeader,
   needs: ['commit', 'oldCommit', 'oldRole', 'oldTerm'],
-  check(step, history) {
-    const changesConfiguration = step.before.members !== step.after.members
+  check(transition, history) {
+    const changesConfiguration = transition.before.members !== transition.after.members
     if (changesConfiguration) return unchecked('members')
-    if (commitsOnlySnapshot(step) || commitsEntryOfOtherTerm(step)) return holds()
-    const voters = history.votersAt(step)
+    if (commitsOnlySnapshot(transition) || commitsEntryOfOtherTerm(transition)) return holds()
+    const voters = history.votersAt(transition)
     if (voters === null) return unchecked('members')
-    if (hasRepliesFromUnknownPeer(history, step)) return unchecked('peer')
-    return checkCopies(step, voters, history)
+    if (hasRepliesFromUnknownPeer(history, transition)) return unchecked('peer')
+    return checkCopies(transition, voters, history)
   },
 })
 
@@ -238,19 +251,19 @@ type CommitShortfall = {
 
 /** Checks that a majority of the `voters` stored the entry that a leader commits, and had acknowledged it. */
 function checkCopies(
-  step: StepWith<'commit'>,
+  transition: TransitionWith<'commit'>,
   voters: readonly number[],
   history: TraceHistory,
 ): RuleResult<CommitShortfall> {
-  const index = step.commit
-  const copies = tallyCopies(history, step, { term: leaderTermOf(step), index, voters })
+  const index = transition.commit
+  const copies = tallyCopies(history, transition, { term: leaderTermOf(transition), index, voters })
   // `proven` voters certainly stored the entry, and `heard` ones also had their reply arrive. `possible` and
   // `possiblyHeard` add the voters about whom the trace shows too little.
   const { voterCount: servers, majority, proven, possible, heard, possiblyHeard } = copies
   if (possible.length < majority)
     return violates({ index, servers, supporters: proven, isAheadOfReplies: false })
   if (proven.length < majority) return unchecked('otherServers')
-  const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedReplies(step, history)
+  const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedReplies(transition, history)
   if (isAheadOfReplies) return violates({ index, servers, supporters: heard, isAheadOfReplies })
   return history.hasOrder ? holds() : unchecked('order')
 }
@@ -259,21 +272,24 @@ function checkCopies(
  * Whether every reply that the leader counted must be in the trace by this transition. Some programs log a new
  * commitIndex before the replies that led to it.
  */
-function followsAllCountedReplies(step: TraceStep, history: TraceHistory): boolean {
-  const mayLackLines = history.inTerm(step.node, step.term).hasGap
-  if (step.event.isLoggedBeforeHandling || mayLackLines) return false
-  return receives(step, 'AppendEntriesReply', 'InstallSnapshotReply') || isOutsideReplyHandler(step, history)
+function followsAllCountedReplies(transition: TraceTransition, history: TraceHistory): boolean {
+  const mayLackLines = history.inTerm(transition.node, transition.term).hasGap
+  if (transition.event.isLoggedBeforeHandling || mayLackLines) return false
+  return (
+    receives(transition, 'AppendEntriesReply', 'InstallSnapshotReply') ||
+    isOutsideReplyHandler(transition, history)
+  )
 }
 
 /**
  * Whether a leader's `state` line was written outside any reply's handler. If it had been inside one, the line
  * that receives the reply would follow closely.
  */
-function isOutsideReplyHandler(step: TraceStep, { recordedKinds }: TraceHistory): boolean {
-  const { event, oldRole } = step
+function isOutsideReplyHandler(transition: TraceTransition, { recordedKinds }: TraceHistory): boolean {
+  const { event, oldRole } = transition
   if (event.kind !== 'state' || oldRole !== 'leader' || !recordedKinds.has('recv AppendEntriesReply'))
     return false
-  const [nextReceipt] = step.findReceipts('next', 1)
+  const [nextReceipt] = transition.findReceipts('next', 1)
   return nextReceipt === undefined || nextReceipt.event.at - event.at > MAX_HANDLER_MICROS
 }
 

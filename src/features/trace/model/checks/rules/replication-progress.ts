@@ -11,8 +11,8 @@ import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import { findTerm, lacksEntry, lastCoveredIndex, outcomeOf } from '../../history/logs.ts'
 import { isMajorityOf } from '../../history/quorum.ts'
-import type { TraceStep } from '../../history/step.ts'
-import type { StepWith } from './evidence.ts'
+import type { TraceTransition } from '../../history/transition.ts'
+import type { TransitionWith } from './evidence.ts'
 import { isStuck, MIN_BACKGROUND_REPEATS, MIN_REPEATS } from './is-stuck.ts'
 import { becomesLeader, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
@@ -26,12 +26,12 @@ import { holds, unchecked, violates } from './rule-result.ts'
 const nextIndexBacksOff = defineRule({
   section: '§5.3',
   severity: 'warning',
-  when: (step) => receives(step, 'AppendEntries'),
+  when: (transition) => receives(transition, 'AppendEntries'),
   needs: ['messageTerm', 'peer'],
-  check(step, history) {
-    const { peer: leader, node: follower, messageTerm, entryId: prev } = step
+  check(transition, history) {
+    const { peer: leader, node: follower, messageTerm, entryId: prev } = transition
     const mismatch = unresolvedMismatches(history).get(mismatchKey(leader, follower, messageTerm))
-    if (mismatch?.refusals[0] !== step) return holds()
+    if (mismatch?.refusals[0] !== transition) return holds()
     const { refusals, informedRetries } = mismatch
     // Of `MIN_REPEATS` refused requests, all but the first can be retries.
     const leaderKnew = informedRetries >= MIN_REPEATS - 1
@@ -42,7 +42,7 @@ const nextIndexBacksOff = defineRule({
 
 /** A follower's refusals of one leader's requests since prevLogIndex last fell. */
 interface Mismatch {
-  readonly refusals: TraceStep[]
+  readonly refusals: TraceTransition[]
   readonly prevLogIndex: number
   /** How many of the refusals the leader has received. */
   heardRefusals: number
@@ -59,37 +59,44 @@ function mismatchKey(leader: number | null, follower: number | null, term: numbe
 /** The log mismatches that last until the end of their term. */
 const unresolvedMismatches = oncePerRun((history) => {
   const mismatches: Mismatches = new Map()
-  for (const step of history.steps) {
-    if (leaderHearsRefusal(step)) recordHeardRefusal(mismatches, step)
-    else if (sendsOrReceivesLeaderRequest(step)) recordRequest(mismatches, step, history)
+  for (const transition of history.transitions) {
+    if (leaderHearsRefusal(transition)) recordHeardRefusal(mismatches, transition)
+    else if (sendsOrReceivesLeaderRequest(transition)) recordRequest(mismatches, transition, history)
   }
   return mismatches
 })
 
-function leaderHearsRefusal(step: TraceStep): boolean {
-  const mayBeLeader = step.role === null || step.role === 'leader'
-  return mayBeLeader && receives(step, 'AppendEntriesReply') && outcomeOf(step.received) !== true
+function leaderHearsRefusal(transition: TraceTransition): boolean {
+  const mayBeLeader = transition.role === null || transition.role === 'leader'
+  return mayBeLeader && receives(transition, 'AppendEntriesReply') && outcomeOf(transition.received) !== true
 }
 
-function recordHeardRefusal(mismatches: Mismatches, { node, peer, messageTerm, term }: TraceStep): void {
+function recordHeardRefusal(
+  mismatches: Mismatches,
+  { node, peer, messageTerm, term }: TraceTransition,
+): void {
   const mismatch = mismatches.get(mismatchKey(node, peer, messageTerm ?? term))
   if (mismatch !== undefined) mismatch.heardRefusals++
 }
 
-function sendsOrReceivesLeaderRequest(step: TraceStep): step is StepWith<'entryId'> {
-  return isLeaderRequest(step.event.message) && step.entryId !== null
+function sendsOrReceivesLeaderRequest(transition: TraceTransition): transition is TransitionWith<'entryId'> {
+  return isLeaderRequest(transition.event.message) && transition.entryId !== null
 }
 
 /**
  * Updates `mismatches` with a leader's request. A request that matches or backs off ends a mismatch. One that is
  * refused begins or continues one.
  */
-function recordRequest(mismatches: Mismatches, step: StepWith<'entryId'>, history: TraceHistory): void {
-  const { node, peer, messageTerm, received, entryId: prev } = step
+function recordRequest(
+  mismatches: Mismatches,
+  transition: TransitionWith<'entryId'>,
+  history: TraceHistory,
+): void {
+  const { node, peer, messageTerm, received, entryId: prev } = transition
   const key = received ? mismatchKey(peer, node, messageTerm) : mismatchKey(node, peer, messageTerm)
-  const matches = matchesFollowerLog(step)
-  if (matches === true || backsOff(step, mismatches.get(key))) mismatches.delete(key)
-  if (matches !== false || !receivesCurrentAppendEntries(step)) return
+  const matches = matchesFollowerLog(transition)
+  if (matches === true || backsOff(transition, mismatches.get(key))) mismatches.delete(key)
+  if (matches !== false || !receivesCurrentAppendEntries(transition)) return
 
   const mismatch = mismatches.get(key) ?? {
     refusals: [],
@@ -98,7 +105,7 @@ function recordRequest(mismatches: Mismatches, step: StepWith<'entryId'>, histor
     informedRetries: 0,
   }
   mismatches.set(key, mismatch)
-  mismatch.refusals.push(step)
+  mismatch.refusals.push(transition)
   if (isInformedRetry(mismatch, history)) mismatch.informedRetries++
 }
 
@@ -106,14 +113,22 @@ function recordRequest(mismatches: Mismatches, step: StepWith<'entryId'>, histor
  * Whether the follower accepts a request or, if the outcome is unknown, whether its log matches at prevLogIndex.
  * Returns `null` if the transition shows neither, or is the sender's.
  */
-function matchesFollowerLog({ received, accepted, log, entryId: prev }: StepWith<'entryId'>): boolean | null {
+function matchesFollowerLog({
+  received,
+  accepted,
+  log,
+  entryId: prev,
+}: TransitionWith<'entryId'>): boolean | null {
   if (received === null) return null
   if (accepted !== null) return accepted
   return log === null ? null : !lacksEntry(log, prev)
 }
 
 /** Whether a request responds to a mismatch as it should, with a lower prevLogIndex or a snapshot. */
-function backsOff({ event, entryId: prev }: StepWith<'entryId'>, mismatch: Mismatch | undefined): boolean {
+function backsOff(
+  { event, entryId: prev }: TransitionWith<'entryId'>,
+  mismatch: Mismatch | undefined,
+): boolean {
   return event.message?.kind === 'InstallSnapshot' || prev.index < (mismatch?.prevLogIndex ?? 0)
 }
 
@@ -121,9 +136,9 @@ function backsOff({ event, entryId: prev }: StepWith<'entryId'>, mismatch: Misma
  * Whether a transition receives an AppendEntries from the server's own term. A request from another term is refused for
  * its term, not for the log.
  */
-function receivesCurrentAppendEntries(step: TraceStep): boolean {
-  const ownTerm = step.term ?? step.replyStep?.sent?.term
-  return receives(step, 'AppendEntries') && step.messageTerm === ownTerm
+function receivesCurrentAppendEntries(transition: TraceTransition): boolean {
+  const ownTerm = transition.term ?? transition.replyTransition?.sent?.term
+  return receives(transition, 'AppendEntries') && transition.messageTerm === ownTerm
 }
 
 /**
@@ -146,8 +161,8 @@ const leaderMakesProgress = defineRule({
   when: becomesLeader,
   needs: ['term', 'log', 'commit', 'oldRole'],
   check({ node: leader, term }, history) {
-    const { steps, highestCommit } = history.inTerm(leader, term)
-    const lastAsLeader = steps.findLast(({ role }) => role === 'leader')
+    const { transitions, highestCommit } = history.inTerm(leader, term)
+    const lastAsLeader = transitions.findLast(({ role }) => role === 'leader')
     if (!lastAsLeader?.log) return holds()
     const voters = history.votersAt(lastAsLeader)
     if (voters === null) return unchecked('members')
@@ -194,33 +209,35 @@ function listRepliesWhileStalled(entry: StalledEntry, history: TraceHistory) {
   const waiting = new Set(isEverSent(entry, history) ? [] : listWaitingFollowers(entry, history))
   const replying = new Set([leader])
   const acknowledging = new Set([leader])
-  const uncommitted: TraceStep[] = []
-  const unsent: TraceStep[] = []
+  const uncommitted: TraceTransition[] = []
+  const unsent: TraceTransition[] = []
   for (const reply of listSuccessfulReplies(entry, history)) {
     replying.add(reply.follower)
     if (certainlyAcknowledges(reply, entry, history)) acknowledging.add(reply.follower)
-    if (isMajority(acknowledging)) uncommitted.push(reply.step)
-    else if (isMajority(replying) && waiting.has(reply.follower)) unsent.push(reply.step)
+    if (isMajority(acknowledging)) uncommitted.push(reply.transition)
+    else if (isMajority(replying) && waiting.has(reply.follower)) unsent.push(reply.transition)
   }
   return { uncommitted, unsent }
 }
 
 function isEverSent({ leader, term, index }: StalledEntry, history: TraceHistory): boolean {
-  const { steps } = history.inTerm(leader, term)
-  return steps.some(({ sent }) => isLeaderRequest(sent) && lastCoveredIndex(sent) >= index)
+  const { transitions } = history.inTerm(leader, term)
+  return transitions.some(({ sent }) => isLeaderRequest(sent) && lastCoveredIndex(sent) >= index)
 }
 
 /** Lists the voters whose last request in the term was a heartbeat that matched up to just before the entry. */
 function listWaitingFollowers({ term, index, voters }: StalledEntry, history: TraceHistory): number[] {
   return voters.filter((voter) => {
-    const lastRequest = history.inTerm(voter, term).steps.findLast((step) => receives(step, 'AppendEntries'))
+    const lastRequest = history
+      .inTerm(voter, term)
+      .transitions.findLast((transition) => receives(transition, 'AppendEntries'))
     return lastRequest?.entries?.length === 0 && lastRequest.coveredIndex === index - 1
   })
 }
 
 /** A leader's transition that receives a follower's reply. */
 interface Reply {
-  readonly step: TraceStep
+  readonly transition: TraceTransition
   readonly follower: number
   /** How many replies of any outcome the leader has had from this follower in the term, including this one. */
   readonly ordinal: number
@@ -230,13 +247,13 @@ interface Reply {
 function listSuccessfulReplies({ leader, term, index }: StalledEntry, history: TraceHistory): Reply[] {
   const replies: Reply[] = []
   const counts = new Map<number, number>()
-  for (const step of history.inTerm(leader, term).steps) {
-    const { peer: follower, received, role, log } = step
-    if (follower === null || !receives(step, 'AppendEntriesReply', 'InstallSnapshotReply')) continue
+  for (const transition of history.inTerm(leader, term).transitions) {
+    const { peer: follower, received, role, log } = transition
+    if (follower === null || !receives(transition, 'AppendEntriesReply', 'InstallSnapshotReply')) continue
     const ordinal = (counts.get(follower) ?? 0) + 1
     counts.set(follower, ordinal)
     const leadsWithEntry = role === 'leader' && log !== null && log.length >= index
-    if (leadsWithEntry && outcomeOf(received) !== false) replies.push({ step, follower, ordinal })
+    if (leadsWithEntry && outcomeOf(received) !== false) replies.push({ transition, follower, ordinal })
   }
   return replies
 }
@@ -248,7 +265,7 @@ function listSuccessfulReplies({ leader, term, index }: StalledEntry, history: T
 function certainlyAcknowledges(reply: Reply, { term, index }: StalledEntry, history: TraceHistory): boolean {
   const { matchAtReplies } = history.inTerm(reply.follower, term)
   const sentWithoutEntry = countLeadingMatches(matchAtReplies, (match) => match < index)
-  const matchIndex = history.findMatch(reply.follower, term, reply.step)
+  const matchIndex = history.findMatch(reply.follower, term, reply.transition)
   const isMatchKnown = Number.isFinite(matchIndex)
   return reply.ordinal > sentWithoutEntry && isMatchKnown && matchIndex >= index
 }

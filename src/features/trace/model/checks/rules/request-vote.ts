@@ -14,8 +14,8 @@ import {
   termsDiffer,
   UNKNOWN_ENTRY_TERM,
 } from '../../history/logs.ts'
-import type { TraceStep } from '../../history/step.ts'
-import type { StepWith } from './evidence.ts'
+import type { TraceTransition } from '../../history/transition.ts'
+import type { TransitionWith } from './evidence.ts'
 import { comesBefore, createRunMemory, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
@@ -28,41 +28,44 @@ const requestVoteMatchesLog = defineRule({
   severity: 'problem',
   when: ({ event }) => event.message?.kind === 'RequestVote',
   needs: ['messageTerm', 'entryId', 'peer'],
-  check(step, history) {
-    const { messageTerm: term, entryId: claimed } = step
-    const candidate = step.received ? step.peer : step.node
+  check(transition, history) {
+    const { messageTerm: term, entryId: claimed } = transition
+    const candidate = transition.received ? transition.peer : transition.node
     const earlierSenders = recordRequest(history, `${term} ${claimed.index} ${claimed.term}`, candidate)
     if (earlierSenders.includes(candidate)) return holds()
     const candidacy = findOnlyCandidacy(candidate, term, history)
     if (candidacy === null) return holds()
     if (candidacy.log === null) return unchecked('log')
-    if (!claimsTermForEmptyLog(step) && matchesSomeLogOfCandidate(step, history)) return holds()
+    if (!claimsTermForEmptyLog(transition) && matchesSomeLogOfCandidate(transition, history)) return holds()
     const actual = lastEntryOf(candidacy.log)
     return violates(
       { own: actual, claimed },
-      { at: step.received ? candidacy : step, isSafeVariant: cannotWinExtraVotes(step, actual) },
+      {
+        at: transition.received ? candidacy : transition,
+        isSafeVariant: cannotWinExtraVotes(transition, actual),
+      },
     )
   },
 })
 
 /** A transition that sends or receives RequestVote. Its `entryId` holds lastLogIndex and lastLogTerm. */
-type VoteRequestStep = StepWith<'messageTerm' | 'entryId'>
+type VoteRequestTransition = TransitionWith<'messageTerm' | 'entryId'>
 
 /** Records that a candidate sent a request with certain arguments, and returns the candidates that did so before. */
 const recordRequest = createRunMemory()
 
 /** Returns the transition at which a server entered a term as candidate, unless it may have done so twice. */
-function findOnlyCandidacy(candidate: number, term: number, history: TraceHistory): TraceStep | null {
-  const { steps, hasGap } = history.inTerm(candidate, term)
-  const [first] = steps
+function findOnlyCandidacy(candidate: number, term: number, history: TraceHistory): TraceTransition | null {
+  const { transitions, hasGap } = history.inTerm(candidate, term)
+  const [first] = transitions
   if (first?.role !== 'candidate' || hasGap) return null
   // A server that loses the term in a crash may campaign in it again with another log.
-  const followingTerm = steps.at(-1)?.next?.term ?? term
+  const followingTerm = transitions.at(-1)?.next?.term ?? term
   return followingTerm < term ? null : first
 }
 
 /** Whether the request gives currentTerm as the lastLogTerm of an empty log. */
-function claimsTermForEmptyLog({ entryId: claimed, messageTerm }: VoteRequestStep): boolean {
+function claimsTermForEmptyLog({ entryId: claimed, messageTerm }: VoteRequestTransition): boolean {
   return claimed.index === 0 && claimed.term === messageTerm
 }
 
@@ -70,12 +73,12 @@ function claimsTermForEmptyLog({ entryId: claimed, messageTerm }: VoteRequestSte
  * Whether a request names the last entry of any log from which the candidate may have built it. A thread may build
  * the request late, from whichever log the server has by then.
  */
-function matchesSomeLogOfCandidate(step: VoteRequestStep, history: TraceHistory): boolean {
-  const { entryId: claimed, sender, messageTerm } = step
-  const { steps } = history.inTerm(sender, messageTerm)
-  const possibleSources = step.received
-    ? [...steps, steps.at(-1)?.next]
-    : steps.filter(({ causalPosition }) => causalPosition <= step.causalPosition)
+function matchesSomeLogOfCandidate(transition: VoteRequestTransition, history: TraceHistory): boolean {
+  const { entryId: claimed, sender, messageTerm } = transition
+  const { transitions } = history.inTerm(sender, messageTerm)
+  const possibleSources = transition.received
+    ? [...transitions, transitions.at(-1)?.next]
+    : transitions.filter(({ causalPosition }) => causalPosition <= transition.causalPosition)
   return possibleSources.some((source) => {
     if (!source?.log) return false
     const last = lastEntryOf(source.log)
@@ -87,9 +90,9 @@ function matchesSomeLogOfCandidate(step: VoteRequestStep, history: TraceHistory)
  * Whether a wrong lastLogIndex or lastLogTerm is harmless. A wrong claim misleads voters only if it overstates the
  * log. In the first term, all logs are still empty.
  */
-function cannotWinExtraVotes(step: VoteRequestStep, actual: RecordedEntryId): boolean {
-  if (claimsTermForEmptyLog(step)) return step.messageTerm === 1
-  return !isLessUpToDate(actual, step.entryId)
+function cannotWinExtraVotes(transition: VoteRequestTransition, actual: RecordedEntryId): boolean {
+  if (claimsTermForEmptyLog(transition)) return transition.messageTerm === 1
+  return !isLessUpToDate(actual, transition.entryId)
 }
 
 /**
@@ -102,9 +105,9 @@ const votesOncePerTerm = defineRule({
   when: ({ event, before, after }) =>
     before !== after || event.message?.kind.startsWith('RequestVote') === true,
   needs: [],
-  check(step, history) {
-    const vote = findBindingVote(step, history)
-    if (vote === null) return mayFollowUnseenCrash(step, history) ? unchecked('previousLine') : holds()
+  check(transition, history) {
+    const vote = findBindingVote(transition, history)
+    if (vote === null) return mayFollowUnseenCrash(transition, history) ? unchecked('previousLine') : holds()
     const { voter, candidate, term } = vote
     if (candidate === null || term === null) return holds()
     const earlierCandidates = recordVote(history, `${voter} ${term}`, candidate)
@@ -113,9 +116,9 @@ const votesOncePerTerm = defineRule({
     return violates(
       { first, candidate, term },
       {
-        at: (step.requestStep ?? step).decidingStep,
+        at: (transition.requestTransition ?? transition).decidingTransition,
         server: voter,
-        isSafeVariant: replacesUnusedOwnVote(step, { voter, candidate: first, term }, history),
+        isSafeVariant: replacesUnusedOwnVote(transition, { voter, candidate: first, term }, history),
       },
     )
   },
@@ -138,62 +141,66 @@ interface ShownVote {
 const recordVote = createRunMemory()
 
 /** Returns the vote that a transition shows, or `null` if there is none or a crash could still safely undo it. */
-function findBindingVote(step: TraceStep, history: TraceHistory): ShownVote | null {
-  const { node, peer, term, role } = step
-  if (step.sentVote !== null) return findSentVote(step, history)
+function findBindingVote(transition: TraceTransition, history: TraceHistory): ShownVote | null {
+  const { node, peer, term, role } = transition
+  if (transition.sentVote !== null) return findSentVote(transition, history)
   if (role === 'leader') return { voter: node, candidate: node, term }
-  if (receivesUntracedVote(step, history))
-    return peer === null ? null : { voter: peer, candidate: node, term: step.messageTerm }
+  if (receivesUntracedVote(transition, history))
+    return peer === null ? null : { voter: peer, candidate: node, term: transition.messageTerm }
   // A vote that only the state shows counts as announced unless the server may have crashed in that term.
-  if (!showsVoteOnlyInState(step, history) || mayHaveCrashedInTerm(step, history)) return null
-  return { voter: node, candidate: grantsVoteInOwnTerm(step) ? peer : step.vote, term }
+  if (!showsVoteOnlyInState(transition, history) || mayHaveCrashedInTerm(transition, history)) return null
+  return { voter: node, candidate: grantsVoteInOwnTerm(transition) ? peer : transition.vote, term }
 }
 
 /**
  * Returns the vote that a transition sends, or `null` if its term is uncertain. Many programs fill in a reply's term
  * before they adopt the request's, so a reply alone may not show the term of the vote.
  */
-function findSentVote(step: TraceStep, { habits }: TraceHistory): ShownVote | null {
-  const { node, sentVote, requestStep } = step
-  const showsTerm = sentVote === node || requestStep !== null || habits.hasExactReplyTerms
+function findSentVote(transition: TraceTransition, { habits }: TraceHistory): ShownVote | null {
+  const { node, sentVote, requestTransition } = transition
+  const showsTerm = sentVote === node || requestTransition !== null || habits.hasExactReplyTerms
   if (!showsTerm) return null
-  return { voter: node, candidate: sentVote, term: (requestStep ?? step).messageTerm ?? step.term }
+  return {
+    voter: node,
+    candidate: sentVote,
+    term: (requestTransition ?? transition).messageTerm ?? transition.term,
+  }
 }
 
 /** Whether a transition receives a vote that the voter's own lines do not show, either as a reply or in votedFor. */
-function receivesUntracedVote({ received, peer }: TraceStep, history: TraceHistory): boolean {
+function receivesUntracedVote({ received, peer }: TraceTransition, history: TraceHistory): boolean {
   if (received?.kind !== 'RequestVoteReply' || !received.granted) return false
-  const votersLastStep = peer === null ? undefined : history.lastSteps[peer]
-  const showsVotedFor = votersLastStep !== undefined && votersLastStep.vote !== null
+  const votersLastTransition = peer === null ? undefined : history.lastTransitions[peer]
+  const showsVotedFor = votersLastTransition !== undefined && votersLastTransition.vote !== null
   return !showsVotedFor && !history.recordedKinds.has('send RequestVoteReply')
 }
 
 /** Whether the server votes at this transition, in a trace that may not show the message which announces the vote. */
-function showsVoteOnlyInState(step: TraceStep, { habits, recordedKinds }: TraceHistory): boolean {
-  const { node, role, vote, before, event } = step
+function showsVoteOnlyInState(transition: TraceTransition, { habits, recordedKinds }: TraceHistory): boolean {
+  const { node, role, vote, before, event } = transition
   // In formats that log a message before handling it, such as etcd's, any new value of votedFor counts.
   const hasNewVote = vote !== before.vote && vote !== NO_VOTE
   if (event.isLoggedBeforeHandling && hasNewVote) return true
   const startsElection = event.kind === 'timeout' && role === 'candidate' && vote === node
-  if (!habits.logsReplies) return startsElection || grantsVoteInOwnTerm(step)
+  if (!habits.logsReplies) return startsElection || grantsVoteInOwnTerm(transition)
   // Replies show the votes for others. Without `send` lines, only the state shows a candidate's vote for itself.
   return startsElection && !recordedKinds.has('send') && habits.repliesAtOnce
 }
 
-function grantsVoteInOwnTerm(step: TraceStep): boolean {
-  return receives(step, 'RequestVote') && step.accepted === true && step.isInOwnTerm
+function grantsVoteInOwnTerm(transition: TraceTransition): boolean {
+  return receives(transition, 'RequestVote') && transition.accepted === true && transition.isInOwnTerm
 }
 
 /**
  * Whether a server may have lost state during a transition's term: lines are missing, it restarts, or it enters the
  * term for a second time.
  */
-function mayHaveCrashedInTerm({ node, term }: TraceStep, history: TraceHistory): boolean {
-  const { steps, hasGap } = history.inTerm(node, term)
+function mayHaveCrashedInTerm({ node, term }: TraceTransition, history: TraceHistory): boolean {
+  const { transitions, hasGap } = history.inTerm(node, term)
   if (hasGap) return true
-  return steps.some(({ event, previous }, i) => {
+  return transitions.some(({ event, previous }, i) => {
     if (i === 0) return false
-    const returnsFromAnotherTerm = previous !== steps[i - 1]
+    const returnsFromAnotherTerm = previous !== transitions[i - 1]
     return event.starts || returnsFromAnotherTerm
   })
 }
@@ -202,7 +209,7 @@ function mayHaveCrashedInTerm({ node, term }: TraceStep, history: TraceHistory):
  * Whether a vote that only votedFor shows comes right after missing lines. Those may include a crash that undid an
  * earlier vote.
  */
-function mayFollowUnseenCrash({ followsGap, vote }: TraceStep, { habits }: TraceHistory): boolean {
+function mayFollowUnseenCrash({ followsGap, vote }: TraceTransition, { habits }: TraceHistory): boolean {
   return followsGap && !habits.logsReplies && vote !== null && vote !== NO_VOTE
 }
 
@@ -210,7 +217,7 @@ function mayFollowUnseenCrash({ followsGap, vote }: TraceStep, { habits }: Trace
  * Whether a server's first vote was for itself, in an election that it has given up. It no longer uses that vote,
  * so a second one is safe.
  */
-function replacesUnusedOwnVote({ role }: TraceStep, firstVote: Vote, history: TraceHistory): boolean {
+function replacesUnusedOwnVote({ role }: TraceTransition, firstVote: Vote, history: TraceHistory): boolean {
   const { voter, candidate, term } = firstVote
   return candidate === voter && role === 'follower' && !history.inTerm(voter, term).hasLed
 }
@@ -222,37 +229,40 @@ function replacesUnusedOwnVote({ role }: TraceStep, firstVote: Vote, history: Tr
 const votesForUpToDateLog = defineRule({
   section: '§5.4.1',
   severity: 'problem',
-  when: (step) => receives(step, 'RequestVote') && step.accepted !== false,
+  when: (transition) => receives(transition, 'RequestVote') && transition.accepted !== false,
   needs: ['peer'],
-  check(step, history) {
-    const isGranted = step.accepted ?? candidateReceivesGrant(step, history)
+  check(transition, history) {
+    const isGranted = transition.accepted ?? candidateReceivesGrant(transition, history)
     if (!isGranted) return unchecked('accepted')
-    const candidatesLast = findCandidatesLastEntry(step, history)
+    const candidatesLast = findCandidatesLastEntry(transition, history)
     if (candidatesLast === null) return unchecked('entryId')
-    const votersLast = findVotersLastEntry(step)
+    const votersLast = findVotersLastEntry(transition)
     if (votersLast === null) return unchecked('log')
-    const isLogKnown = step.log !== null
-    if (isLessUpToDate(candidatesLast, votersLast) && !mayRepeatValidVote(step, candidatesLast, history))
+    const isLogKnown = transition.log !== null
+    if (
+      isLessUpToDate(candidatesLast, votersLast) &&
+      !mayRepeatValidVote(transition, candidatesLast, history)
+    )
       return violates(
         {
-          peer: step.peer,
-          term: step.messageTerm ?? step.term,
+          peer: transition.peer,
+          term: transition.messageTerm ?? transition.term,
           own: votersLast,
           theirs: candidatesLast,
           isLogKnown,
         },
-        { at: step.decidingStep },
+        { at: transition.decidingTransition },
       )
     return isLogKnown ? holds() : unchecked('log')
   },
 })
 
 /** Whether the candidate's lines show that this request was granted, in a trace where voters' lines do not. */
-function candidateReceivesGrant(step: StepWith<'peer'>, history: TraceHistory): boolean {
-  const { node: voter, peer: candidate, messageTerm, event } = step
+function candidateReceivesGrant(transition: TransitionWith<'peer'>, history: TraceHistory): boolean {
+  const { node: voter, peer: candidate, messageTerm, event } = transition
   if (history.recordedKinds.has('send RequestVoteReply')) return false
   // If votedFor shows that this request was not granted, a grant that arrived must answer a later copy of it.
-  const votedFor = event.isLoggedBeforeHandling ? null : step.stateAfterHandler.vote
+  const votedFor = event.isLoggedBeforeHandling ? null : transition.stateAfterHandler.vote
   if (votedFor !== null && votedFor !== candidate) return false
   const arrival = history.inTerm(candidate, messageTerm).grants.get(voter)
   return arrival !== undefined && outcomeOf(arrival.received) === true
@@ -262,10 +272,10 @@ function candidateReceivesGrant(step: StepWith<'peer'>, history: TraceHistory): 
  * Returns the request's lastLogIndex and lastLogTerm. If the trace omits them, returns the last entry that the
  * candidate had when it began the election, or `null` if that is unknown too.
  */
-function findCandidatesLastEntry(step: TraceStep, history: TraceHistory): RecordedEntryId | null {
-  if (step.entryId !== null) return step.entryId
-  if (step.event.isLoggedBeforeHandling) return null
-  const [candidacy] = history.inTerm(step.peer, step.messageTerm).steps
+function findCandidatesLastEntry(transition: TraceTransition, history: TraceHistory): RecordedEntryId | null {
+  if (transition.entryId !== null) return transition.entryId
+  if (transition.event.isLoggedBeforeHandling) return null
+  const [candidacy] = history.inTerm(transition.peer, transition.messageTerm).transitions
   if (candidacy?.role !== 'candidate' || candidacy.log === null) return null
   return lastEntryOf(candidacy.log)
 }
@@ -274,7 +284,7 @@ function findCandidatesLastEntry(step: TraceStep, history: TraceHistory): Record
  * Returns the voter's last entry. If its log is unknown, returns the last entry that it accepted from a leader,
  * since the log is at least that up-to-date.
  */
-function findVotersLastEntry({ log, acceptedEntry }: TraceStep): RecordedEntryId | null {
+function findVotersLastEntry({ log, acceptedEntry }: TraceTransition): RecordedEntryId | null {
   return log === null ? acceptedEntry : lastEntryOf(log)
 }
 
@@ -283,12 +293,12 @@ function findVotersLastEntry({ log, acceptedEntry }: TraceStep): RecordedEntryId
  * vote is safe even if the log has grown since.
  */
 function mayRepeatValidVote(
-  step: StepWith<'peer'>,
+  transition: TransitionWith<'peer'>,
   candidatesLast: RecordedEntryId,
   history: TraceHistory,
 ): boolean {
-  const firstVote = history.inTerm(step.node, step.messageTerm).votes.get(step.peer)
-  if (firstVote === undefined || !comesBefore(firstVote, step)) return false
+  const firstVote = history.inTerm(transition.node, transition.messageTerm).votes.get(transition.peer)
+  if (firstVote === undefined || !comesBefore(firstVote, transition)) return false
   const lastAtFirstVote = findVotersLastEntry(firstVote)
   return lastAtFirstVote === null || !isLessUpToDate(candidatesLast, lastAtFirstVote)
 }
@@ -307,8 +317,8 @@ const recordsVote = defineRule({
 })
 
 /** Whether any line but a `start` shows a vote. Otherwise, an empty votedFor may only be out of date. */
-export const showsVotes = oncePerRun(({ steps }) =>
-  steps.some(({ vote, event }) => !event.starts && vote !== null && vote !== NO_VOTE),
+export const showsVotes = oncePerRun(({ transitions }) =>
+  transitions.some(({ vote, event }) => !event.starts && vote !== null && vote !== NO_VOTE),
 )
 
 /**
@@ -318,16 +328,17 @@ export const showsVotes = oncePerRun(({ steps }) =>
 const grantsVote = defineRule({
   section: '§5.2',
   severity: 'warning',
-  when: (step) => receives(step, 'RequestVote') && step.accepted === false && step.isInOwnTerm,
+  when: (transition) =>
+    receives(transition, 'RequestVote') && transition.accepted === false && transition.isInOwnTerm,
   needs: ['messageTerm', 'term', 'vote', 'entryId', 'log', 'peer', 'isAfterHandling'],
-  check(step, history) {
-    const { term, entryId: candidatesLast, peer } = step
-    const votersLast = lastEntryOf(step.log)
+  check(transition, history) {
+    const { term, entryId: candidatesLast, peer } = transition
+    const votersLast = lastEntryOf(transition.log)
     if (!canCompareLogs(votersLast, candidatesLast)) return unchecked('entryId')
     if (isLessUpToDate(candidatesLast, votersLast)) return holds()
-    if (hasNoUseForCandidate(step) || mayWaitForLeader(step, history)) return holds()
-    if (mayBeReplyToEarlierRequest(step)) return holds()
-    if (hasVotedForAnother(step, history)) return holds()
+    if (hasNoUseForCandidate(transition) || mayWaitForLeader(transition, history)) return holds()
+    if (mayBeReplyToEarlierRequest(transition)) return holds()
+    if (hasVotedForAnother(transition, history)) return holds()
     return violates({ peer, term })
   },
 })
@@ -342,7 +353,7 @@ function canCompareLogs(votersLast: RecordedEntryId, candidatesLast: RecordedEnt
 }
 
 /** Whether a server campaigns or leads itself, or has heard from this term's leader. It then need not vote. */
-function hasNoUseForCandidate({ role, term, lastLeaderContact }: StepWith<'term'>): boolean {
+function hasNoUseForCandidate({ role, term, lastLeaderContact }: TransitionWith<'term'>): boolean {
   const mayBeFollower = role === null || role === 'follower'
   return !mayBeFollower || lastLeaderContact?.messageTerm === term
 }
@@ -351,7 +362,10 @@ function hasNoUseForCandidate({ role, term, lastLeaderContact }: StepWith<'term'
  * Whether a refusal may be meant to protect a current leader. With PreVote or Thesis §4.2.3, a server refuses
  * votes for as long as it believes that there is a leader.
  */
-function mayWaitForLeader({ term, oldTerm }: TraceStep, { habits, recordedKinds }: TraceHistory): boolean {
+function mayWaitForLeader(
+  { term, oldTerm }: TraceTransition,
+  { habits, recordedKinds }: TraceHistory,
+): boolean {
   const protectsLeaders = habits.ignoresCandidates === 'yes' || recordedKinds.has('recv PreVote')
   return protectsLeaders && oldTerm === term
 }
@@ -360,14 +374,17 @@ function mayWaitForLeader({ term, oldTerm }: TraceStep, { habits, recordedKinds 
  * Whether the refusal may belong to another request, because it is logged neither at the same time as this one nor
  * on the next line.
  */
-function mayBeReplyToEarlierRequest({ replyStep, event, next }: TraceStep): boolean {
-  return replyStep?.event.at !== event.at && replyStep !== next
+function mayBeReplyToEarlierRequest({ replyTransition, event, next }: TraceTransition): boolean {
+  return replyTransition?.event.at !== event.at && replyTransition !== next
 }
 
-function hasVotedForAnother({ node, term, peer, causalPosition }: TraceStep, history: TraceHistory): boolean {
+function hasVotedForAnother(
+  { node, term, peer, causalPosition }: TraceTransition,
+  history: TraceHistory,
+): boolean {
   return [...history.inTerm(node, term).votes].some(
-    ([candidate, voteStep]) =>
-      candidate !== NO_VOTE && candidate !== peer && voteStep.causalPosition <= causalPosition,
+    ([candidate, voteTransition]) =>
+      candidate !== NO_VOTE && candidate !== peer && voteTransition.causalPosition <= causalPosition,
   )
 }
 

@@ -1,7 +1,7 @@
 // What a rule of the trace checker can conclude about a transition: one line of the trace, with the server's state
 // before and after.
 
-import type { TraceStep } from '../../history/step.ts'
+import type { TraceTransition } from '../../history/transition.ts'
 import type { MissingEvidence } from './evidence.ts'
 
 /** A rule's conclusion. `Details` are the values that the description of a violation needs. */
@@ -13,7 +13,7 @@ export type RuleResult<Details> =
 /** How a violation is reported, where that differs from the default. */
 export interface ViolationOptions {
   /** The transition to report, if it is not the one being checked. */
-  readonly at?: TraceStep
+  readonly at?: TraceTransition
   /** The server at fault, if it is not that transition's. */
   readonly server?: number
   /**

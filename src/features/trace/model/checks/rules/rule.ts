@@ -4,12 +4,12 @@
 
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { TraceHistory } from '../../history/history.ts'
-import type { TraceStep } from '../../history/step.ts'
-import type { StepEvidence, StepWith } from './evidence.ts'
+import type { TraceTransition } from '../../history/transition.ts'
+import type { TransitionEvidence, TransitionWith } from './evidence.ts'
 import type { RuleResult } from './rule-result.ts'
 
 /** A rule of Raft, and how to check a trace against it. */
-export interface TraceRule<Needs extends StepEvidence, Details> {
+export interface TraceRule<Needs extends TransitionEvidence, Details> {
   /** Where the paper states the rule. */
   readonly section: PaperSection
   /**
@@ -18,11 +18,11 @@ export interface TraceRule<Needs extends StepEvidence, Details> {
    */
   readonly severity: 'problem' | 'consequence' | 'warning'
   /** Selects the transitions to which the rule applies. They are checked in causal order. */
-  readonly when: (step: TraceStep) => boolean
+  readonly when: (transition: TraceTransition) => boolean
   /** The values of a transition that `check` relies on. Where one is unknown, the rule is listed as not checked. */
   readonly needs: readonly Needs[]
   /** Checks a transition that `when` has selected. */
-  check(step: StepWith<Needs>, history: TraceHistory): RuleResult<Details>
+  check(transition: TransitionWith<Needs>, history: TraceHistory): RuleResult<Details>
 }
 
 /**
@@ -32,7 +32,7 @@ export interface TraceRule<Needs extends StepEvidence, Details> {
 export const MAX_HANDLER_MICROS = 1000
 
 /** Infers a rule's types, so that the evidence it needs is not nullable in its check. */
-export const defineRule = <const Needs extends StepEvidence, Details extends object>(
+export const defineRule = <const Needs extends TransitionEvidence, Details extends object>(
   rule: TraceRule<Needs, Details>,
 ) => rule
 
@@ -64,11 +64,11 @@ export function createRunMemory(): (history: TraceHistory, key: string, value: n
 }
 
 /** Whether `first` comes before `second` in the run's causal order, where a message is sent before it is received. */
-export const comesBefore = (first: TraceStep, second: TraceStep): boolean =>
+export const comesBefore = (first: TraceTransition, second: TraceTransition): boolean =>
   first.causalPosition < second.causalPosition
 
 /** Whether a transition receives a message of one of these kinds. */
-export const receives = ({ received }: TraceStep, ...kinds: readonly string[]): boolean =>
+export const receives = ({ received }: TraceTransition, ...kinds: readonly string[]): boolean =>
   received !== null && kinds.includes(received.kind)
 
 /**
@@ -76,16 +76,17 @@ export const receives = ({ received }: TraceStep, ...kinds: readonly string[]): 
  * first line, and its `start`, `crash` and `apply` lines, never count.
  */
 export function changes(
-  { before, after, event, previous }: TraceStep,
-  field: keyof TraceStep['after'],
+  { before, after, event, previous }: TraceTransition,
+  field: keyof TraceTransition['after'],
 ): boolean {
   if (previous === null || event.starts || event.kind === 'crash' || event.kind === 'apply') return false
   return after[field] === null || after[field] !== before[field]
 }
 
 /** Whether a server starts again at a transition. */
-export const restarts = ({ event, previous }: TraceStep): boolean => event.starts && previous !== null
+export const restarts = ({ event, previous }: TraceTransition): boolean => event.starts && previous !== null
 
 /** Whether a server becomes leader at a transition, or may do so. */
-export const becomesLeader = (step: TraceStep): boolean =>
-  (step.role === null || step.role === 'leader') && (changes(step, 'role') || changes(step, 'term'))
+export const becomesLeader = (transition: TraceTransition): boolean =>
+  (transition.role === null || transition.role === 'leader') &&
+  (changes(transition, 'role') || changes(transition, 'term'))

@@ -16,8 +16,8 @@ import {
   termsDiffer,
   UNKNOWN_ENTRY_TERM,
 } from '../../history/logs.ts'
-import type { TraceStep } from '../../history/step.ts'
-import type { StepWith } from './evidence.ts'
+import type { TraceTransition } from '../../history/transition.ts'
+import type { TransitionWith } from './evidence.ts'
 import { becomesLeader, changes, comesBefore, createRunMemory, defineRule, oncePerRun } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
@@ -27,13 +27,13 @@ const electionSafety = defineRule({
   severity: 'consequence',
   when: ({ before, after, event }) => before !== after || event.message?.kind === 'AppendEntries',
   needs: [],
-  check(step, history) {
+  check(transition, history) {
     const { recordedKinds } = history
     const requestsShowLeaders =
       recordedKinds.has('recv AppendEntries') || recordedKinds.has('send AppendEntries')
-    if (!requestsShowLeaders && step.role === null) return unchecked('role')
-    const leadership = findLeadership(step)
-    const showsTerm = step.term !== null || leadership !== null
+    if (!requestsShowLeaders && transition.role === null) return unchecked('role')
+    const leadership = findLeadership(transition)
+    const showsTerm = transition.term !== null || leadership !== null
     if (!requestsShowLeaders && !showsTerm) return unchecked('term')
     if (leadership === null) return holds()
     const { leader, term } = leadership
@@ -52,7 +52,14 @@ interface Leadership {
 /**
  * Returns the leader that a transition shows: the sender of its AppendEntries, or else its own server if that leads.
  */
-function findLeadership({ event, sender, messageTerm, node, role, term }: TraceStep): Leadership | null {
+function findLeadership({
+  event,
+  sender,
+  messageTerm,
+  node,
+  role,
+  term,
+}: TraceTransition): Leadership | null {
   if (event.message?.kind === 'AppendEntries' && messageTerm !== null)
     return sender === null ? null : { leader: sender, term: messageTerm }
   return role === 'leader' && term !== null ? { leader: node, term } : null
@@ -65,12 +72,13 @@ const recordLeader = createRunMemory()
 const leaderAppendOnly = defineRule({
   section: 'Fig. 3',
   severity: 'problem',
-  when: (step) => changes(step, 'log') && (step.role === null || step.role === 'leader'),
+  when: (transition) =>
+    changes(transition, 'log') && (transition.role === null || transition.role === 'leader'),
   needs: ['log', 'oldLog', 'role', 'oldRole'],
-  check(step, history) {
-    const { oldRole, oldLog, unchangedLength: keptLength } = step
+  check(transition, history) {
+    const { oldRole, oldLog, unchangedLength: keptLength } = transition
     if (oldRole !== 'leader' || keptLength >= oldLog.length) return holds()
-    if (mayHaveRestartedUnseen(step, history)) return holds()
+    if (mayHaveRestartedUnseen(transition, history)) return holds()
     return violates({ first: keptLength + 1, last: oldLog.length })
   },
 })
@@ -79,9 +87,10 @@ const leaderAppendOnly = defineRule({
  * Whether a restart that was not logged can explain a leader's lost entries. A cluster's only voter can restart
  * and win a new term between two lines, and lose the entries that it had not committed.
  */
-function mayHaveRestartedUnseen(step: TraceStep, history: TraceHistory): boolean {
-  const keepsCommittedEntries = step.oldCommit !== null && step.unchangedLength >= step.oldCommit
-  return history.electsItself(step) && keepsCommittedEntries
+function mayHaveRestartedUnseen(transition: TraceTransition, history: TraceHistory): boolean {
+  const keepsCommittedEntries =
+    transition.oldCommit !== null && transition.unchangedLength >= transition.oldCommit
+  return history.electsItself(transition) && keepsCommittedEntries
 }
 
 /**
@@ -91,15 +100,15 @@ function mayHaveRestartedUnseen(step: TraceStep, history: TraceHistory): boolean
 const logMatching = defineRule({
   section: 'Fig. 3',
   severity: 'consequence',
-  when: (step) => step.previous === null || step.event.starts || changes(step, 'log'),
+  when: (transition) => transition.previous === null || transition.event.starts || changes(transition, 'log'),
   needs: ['log'],
-  check(step, history) {
-    const { log } = step
-    const firstNewIndex = recordLog(step, history)
+  check(transition, history) {
+    const { log } = transition
+    const firstNewIndex = recordLog(transition, history)
     for (let index = firstNewIndex; index <= log.length; index++) {
       const term = findTerm(log, index)
       const isTermKnown = term !== UNKNOWN_ENTRY_TERM
-      const firstCopy = recordEntry(step, index, history)
+      const firstCopy = recordEntry(transition, index, history)
       if (firstCopy === null || !isTermKnown) continue
       const differsBefore = termsDiffer(findTerm(log, index - 1), findTerm(firstCopy.log, index - 1))
       if (differsBefore || commandsDiffer(log, firstCopy.log, index))
@@ -112,7 +121,7 @@ const logMatching = defineRule({
 const latestLogsByServer = oncePerRun(() => new Map<number, Log>())
 
 /** Remembers a server's log, and returns the index of the first entry that is new in it. */
-function recordLog({ node, log }: StepWith<'log'>, history: TraceHistory): number {
+function recordLog({ node, log }: TransitionWith<'log'>, history: TraceHistory): number {
   const previousLog = latestLogsByServer(history).get(node)
   latestLogsByServer(history).set(node, log)
   const knownLength = previousLog === undefined ? 0 : countCommonEntries(previousLog, log)
@@ -120,15 +129,19 @@ function recordLog({ node, log }: StepWith<'log'>, history: TraceHistory): numbe
 }
 
 /** The transition whose log first held each entry, keyed by index and term. */
-const firstCopies = oncePerRun(() => new Map<string, StepWith<'log'>>())
+const firstCopies = oncePerRun(() => new Map<string, TransitionWith<'log'>>())
 
 /**
  * Remembers an entry of a transition's log, and returns the earlier transition that first showed it, if there is one.
  */
-function recordEntry(step: StepWith<'log'>, index: number, history: TraceHistory): StepWith<'log'> | null {
-  const key = `${index} ${findTerm(step.log, index)}`
+function recordEntry(
+  transition: TransitionWith<'log'>,
+  index: number,
+  history: TraceHistory,
+): TransitionWith<'log'> | null {
+  const key = `${index} ${findTerm(transition.log, index)}`
   const firstCopy = firstCopies(history).get(key) ?? null
-  if (firstCopy === null) firstCopies(history).set(key, step)
+  if (firstCopy === null) firstCopies(history).set(key, transition)
   return firstCopy
 }
 
@@ -145,21 +158,23 @@ const leaderCompleteness = defineRule({
   severity: 'consequence',
   when: becomesLeader,
   needs: ['role', 'term', 'log', 'commit'],
-  check(step, history) {
-    const { node, term, log } = step
+  check(transition, history) {
+    const { node, term, log } = transition
     const isAlreadyChecked = recordWinner(history, `${term}`, node).includes(node)
     if (isAlreadyChecked) return holds()
-    const lacking = [...history.committed].filter(([index, { step: commitStep, term: entryTerm }]) => {
-      const isFromEarlierTerm = commitStep.term !== null && commitStep.term < term
-      const wasCommittedBefore = isFromEarlierTerm && comesBefore(commitStep, step)
-      return wasCommittedBefore && lacksEntry(log, { index, term: entryTerm })
-    })
+    const lacking = [...history.committed].filter(
+      ([index, { transition: commitTransition, term: entryTerm }]) => {
+        const isFromEarlierTerm = commitTransition.term !== null && commitTransition.term < term
+        const wasCommittedBefore = isFromEarlierTerm && comesBefore(commitTransition, transition)
+        return wasCommittedBefore && lacksEntry(log, { index, term: entryTerm })
+      },
+    )
     const [example] = lacking
     if (example === undefined) return holds()
     // Report one of the missing entries, the server that committed it, and the range of all of them.
-    const [index, { step: commitStep }] = example
+    const [index, { transition: commitTransition }] = example
     const [first = index, last = index] = extent(lacking, ([lackingIndex]) => lackingIndex)
-    return violates({ term, index, other: commitStep.node, first, last })
+    return violates({ term, index, other: commitTransition.node, first, last })
   },
 })
 
@@ -170,10 +185,13 @@ const recordWinner = createRunMemory()
 const stateMachineSafety = defineRule({
   section: 'Fig. 3',
   severity: 'consequence',
-  when: (step) => step.appliedIndex > 0 || changes(step, 'commit') || changes(step, 'log'),
+  when: (transition) =>
+    transition.appliedIndex > 0 || changes(transition, 'commit') || changes(transition, 'log'),
   needs: [],
-  check: (step, history) =>
-    step.appliedIndex > 0 ? checkAppliedCommand(step, history) : checkCommittedEntries(step, history),
+  check: (transition, history) =>
+    transition.appliedIndex > 0
+      ? checkAppliedCommand(transition, history)
+      : checkCommittedEntries(transition, history),
 })
 
 /**
@@ -190,9 +208,9 @@ const firstAppliesByIndex = oncePerRun(
 )
 
 /** Compares an applied command with the first one that any server applied at that index. */
-function checkAppliedCommand(step: TraceStep, history: TraceHistory): RuleResult<Divergence> {
-  const { node, appliedIndex: index } = step
-  const { command } = step.event
+function checkAppliedCommand(transition: TraceTransition, history: TraceHistory): RuleResult<Divergence> {
+  const { node, appliedIndex: index } = transition
+  const { command } = transition.event
   if (command === null) return holds()
   const first = firstAppliesByIndex(history).get(index) ?? { node, command }
   firstAppliesByIndex(history).set(index, first)
@@ -204,8 +222,8 @@ function checkAppliedCommand(step: TraceStep, history: TraceHistory): RuleResult
 const comparedLengths = oncePerRun(() => new Map<number, number>())
 
 /** Compares the entries that a server has newly committed, or replaced, with the first that were committed. */
-function checkCommittedEntries(step: TraceStep, history: TraceHistory): RuleResult<Divergence> {
-  const { node, log, commit, unchangedLength } = step
+function checkCommittedEntries(transition: TraceTransition, history: TraceHistory): RuleResult<Divergence> {
+  const { node, log, commit, unchangedLength } = transition
   if (log === null) return unchecked('log')
   if (commit === null) return unchecked('commit')
   const comparedLength = Math.min(comparedLengths(history).get(node) ?? 0, unchangedLength)
@@ -215,7 +233,7 @@ function checkCommittedEntries(step: TraceStep, history: TraceHistory): RuleResu
     const term = findTerm(log, index)
     const first = history.committed.get(index)
     if (first !== undefined && termsDiffer(term, first.term))
-      return violates({ other: first.step.node, index, commands: null, terms: [term, first.term] })
+      return violates({ other: first.transition.node, index, commands: null, terms: [term, first.term] })
   }
   return holds()
 }

@@ -9,8 +9,8 @@
 import { NO_VOTE } from '../../events/event.ts'
 import { mayKnowLeader } from '../../history/habits.ts'
 import type { TraceHistory } from '../../history/history.ts'
-import type { TraceStep } from '../../history/step.ts'
-import type { StepWith } from './evidence.ts'
+import type { TraceTransition } from '../../history/transition.ts'
+import type { TransitionWith } from './evidence.ts'
 import { changes, comesBefore, defineRule, oncePerRun, receives, restarts } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
@@ -20,13 +20,13 @@ const termIncreases = defineRule({
   severity: 'problem',
   when: ({ event }) => event.kind !== 'apply' && event.kind !== 'crash',
   needs: ['term'],
-  check(step, history) {
-    const { term, announcedTerm, event } = step
-    const oldTerm = step.oldTerm ?? 0
+  check(transition, history) {
+    const { term, announcedTerm, event } = transition
+    const oldTerm = transition.oldTerm ?? 0
     const details = { term, oldTerm: Math.max(announcedTerm, oldTerm), isRestart: event.starts }
-    if (fallsBelowAnnouncedTerm(step)) return violates(details)
-    if (mayHaveLostUnsavedTerm(step, history)) return holds()
-    if (fallsAcrossMissingLines(step)) return unchecked('previousLine')
+    if (fallsBelowAnnouncedTerm(transition)) return violates(details)
+    if (mayHaveLostUnsavedTerm(transition, history)) return holds()
+    if (fallsAcrossMissingLines(transition)) return unchecked('previousLine')
     if (term >= oldTerm) return holds()
     const losesUnseenTermInRestart = event.starts
     return violates(details, { isSafeVariant: losesUnseenTermInRestart })
@@ -34,7 +34,7 @@ const termIncreases = defineRule({
 })
 
 /** Whether the server is now in a lower term than one of its earlier messages had. */
-function fallsBelowAnnouncedTerm({ term, announcedTerm, event }: StepWith<'term'>): boolean {
+function fallsBelowAnnouncedTerm({ term, announcedTerm, event }: TransitionWith<'term'>): boolean {
   // etcd logs a message when it is queued, before the term is saved. After a restart, it may never have been sent.
   const mayHaveCrashedBeforeSending = event.starts && event.isLoggedBeforeHandling
   return term < announcedTerm && !mayHaveCrashedBeforeSending
@@ -44,28 +44,28 @@ function fallsBelowAnnouncedTerm({ term, announcedTerm, event }: StepWith<'term'
  * Whether a crash may have lost a term that was not saved yet. A correct server may show a term before it has
  * saved it, as long as it has not sent the term to another server.
  */
-function mayHaveLostUnsavedTerm(step: TraceStep, history: TraceHistory): boolean {
-  if (history.habits.savesInBackground || wasUnannouncedCandidate(step, history)) return true
+function mayHaveLostUnsavedTerm(transition: TraceTransition, history: TraceHistory): boolean {
+  if (history.habits.savesInBackground || wasUnannouncedCandidate(transition, history)) return true
   const wouldShowAnnouncement = history.recordedKinds.has('send')
-  return seemsRestarted(step) && wouldShowAnnouncement
+  return seemsRestarted(transition) && wouldShowAnnouncement
 }
 
 /**
  * Whether the server was a candidate that had not asked for votes yet. It may then still have been saving its
  * term, even in a program that replies at once.
  */
-function wasUnannouncedCandidate(step: TraceStep, { recordedKinds }: TraceHistory): boolean {
-  const { oldRole, oldTerm, announcedTerm } = step
+function wasUnannouncedCandidate(transition: TraceTransition, { recordedKinds }: TraceHistory): boolean {
+  const { oldRole, oldTerm, announcedTerm } = transition
   return oldRole === 'candidate' && announcedTerm < (oldTerm ?? 0) && recordedKinds.has('send RequestVote')
 }
 
 /** Whether a transition is a `start` line or lowers commitIndex, which only a restart should do. */
-function seemsRestarted({ event, commit, oldCommit }: TraceStep): boolean {
+function seemsRestarted({ event, commit, oldCommit }: TraceTransition): boolean {
   return event.starts || (commit !== null && commit < (oldCommit ?? 0))
 }
 
 /** Whether the term is lower after a gap in the trace. The missing lines may include a restart that explains it. */
-function fallsAcrossMissingLines({ followsGap, term, previous }: StepWith<'term'>): boolean {
+function fallsAcrossMissingLines({ followsGap, term, previous }: TransitionWith<'term'>): boolean {
   return followsGap && term < (previous?.term ?? 0)
 }
 
@@ -73,18 +73,18 @@ function fallsAcrossMissingLines({ followsGap, term, previous }: StepWith<'term'
 const voteIsKept = defineRule({
   section: '§5.2',
   severity: 'problem',
-  when: (step) => restarts(step) || changes(step, 'vote'),
+  when: (transition) => restarts(transition) || changes(transition, 'vote'),
   needs: ['vote', 'term', 'oldTerm', 'isAfterHandling'],
-  check(step, history) {
-    const { term, oldTerm, vote, event } = step
-    const candidate = step.before.vote ?? NO_VOTE
+  check(transition, history) {
+    const { term, oldTerm, vote, event } = transition
+    const candidate = transition.before.vote ?? NO_VOTE
     const clearsVoteWithinTerm = term === oldTerm && candidate !== NO_VOTE && vote === NO_VOTE
     if (!clearsVoteWithinTerm) return holds()
-    if (!mustHaveSavedVote(step, candidate, history))
+    if (!mustHaveSavedVote(transition, candidate, history))
       return history.habits.logsReplies ? holds() : unchecked('accepted')
     return violates(
       { term, candidate, isRestart: event.starts },
-      { isSafeVariant: canDoWithoutVote(step, candidate, history) },
+      { isSafeVariant: canDoWithoutVote(transition, candidate, history) },
     )
   },
 })
@@ -93,11 +93,11 @@ const voteIsKept = defineRule({
  * Whether the vote for `candidate` had to be on disk before this transition. A vote is saved before it is sent. A
  * program that replies at once also saves its own vote at once.
  */
-function mustHaveSavedVote(step: TraceStep, candidate: number, history: TraceHistory): boolean {
-  if (candidate === step.node && history.habits.repliesAtOnce) return true
-  const { steps } = history.inTerm(step.node, step.term)
-  return steps.some(
-    (sending) => comesBefore(sending, step) && sending.sentVote === candidate && sending.isInOwnTerm,
+function mustHaveSavedVote(transition: TraceTransition, candidate: number, history: TraceHistory): boolean {
+  if (candidate === transition.node && history.habits.repliesAtOnce) return true
+  const { transitions } = history.inTerm(transition.node, transition.term)
+  return transitions.some(
+    (sending) => comesBefore(sending, transition) && sending.sentVote === candidate && sending.isInOwnTerm,
   )
 }
 
@@ -105,14 +105,15 @@ function mustHaveSavedVote(step: TraceStep, candidate: number, history: TraceHis
  * Whether forgetting a vote can be safe. A server that leads the term, or has heard from its leader, can refuse
  * candidates for that reason. A candidate that has given up no longer uses its vote.
  */
-function canDoWithoutVote(step: TraceStep, candidate: number, history: TraceHistory): boolean {
-  const isUnusedOwnVote = candidate === step.node && !history.inTerm(step.node, step.term).hasLed
+function canDoWithoutVote(transition: TraceTransition, candidate: number, history: TraceHistory): boolean {
+  const isUnusedOwnVote =
+    candidate === transition.node && !history.inTerm(transition.node, transition.term).hasLed
   if (isUnusedOwnVote) return true
-  if (step.event.starts) return mayHaveStoppedWhileSaving(step, 'vote', history)
-  if (step.role === 'leader') return true
-  const leaderRequests = [...step.possibleCauses, step.lastLeaderContact]
+  if (transition.event.starts) return mayHaveStoppedWhileSaving(transition, 'vote', history)
+  if (transition.role === 'leader') return true
+  const leaderRequests = [...transition.possibleCauses, transition.lastLeaderContact]
   return leaderRequests.some(
-    (request) => request?.received && request.isInOwnTerm && request.term === step.term,
+    (request) => request?.received && request.isInOwnTerm && request.term === transition.term,
   )
 }
 
@@ -123,22 +124,22 @@ function canDoWithoutVote(step: TraceStep, candidate: number, history: TraceHist
 const newTermClearsVote = defineRule({
   section: '§5.2',
   severity: 'warning',
-  when: (step) => step.received !== null && changes(step, 'term'),
+  when: (transition) => transition.received !== null && changes(transition, 'term'),
   needs: ['term', 'oldTerm', 'vote', 'peer', 'isAfterHandling'],
-  check(step, history) {
-    if (!keepsVoteIntoNewTerm(step) || disregardsOldVotes(history)) return holds()
-    return violates({ candidate: step.vote, term: step.term })
+  check(transition, history) {
+    if (!keepsVoteIntoNewTerm(transition) || disregardsOldVotes(history)) return holds()
+    return violates({ candidate: transition.vote, term: transition.term })
   },
 })
 
 /** Whether a server adopts a message's higher term, but leaves its vote from the old term in votedFor. */
-function keepsVoteIntoNewTerm(step: TraceStep): boolean {
-  const { node, peer, term, oldTerm, vote, role, before, received } = step
+function keepsVoteIntoNewTerm(transition: TraceTransition): boolean {
+  const { node, peer, term, oldTerm, vote, role, before, received } = transition
   const adoptsTerm = received !== null && term !== null && oldTerm !== null && term > oldTerm
   if (!adoptsTerm || vote === null || vote === NO_VOTE) return false
   // The same value can be a new vote: for itself if the server campaigns, or for the sender of the message.
   const mayBeNewVote = vote === node ? role !== 'follower' : vote === peer
-  return vote === before.vote && vote === step.stateAfterHandler.vote && !mayBeNewVote
+  return vote === before.vote && vote === transition.stateAfterHandler.vote && !mayBeNewVote
 }
 
 /**
@@ -146,9 +147,9 @@ function keepsVoteIntoNewTerm(step: TraceStep): boolean {
  * for another candidate. Some programs store the term of a vote instead of clearing the vote.
  */
 const disregardsOldVotes = oncePerRun((history) =>
-  history.steps.filter(keepsVoteIntoNewTerm).some(({ node, term, vote }) => {
-    const { steps } = history.inTerm(node, term)
-    return steps.some(
+  history.transitions.filter(keepsVoteIntoNewTerm).some(({ node, term, vote }) => {
+    const { transitions } = history.inTerm(node, term)
+    return transitions.some(
       (later) => later.sentVote !== null && later.sentVote !== vote && later.before.vote === vote,
     )
   }),
@@ -164,26 +165,29 @@ const logIsKept = defineRule({
   severity: 'problem',
   when: restarts,
   needs: ['log', 'oldLog', 'isAfterHandling'],
-  check(step, history) {
-    const { unchangedLength: keptLength, oldLog } = step
+  check(transition, history) {
+    const { unchangedLength: keptLength, oldLog } = transition
     if (keptLength === oldLog.length) return holds()
-    const mustHaveSaved = losesAcknowledgedEntry(step) || history.habits.repliesAtOnce
+    const mustHaveSaved = losesAcknowledgedEntry(transition) || history.habits.repliesAtOnce
     if (!mustHaveSaved) return history.habits.logsReplies ? holds() : unchecked('accepted')
     return violates(
-      { first: keptLength + 1, last: oldLog.length, isCounted: losesCountedEntry(step) },
-      { isSafeVariant: !losesCountedEntry(step) || mayHaveStoppedWhileSaving(step, 'log', history) },
+      { first: keptLength + 1, last: oldLog.length, isCounted: losesCountedEntry(transition) },
+      {
+        isSafeVariant:
+          !losesCountedEntry(transition) || mayHaveStoppedWhileSaving(transition, 'log', history),
+      },
     )
   },
 })
 
-function losesAcknowledgedEntry({ unchangedLength: keptLength, acknowledged }: TraceStep): boolean {
+function losesAcknowledgedEntry({ unchangedLength: keptLength, acknowledged }: TraceTransition): boolean {
   return keptLength < (acknowledged?.index ?? 0)
 }
 
 /** Whether a transition loses an acknowledged or committed entry, which a leader may have counted toward a majority. */
-function losesCountedEntry(step: TraceStep): boolean {
-  const losesCommittedEntry = step.unchangedLength < (step.oldCommit ?? 0)
-  return losesAcknowledgedEntry(step) || losesCommittedEntry
+function losesCountedEntry(transition: TraceTransition): boolean {
+  const losesCommittedEntry = transition.unchangedLength < (transition.oldCommit ?? 0)
+  return losesAcknowledgedEntry(transition) || losesCommittedEntry
 }
 
 /**
@@ -191,19 +195,23 @@ function losesCountedEntry(step: TraceStep): boolean {
  * message never arrived. A server can be stopped after it has logged a change and its message, but before it saves the
  * change and sends the message.
  */
-function mayHaveStoppedWhileSaving(restart: TraceStep, lost: 'vote' | 'log', history: TraceHistory): boolean {
-  const lastStep = restart.previous
-  if (lastStep === null || lastStep.sent === null) return false
-  const wouldShowArrival = history.recordedKinds.has(`recv ${lastStep.sent.kind}`)
-  const changedVote = lastStep.before.vote !== lastStep.vote
+function mayHaveStoppedWhileSaving(
+  restart: TraceTransition,
+  lost: 'vote' | 'log',
+  history: TraceHistory,
+): boolean {
+  const lastTransition = restart.previous
+  if (lastTransition === null || lastTransition.sent === null) return false
+  const wouldShowArrival = history.recordedKinds.has(`recv ${lastTransition.sent.kind}`)
+  const changedVote = lastTransition.before.vote !== lastTransition.vote
   const wroteLostEntries =
-    lastStep.log !== lastStep.oldLog && lastStep.unchangedLength <= restart.unchangedLength
+    lastTransition.log !== lastTransition.oldLog && lastTransition.unchangedLength <= restart.unchangedLength
   const wroteWhatWasLost = lost === 'vote' ? changedVote : wroteLostEntries
-  return wouldShowArrival && wroteWhatWasLost && !mayHaveArrived(lastStep, history)
+  return wouldShowArrival && wroteWhatWasLost && !mayHaveArrived(lastTransition, history)
 }
 
 /** Whether the peer received a reply that can be the one which `sending` sent. */
-function mayHaveArrived(sending: TraceStep, history: TraceHistory): boolean {
+function mayHaveArrived(sending: TraceTransition, history: TraceHistory): boolean {
   const { node, peer, messageTerm, sent } = sending
   const { grants, replies } = history.inTerm(peer, messageTerm)
   const arrival = sent?.kind === 'RequestVoteReply' ? grants.get(node) : replies.get(node)?.at(-1)
@@ -229,7 +237,7 @@ const startsAsFollower = defineRule({
 const commitIndexIncreases = defineRule({
   section: 'Fig. 2',
   severity: 'warning',
-  when: (step) => changes(step, 'commit'),
+  when: (transition) => changes(transition, 'commit'),
   needs: ['commit', 'oldCommit'],
   check: ({ commit, oldCommit }) => (commit < oldCommit ? violates({ commit, oldCommit }) : holds()),
 })
@@ -244,11 +252,14 @@ const adoptsHigherTerm = defineRule({
   when: ({ received }) =>
     received !== null && received.kind !== 'Other' && !received.kind.startsWith('PreVote'),
   needs: ['term', 'messageTerm', 'peer'],
-  check(step, history) {
-    const { term, messageTerm, peer, received, ignoresTerm: staysInLowerTerm } = step
+  check(transition, history) {
+    const { term, messageTerm, peer, received, ignoresTerm: staysInLowerTerm } = transition
     if (!staysInLowerTerm) return holds()
-    if (mayDropOutdatedReply(step, history) || mayIgnoreCandidate(step, history)) return holds()
-    return violates({ peer, kind: received?.kind, term, messageTerm }, { isSafeVariant: isAsIfLost(step) })
+    if (mayDropOutdatedReply(transition, history) || mayIgnoreCandidate(transition, history)) return holds()
+    return violates(
+      { peer, kind: received?.kind, term, messageTerm },
+      { isSafeVariant: isAsIfLost(transition) },
+    )
   },
 })
 
@@ -256,23 +267,26 @@ const adoptsHigherTerm = defineRule({
  * Whether the server may have dropped a reply because it answers a request from an earlier term. That is ruled out
  * if the server steps down, or if the program also ignores replies of this kind that it is waiting for.
  */
-function mayDropOutdatedReply({ received, role, oldRole }: TraceStep, { habits }: TraceHistory): boolean {
+function mayDropOutdatedReply(
+  { received, role, oldRole }: TraceTransition,
+  { habits }: TraceHistory,
+): boolean {
   const stepsDown = role === 'follower' && (oldRole === 'leader' || oldRole === 'candidate')
   if (!received?.kind.endsWith('Reply') || stepsDown) return false
   return !habits.ignoredReplyKinds.has(received.kind)
 }
 
 /** Whether the server may be ignoring a RequestVote because it believes that there is a leader (Thesis §4.2.3). */
-function mayIgnoreCandidate(step: TraceStep, { habits }: TraceHistory): boolean {
-  const withholdsVote = receives(step, 'RequestVote') && !step.accepted
-  return withholdsVote && habits.ignoresCandidates !== 'no' && mayKnowLeader(step)
+function mayIgnoreCandidate(transition: TraceTransition, { habits }: TraceHistory): boolean {
+  const withholdsVote = receives(transition, 'RequestVote') && !transition.accepted
+  return withholdsVote && habits.ignoresCandidates !== 'no' && mayKnowLeader(transition)
 }
 
 /**
  * Whether the server neither accepts a message nor changes its vote. Ignoring a message is as safe as losing it.
  * Acting on it in the old term is not.
  */
-function isAsIfLost({ accepted, before, vote }: TraceStep): boolean {
+function isAsIfLost({ accepted, before, vote }: TraceTransition): boolean {
   const changesVote = before.vote !== null && before.vote !== vote
   return !accepted && !changesVote
 }
@@ -281,18 +295,18 @@ function isAsIfLost({ accepted, before, vote }: TraceStep): boolean {
 const rejectsStaleTerm = defineRule({
   section: '§5.1',
   severity: 'problem',
-  when: (step) => receives(step, 'RequestVote', 'AppendEntries', 'InstallSnapshot'),
+  when: (transition) => receives(transition, 'RequestVote', 'AppendEntries', 'InstallSnapshot'),
   needs: ['messageTerm', 'peer'],
-  check(step) {
-    const { messageTerm, peer, received } = step
-    const term = lowestTermOnArrival(step)
-    if (messageTerm >= term || !step.accepted) return holds()
-    return violates({ peer, kind: received?.kind, term, messageTerm }, { at: step.decidingStep })
+  check(transition) {
+    const { messageTerm, peer, received } = transition
+    const term = lowestTermOnArrival(transition)
+    if (messageTerm >= term || !transition.accepted) return holds()
+    return violates({ peer, kind: received?.kind, term, messageTerm }, { at: transition.decidingTransition })
   },
 })
 
 /** Returns the lowest currentTerm that the server can have had when the request arrived. */
-function lowestTermOnArrival({ term, oldTerm, announcedTerm, event }: TraceStep): number {
+function lowestTermOnArrival({ term, oldTerm, announcedTerm, event }: TraceTransition): number {
   if (term === null) return announcedTerm
   return event.isLoggedBeforeHandling ? term : Math.min(term, oldTerm ?? 0)
 }
@@ -304,19 +318,21 @@ function lowestTermOnArrival({ term, oldTerm, announcedTerm, event }: TraceStep)
 const repliesWithCurrentTerm = defineRule({
   section: '§5.1',
   severity: 'warning',
-  when: (step) =>
-    receives(step, 'RequestVote', 'AppendEntries', 'InstallSnapshot') && step.replyStep !== null,
+  when: (transition) =>
+    receives(transition, 'RequestVote', 'AppendEntries', 'InstallSnapshot') &&
+    transition.replyTransition !== null,
   needs: ['term', 'messageTerm', 'peer', 'isAfterHandling'],
-  check(step, history) {
-    const { term, messageTerm, peer, replyStep, next } = step
+  check(transition, history) {
+    const { term, messageTerm, peer, replyTransition, next } = transition
     // Judge only a reply on the same line, or on the next with the same time. Others may answer an earlier request.
-    const repliesAtOnce = replyStep === step || (replyStep === next && next?.event.at === step.event.at)
-    if (!replyStep?.sent || !repliesAtOnce) return holds()
-    const { term: replyTerm, kind } = replyStep.sent
+    const repliesAtOnce =
+      replyTransition === transition || (replyTransition === next && next?.event.at === transition.event.at)
+    if (!replyTransition?.sent || !repliesAtOnce) return holds()
+    const { term: replyTerm, kind } = replyTransition.sent
     const isSenderBehind = messageTerm < term
     const isLeftUnset = replyTerm === 0 && !isSenderBehind && !fillsInTermTooEarly(history)
     if (replyTerm === null || replyTerm >= term || isLeftUnset) return holds()
-    return violates({ peer, kind, term, replyTerm, isSenderBehind }, { at: replyStep })
+    return violates({ peer, kind, term, replyTerm, isSenderBehind }, { at: replyTransition })
   },
 })
 
@@ -324,8 +340,8 @@ const repliesWithCurrentTerm = defineRule({
  * Whether the program fills in a reply's term before it adopts the request's. That shows in a reply that carries the
  * term which its server has just left. Term 0 does not count, since it may mean that the field is unset.
  */
-const fillsInTermTooEarly = oncePerRun(({ steps }) =>
-  steps.some(
+const fillsInTermTooEarly = oncePerRun(({ transitions }) =>
+  transitions.some(
     ({ event, term, oldTerm }) =>
       oldTerm !== null && oldTerm > 0 && oldTerm !== term && event.reply?.term === oldTerm,
   ),

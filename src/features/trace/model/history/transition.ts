@@ -26,13 +26,13 @@ const NO_FIELDS: readonly StateField[] = []
  * hold only what is certain despite missing lines. The getters are the evidence that a rule can ask for, with `null`
  * for unknown. For example, `term` is currentTerm after the line, and `oldTerm` is currentTerm before it.
  */
-export class TraceStep {
+export class TraceTransition {
   readonly event: TraceEvent
   /** The position among all servers' transitions in causal order, where a message is sent before it is received. */
   readonly causalPosition: number
   /** The same server's neighboring transitions. */
-  readonly previous: TraceStep | null
-  next: TraceStep | null = null
+  readonly previous: TraceTransition | null
+  next: TraceTransition | null = null
   /** Whether lines of this server may be missing directly before this one. */
   readonly followsGap: boolean
   readonly before: TraceServerState
@@ -43,9 +43,9 @@ export class TraceStep {
    */
   readonly unchangedLength: number
   /** For a received request, the transition that carries its reply, which can be this one. */
-  replyStep: TraceStep | null = null
+  replyTransition: TraceTransition | null = null
   /** For a line that carries a reply, the transition that received the request, which can be this one. */
-  requestStep: TraceStep | null = null
+  requestTransition: TraceTransition | null = null
   /** The highest term that the server had sent in a message before this line. */
   announcedTerm = 0
   /** The last log index that the server had acknowledged to a leader before this line, and that leader's term. */
@@ -56,11 +56,16 @@ export class TraceStep {
    */
   acceptedEntry: RecordedEntryId | null = null
   /** The latest earlier transition at which the server started or heard from a current leader. */
-  lastLeaderContact: TraceStep | null = null
+  lastLeaderContact: TraceTransition | null = null
   /** The fields that a missing line may have changed and that no line has stated since. */
   private readonly staleFields: readonly StateField[]
 
-  constructor(event: TraceEvent, causalPosition: number, previous: TraceStep | null, followsGap: boolean) {
+  constructor(
+    event: TraceEvent,
+    causalPosition: number,
+    previous: TraceTransition | null,
+    followsGap: boolean,
+  ) {
     this.event = event
     this.causalPosition = causalPosition
     this.previous = previous
@@ -185,11 +190,11 @@ export class TraceStep {
    * The transition that shows what the server decided about the request received here. That is the reply's transition
    * if this one shows no outcome and there is a reply, and otherwise this one.
    */
-  get decidingStep(): TraceStep {
-    const { event, before, after, replyStep } = this
-    const changesLater = before === after && replyStep?.after !== after
+  get decidingTransition(): TraceTransition {
+    const { event, before, after, replyTransition } = this
+    const changesLater = before === after && replyTransition?.after !== after
     const showsNoOutcome = event.isLoggedBeforeHandling || after.term === null || changesLater
-    return showsNoOutcome ? (replyStep ?? this) : this
+    return showsNoOutcome ? (replyTransition ?? this) : this
   }
 
   /**
@@ -197,7 +202,7 @@ export class TraceStep {
    * If there is none, a change of state can still show acceptance.
    */
   get accepted(): boolean | null {
-    const outcome = outcomeOf(this.replyStep?.sent ?? null)
+    const outcome = outcomeOf(this.replyTransition?.sent ?? null)
     if (outcome !== null || this.event.isLoggedBeforeHandling) return outcome
     return stateShowsAcceptance(this) ? true : null
   }
@@ -207,7 +212,7 @@ export class TraceStep {
    * or there is no such request, and `Infinity` if the trace omits the fields that would bound it.
    */
   get coveredIndex(): number {
-    const reply = this.replyStep?.sent
+    const reply = this.replyTransition?.sent
     if (!isLeaderRequest(this.received) || this.accepted === false) return 0
     const endOfRequest = lastCoveredIndex(this.received)
     const matchInReply = reply?.kind === 'AppendEntriesReply' ? reply.match : null
@@ -219,25 +224,25 @@ export class TraceStep {
    * the same handler, so their effects are included.
    */
   get stateAfterHandler(): TraceServerState {
-    let step: TraceStep = this
+    let transition: TraceTransition = this
     for (let lines = 0; lines < MAX_HANDLER_LINES; lines++) {
-      const { next } = step
+      const { next } = transition
       if (next === null || next.followsGap || next.event.starts) break
       const { kind, isLoggedBeforeHandling } = next.event
       // A line that is written before the next message is handled shows what this handler left behind.
       if (kind === 'recv' && isLoggedBeforeHandling) return next.after
       const mayBeFromSameHandler = kind === 'state' || kind === 'send' || kind === 'apply'
       if (!mayBeFromSameHandler) break
-      step = next
+      transition = next
     }
-    return step.after
+    return transition.after
   }
 
   /**
    * The transitions that received an AppendEntries or InstallSnapshot which could have caused this line's changes. For
    * a `recv` line written after handling, that can only be the line itself. For other lines, nearby requests count.
    */
-  get possibleCauses(): TraceStep[] {
+  get possibleCauses(): TraceTransition[] {
     const { isLoggedBeforeHandling, kind } = this.event
     if (!isLoggedBeforeHandling && kind === 'recv') return isLeaderRequest(this.received) ? [this] : []
     // A handler can write a `state` line before its own `recv` line, so the cause may also be the next message. In a
@@ -251,12 +256,16 @@ export class TraceStep {
   }
 
   /** Returns up to `count` of the server's earlier or later transitions that receive a message, the nearest first. */
-  findReceipts(direction: 'previous' | 'next', count: number): TraceStep[] {
-    const receipts: TraceStep[] = []
-    let step = this[direction]
-    for (let lines = 0; lines < MAX_HANDLER_LINES && step !== null && receipts.length < count; lines++) {
-      if (step.received !== null) receipts.push(step)
-      step = step[direction]
+  findReceipts(direction: 'previous' | 'next', count: number): TraceTransition[] {
+    const receipts: TraceTransition[] = []
+    let transition = this[direction]
+    for (
+      let lines = 0;
+      lines < MAX_HANDLER_LINES && transition !== null && receipts.length < count;
+      lines++
+    ) {
+      if (transition.received !== null) receipts.push(transition)
+      transition = transition[direction]
     }
     return receipts
   }
@@ -269,7 +278,7 @@ function forgetFields(state: TraceServerState, fields: readonly StateField[]): T
 }
 
 /** Whether a transition changes the server's state in a way that only accepting the received request explains. */
-function stateShowsAcceptance({ before, after, received, peer, unchangedLength }: TraceStep): boolean {
+function stateShowsAcceptance({ before, after, received, peer, unchangedLength }: TraceTransition): boolean {
   if (received?.kind === 'RequestVote') {
     const changesVote = before.vote !== null && before.vote !== after.vote
     return changesVote && after.vote === peer
