@@ -1,4 +1,9 @@
-// Exercises often give logs as commands alone. If the logs agree, one leader can have created all of their entries.
+// Part of the parser for logs that users type or paste. Exercises often give logs as commands alone, without terms:
+//
+//   A: add mov
+//   B: add
+//
+// If such logs agree at every index, one leader can have created all of their entries, so they are read as term 1.
 
 import { t } from '#core/i18n/translate.ts'
 import { type BoardTextContext, fail } from './board-error.ts'
@@ -8,8 +13,8 @@ import { type EntryToken, toPlainCommand } from './entry-tokens.ts'
 import type { IndexRow } from './index-row.ts'
 
 /**
- * Gives term 1 to every entry of logs that have only commands, such as `x=0 x=3` or `add mov`, and notes that.
- * Any other lines are returned as they are.
+ * Gives term 1 to every entry of logs that have only commands, such as `x=0 x=3` or `add mov`, and adds a note
+ * for the user. If any entry has a term, or there are no commands, returns `lines` unchanged.
  * @param names The server of each line, for messages.
  * @throws BoardTextError if two logs have different commands at one index, which takes two terms (§5.3).
  */
@@ -19,6 +24,7 @@ export function assumeOneTerm(
   indexRow: IndexRow | null,
   { notes }: BoardTextContext,
 ): readonly BoardLine[] {
+  // Plain words count as commands only if every line consists of them.
   const areWords = lines.length > 1 && lines.every(isListOfWords)
   const isCommand = ({ kind }: EntryToken) => (areWords ? kind !== 'blank' : kind === 'command')
   const tokens = lines.flatMap(({ entries }) => entries)
@@ -33,12 +39,21 @@ export function assumeOneTerm(
   return withTerms
 }
 
-/** Whether a line is like `A: add mov`. Without the colon it could be prose, and `push a, push b` has two commands. */
-const isListOfWords = ({ hasColon, entries, text }: BoardLine): boolean =>
-  hasColon &&
-  entries.every(({ kind, text }) => kind === 'blank' || /^\p{L}[\p{L}\d]*$/u.test(text)) &&
-  !(text.includes(',') && entries.some((word, i) => text.includes(`${word.text} ${entries[i + 1]?.text}`)))
+/** Whether a line is like `A: add mov`, so that each word is one command. */
+function isListOfWords({ hasColon, entries, text: lineText }: BoardLine): boolean {
+  // Without the colon, the line could be prose.
+  if (!hasColon) return false
+  if (!entries.every(({ kind, text }) => kind === 'blank' || WORD.test(text))) return false
+  // In `push a, push b`, the commas separate the commands, and each command has two words.
+  const hasMultiwordCommands =
+    lineText.includes(',') &&
+    entries.some((word, i) => lineText.includes(`${word.text} ${entries[i + 1]?.text}`))
+  return !hasMultiwordCommands
+}
 
+const WORD = /^\p{L}[\p{L}\d]*$/u
+
+/** Fails if a command differs from the one in the first log that has a command at the same index. */
 function rejectConflicts(lines: readonly BoardLine[], names: readonly string[], firstIndex: number): void {
   const logs = lines.map(({ entries }) =>
     entries

@@ -1,3 +1,6 @@
+// How the parser for typed or pasted Raft logs reports back to the user: with an error, with a question about ambiguous
+// text, or with notes on what it assumed.
+
 import { t } from '#core/i18n/translate.ts'
 
 /** One way to read ambiguous logs. */
@@ -27,7 +30,7 @@ export function failAtServer(server: string, problem: string): never {
   fail(t('{server}: {problem}', { server, problem }))
 }
 
-/** What the steps of parsing share. */
+/** What every part of the parser receives. */
 export interface BoardTextContext {
   /** The whole text, with ASCII punctuation. */
   readonly text: string

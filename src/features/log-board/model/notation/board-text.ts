@@ -1,3 +1,13 @@
+// Converts between text and the state of the log board (the *board*), the page on which users enter Raft logs:
+//
+//   index 10 11 12              an optional row of indexes
+//   S1: 1 1 2 term 2            a log: a label, the term of each entry, and keywords
+//   S2: 1 1 down
+//   leader: S1                  a *remark*: a line without a log that gives the leader, its term or the commit index
+//
+// `parseBoard` lists the phases of parsing. Each may reject the text with `fail`, or add a note on what it assumed.
+// In this file, `s` is a server's 0-based position.
+
 import {
   getLogBoardNumbering,
   getServerLabel,
@@ -5,6 +15,7 @@ import {
   type LogBoardServer,
   type LogBoardState,
   numberLogsFrom,
+  toShownIndex,
 } from '#analysis/logs/board.ts'
 import { MAX_SERVERS, type ServerId, serverId, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -37,9 +48,9 @@ import { rejectStrayLines } from './stray-lines.ts'
 export const MAX_BOARD_TEXT_LENGTH = 10_000
 /** Keeps the patterns that split a line fast. A log of 30 entries with commands needs about 900 characters. */
 const MAX_LINE_LENGTH = 1000
-/** The patterns are slowest on one long word, which no log has. */
+/** Text with a word this long is rejected. No log has one, and it is the slowest input for those patterns. */
 const OVERLONG_WORD = /[\p{L}\d]{100}/u
-/** Lines are compared with one another. A table of nine logs with borders has about 25. */
+/** Keeps comparing every line with every other fast. A table of nine logs with borders has about 25 lines. */
 const MAX_LINES = 100
 
 /** Tells the user which labels `isValidServerLabel` accepts. */
@@ -75,7 +86,8 @@ export type ClusterLogsParseResult =
  * - If the logs have only commands, as in `x=0 x=3`, all entries are from term 1.
  * - Full-width digits and punctuation are accepted. The keywords are the same in every language.
  *
- * No part of the text is dropped or guessed at without a note or an error. Whether Raft can produce the logs is not checked here.
+ * No part of the text is dropped or guessed at without a note or an error. Whether Raft can produce the logs is not
+ * checked here.
  */
 export function parseClusterLogs(text: string): ClusterLogsParseResult {
   try {
@@ -97,10 +109,11 @@ const toHalfWidth = (text: string): string =>
     .replaceAll('【', '[')
     .replaceAll('】', ']')
 
-/** A line of a table's border, or a heading such as "possible followers" in Figure 7. */
+/** A line to skip: a table's border, a Markdown code fence, or a heading such as "possible followers" in Figure 7. */
 const DECORATION =
   /^[\s|+:]*[-=─_]{3,}[-=─_\s|+:]*$|^\s*\|(?::?-+:?\|)+\s*$|^\s*(?:(?:possible\s+)?followers|logs):?\s*$|^\s*```\w*\s*$/i
 
+/** Checks the size of the text, and splits it into lines and each line into its parts. A semicolon also ends a line. */
 function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
   const texts = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
   if (text.length > MAX_BOARD_TEXT_LENGTH || texts.length > MAX_LINES)
@@ -116,8 +129,8 @@ function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
         limit: MAX_LOG_BOARD_ENTRIES,
       }),
     )
-  if (/;\s*\S.*[\r\n]+\s*\S/.test(text.replace(/;\s*$/gm, '')))
-    notes.add(t('Each semicolon was read as the end of a server’s log.'))
+  const mixesSemicolonsAndLineBreaks = /;\s*\S.*[\r\n]+\s*\S/.test(text.replace(/;\s*$/gm, ''))
+  if (mixesSemicolonsAndLineBreaks) notes.add(t('Each semicolon was read as the end of a server’s log.'))
   const hasPairs = findPairNotation(text) !== null
   return texts
     .filter((line) => !DECORATION.test(line) && !PAIR_ORDER_LINE.test(line))
@@ -126,14 +139,40 @@ function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
 }
 
 function parseBoard(context: BoardTextContext): LogBoardState {
-  const all = splitLines(context)
-  const remarks = all.filter((line) => isRemark(line, all))
+  // 1. Separate the remarks and the row of indexes from the logs, and name the server of each log.
+  const allLines = splitLines(context)
+  const remarks = allLines.filter((line) => isRemark(line, allLines))
   const { indexRow, logLines } = extractIndexRow(
-    all.filter((line) => !remarks.includes(line)),
+    allLines.filter((line) => !remarks.includes(line)),
     context,
   )
   rejectStrayLines(logLines, context)
   const lines = orderByLabel(resolveLabels(logLines))
+  checkServerCount(lines)
+  const names = nameServers(lines)
+
+  // 2. Read the entries. If the logs start at a later index, hidden entries of term 1 replace the earlier ones.
+  const { logs, firstIndex } = readLogs(
+    assumeOneTerm(lines, names, indexRow, context),
+    names,
+    indexRow,
+    context,
+  )
+  const hiddenEntries = Array<ReadEntry>(numberLogsFrom(firstIndex).hidden).fill({ term: term(1) })
+
+  // 3. Read each server's term, vote and status, and then add the leader and the commit index.
+  const leader = findLeader(lines, remarks, names)
+  const leaderTerm = findLeaderTerm(leader === null ? undefined : lines[leader], remarks)
+  const servers = lines.map((line, s) => ({
+    ...toBoardLog([...hiddenEntries, ...(logs[s] ?? [])]),
+    ...parseServerState(s === leader ? { ...line, term: leaderTerm } : line, s, names),
+    ...(firstIndex !== 1 && { firstIndex }),
+  }))
+  const board = leader === null ? servers : withLeader(servers, leader, context)
+  return withCommitIndex(board, [...lines, ...remarks], context)
+}
+
+function checkServerCount(lines: readonly BoardLine[]): void {
   if (lines.length === 0) fail(t('Enter one log per line, such as 1 1 2.'))
   if (lines.length > MAX_SERVERS)
     fail(
@@ -142,27 +181,18 @@ function parseBoard(context: BoardTextContext): LogBoardState {
         limit: MAX_SERVERS,
       }),
     )
+}
+
+/** Returns each server's label, or else its default name. Fails if two servers have the same name. */
+function nameServers(lines: readonly BoardLine[]): string[] {
+  // Among labeled logs, the word "leader" serves as the label of its line.
+  const hasLabels = lines.some(({ label }) => label !== null)
   const names = lines.map(
-    ({ label, isLeader }, s) => label ?? (isLeader && isNamedLeader(lines) ? 'leader' : `S${s + 1}`),
+    ({ label, isLeader }, s) => label ?? (isLeader && hasLabels ? 'leader' : `S${s + 1}`),
   )
   const repeated = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
   if (repeated !== undefined) fail(t('There are two logs for {server}.', { server: repeated }))
-  const { logs, firstIndex } = readLogs(
-    assumeOneTerm(lines, names, indexRow, context),
-    names,
-    indexRow,
-    context,
-  )
-  const earlier = Array<ReadEntry>(numberLogsFrom(firstIndex).hidden).fill({ term: term(1) })
-  const leader = findLeader(lines, remarks, names)
-  const leaderTerm = findLeaderTerm(lines[leader], remarks)
-  const servers = lines.map((line, s) => ({
-    ...toBoardLog([...earlier, ...(logs[s] ?? [])]),
-    ...parseServerState(s === leader ? { ...line, term: leaderTerm } : line, s, names),
-    ...(firstIndex !== 1 && { firstIndex }),
-  }))
-  const board = leader < 0 ? servers : withLeader(servers, leader, context)
-  return withCommitIndex(board, [...lines, ...remarks], context)
+  return names
 }
 
 /** Converts entries, starting with any that are not shown, to the form in which the board keeps them. */
@@ -187,12 +217,17 @@ function isRemark(line: BoardLine, all: readonly BoardLine[]): boolean {
   const { label, entries, term, vote, commitIndex, isLeader, isDown, text } = line
   if (entries.some(({ text }) => text !== '') || isDown || vote !== null) return false
   if (!isLeader) return label === null && (term !== null || commitIndex !== null)
+  // `S1 leader` could be a leader with an empty log. It is a remark if S1 has another line, or if it is worded like
+  // `leader: S1` or `S1 is the leader`.
   const namesOtherLine = (other: BoardLine) =>
     other !== line && other.label !== null && isSameLabel(other.label, label ?? '')
   return label !== null && (all.some(namesOtherLine) || /^\W*(?:current\s+)?leader|\bis\b/i.test(text))
 }
 
-/** Settles what only the other lines can tell: whether a word is a label, and whether a dash sets it apart. */
+/**
+ * Corrects the labels in ways that need all of the lines. If every label is followed by a dash, as in `A - 1 1 2`, the
+ * dash is a separator and not a missing entry. And a word that looked like a label may turn out to be part of a log.
+ */
 function resolveLabels(lines: readonly BoardLine[]): readonly BoardLine[] {
   const isDashSeparator =
     lines.length > 1 &&
@@ -200,7 +235,7 @@ function resolveLabels(lines: readonly BoardLine[]): readonly BoardLine[] {
       ({ label, hasColon, entries }) => label !== null && !hasColon && /^[-–—]$/.test(entries[0]?.text ?? ''),
     )
   if (isDashSeparator) return lines.map((line) => ({ ...line, entries: line.entries.slice(1) }))
-  const isX = ({ label, hasColon }: BoardLine) => !hasColon && label?.toLowerCase() === 'x'
+  const startsWithX = ({ label, hasColon }: BoardLine) => !hasColon && label?.toLowerCase() === 'x'
   return lines.map((line, s) => {
     const { label, hasColon, entries, isLeader, text } = line
     const next = lines[s + 1]
@@ -209,23 +244,25 @@ function resolveLabels(lines: readonly BoardLine[]): readonly BoardLine[] {
         fail(t('The line “{line}” has no log. For an empty log, enter a dash.', { line: text.trim() }))
       return line
     }
-    if (entries.length === 0 && next?.label === null && !next.isLeader && next.entries[0]?.kind === 'entry')
+    const isNextLineUnlabeledLog = next?.label === null && !next.isLeader && next.entries[0]?.kind === 'entry'
+    if (entries.length === 0 && isNextLineUnlabeledLog)
       fail(
         t('Put the log of {server} on the same line as its label. For an empty log, enter a dash.', {
           server: label,
         }),
       )
-    // Among unlabeled logs, a lone word is more likely a typo, and an x a placeholder.
+    // Among unlabeled logs, a lone word is more likely a typo than a label, and an x more likely an unknown entry.
+    // Move such a word into the log, where it will be reported as an error.
     const isLoneWord = entries.length === 0 && !hasColon && !isLeader && !/^S\d$/i.test(label)
-    if (
-      !(isLoneWord || isX(line)) ||
-      lines.some((other) => other !== line && other.label !== null && !isX(other))
+    if (!isLoneWord && !startsWithX(line)) return line
+    const hasOtherLabels = lines.some(
+      (other) => other !== line && other.label !== null && !startsWithX(other),
     )
-      return line
+    if (hasOtherLabels) return line
     return {
       ...line,
       label: null,
-      entries: [{ kind: isX(line) ? 'unknown' : 'invalid', text: label, column: 0 }, ...entries],
+      entries: [{ kind: startsWithX(line) ? 'unknown' : 'invalid', text: label, column: 0 }, ...entries],
     }
   })
 }
@@ -240,21 +277,20 @@ function orderByLabel(lines: readonly BoardLine[]): readonly BoardLine[] {
     : lines
 }
 
-/** Whether the word "leader" serves as a label, because the other servers have labels. */
-const isNamedLeader = (lines: readonly BoardLine[]): boolean => lines.some(({ label }) => label !== null)
-
-/** Returns the leader's position in `lines`, or -1. */
+/** Returns the leader's position in `lines`, or `null` if no leader is given. */
 function findLeader(
   lines: readonly BoardLine[],
   remarks: readonly BoardLine[],
   names: readonly string[],
-): number {
+): number | null {
   const named = remarks.flatMap(({ isLeader, label }) => {
     if (!isLeader || label === null) return []
     const s = names.findIndex((name) => isSameLabel(name, label))
     return s >= 0 ? s : fail(t('The leader is given as {label}, but there is no log for {label}.', { label }))
   })
-  const [first = -1, second] = new Set([...lines.flatMap(({ isLeader }, s) => (isLeader ? s : [])), ...named])
+  const marked = lines.flatMap(({ isLeader }, s) => (isLeader ? s : []))
+  const [first, second] = new Set([...marked, ...named])
+  if (first === undefined) return null
   if (second !== undefined)
     fail(
       t('Both {server} and {other} are marked as the leader. Mark only the current one.', {
@@ -279,6 +315,7 @@ function findLeaderTerm(leader: BoardLine | undefined, remarks: readonly BoardLi
   return term
 }
 
+/** Marks the server at position `leader` as the leader, and chooses a term for it if the user gave none. */
 function withLeader(servers: LogBoardState, leader: number, { notes }: BoardTextContext): LogBoardState {
   return servers.map((server, s) => {
     if (s !== leader) return server
@@ -303,12 +340,15 @@ function withCommitIndex(
   const { firstIndex, shift } = getLogBoardNumbering(board)
   const limit = firstIndex - 1 + MAX_LOG_BOARD_ENTRIES
   const given = lines.map(({ commitIndex }) => {
-    if (commitIndex === null) return -1
+    if (commitIndex === null) return null
     if (!/^\d+$/.test(commitIndex) || Number(commitIndex) > limit)
       fail(t('The commit index must be a number from 0 to {limit}, such as “commit 2”.', { limit }))
     return Number(commitIndex)
   })
-  const index = Math.max(...given)
+  const givenIndexes = given.filter((value) => value !== null)
+  if (givenIndexes.length === 0) return board
+  // `index` is in the user's numbering, and `commitIndex` in the board's, which counts from 1.
+  const index = Math.max(...givenIndexes)
   const commitIndex = index - shift
   if (index > 0 && commitIndex <= 0)
     notes.add(
@@ -316,10 +356,11 @@ function withCommitIndex(
     )
   if (index === 0 && commitIndex <= 0) notes.add(t('A commit index of 0 is read as unspecified.'))
   if (commitIndex <= 0) return board
-  if (given.filter((other) => other >= 0).length > 1)
+  if (givenIndexes.length > 1)
     notes.add(t('Only the highest commit index, {index}, is used. The others are not checked.', { index }))
-  const line = given.indexOf(index)
-  const owner = line < board.length ? line : chooseCommitIndexOwner(board) - 1
+  const linePosition = given.indexOf(index)
+  const isOnServerLine = linePosition < board.length
+  const owner = isOnServerLine ? linePosition : chooseCommitIndexOwner(board) - 1
   return board.map((server, s) => (s === owner ? { ...server, commitIndex } : server))
 }
 
@@ -331,7 +372,8 @@ function parseServerState(line: BoardLine, s: number, names: readonly string[]):
     fail(
       joinSentences(t('The label “{label}” is not valid.', { label: name.slice(0, 40) }), SERVER_LABEL_RULE),
     )
-  if (!line.isLeader && /(?<!(?:current|of|in|for)[ _]?)\bterm\s+\d+\s+\d/i.test(line.text))
+  const hasNumbersAfterTerm = /(?<!(?:current|of|in|for)[ _]?)\bterm\s+\d+\s+\d/i.test(line.text)
+  if (!line.isLeader && hasNumbersAfterTerm)
     failWith(
       t(
         'The number after “term” could be the current term or the first entry. Put the current term after the log, or write “terms”.',
@@ -359,33 +401,35 @@ function parseVote(token: string, names: readonly string[]): ServerId | 'nobody'
  */
 export function findServerByName(name: string, labels: readonly string[]): ServerId | null {
   const number = /^s?(\d+)$/i.exec(name)?.[1] ?? null
-  const id =
-    labels.findIndex((label) => isSameLabel(label, name)) + 1 ||
-    labels.findIndex((label) => getLabelNumber(label) === number) + 1 ||
-    labels.findIndex((label, s) => getLabelNumber(label) === undefined && `${s + 1}` === number) + 1
-  return id === 0 ? null : serverId(id)
+  const positions = [
+    labels.findIndex((label) => isSameLabel(label, name)),
+    labels.findIndex((label) => getLabelNumber(label) === number),
+    labels.findIndex((label, s) => getLabelNumber(label) === undefined && `${s + 1}` === number),
+  ]
+  const bestMatch = positions.find((s) => s >= 0)
+  return bestMatch === undefined ? null : serverId(bestMatch + 1)
 }
 
 /** Formats the log board as editable text, one line per server: `S1: 1 1 2 leader term 4 commit 2`. */
 export function formatClusterLogs(board: LogBoardState): string {
-  const nameOf = (id: number) => getServerLabel(board, id)
-  const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
+  const { firstIndex, hidden } = getLogBoardNumbering(board)
   const columns = Math.max(1, ...board.map(({ log }) => log.length - hidden))
   const indexRow = `index ${Array.from({ length: columns }, (_, i) => firstIndex + i).join(' ')}`
-  const lines = board.map(({ currentTerm, votedFor, up, label, isLeader, commitIndex }, s) =>
-    [
-      `${nameOf(s + 1)}:`,
-      listShownEntries(board, s).map(formatEntry).join(' ') || '-',
-      ...(isLeader && label !== 'leader' ? ['leader'] : []),
-      ...(currentTerm === null ? [] : [`term ${currentTerm}`]),
-      ...(commitIndex === undefined ? [] : [`commit ${commitIndex + shift}`]),
-      ...(votedFor === null
-        ? []
-        : [`vote ${votedFor === 'nobody' ? 'none' : nameOf(votedFor).replace(/[\s()]/g, '')}`]),
-      ...(up ? [] : ['down']),
-    ].join(' '),
-  )
-  return [...(firstIndex === 1 ? [] : [indexRow]), ...lines].join('\n')
+  const lines = board.map((server, s) => formatServerLine(server, s, board))
+  return (firstIndex === 1 ? lines : [indexRow, ...lines]).join('\n')
+}
+
+function formatServerLine(server: LogBoardServer, s: number, board: LogBoardState): string {
+  const { currentTerm, votedFor, up, label, isLeader, commitIndex } = server
+  const log = listShownEntries(board, s).map(formatEntry).join(' ') || '-'
+  const parts = [`${getServerLabel(board, s + 1)}:`, log]
+  if (isLeader && label !== 'leader') parts.push('leader')
+  if (currentTerm !== null) parts.push(`term ${currentTerm}`)
+  if (commitIndex !== undefined) parts.push(`commit ${toShownIndex(board, commitIndex)}`)
+  if (votedFor === 'nobody') parts.push('vote none')
+  else if (votedFor !== null) parts.push(`vote ${getServerLabel(board, votedFor).replace(/[\s()]/g, '')}`)
+  if (!up) parts.push('down')
+  return parts.join(' ')
 }
 
 function formatEntry({ term, command }: { term: number; command: string }): string {

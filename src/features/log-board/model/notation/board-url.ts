@@ -1,3 +1,6 @@
+// The compact form in which links and local storage hold the log board: the Raft logs, terms and votes that a user
+// entered. A link is decoded by rewriting it as the text that a user would type, so that both get the same validation.
+
 import {
   getLogBoardNumbering,
   getServerLabel,
@@ -17,18 +20,22 @@ import { listShownEntries, readEntryCommand } from './commands.ts'
 /**
  * Encodes a log board for a URL. Each digit is one entry's term, and dots separate the servers.
  *
- * `1124.112.0.113d` is four logs, with S3's empty and S4
- * down. A log may be followed by the server's term and vote (`113t4v2`; `v0` means no vote). If any term
- * exceeds 9, every term in that log is prefixed with a dash (`-9-10-11`).
+ * `1124.112.0.113d` is four logs, with S3's empty and S4 down. If any term exceeds 9, every term in that log is
+ * prefixed with a dash (`-9-10-11`). If the first index is not 1, it precedes the logs (`i10.1122.112`).
  *
- * Last come `L` for the leader, `c` and the commit index, and `~` and the label (`124t4Lc1~Node_20_0`). In a
- * label, anything but an ASCII letter or digit is written as its hexadecimal code between underscores.
+ * A log may be followed by these fields, in this order:
+ * - `t4`: the server's current term
+ * - `v2`: its vote in that term, or `v0` for no vote
+ * - `d`: it is down
+ * - `L`: it is the leader
+ * - `c1`: its commit index
+ * - `Cx_3d_1-y_3d_2`: the entries' commands, separated by dashes
+ * - `~Node_20_0`: its label
  *
- * Before the label may come `C` and the entries' commands, escaped like a label and separated by dashes (`11Cx_3d_1-y_3d_2`).
- *
- * If the first index is not 1, it precedes the logs (`i10.1122.112`).
+ * In commands and labels, anything but an ASCII letter or digit is written as its hexadecimal code between underscores.
  */
 export function encodeClusterLogsForUrl(board: LogBoardState): string {
+  // The first `hidden` entries replace those before `firstIndex`. Adding `shift` gives the user's index.
   const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
   const servers = board.map(
     ({ log: wholeLog, currentTerm, votedFor, up, isLeader, commitIndex, label }, s) => {
@@ -59,11 +66,12 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
     return { ok: false, sentence: t('The link to these logs is too long.') }
   const [prefix = '', firstIndex = '1'] = /^i(\d+)\./.exec(encoded) ?? []
   const lines = [`index ${firstIndex} …`]
-  const extras: { label: string | undefined; commands: string[] }[] = []
+  // Labels and commands bypass the text, and are added to the parsed board afterward.
+  const extras: LabelAndCommands[] = []
   for (const [s, part] of encoded.slice(prefix.length).split('.').entries()) {
-    const [, terms, currentTerm, vote, down, leader, commit, commands = '', escaped] =
+    const [, terms, currentTerm, vote, down, leader, commit, commands = '', escapedLabel] =
       SERVER_PATTERN.exec(part) ?? []
-    const label = escaped && unescapeText(escaped)
+    const label = escapedLabel && unescapeText(escapedLabel)
     if (terms === undefined || (label !== undefined && !isValidServerLabel(label)))
       return {
         ok: false,
@@ -83,8 +91,22 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
   }
   const parsed = parseClusterLogs(lines.join('\n'))
   if (!parsed.ok) return parsed
-  const { hidden } = getLogBoardNumbering(parsed.board)
-  const board = parsed.board.map((server, s) => {
+  const board = withLabelsAndCommands(parsed.board, extras)
+  const names = board.map((_, s) => getServerLabel(board, s + 1))
+  const server = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
+  if (server !== undefined) return { ok: false, sentence: t('There are two logs for {server}.', { server }) }
+  return { ...parsed, board }
+}
+
+interface LabelAndCommands {
+  readonly label: string | undefined
+  /** The command of each entry that is shown, or `''` where none was given. */
+  readonly commands: readonly string[]
+}
+
+function withLabelsAndCommands(board: LogBoardState, extras: readonly LabelAndCommands[]): LogBoardState {
+  const { hidden } = getLogBoardNumbering(board)
+  return board.map((server, s) => {
     const { label, commands = [] } = extras[s] ?? {}
     const entries = server.log.map((term, i) => ({
       term,
@@ -92,12 +114,9 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
     }))
     return { ...server, ...toBoardLog(entries), ...(label !== undefined && { label }) }
   })
-  const names = board.map((_, s) => getServerLabel(board, s + 1))
-  const server = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
-  if (server !== undefined) return { ok: false, sentence: t('There are two logs for {server}.', { server }) }
-  return { ...parsed, board }
 }
 
+/** One server. Captures its log, and then each field in the order that `encodeClusterLogsForUrl` lists. */
 const SERVER_PATTERN = /^(-?\d+(?:-\d+)*|-)(?:t(\d+))?(?:v(\d))?(d)?(L)?(?:c(\d+))?(?:C([\w-]+))?(?:~(\w+))?$/
 
 const escapeText = (text: string): string =>

@@ -1,4 +1,5 @@
-// The commands in typed logs. The board's answers depend only on terms, but its runs show the commands.
+// Reads and writes the commands that users may attach to entries on the log board, as in `2:x=5`. The analysis of the
+// logs depends only on terms, but the grid and the simulated runs show the commands.
 
 import { findEntryCommand, getLogBoardNumbering, type LogBoardState } from '#analysis/logs/board.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
@@ -7,7 +8,8 @@ import { parseClientCommand } from '#core/scenario/parse-command.ts'
 
 /**
  * Returns the command that the simulator runs for a typed one, such as `x←3` or `get x`. Any other word or number,
- * such as `add`, becomes the value of x. Returns `null` if the text fits neither.
+ * such as `add`, becomes the value of x. Returns `null` if the text fits neither. `isExact` is false if the text
+ * became a value of x.
  */
 export function readEntryCommand(text: string): { command: KeyValueCommand; isExact: boolean } | null {
   const unquoted = text.replace(/["']/g, '')
@@ -28,7 +30,10 @@ export function normalizeEntryCommand(text: string): string {
   return read === null ? text.replace(/[\s"']/g, '') : formatEntryCommand(read.command)
 }
 
-/** Lists the entries of server `s` (0-based) that are shown, with an empty `command` where none was given. */
+/**
+ * Lists the entries of server `s` (0-based), with an empty `command` where none was given. Leaves out the hidden
+ * entries, which fill the start of each log if the user's logs begin at a later index.
+ */
 export function listShownEntries(board: LogBoardState, s: number): { term: number; command: string }[] {
   const { hidden } = getLogBoardNumbering(board)
   return (board[s]?.log ?? []).slice(hidden).map((term, i) => {

@@ -1,12 +1,16 @@
-// Splits the log in a line of text into tokens. Every character other than a separator ends up in a token, so
-// that nothing is dropped before `read-logs.ts` has checked it.
+// Splits a Raft log that a user typed or pasted into tokens, one per position. For example, `… 2 3:x=1 -` gives an
+// `omitted` token, two `entry` tokens and a `blank`. An entry is a term, possibly with its index (a *pair*, as in
+// `(3,2)`) and its command.
+//
+// Every character other than a separator ends up in a token, so that nothing is dropped before `read-logs.ts` has
+// checked it.
 
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
 
-/** Fills the place of a keyword or label that has been taken out of a line, which keeps the columns intact. */
+/** A private-use character that overwrites a keyword or label once it has been read, which keeps the columns intact. */
 export const TAKEN = '\ue000'
 
-/** What stands in one position of a log. */
+/** What is written in one position of a log. */
 export type EntryToken = {
   /** The text as typed. It is empty for an empty table cell. */
   readonly text: string
@@ -15,8 +19,11 @@ export type EntryToken = {
 } & (WrittenEntry | { readonly kind: NonEntryKind })
 
 /**
- * `blank` stands for no entry, `omitted` for any number of entries, and `unknown` for an unspecified one.
- * A `command` is one without a term.
+ * - `blank`: no entry, such as `-` or `null`
+ * - `omitted`: any number of entries, such as `…`
+ * - `unknown`: one unspecified entry, such as `?`
+ * - `command`: a command without a term, such as `x=3`
+ * - `invalid`: anything else
  */
 type NonEntryKind = 'blank' | 'omitted' | 'unknown' | 'command' | 'invalid'
 
@@ -33,16 +40,22 @@ export interface WrittenEntry {
 const BLANK = /^(?:[-–—_.·∅⊥□]|[-–—_]+|null|nil|none|empty|n\/a|\[\s*\]|\(\s*\)|\{\s*\}|⟨\s*⟩|""|'')?$/i
 const OMITTED = /^(?:\.{2,}|[…⋯]+)$/
 const UNKNOWN = /^(?:\?+|[x×*])$/i
+/** Brackets of any kind, with no other brackets inside. */
 const GROUP = String.raw`[([{⟨][^()[\]{}⟨⟩]*[)\]}⟩]`
 const WORD = String.raw`[^\s,|${TAKEN}([{⟨]+`
+/** A command such as `x = 3`, which is one token despite its spaces. */
 const SPACED_ASSIGNMENT = String.raw`[a-z]\w* +(?::?=|←) +${WORD}`
 /** The source of a pattern for a command that starts with a verb, such as `put x 3` or `set x=3`. */
 export const VERB_COMMAND = String.raw`\b(?:(?:put|set) +\w+(?: *[=←] *| +)${WORD}|(?:get|del|delete|increment) +\w+|cas(?: +\w+){3})`
+/** The next piece of a log: a cell separator, an erased keyword, an entry or command, or any stray character. */
 const TOKEN = new RegExp(
   String.raw`[,|\t]|${TAKEN}+|${GROUP}|${VERB_COMMAND}|${SPACED_ASSIGNMENT}|${WORD}(?:${GROUP})?|\S`,
   'gi',
 )
-/** A command that belongs to the term before it, as in `1 x=3`. A longer name could be one of Raft's variables. */
+/**
+ * A command that belongs to the term before it, as in `1 x=3`. The key is one letter and at most one digit, because a
+ * longer name could be one of Raft's variables.
+ */
 const COMMAND_AFTER_TERM = new RegExp(String.raw`^(?:\p{L}\d? *(?:←|:?=) *\w+|${VERB_COMMAND})$`, 'u')
 
 /**
@@ -57,6 +70,7 @@ export function tokenizeLog(line: string, log: string, hasPairs: boolean): Entry
   const groupDividers = findGroupDividers(list)
   const tokens: EntryToken[] = []
   let previousText = ''
+  // The first keyword or group divider after an entry. It is an error only if another entry follows.
   let divider: EntryToken | null = null
   for (const { 0: text, index } of list.matchAll(TOKEN)) {
     const column = index + text.length
@@ -65,6 +79,7 @@ export function tokenizeLog(line: string, log: string, hasPairs: boolean): Entry
       if (lastToken?.kind === 'entry')
         divider ??= { kind: 'invalid', text: line.slice(index, column).trim(), column }
     } else if (/^[,|\t]$/.test(text)) {
+      // Two separators in a row enclose an empty cell.
       if (text === previousText) tokens.push({ kind: 'blank', text: '', column })
     } else if (COMMAND_AFTER_TERM.test(text) && lastToken?.kind === 'entry' && lastToken.command === null)
       tokens[tokens.length - 1] = { ...lastToken, command: toPlainCommand(text) }
@@ -91,6 +106,7 @@ function normalizeSeparators(log: string, hasPairs: boolean): string {
 
 /** Returns the characters that divide this log into groups of entries, rather than into single ones. */
 function findGroupDividers(list: string): string[] {
+  // A bar divides groups if spaces or commas already separate entries, as in `1 1 | 2 2`.
   const dividers = /\d[ ,]+\d/.test(list) ? ['|'] : []
   // Commas between runs of numbers, as in `1 1, 2 1`, may separate pairs or whole logs.
   const runs = list.replace(new RegExp(GROUP, 'g'), '').split(',')
@@ -102,11 +118,14 @@ function findGroupDividers(list: string): string[] {
 function unwrapList(log: string, hasPairs: boolean): string {
   const [, before = '', open = '', inner = '', after = ''] =
     new RegExp(String.raw`^([\s|,${TAKEN}]*)([([{⟨])(.+)[)\]}⟩]([\s|,${TAKEN}]*)$`).exec(log) ?? []
-  if (inner.trim() === '' || /[()[\]{}⟨⟩]/.test(inner.replace(new RegExp(GROUP, 'g'), ''))) return log
+  // In `(1,1) (2,1)`, the first and last brackets do not belong together.
+  const hasUnmatchedBrackets = /[()[\]{}⟨⟩]/.test(inner.replace(new RegExp(GROUP, 'g'), ''))
+  if (inner.trim() === '' || hasUnmatchedBrackets) return log
   const entry = parseEntry(`(${inner})`)
   const isPair = hasPairs && /^\s*\d+\s*,\s*\d+\s*$/.test(inner)
   const hasFields = open !== '[' && entry !== null && (entry.isOrdered || entry.command !== null)
-  return isPair || hasFields ? log : `${before} ${inner} ${after}`
+  const isSingleEntry = isPair || hasFields
+  return isSingleEntry ? log : `${before} ${inner} ${after}`
 }
 
 function classify(text: string): WrittenEntry | { kind: NonEntryKind } {
@@ -126,30 +145,37 @@ export const toPlainCommand = (text: string): string =>
 /** A number, which `T` marks as a term or `I` as an index, and what separates it from the next field. */
 const FIELD = /^([ti]?)(\d+)(?:\s*[:./@-]\s*(?=\S)|\s+|$|(?=[ti]\d))/i
 
-/** Parses `2`, `T2`, `(3,2)`, `2.3`, `t2i3`, `2:x←1`, `2(add)` and the like. */
+/** Parses `2`, `T2`, `(3,2)`, `2.3`, `t2i3`, `2:x←1`, `2(add)` and the like. Returns `null` if `text` is no entry. */
 function parseEntry(text: string): WrittenEntry | null {
+  // Each part, before the brackets or between their commas, is any number of fields and then an optional command.
   const [, outside = text, inside = ''] = /^([^([{⟨]*)[([{⟨]([^()[\]{}⟨⟩]*)[)\]}⟩]$/.exec(text) ?? []
   const fields: { mark: string; digits: string }[] = []
   const commands: string[] = []
   for (const part of [outside, ...inside.split(',')]) {
-    let rest = part.trim()
-    for (let field = FIELD.exec(rest); field !== null; field = FIELD.exec(rest)) {
+    let unread = part.trim()
+    for (let field = FIELD.exec(unread); field !== null; field = FIELD.exec(unread)) {
       fields.push({ mark: field[1]?.toLowerCase() ?? '', digits: field[2] ?? '' })
-      rest = rest.slice(field[0].length)
+      unread = unread.slice(field[0].length)
     }
-    if (rest === '') continue
-    if (!/^[\p{L}"']/u.test(rest) || BLANK.test(rest) || (UNKNOWN.test(rest) && inside !== '')) return null
-    commands.push(rest)
+    if (unread === '') continue
+    const isPlaceholder = BLANK.test(unread) || (UNKNOWN.test(unread) && inside !== '')
+    const startsLikeCommand = /^[\p{L}"']/u.test(unread)
+    if (isPlaceholder || !startsLikeCommand) return null
+    commands.push(unread)
   }
   // One character for each number: `t` for a term, `i` for an index, or `-` if it is unmarked.
   const marks = fields.map(({ mark }) => mark || '-').join('')
-  if (!/^(?:[-t]|--|it|ti|[it]-|-[it])$/.test(marks)) return null
-  const isTermFirst = /^t.|.i$/.test(marks)
+  const isTermFirst = ['ti', 't-', '-i'].includes(marks)
+  const isIndexFirst = ['it', 'i-', '-t'].includes(marks)
+  const isTermAlone = marks === 't' || marks === '-'
+  const isUnmarkedPair = marks === '--'
+  const isOrdered = isTermFirst || isIndexFirst
+  if (!isOrdered && !isTermAlone && !isUnmarkedPair) return null
   const numbers = fields.map(({ digits }) => digits)
   return {
     kind: 'entry',
     numbers: isTermFirst ? numbers.toReversed() : numbers,
-    isOrdered: marks.length === 2 && marks !== '--',
+    isOrdered,
     command: commands.length === 0 ? null : commands.join(', '),
   }
 }

@@ -1,4 +1,8 @@
-// Turns the tokens of each line into terms. A token either becomes an entry, is mentioned in a note, or is an error.
+// Part of the parser for Raft logs that users type or paste. It turns the tokens of each line into that server's
+// entries. A token either becomes an entry, is mentioned in a note to the user, or is an error.
+//
+// An entry is written as its term (`2`), or as a *pair* of numbers (`(3,2)`). A pair is normally an index and a term,
+// in either order, but may also be a term and a numeric command. In this file, `s` is a server's 0-based position.
 
 import { type Term, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -24,6 +28,7 @@ export interface ReadEntry {
   readonly command?: KeyValueCommand | undefined
 }
 
+/** Each server's entries, and the user's index of the first entry. */
 interface ReadLogs {
   readonly logs: readonly (readonly ReadEntry[])[]
   readonly firstIndex: number
@@ -47,10 +52,13 @@ export function readLogs(
       : entry
   const written = lines.map(({ entries }, s) => listEntries(entries, names[s] as string, indexRow, context))
   const read = (logs: readonly Entry[][]) => readEntries(logs, lines, names, indexRow, context)
+
   if (hasCommandPairs(context.text)) return read(written.map((log) => log.map(toCommandEntry)))
   const mayHaveCommands = written.flat().some((entry) => isNumberPair(entry) && entry.command === null)
   const choice = mayHaveCommands ? offerCommandPairs(context.text) : null
   if (choice === null) return read(written)
+
+  // The pairs may be terms and commands. Read them as indexes and terms, but offer the other reading either way.
   try {
     const logs = read(written)
     context.notes.add(t('If each pair is a term and a command, add the line “(term, command)”.'))
@@ -65,6 +73,7 @@ export function readLogs(
   }
 }
 
+/** Gives each written entry its index, checks the logs for gaps and conflicts, and parses the terms and commands. */
 function readEntries(
   written: readonly Entry[][],
   lines: readonly BoardLine[],
@@ -73,24 +82,16 @@ function readEntries(
   context: BoardTextContext,
 ): ReadLogs {
   const nameOf = (s: number) => names[s] as string
-  const isPair = ({ numbers }: Entry) => numbers.length === 2
-  const [pair, single] = [written.flat().find(isPair), written.flat().find((entry) => !isPair(entry))]
-  if (pair !== undefined && single !== undefined) fail(describeMixedNotation(single, pair))
-  if (pair === undefined && indexRow !== null) checkAlignment(lines, names, indexRow)
-  const indexed =
-    pair === undefined
-      ? written.map((log) =>
-          log.map(({ numbers: [term = ''] }, i) => ({ index: (indexRow?.first ?? 1) + i, term })),
-        )
-      : orderPairs(written, context)
+  const indexed = assignIndexes(written, lines, names, indexRow, context)
   const starts = indexed.flatMap((log) => log[0]?.index ?? [])
   const first = indexRow?.first ?? (starts.length === 0 ? 1 : Math.min(...starts))
   if (first > MAX_FIRST_INDEX)
     fail(t('The first index can be at most {limit, number}.', { limit: MAX_FIRST_INDEX }))
   for (const [s, log] of indexed.entries()) {
     checkIndexes(log, nameOf(s), first, indexRow?.last ?? Infinity)
-    const [lead] = lines[s]?.entries ?? []
-    if (lead?.kind === 'omitted' && first <= 1) failAtServer(nameOf(s), describeNonEntry(lead))
+    // A leading ellipsis makes sense only if there are earlier indexes.
+    const [firstToken] = lines[s]?.entries ?? []
+    if (firstToken?.kind === 'omitted' && first <= 1) failAtServer(nameOf(s), describeNonEntry(firstToken))
   }
   checkCommands(written, indexed, names)
   noteChangedCommands(written.flat(), context)
@@ -110,7 +111,27 @@ function readEntries(
   return { logs, firstIndex: hasDummy ? 1 : first }
 }
 
-/** A log that is only `12` may have been meant as `1 2`. */
+/** Takes the indexes from the pairs, or else counts from the first index. Fails if only some entries are pairs. */
+function assignIndexes(
+  written: readonly Entry[][],
+  lines: readonly BoardLine[],
+  names: readonly string[],
+  indexRow: IndexRow | null,
+  context: BoardTextContext,
+): IndexedEntry[][] {
+  const isPair = ({ numbers }: Entry) => numbers.length === 2
+  const pair = written.flat().find(isPair)
+  if (pair !== undefined) {
+    const single = written.flat().find((entry) => !isPair(entry))
+    if (single !== undefined) fail(describeMixedNotation(single, pair))
+    return orderPairs(written, context)
+  }
+  if (indexRow !== null) checkAlignment(lines, names, indexRow)
+  const firstIndex = indexRow?.first ?? 1
+  return written.map((log) => log.map(({ numbers: [term = ''] }, i) => ({ index: firstIndex + i, term })))
+}
+
+/** Warns that a log such as `12` was read as one entry, because it may have been meant as `1 2`. */
 function noteTwoDigitTerm(entries: readonly Entry[], { notes }: BoardTextContext): void {
   const token = entries.find(({ text }) => /^\d\d$/.test(text))?.text
   if (token !== undefined)
@@ -130,7 +151,7 @@ function listEntries(
   for (const [i, token] of cells.entries()) {
     if (token.kind === 'entry') continue
     if (i < lastEntryPosition && (token.kind === 'blank' || token.kind === 'unknown')) {
-      // A pair carries its own index, which the position in the line may not match.
+      // Among pairs, the position in the line need not match the index, so name the token and not a missing index.
       const isPair = entries[0]?.numbers.length === 2 && indexRow === null
       failAtServer(server, isPair ? describeNonEntry(token) : describeGap((indexRow?.first ?? 1) + i))
     }
@@ -151,7 +172,10 @@ function listEntries(
   return entries
 }
 
-/** A bracket or a T on only some entries means something that the board cannot know. */
+/**
+ * Rejects a log such as `1 1 [2]` or `1 T2`, in which entries start differently. The author meant something by the
+ * difference, and the parser cannot know what. Entries with commands are exempt.
+ */
 function checkSameStyle(entries: readonly Entry[], server: string): void {
   const getStyle = ({ text, command }: Entry) =>
     command === null ? /^\D?/.exec(text)?.[0].toLowerCase() : null
@@ -192,6 +216,7 @@ function describeNonEntry({ kind, text: token }: Pick<EntryToken, 'kind' | 'text
   return t(/* id: notATerm */ '“{token}” is not a term. Terms are numbers, such as 1 1 2.', { token })
 }
 
+/** Checks that a log's indexes count up from `first` without gaps, and do not pass `last`. */
 function checkIndexes(log: readonly IndexedEntry[], server: string, first: number, last: number): void {
   for (const [i, { index }] of log.entries()) {
     if (index > first + i) failAtServer(server, describeGap(first + i))
@@ -207,23 +232,32 @@ function checkIndexes(log: readonly IndexedEntry[], server: string, first: numbe
   }
 }
 
-/** Finds a gap that is drawn with spaces, in logs whose entries stand exactly below their indexes. */
+/**
+ * Rejects a gap that is drawn with spaces, like the one at index 2 here. It applies only if all entries are exactly
+ * below indexes, and some log starts below the first.
+ *
+ *     index 1 2 3
+ *     S1:   1   2
+ */
 function checkAlignment(
   lines: readonly BoardLine[],
   names: readonly string[],
   { first, columns }: IndexRow,
 ): void {
   const positions = lines.map(({ entries }) => entries.map(({ column }) => columns.indexOf(column)))
-  if (positions.flat().includes(-1) || !positions.some(([start]) => start === 0)) return
+  const areAllBelowIndexes = positions.flat().every((position) => position >= 0)
+  if (!areAllBelowIndexes || !positions.some(([start]) => start === 0)) return
   for (const [s, { text }] of lines.entries()) {
-    const gap = positions[s]?.findIndex((position, i) => position !== i) ?? -1
+    const gap = (positions[s] ?? []).findIndex((position, i) => position !== i)
     const column = columns[gap]
-    if (column !== undefined && text.slice(column - 2, column + 1).trim() === '')
-      failAtServer(names[s] as string, describeGap(first + gap))
+    if (column === undefined) continue
+    // `column` is just past the index. Look below the index's last digit, and one character to each side.
+    const isBlankBelowIndex = text.slice(column - 2, column + 1).trim() === ''
+    if (isBlankBelowIndex) failAtServer(names[s] as string, describeGap(first + gap))
   }
 }
 
-/** The board identifies an entry by its index and term, which is wrong if two such entries differ. */
+/** Rejects two entries with the same index and term but different commands, which the analysis would treat as equal. */
 function checkCommands(
   written: readonly (readonly Entry[])[],
   indexed: readonly (readonly IndexedEntry[])[],
@@ -248,6 +282,7 @@ function checkCommands(
     }
 }
 
+/** Adds notes about commands that the simulator cannot run as they were typed. */
 function noteChangedCommands(entries: readonly Entry[], { notes }: BoardTextContext): void {
   const commands = entries.flatMap(({ command }) => command ?? [])
   const changed = commands.find((text) => readEntryCommand(text)?.isExact === false)
