@@ -1,3 +1,12 @@
+// Answers the questions of the log board, the page on which a user enters each server's log (the *board*):
+// 1. Can Raft produce these logs? Search for a *history* (each term's leader and what it replicated), and confirm it
+//    by replaying it in the simulator. If there is no history, look for the rule that the logs break.
+// 2. Who can win an election now?
+// 3. Which entries are committed? Search again for each entry: for a history that commits it, and for one that does
+//    not. With the logs `1`, `1` and `1`, the entry is only possibly committed, because a later leader may have copied
+//    it to the majority (§5.4.2).
+// 4. If these servers cannot reach the state on their own, could they as part of a larger cluster?
+
 import {
   commonPrefixLength,
   findLogBoardCommit,
@@ -40,6 +49,7 @@ export interface ReachableLogsAnalysis extends BoardDetails, ExampleRun {
 }
 
 interface BoardDetails {
+  /** How each server would fare if it started an election now. */
   readonly candidates: readonly LogBasedElectionResult[]
   /** The commit status of every entry, by server and then by log position. `null` where it is unknown. */
   readonly commitStatuses: readonly (readonly (CommitStatus | null)[])[]
@@ -55,6 +65,7 @@ export function analyzeLogBoard(board: LogBoardState): LogBoardAnalysis {
   return largerCluster === null ? analysis : { ...analysis, largerCluster }
 }
 
+/** Whether no run reaches exactly the board's state, and more servers might change that. */
 function mayNeedMoreServers(analysis: WholeClusterAnalysis): boolean {
   if (analysis.kind === 'possible') return !analysis.replay.matchesCommitIndex
   return analysis.kind === 'undecided' || !holdsForAnyClusterSize(analysis.why)
@@ -68,6 +79,7 @@ function analyzeAsWholeCluster(board: LogBoardState): WholeClusterAnalysis {
     return { kind: 'possible', ...run, candidates, commitStatuses: computeCommitStatuses(board) }
   const why = history === null ? findUnreachableLogsReason(board) : null
   if (why !== null) return { kind: 'impossible', why }
+  // Without a run, the only entries with a known status are those up to the commit index that the user entered.
   const committed = listCommittedTerms(board)
   const commitStatuses = board.map(({ log }) =>
     log.map((_, i) => (i < commonPrefixLength(log, committed) ? ('yes' as const) : null)),
@@ -97,14 +109,15 @@ export function computeCommitStatuses(board: LogBoardState): readonly (readonly 
   })
 }
 
+/** Returns the commit status of each entry of the longest prefix that a majority stores. */
 function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix): StatusOrUnknown[] {
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
   const statuses = new Array<StatusOrUnknown>(commitIndex).fill('yes')
-  // The entries that are not shown get no status.
+  // If the user's logs start at a later index, hidden entries replace the earlier ones. They are not searched.
   const unsearchedLength = Math.max(commitIndex, getLogBoardNumbering(board).hidden)
   while (statuses.length < unsearchedLength) statuses.push(null)
   const isExact = board.length <= MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS
-  // Committing an entry also commits all earlier ones.
+  // Go backward: committing an entry commits all earlier ones, so `mayBeCommitted` stays true once it is set.
   let mayBeCommitted = false
   for (let length = log.length; length > unsearchedLength; length--) {
     const entry = { server, length }
@@ -112,7 +125,9 @@ function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix)
     const mustBeCommitted =
       mayBeCommitted && findHistoryReachingCommitIndex(board, { uncommitted: entry }) === null
     if (mayBeCommitted && !mustBeCommitted) statuses[length - 1] = 'maybe'
-    else statuses[length - 1] = isExact ? (mayBeCommitted ? 'yes' : 'no') : null
+    // The other answers rest on a search that failed, which proves nothing in a large cluster.
+    else if (!isExact) statuses[length - 1] = null
+    else statuses[length - 1] = mustBeCommitted ? 'yes' : 'no'
   }
   return statuses
 }

@@ -1,4 +1,8 @@
-// Checks the leader and the commit index that the user entered against the logs.
+// Besides each server's log, a user of the log board may enter the current leader and a commit index. This file checks
+// both against the logs, and picks defaults for what the user leaves out.
+//
+// For example, take the logs S1 `1 2`, S2 `1` and S3 `1`, with each entry written as its term. S2 cannot be the leader
+// of term 2, because it lacks an entry from that term. The commit index cannot be 2, because only S1 has that entry.
 
 import {
   commonPrefixLength,
@@ -14,23 +18,31 @@ import { findLeaderHistoryProducingLogs, type HistoryConstraints, type LeaderTer
 import { couldHaveVotedFor, listLogBoardVotesInTerm } from './votes.ts'
 
 /**
- * Why a board's leader or commit index contradicts the rest of it. The first cell is the leader, with index 0,
- * or the entry at the commit index. The second is the evidence against it.
+ * Why the entered leader or commit index contradicts the rest of the board. `cells` are the places to highlight in the
+ * grid of logs: first the leader or the entry at the commit index, and then the evidence against it. `term` is the
+ * leader's term.
  */
-export type ContradictedClaim = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
-  | {
-      readonly kind: 'LeaderDown' | 'LeaderVote' | 'LeaderLacksEntry' | 'LeaderImpossible'
-      readonly term: Term
-    }
+export type LeaderOrCommitContradiction = Contradiction & {
+  readonly cells: readonly [LogBoardCell, LogBoardCell]
+}
+
+type Contradiction =
+  /** The leader is down, did not vote for itself, or lacks an entry from its own term. */
+  | { readonly kind: 'LeaderDown' | 'LeaderVote' | 'LeaderLacksEntry'; readonly term: Term }
+  /** No simpler reason applies, but the search found no run with this leader. */
+  | { readonly kind: 'LeaderImpossible'; readonly term: Term }
+  /** Another server has reached the term `later`. */
   | { readonly kind: 'LaterTerm'; readonly term: Term; readonly later: Term }
+  /** The `refusing` servers cannot have voted for the leader, and the others are not a majority. */
   | { readonly kind: 'LeaderLacksVotes'; readonly term: Term; readonly refusing: readonly ServerId[] }
+  /** The entry at the commit index does not exist, is missing from the leader, or is committed in no run. */
   | { readonly kind: 'CommitBeyondLog' | 'CommitNotOnLeader' | 'CommitImpossible' }
+  /** Only `holders` of the `servers` store the entry at the commit index. */
   | { readonly kind: 'CommitOnMinority'; readonly holders: number; readonly servers: number }
-)
 
 /** Returns the contradictions that need no search, and so are found however many servers the board has. */
-export const listContradictedClaims = (board: LogBoardState): ContradictedClaim[] =>
-  [checkLeader(board), checkCommit(board)].filter((claim) => claim !== null)
+export const listLeaderAndCommitContradictions = (board: LogBoardState): LeaderOrCommitContradiction[] =>
+  [checkLeader(board), checkCommit(board)].filter((contradiction) => contradiction !== null)
 
 /** Returns the term of each entry up to the board's commit index. Empty if it has none. */
 export function listCommittedTerms(board: LogBoardState): readonly Term[] {
@@ -40,20 +52,21 @@ export function listCommittedTerms(board: LogBoardState): readonly Term[] {
 
 type BoardLeader = NonNullable<ReturnType<typeof findLogBoardLeader>>
 
-function checkLeader(board: LogBoardState): ContradictedClaim | null {
+function checkLeader(board: LogBoardState): LeaderOrCommitContradiction | null {
   const leader = findLogBoardLeader(board)
   if (leader === null) return null
   return checkLeaderState(leader) ?? checkFollowers(board, leader) ?? checkElection(board, leader)
 }
 
-function checkLeaderState({ server, term, up, votedFor }: BoardLeader): ContradictedClaim | null {
+/** Checks that the leader is up and, if its vote was entered, that it voted for itself. */
+function checkLeaderState({ server, term, up, votedFor }: BoardLeader): LeaderOrCommitContradiction | null {
   const cells = [toServerCell(server), toServerCell(server)] as const
   if (!up) return { kind: 'LeaderDown', term, cells }
   return votedFor === null || votedFor === server ? null : { kind: 'LeaderVote', term, cells }
 }
 
 /** Looks for a server that has reached a later term, or has an entry from the leader's term that the leader lacks. */
-function checkFollowers(board: LogBoardState, leader: BoardLeader): ContradictedClaim | null {
+function checkFollowers(board: LogBoardState, leader: BoardLeader): LeaderOrCommitContradiction | null {
   const { term } = leader
   const leaderCell = toServerCell(leader.server)
   for (const { server, log, currentTerm } of listFollowers(board, leader)) {
@@ -69,7 +82,7 @@ function checkFollowers(board: LogBoardState, leader: BoardLeader): Contradicted
 }
 
 /** Checks that a majority can have voted for the leader (§5.4.1). */
-function checkElection(board: LogBoardState, leader: BoardLeader): ContradictedClaim | null {
+function checkElection(board: LogBoardState, leader: BoardLeader): LeaderOrCommitContradiction | null {
   const { term } = leader
   const logEndAtElection = getLogEnd(leader.log.filter((entryTerm) => entryTerm < term))
   // A log that does not match the leader's has not changed in this term, so it was the same at the election.
@@ -95,10 +108,11 @@ const listFollowers = (board: LogBoardState, leader: BoardLeader) =>
 const isPrefix = (prefix: readonly Term[], log: readonly Term[]): boolean =>
   commonPrefixLength(prefix, log) === prefix.length
 
-/** Returns the cell that stands for a server itself, rather than for one of its entries. */
+/** Returns the grid cell of a server's name, rather than of one of its entries. By convention, it has index 0. */
 export const toServerCell = (server: ServerId): LogBoardCell => ({ server, index: 0 })
 
-function checkCommit(board: LogBoardState): ContradictedClaim | null {
+/** Checks that the entry at the commit index exists, is on the leader (§5.4.1) and is on a majority. */
+function checkCommit(board: LogBoardState): LeaderOrCommitContradiction | null {
   const cell = findLogBoardCommit(board)
   if (cell === null) return null
   const log = board[cell.server - 1]?.log ?? []
@@ -114,18 +128,21 @@ function checkCommit(board: LogBoardState): ContradictedClaim | null {
 }
 
 /**
- * Like `findLeaderHistoryProducingLogs`, but the history must also commit the entries up to the board's commit
- * index. Either the last of them or a later entry must reach a majority in its own term (§5.4.2).
+ * Finds a sequence of leaders that produces the board's logs and also commits the entries up to its commit index, or
+ * returns `null`. Either the last of those entries or a later one must reach a majority in its own term (§5.4.2).
  */
 export function findHistoryReachingCommitIndex(
   board: LogBoardState,
   constraints: Omit<HistoryConstraints, 'committed'> = {},
 ): LeaderTermHistory | null {
-  if (listContradictedClaims(board).length > 0) return null
+  if (listLeaderAndCommitContradictions(board).length > 0) return null
   const cell = findLogBoardCommit(board)
   if (cell === null) return findLeaderHistoryProducingLogs(board, constraints)
   const { server, log } = findMajorityPrefix(board)
-  const lastCommittable = Math.min(log.length, (constraints.uncommitted?.length ?? Infinity) - 1)
+  // Committing an entry commits all earlier ones, so stop before an entry that has to remain uncommitted.
+  const { uncommitted } = constraints
+  const lastCommittable =
+    uncommitted === undefined ? log.length : Math.min(log.length, uncommitted.length - 1)
   for (let length = cell.index; length <= lastCommittable; length++) {
     const history = findLeaderHistoryProducingLogs(board, { ...constraints, committed: { server, length } })
     if (history !== null) return history
@@ -157,11 +174,12 @@ export function findMajorityPrefix(board: LogBoardState): MajorityPrefix {
  */
 export function suggestLeaderTerm(board: LogBoardState, server: ServerId): Term {
   const latest = term(Math.max(1, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0])))
-  const claimed = board.map(({ isLeader: _, ...state }, s) =>
+  const boardWithLeader = board.map(({ isLeader: _, ...state }, s) =>
     s + 1 === server ? { ...state, up: true, currentTerm: latest, isLeader: true as const } : state,
   )
-  const contradiction = checkLeader(claimed)
-  // Whoever wrote the server's last entry faced the same logs, so the missing votes came from servers that are not shown.
+  const contradiction = checkLeader(boardWithLeader)
+  // Too few votes do not rule the server out if its last entry is from the latest term. That term did have a leader,
+  // which faced the same logs, so the missing votes must have come from servers that the user left out.
   const needsMoreServers =
     contradiction?.kind === 'LeaderLacksVotes' &&
     board[server - 1]?.log.at(-1) === latest &&

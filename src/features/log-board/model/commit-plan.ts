@@ -1,3 +1,10 @@
+// A user who enters logs on the log board may also enter a commit index. The simulated run that reproduces those logs
+// (the *replay*) should end with that commit index, but a leader commits whatever a majority acknowledges. This file
+// plans which leader commits, and which replies have to be lost so that no leader commits more.
+//
+// For example, all logs are `1 1 1` (three entries from term 1) and the commit index is 2. The leader commits two
+// entries as usual. It then replicates the third, and the replies are lost.
+
 import { findLogBoardCommit, type LogBoardState } from '#analysis/logs/board.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 
@@ -9,7 +16,10 @@ export interface TermCommitPlan {
   readonly loseRepliesAfter: number | null
 }
 
-/** They have to fit in one AppendEntries, and this is the limit of the setting `maxEntries`. */
+/**
+ * The most entries whose replies can be lost. A leader that gets no replies never advances nextIndex, so the entries
+ * have to fit in one AppendEntries. This is the highest value of the simulator's setting `maxEntries`.
+ */
 const MAX_UNACKNOWLEDGED_ENTRIES = 100
 
 /**
@@ -21,25 +31,30 @@ export function planCommitInTerm(
   history: LeaderTermHistory,
   leaderTerm: ReconstructedLeaderTerm,
 ): TermCommitPlan {
-  const target = findLogBoardCommit(board)?.index ?? Infinity
-  const committingTerm = history.find((other) => findLastCommittableIndex(other, board.length) >= target)
-  const committable = findLastCommittableIndex(leaderTerm, board.length)
-  if (committable < target) return { commitIndex: null, loseRepliesAfter: null }
-  const firstOwnIndex = leaderTerm.from + 1
-  const commitIndex = leaderTerm === committingTerm ? Math.max(target, firstOwnIndex) : null
-  const acknowledged = commitIndex ?? leaderTerm.from
-  const losesReplies =
-    committable > acknowledged && leaderTerm.to - acknowledged <= MAX_UNACKNOWLEDGED_ENTRIES
-  return { commitIndex, loseRepliesAfter: losesReplies ? acknowledged : null }
+  const commit = findLogBoardCommit(board)
+  const lastCommittableIndex = findLastCommittableIndex(leaderTerm, board.length)
+  if (commit === null || lastCommittableIndex < commit.index)
+    return { commitIndex: null, loseRepliesAfter: null }
+
+  const committingTerm = history.find(
+    (other) => findLastCommittableIndex(other, board.length) >= commit.index,
+  )
+  const lengthAtElection = leaderTerm.from
+  const commitIndex = leaderTerm === committingTerm ? Math.max(commit.index, lengthAtElection + 1) : null
+  // A later leader must not commit any entry of its own.
+  const lastAcknowledgedIndex = commitIndex ?? lengthAtElection
+  const wouldCommitMore = lastCommittableIndex > lastAcknowledgedIndex
+  const fitsInOneRequest = leaderTerm.to - lastAcknowledgedIndex <= MAX_UNACKNOWLEDGED_ENTRIES
+  return { commitIndex, loseRepliesAfter: wouldCommitMore && fitsInOneRequest ? lastAcknowledgedIndex : null }
 }
 
 /** Returns the index of the last entry from this term that reaches a majority during it, or 0 if none does. */
 function findLastCommittableIndex(
-  { from, to, recipients }: ReconstructedLeaderTerm,
+  { from: lengthAtElection, to: finalLength, recipients }: ReconstructedLeaderTerm,
   serverCount: number,
 ): number {
-  const lengths = [to, ...recipients.map(({ length }) => length)].sort((a, b) => b - a)
+  const lengths = [finalLength, ...recipients.map(({ length }) => length)].sort((a, b) => b - a)
   // In descending order, the cluster's middle value is the highest that a majority reaches.
   const onMajority = lengths[Math.floor(serverCount / 2)] ?? 0
-  return onMajority > from ? onMajority : 0
+  return onMajority > lengthAtElection ? onMajority : 0
 }

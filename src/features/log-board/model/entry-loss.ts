@@ -1,3 +1,15 @@
+// Answers "Is this entry safe?" for the logs that a user entered on the log board (the *board*). An entry can be lost
+// exactly if a server that lacks it can become the leader. The possibilities are tried from the simplest:
+// 1. Such a server can win an election now.
+// 2. It is down, and can win after it restarts.
+// 3. It can win after all crashed servers restart.
+// 4. It can win after other leaders have changed the voters' logs.
+//
+// An example of case 4, with each entry written as its term: S1 `1 2 4`, S2 empty, S3 `1 5`, S4 `3`, S5 `1 2 4 4`.
+// Every server that can win now has the entry from term 1. But S1 can win and change S3's log to `1 2`. S2 and S3 then
+// vote for S4, which overwrites that entry.
+
+import { dequal } from 'dequal'
 import {
   commonPrefixLength,
   getLogEnd,
@@ -17,6 +29,7 @@ export interface LogEntryOverwritePlan {
   readonly voters: readonly ServerId[]
   /** Whether the winner is crashed and has to restart before the election. */
   readonly winnerMustRestart: boolean
+  /** Whether the election needs all crashed servers to restart first. */
   readonly votersMustRestart: boolean
   /** Set if the winner has no `voters` yet: other leaders must first replace later entries with older ones. */
   readonly needsOtherLeaders?: true
@@ -33,21 +46,24 @@ export function findLogEntryOverwritePlan(
 ): LogEntryOverwritePlan | null {
   const winsWithoutEntry = ({ server, wins }: LogBasedElectionResult) =>
     wins && !hasEntry(board, server, cell)
-  const toPlan = ({ server, voters }: LogBasedElectionResult, votersMustRestart: boolean) => ({
+  const toPlan = ({ server, voters }: LogBasedElectionResult, { votersMustRestart = false } = {}) => ({
     winner: server,
     voters,
     winnerMustRestart: board[server - 1]?.up === false,
     votersMustRestart,
   })
-  const afterOwnRestart = board.flatMap((state, s) =>
-    state.up ? [] : (predictElectionsFromLogs(board.with(s, { ...state, up: true }))[s] ?? []),
-  )
+  const afterOwnRestart = board.flatMap((state, s) => {
+    if (state.up) return []
+    const restarted = board.with(s, { ...state, up: true })
+    return predictElectionsFromLogs(restarted)[s] ?? []
+  })
   const winner =
     predictElectionsFromLogs(board).find(winsWithoutEntry) ?? afterOwnRestart.find(winsWithoutEntry)
-  if (winner !== undefined) return toPlan(winner, false)
+  if (winner !== undefined) return toPlan(winner)
   const allUp = board.map((candidate) => ({ ...candidate, up: true }))
   const winnerIfAllUp = predictElectionsFromLogs(allUp).find(winsWithoutEntry)
-  return winnerIfAllUp === undefined ? findLaterOverwritePlan(allUp, cell) : toPlan(winnerIfAllUp, true)
+  if (winnerIfAllUp !== undefined) return toPlan(winnerIfAllUp, { votersMustRestart: true })
+  return findLaterOverwritePlan(allUp, cell)
 }
 
 /**
@@ -55,19 +71,26 @@ export function findLogEntryOverwritePlan(
  * follower's later entries with older ones and then crash. That follower can then vote for a server that it
  * would have rejected.
  *
- * Cut every possible leader's log back until it is no more up-to-date than a candidate's. If two of the results
- * differ, the candidate can win: both leaders append an entry, which keeps them electable, one copies its log
- * to the other servers, and the other overwrites those copies with a single old entry. If the results are all
- * the same, no leader can make another vote for the candidate, and the remaining servers are not a majority.
+ * The set of possible leaders starts with the servers that can win now. It grows by one server at a time, until a
+ * server without the entry joins it or no more can join.
+ *
+ * To test a candidate, cut every possible leader's log back until it is no more up-to-date than the candidate's.
+ * - If two of the results differ, the candidate can win. Both of those leaders append an entry, which keeps them
+ *   electable. One copies its log to the other servers, and the other overwrites the copies with a single old entry.
+ * - If the results are all the same, no leader can make another leader's log old enough to vote for the candidate,
+ *   and the remaining servers are not a majority.
  */
 function findLaterOverwritePlan(board: LogBoardState, cell: LogBoardCell): LogEntryOverwritePlan | null {
-  const leaders = new Set(predictElectionsFromLogs(board).flatMap(({ server, wins }) => (wins ? server : [])))
+  const winners = predictElectionsFromLogs(board).filter(({ wins }) => wins)
+  const possibleLeaders = new Set(winners.map(({ server }) => server))
   const logOf = (server: ServerId) => board[server - 1]?.log ?? []
   const canWinLater = (candidate: ServerId) => {
-    const end = getLogEnd(logOf(candidate))
+    if (possibleLeaders.has(candidate)) return false
+    const candidateLogEnd = getLogEnd(logOf(candidate))
     const cutBack = (log: readonly Term[]) =>
-      log.filter((_, i) => isLogEndUpToDate(end, getLogEnd(log, i + 1)))
-    return !leaders.has(candidate) && new Set([...leaders].map((id) => cutBack(logOf(id)).join())).size > 1
+      log.filter((_, i) => isLogEndUpToDate(candidateLogEnd, getLogEnd(log, i + 1)))
+    const cutLogs = [...possibleLeaders].map((id) => cutBack(logOf(id)))
+    return cutLogs.some((log) => !dequal(log, cutLogs[0]))
   }
   const ids = board.map((_, s) => serverId(s + 1))
   for (let winner = ids.find(canWinLater); winner !== undefined; winner = ids.find(canWinLater)) {
@@ -79,7 +102,7 @@ function findLaterOverwritePlan(board: LogBoardState, cell: LogBoardCell): LogEn
         votersMustRestart: false,
         needsOtherLeaders: true,
       }
-    leaders.add(winner)
+    possibleLeaders.add(winner)
   }
   return null
 }
@@ -110,9 +133,10 @@ export function simulateEntryLoss(
   const cluster = new ScriptedCluster(board.length, { initial })
   for (const [s, { up }] of board.entries())
     if (!up) cluster.intervene({ kind: 'Restart', server: serverId(s + 1) })
-  const latest = Math.max(...cluster.ids.map((id) => cluster.server(id).currentTerm))
-  cluster.startElection(winner, (latest + 1) as Term, cluster.ids)
+  const latestTerm = Math.max(...cluster.ids.map((id) => cluster.server(id).currentTerm))
+  cluster.startElection(winner, (latestTerm + 1) as Term, cluster.ids)
   cluster.runUntil(() => cluster.server(winner).role === 'leader')
+  // The winner appends one entry, and replicates its log to every server.
   const length = cluster.server(winner).log.length + 1
   cluster.write(winner, length, board)
   cluster.runUntil(() => cluster.ids.every((id) => cluster.isEqualUpTo(length, id, winner)))

@@ -1,3 +1,9 @@
+// Builds the run behind the log board's "Watch how" button, which shows a cluster arriving at the logs that the user
+// entered (the *board*). The input is a *history*: each term's leader, and what it appended and replicated.
+// 1. Simplify the history, so that it takes fewer partitions and restarts.
+// 2. Replay it in the simulator. If the run misses the entered votes or commit index, try another history.
+// 3. Remove the scripted actions that turn out to make no difference.
+
 import { findLogBoardCommit, type LogBoardState } from '#analysis/logs/board.ts'
 import { findHistoryReachingCommitIndex } from './claims.ts'
 import type { LeaderTermHistory } from './history.ts'
@@ -14,25 +20,31 @@ export interface ExampleRun {
 /**
  * Builds a short run that ends in the state on `board`, preferably with exactly its commit index. Returns `null` if
  * no run reproduces the board's votes.
- * @param found The result of `findHistoryReachingCommitIndex` for this board.
+ * @param foundHistory The result of `findHistoryReachingCommitIndex` for this board.
  */
-export function buildExampleRun(board: LogBoardState, found: LeaderTermHistory): ExampleRun | null {
+export function buildExampleRun(board: LogBoardState, foundHistory: LeaderTermHistory): ExampleRun | null {
   let best: ExampleRun | null = null
-  for (const history of listHistoriesToReplay(board, found)) {
+  for (const history of listHistoriesToReplay(board, foundHistory)) {
     const replay = replayLeaderHistory(board, history)
     if (replay === null) continue
-    if (best === null || replay.matchesCommitIndex) best = { history, replay }
-    if (replay.matchesCommitIndex) break
+    if (replay.matchesCommitIndex) {
+      best = { history, replay }
+      break
+    }
+    best ??= { history, replay }
   }
   return best && { ...best, replay: minimizeReplayScript(board, best.replay) }
 }
 
-/** Yields the simplest history first. The others take a wider search, but spare the commit index a restart. */
+/**
+ * Yields the histories to try, simplest first. Replaying the first may restart the server whose commit index the user
+ * entered, which erases that index. The others come from a second search, in which that server keeps running.
+ */
 function* listHistoriesToReplay(
   board: LogBoardState,
-  found: LeaderTermHistory,
+  foundHistory: LeaderTermHistory,
 ): Generator<LeaderTermHistory> {
-  yield simplifyLeaderHistory(board, found)
+  yield simplifyLeaderHistory(board, foundHistory)
   const commit = findLogBoardCommit(board)
   const withoutRestart = commit && findHistoryReachingCommitIndex(board, { keepsRunning: commit.server })
   if (withoutRestart === null) return

@@ -1,3 +1,23 @@
+// Decides whether Raft can produce the logs that a user entered on the log board (the *board*), by searching for a
+// *history*: the leader of each term, the entries it appended, and the followers that received them.
+//
+// The search starts from the entered logs and undoes one term at a time, until all logs are empty:
+// 1. Pick a leader for the term, and remove its entries of that term.
+// 2. Empty the log of each follower that may have received its whole log from this leader. Such a follower may have
+//    had any log before, and an empty one is the best assumption: it votes for everyone and has nothing to explain.
+// 3. Check that a majority can vote for the leader with the resulting logs (§5.4.1). If not, try another leader.
+//
+// For example, with each entry written as its term:
+//
+//                                    S1     S2     S3
+//   entered                          1 2    1 3    1
+//   before term 3, led by S2         1 2    1      -      S3 votes for S2
+//   before term 2, led by S1         1      -      -
+//   before term 1, led by S1         -      -      -
+//
+// The user may also enter servers' current terms and votes, which the history then has to explain too.
+// In this file, `s` is a server's 0-based position on the board. Its `ServerId` is `s + 1`.
+
 import { findLogBoardLeader, isLogEndUpToDate, type LogBoardState } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import { LogPrefix } from './log-prefix.ts'
@@ -25,11 +45,11 @@ export interface ReconstructedLeaderTerm {
 /** A sequence of leader terms, oldest first, that turns empty logs into the logs that the user entered. */
 export type LeaderTermHistory = readonly ReconstructedLeaderTerm[]
 
-/**
- * A log entry, given as a server (numbered from 0) and the length of its log up to and including that entry.
- */
+/** An entry of one of the logs on the board. */
 interface EntryLocation {
+  /** The server's 0-based position on the board. */
   readonly server: number
+  /** The length of the log up to and including the entry, which is also the entry's index. */
   readonly length: number
 }
 
@@ -59,19 +79,14 @@ export interface UnwinnableElection {
 }
 
 /**
- * Finds a sequence of terms that produces the logs in `board`, or returns `null`. The search runs backward
- * from the last term to empty logs. If the board has a leader, that leader's term is the last one.
- *
- * An event never affects an earlier term, so a history can be described term by term: a leader elected by a
- * majority, the entries it appends, and the followers that receive part of its log. Each backward step undoes
- * one term. The leader loses its entries of that term. A follower whose entire log could have come from this
- * leader may have had any log before, and an empty one is the best assumption: it votes for every candidate
- * and has no entries to explain. The only remaining choice is who led, so the search space is small.
+ * Finds a history that produces the logs in `board`, or returns `null`. If the board names a current leader, that
+ * leader's term is the last one. Going term by term loses no history, because an event never affects an earlier term.
  *
  * For boards without votes, the search is proven complete for up to five servers, and `history.test.ts`
- * compares it with an exhaustive search. Claim: if a board is reachable by some term, so is any board D
- * obtained by truncating its logs, provided that a server able to vote in that term has an empty log in D. By
- * induction, consider the last leader, elected with log B, and the followers that received entries from it.
+ * compares it with an exhaustive search. The proof shows that emptying a follower's log (step 2 above) is harmless.
+ * Lemma: if a board is reachable by some term, so is any board D obtained by truncating its logs, provided that a
+ * server able to vote in that term has an empty log in D. By induction, consider the last leader, elected with log B,
+ * and the followers that received entries from it.
  * - If one of these servers still has all of B, make it the leader. The others may have been empty before.
  * - If at most one of them has entries, the previous term has a board like D with longer logs.
  * - Otherwise, the one with the most entries leads that term and appends nothing. It gets its own vote, that
@@ -85,9 +100,8 @@ export function findLeaderHistoryProducingLogs(
   board: LogBoardState,
   constraints: HistoryConstraints = {},
 ): LeaderTermHistory | null {
-  const passes: readonly PriorLogs[] = board.some(({ votedFor }) => votedFor !== null)
-    ? ['nothing', 'logs', 'lost entries']
-    : ['nothing']
+  const hasVotes = board.some(({ votedFor }) => votedFor !== null)
+  const passes: readonly PriorLogs[] = hasVotes ? ['nothing', 'logs', 'lost entries'] : ['nothing']
   for (const priorLogs of passes) {
     const history = new HistorySearch(board, constraints, priorLogs).result()
     if (history !== null) return history
@@ -113,20 +127,21 @@ export function findUnwinnableElection(board: LogBoardState): UnwinnableElection
     {},
     'nothing',
   )
-  return search.result() === null ? search.obstacle : null
+  return search.result() === null ? search.unwinnableElection : null
 }
 
 /** The largest cluster for which the log board can always tell whether Raft can produce the given logs. */
 export const MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS = 5
-/** The step limit of the history search for clusters larger than `MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS`. */
+/** In a larger cluster, the search gives up after this many attempts to undo a term. */
 const MAX_ATTEMPTS = 20_000
 
 /**
- * A sequence of leader terms as a linked list, last term first. `cost` estimates how many interventions are
- * needed to simulate it.
+ * A history under construction, as a linked list with the last term first. `cost` estimates how many scripted actions,
+ * such as timeouts and partitions, it takes to show the history in the simulator. The search prefers a low cost.
  */
 interface Path {
   readonly cost: number
+  /** `null` only in `EMPTY_PATH`, which ends the list. */
   readonly leaderTerm: ReconstructedLeaderTerm | null
   readonly earlier: Path | null
 }
@@ -150,8 +165,8 @@ function extendPath(earlier: Path, leaderTerm: ReconstructedLeaderTerm): Path {
 interface State {
   readonly logs: readonly LogPrefix[]
   /**
-   * The servers that must have a request in flight at this point, because its reply later tells them of a new
-   * term.
+   * The servers that must have a request in flight at this point. The user entered that they have not voted in some
+   * later term, and the only way for them to reach that term without voting is to see it in a reply.
    */
   readonly awaitingReply: readonly ServerId[]
   /** Whether the server of `HistoryConstraints.keepsRunning` leads the very next term. */
@@ -163,16 +178,20 @@ interface UndoneTerm extends State {
   readonly leaderTerm: ReconstructedLeaderTerm
 }
 
+/** One depth-first search, with memoization. `findPath` is the recursion, and `undo` takes it back by one term. */
 class HistorySearch {
-  obstacle: UnwinnableElection | null = null
+  /** An election that the search needed and found unwinnable. It explains a failed search to the user. */
+  unwinnableElection: UnwinnableElection | null = null
   private readonly board: LogBoardState
+  // The `HistoryConstraints`. Each entry is represented by the log that ends with it.
   private readonly committed: LogPrefix | null
   private readonly uncommitted: LogPrefix | null
   private readonly keepsRunning: ServerId | undefined
+  /** The logs that the user entered. */
   private readonly finalLogs: readonly LogPrefix[]
   /** The highest term that each server may have reached. */
   private readonly maxTerms: readonly number[]
-  /** The terms that may have had a leader. */
+  /** The terms that may have had a leader, in ascending order. */
   private readonly terms: readonly number[]
   /** The board's current leader, which must lead the last term. */
   private readonly leader: { readonly server: ServerId; readonly term: Term } | null
@@ -211,40 +230,43 @@ class HistorySearch {
   /**
    * Returns the history that leads from empty logs to `state` and is cheapest to replay, or `null` if there
    * is none.
-   * @param i The position in `this.terms` of the last term to use.
+   * @param termPosition The position in `this.terms` of the last term to use. It is negative once all are undone.
    */
-  private findPath(state: State, i: number): Path | null {
+  private findPath(state: State, termPosition: number): Path | null {
     const { logs, leadsNextTerm = false } = state
-    const term = this.terms[i] ?? 0
-    // In a term without a leader, any server may have been a candidate, and so have sent a request.
-    const followsSkippedTerm = term > (this.terms[i - 1] ?? 0) + 1
+    const term = this.terms[termPosition] ?? 0
+    const previousTerm = this.terms[termPosition - 1] ?? 0
+    // A term that `this.terms` skips had no leader. Any server may have been a candidate in that term and sent its
+    // request then, so the requests in flight need no further explanation.
+    const followsSkippedTerm = term > previousTerm + 1
     const awaitingReply = followsSkippedTerm ? [] : state.awaitingReply
     const isInitialState = logs.every((log) => log.index === 0) && awaitingReply.length === 0
-    const needsLeader = term >= (this.committed?.term ?? Infinity) || term === this.leader?.term
-    if (isInitialState && !needsLeader && !this.hasVotes(term)) return EMPTY_PATH
-    if (i < 0) return null
-    const key = `${i} ${logs.map(({ id }) => id)} ${awaitingReply} ${leadsNextTerm}`
+    const mustStillCommit = this.committed !== null && term >= this.committed.term
+    const needsLeader = mustStillCommit || term === this.leader?.term
+    if (isInitialState && !needsLeader && !this.hasVotesUpTo(term)) return EMPTY_PATH
+    if (termPosition < 0) return null
+    const key = `${termPosition} ${logs.map(({ id }) => id)} ${awaitingReply} ${leadsNextTerm}`
     const memoized = this.memo.get(key)
     if (memoized !== undefined) return memoized
-    const path = this.tryEachLeader({ logs, awaitingReply, leadsNextTerm }, i)
+    const path = this.tryEachLeader({ logs, awaitingReply, leadsNextTerm }, termPosition)
     this.memo.set(key, path)
     return path
   }
 
   /** Whether the user specified any server's vote in `term` or earlier. */
-  private hasVotes(term: number): boolean {
+  private hasVotesUpTo(term: number): boolean {
     return this.board.some(({ votedFor }, s) => votedFor !== null && (this.maxTerms[s] as number) <= term)
   }
 
-  /** Does the work of `findPath`: tries term `this.terms[i]` without a leader, and then with each possible one. */
-  private tryEachLeader(state: State, i: number): Path | null {
-    const term = this.terms[i] as Term
+  /** Does the work of `findPath`: tries the term without a leader, and then with each possible leader. */
+  private tryEachLeader(state: State, termPosition: number): Path | null {
+    const term = this.terms[termPosition] as Term
     if (!this.canEndTermWith(state.logs, term)) return null
-    let cheapest = this.findPathWithoutLeader(state, i)
+    let cheapest = this.findPathWithoutLeader(state, termPosition)
     const leaders = term === this.leader?.term ? [this.leader.server - 1] : state.logs.keys()
     for (const leader of leaders)
       for (const undone of this.undo(state, term, leader)) {
-        const earlier = this.findPath(undone, i - 1)
+        const earlier = this.findPath(undone, termPosition - 1)
         const path = earlier && extendPath(earlier, undone.leaderTerm)
         if (path !== null && path.cost < (cheapest?.cost ?? Infinity)) cheapest = path
       }
@@ -259,11 +281,12 @@ class HistorySearch {
     return uncommitted === null || !this.isOnMajority(uncommitted, logs, term)
   }
 
-  private findPathWithoutLeader({ logs }: State, i: number): Path | null {
-    const term = this.terms[i] as Term
+  /** Like `findPath`, assuming that nobody won the term, so that the logs did not change in it. */
+  private findPathWithoutLeader({ logs }: State, termPosition: number): Path | null {
+    const term = this.terms[termPosition] as Term
     if (term === this.leader?.term || logs.some((log) => log.term === term)) return null
     const awaitingReply = findServersLearningTermFromReply(this.board, term, logs, null)
-    return awaitingReply && this.findPath({ logs, awaitingReply }, i - 1)
+    return awaitingReply && this.findPath({ logs, awaitingReply }, termPosition - 1)
   }
 
   /**
@@ -278,14 +301,15 @@ class HistorySearch {
     const id = serverId(leader + 1)
     if (!couldHaveBeenCandidate(this.board, id, term) || this.forcesRestart(id, term, leadsNextTerm)) return
     const leaderLog = logs[leader] as LogPrefix
-    const choices = logs.map((serverLog, s) => {
+    const priorLogsByServer = logs.map((serverLog, s) => {
       if (s === leader) return [leaderLog.before(term)]
       const isRecipient =
         serverLog.index > 0 && serverLog.isPrefixOf(leaderLog) && (this.maxTerms[s] as number) >= term
       return isRecipient ? this.listPriorLogs(s, serverLog, term, awaitingReply) : [serverLog]
     })
-    for (const logsBefore of combinations(choices)) {
-      if (this.board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS && this.attemptCount++ > MAX_ATTEMPTS) return
+    for (const logsBefore of combinations(priorLogsByServer)) {
+      const isSearchLimited = this.board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS
+      if (isSearchLimited && this.attemptCount++ > MAX_ATTEMPTS) return
       const undone = this.reconstructTerm(logsBefore, { logs, awaitingReply }, term, id)
       if (undone !== null) yield undone
     }
@@ -298,7 +322,10 @@ class HistorySearch {
     return leadsNextTerm || nextVotes.some(({ votedFor }) => votedFor === leader)
   }
 
-  /** Returns how `leader` turns `logsBefore` into a state, or `null` if it cannot, or if its term would explain nothing. */
+  /**
+   * Describes the term in which `leader` turns `logsBefore` into the given state. Returns `null` if it cannot win the
+   * election, if the entered votes rule the term out, or if the history has no need for the term.
+   */
   private reconstructTerm(
     logsBefore: readonly LogPrefix[],
     { logs: logsAfter, awaitingReply }: State,
@@ -315,16 +342,20 @@ class HistorySearch {
     const to = getLog(logsAfter, leader).index
     const { voters, newer, spareVotes } = this.countVotes(logsBefore, term, leader)
     if (spareVotes < 0) {
-      if (to > from) this.noteObstacle({ term, leader, from, newer, absent: this.absentIn(term) })
+      // If the server has entries from this term, its election is one that the user can see must have happened.
+      if (to > from)
+        this.recordUnwinnableElection({ term, leader, from, newer, absent: this.listAbsentServers(term) })
       return null
     }
     const recipients = logsAfter.flatMap((log, s) =>
       s === leader - 1 || log === logsBefore[s] ? [] : [{ server: serverId(s + 1), length: log.index }],
     )
+    // A server whose vote was not needed may have been a candidate, and so have sent its request in this term.
+    // The servers whose votes were needed must have sent their requests earlier.
+    const stillAwaitingReply = awaitingReply.filter((server) => voters.includes(server)).slice(spareVotes)
     return {
       logs: logsBefore,
-      // A server whose vote was not needed may have been a candidate, and so have sent its request in this term.
-      awaitingReply: awaitingReply.filter((server) => voters.includes(server)).slice(spareVotes),
+      awaitingReply: stillAwaitingReply,
       leadsNextTerm: leader === this.keepsRunning && this.terms.includes(term - 1),
       leaderTerm: { term, leader, from, to, voters, recipients },
     }
@@ -366,6 +397,7 @@ class HistorySearch {
   /**
    * Returns the logs that a follower may have had before it received `log`. An empty log usually suffices,
    * but the user-entered votes may require the follower to have been a candidate with a nonempty log.
+   * @param server The follower, numbered from 0.
    */
   private listPriorLogs(
     server: number,
@@ -374,10 +406,12 @@ class HistorySearch {
     awaitingReply: readonly ServerId[],
   ): readonly LogPrefix[] {
     const { committed, uncommitted } = this
-    // A server keeps a committed entry. With votes, it may instead have received the entry later.
+    // If `log` contains the entry that an earlier term must commit, assume that the follower already had that entry.
+    // With votes, the empty log is tried as well, because the follower may have received the entry only now.
     const keepsCommitted = committed !== null && committed.term < term && committed.isPrefixOf(log)
     const shortest = keepsCommitted ? committed : log.upTo(0)
-    // With its older entries, the follower can have led an earlier term in place of the server that keeps running.
+    // If a server has to keep running, also try leaving the follower all of its older entries. The follower can then
+    // have led an earlier term in place of that server.
     const ownPrefixes =
       keepsCommitted && this.keepsRunning !== undefined
         ? [...new Set([shortest, log.before(term)])]
@@ -385,15 +419,14 @@ class HistorySearch {
     const mayNeedCandidacy =
       awaitingReply.length > 0 ||
       listLogBoardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
-    if (
-      this.priorLogs === 'nothing' ||
-      (!mayNeedCandidacy && !this.hasVotes(keepsCommitted ? term : term - 1))
-    )
-      return ownPrefixes
-    // A leader never erases entries that match its own.
+    if (this.priorLogs === 'nothing') return ownPrefixes
+    const lastTermWithRelevantVotes = keepsCommitted ? term : term - 1
+    if (!mayNeedCandidacy && !this.hasVotesUpTo(lastTermWithRelevantVotes)) return ownPrefixes
+
+    // A leader never erases entries that match its own, so the follower cannot have had `log` plus more entries.
     const canBecomeLog = (prefix: LogPrefix) => prefix === log || !log.isPrefixOf(prefix)
     const choices = this.finalLogs.map((final) => final.upToTerm(term - 1)).filter(canBecomeLog)
-    // The longest prefix with which the follower would not have helped commit the entry.
+    // Also try the longest log that stops short of the entry that must never be committed.
     if (uncommitted !== null) choices.push(uncommitted.upTo(uncommitted.index - 1).upToTerm(term - 1))
     if (this.priorLogs === 'lost entries')
       choices.push(
@@ -416,26 +449,28 @@ class HistorySearch {
    * Records an election that cannot be won, to explain a failed search. Keeps the earliest, and then the one
    * with the fewest refusals.
    */
-  private noteObstacle(found: UnwinnableElection): void {
-    const { obstacle } = this
+  private recordUnwinnableElection(election: UnwinnableElection): void {
+    const recorded = this.unwinnableElection
     const isBetter =
-      obstacle === null ||
-      found.term < obstacle.term ||
-      (found.term === obstacle.term && found.newer.length < obstacle.newer.length)
-    if (isBetter) this.obstacle = found
+      recorded === null ||
+      election.term < recorded.term ||
+      (election.term === recorded.term && election.newer.length < recorded.newer.length)
+    if (isBetter) this.unwinnableElection = election
   }
 
-  private readonly absentIn = (term: Term): ServerId[] =>
+  /** Returns the servers that never reached `term`. */
+  private readonly listAbsentServers = (term: Term): ServerId[] =>
     this.maxTerms.flatMap((maxTerm, s) => (maxTerm < term ? [serverId(s + 1)] : []))
 
   /** Whether a majority of the logs have the given prefix and end with an entry from `term`. */
-  private isOnMajority(part: LogPrefix, logs: readonly LogPrefix[], term: Term): boolean {
-    return logs.filter((log) => log.term === term && part.isPrefixOf(log)).length * 2 > logs.length
+  private isOnMajority(prefix: LogPrefix, logs: readonly LogPrefix[], term: Term): boolean {
+    return logs.filter((log) => log.term === term && prefix.isPrefixOf(log)).length * 2 > logs.length
   }
 }
 
 const getLog = (logs: readonly LogPrefix[], server: ServerId): LogPrefix => logs[server - 1] as LogPrefix
 
+/** Yields every way to pick one item from each list: `[[a], [b, c]]` gives `[a, b]` and `[a, c]`. */
 function* combinations<T>(choices: readonly (readonly T[])[]): Generator<readonly T[]> {
   const [first, ...rest] = choices
   if (first === undefined) return yield []

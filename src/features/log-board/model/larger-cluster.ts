@@ -1,4 +1,8 @@
-// People draw only the logs that matter, such as a leader's and one follower's. This finds the rest of the cluster.
+// On the log board, people often enter only the logs that matter to them, such as a leader's and one follower's. Those
+// servers may be unable to reach that state on their own, so this file looks for the rest of the cluster.
+//
+// For example, two servers cannot have the logs `1` and `2` (one entry each, from terms 1 and 2): the first would have
+// refused to vote for the second. A third server with an empty log can have elected both.
 
 import {
   commonPrefixLength,
@@ -38,27 +42,39 @@ export function findLargerCluster(board: LogBoardState): LargerCluster | null {
   return null
 }
 
-/** Votes make a failing search very slow, so this tries a board that has any without them. */
+/**
+ * A quick test before the full search, which is very slow to fail if the user entered votes. A board that is
+ * unreachable without its votes is also unreachable with them.
+ */
 const mayBeReachable = (board: LogBoardState): boolean =>
   board.every(({ votedFor }) => votedFor === null) ||
   findHistoryReachingCommitIndex(board.map((server) => ({ ...server, votedFor: null }))) !== null
 
 /**
- * Returns the choices of `count` logs to try. Short logs come first, because their servers can vote for every leader.
- * But a vote or a commit index can rule out that a server led a term, and a copy of its log lets another one lead.
+ * Returns the alternatives to try for the logs of `count` added servers. In the first, all of them are short, because
+ * a server with a short log can vote for every leader. But an entered vote or commit index can rule out that a server
+ * led a term. The other alternatives therefore copy the logs of such servers, so that an added server can lead instead.
  */
 function listLogsToAdd(board: LogBoardState, count: number): Log[][] {
   const shortLog = findShortLog(board)
   const copies = board
     .filter(({ votedFor, commitIndex }) => votedFor !== null || commitIndex !== undefined)
     .map(({ log }) => log)
-  const choices = [[], ...copies.map((log) => [log]), copies].map((first) =>
-    Array.from({ length: count }, (_, i) => first[i] ?? shortLog),
-  )
-  return [...new Map(choices.map((logs) => [JSON.stringify(logs), logs])).values()]
+  const padWithShortLogs = (logs: readonly Log[]) =>
+    Array.from({ length: count }, (_, i) => logs[i] ?? shortLog)
+  const alternatives = [
+    padWithShortLogs([]),
+    ...copies.map((log) => padWithShortLogs([log])),
+    padWithShortLogs(copies),
+  ]
+  const distinctAlternatives = new Map(alternatives.map((logs) => [JSON.stringify(logs), logs]))
+  return [...distinctAlternatives.values()]
 }
 
-/** Returns the entries that all logs start with or, if they are more, the committed ones, which need a majority. */
+/**
+ * Returns the default log of an added server: the prefix that all entered logs share. If the committed prefix is
+ * longer, returns that instead, because it has to remain on a majority.
+ */
 function findShortLog(board: LogBoardState): Log {
   const onEveryServer = board.map(({ log }) => log).reduce((a, b) => a.slice(0, commonPrefixLength(a, b)))
   const committed = listCommittedTerms(board)
@@ -80,6 +96,7 @@ export function withAddedServers(board: LogBoardState, logs: readonly Log[]): Lo
       votedFor: null,
       up: true,
       ...(label !== undefined && { label }),
+      // Every server carries the index at which the user's logs start.
       ...(firstIndex !== 1 && { firstIndex }),
     })
   }

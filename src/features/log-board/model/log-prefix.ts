@@ -1,8 +1,14 @@
 import { isLogEndUpToDate, type LogEndPosition } from '#analysis/logs/board.ts'
 import type { Term } from '#core/base/ids.ts'
 
-/** A log prefix, interned in a trie so that equal prefixes can be compared by identity. */
+/**
+ * An immutable log, reduced to the terms of its entries, for the search that explains user-entered logs.
+ *
+ * The logs that grow from one empty `new LogPrefix()` form a trie, in which equal logs are the same object. For
+ * example, `empty.append(1).append(2).upTo(1) === empty.append(1)`. Equality and prefix tests take constant time.
+ */
 export class LogPrefix implements LogEndPosition {
+  /** Unique within the trie, for use in memoization keys. */
   readonly id: number
   /** The term of the last entry, or 0 if the prefix is empty. */
   readonly term: number
@@ -10,6 +16,7 @@ export class LogPrefix implements LogEndPosition {
   readonly index: number
   /** All prefixes of this one, including itself, indexed by length. */
   private readonly prefixes: readonly LogPrefix[]
+  /** The logs that are one entry longer, by the term of that entry. */
   private readonly children = new Map<number, LogPrefix>()
   /** A counter that the whole trie shares. */
   private readonly nextId: { value: number }
@@ -22,12 +29,14 @@ export class LogPrefix implements LogEndPosition {
     this.prefixes = [...(parent?.prefixes ?? []), this]
   }
 
+  /** Returns this log with one more entry. */
   append(term: Term): LogPrefix {
     const child = this.children.get(term) ?? new LogPrefix(this, term)
     this.children.set(term, child)
     return child
   }
 
+  /** Returns the first `index` entries. The log must have that many. */
   upTo(index: number): LogPrefix {
     return this.prefixes[index] as LogPrefix
   }
@@ -41,14 +50,18 @@ export class LogPrefix implements LogEndPosition {
 
   /** Returns the longest prefix whose entries all have a term of at most `term`. */
   upToTerm(term: number): LogPrefix {
-    return this.prefixes.findLast((part) => part.term <= term) as LogPrefix
+    return this.prefixes.findLast((prefix) => prefix.term <= term) as LogPrefix
   }
 
+  /** Whether any entry is from `term`. */
   has(term: number): boolean {
-    return this.prefixes.some((part) => part.term === term)
+    return this.prefixes.some((prefix) => prefix.term === term)
   }
 
-  /** Returns the least up-to-date log that a follower holds while its log changes from this one to `log`. */
+  /**
+   * Returns the least up-to-date log (§5.4.1) that a follower holds while a leader changes its log from this one to
+   * `log`, entry by entry. On the way from `1 3` to `1 2 4`, that is `1 2`.
+   */
   leastUpToDateUntil(log: LogPrefix): LogPrefix {
     const afterFirstNewEntry = log.prefixes.find((prefix) => !prefix.isPrefixOf(this)) ?? log
     return isLogEndUpToDate(afterFirstNewEntry, this) ? this : afterFirstNewEntry

@@ -1,3 +1,11 @@
+// Shortens the script of a *replay*: a simulated run that ends in the logs that a user entered on the log board. The
+// script's *interventions* (timeouts, partitions, commands and so on) were generated without looking ahead, so some
+// are needless, and the user would have to watch them.
+//
+// Going from the last intervention to the first, try to drop it, or to merge it with the next partition. For example,
+// "split off S1, S2 and S3" followed by "split off S1 and S2" may work as well with the second alone, done earlier.
+// Rerun the simulation after each change, and keep the change if the states at all checkpoints are the same.
+
 import { findLogBoardCommit, findLogBoardLeader, type LogBoardState } from '#analysis/logs/board.ts'
 import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
@@ -19,7 +27,7 @@ const SETTLE_MICROS = 1_000_000
 export function minimizeReplayScript(board: LogBoardState, replay: LeaderHistoryReplay): LeaderHistoryReplay {
   if (replay.setup.script.length > MAX_MINIMIZED_SCRIPT_LENGTH) return replay
   const expected = [...checkpointStates(replay, replay.setup.script, board)]
-  const isSame = (script: readonly ScriptItem[]) => {
+  const reachesSameStates = (script: readonly ScriptItem[]) => {
     let i = 0
     for (const state of checkpointStates(replay, script, board)) if (state !== expected[i++]) return false
     return true
@@ -27,7 +35,7 @@ export function minimizeReplayScript(board: LogBoardState, replay: LeaderHistory
   let { script } = replay.setup
   for (let i = script.length - 1; i >= 0; i--)
     for (const shorter of shorterScripts(script, i, board.length))
-      if (isSame(shorter)) {
+      if (reachesSameStates(shorter)) {
         script = shorter
         break
       }
@@ -39,7 +47,8 @@ export function minimizeReplayScript(board: LogBoardState, replay: LeaderHistory
 }
 
 /**
- * Yields the serialized state at the end of each term, at the end of the run, and after the network settles.
+ * Runs `script`, and yields the state at each checkpoint as JSON: at the end of each term, at the end of the run, and
+ * after the network settles. The commit index, and the final roles, terms and votes, count only if they were entered.
  */
 function* checkpointStates(
   { setup, end, termEnds }: LeaderHistoryReplay,
@@ -50,8 +59,10 @@ function* checkpointStates(
   const logs = () =>
     world.hosts.map(({ disk: { log } }) => log.buffer.slice(0, log.length).map(({ term }) => term))
   const commit = findLogBoardCommit(board)
-  const commitIndexes = () => commit && [world.committed, world.hostOf(commit.server)?.server.commitIndex]
-  const leaders = () => findLogBoardLeader(board) && world.hosts.map(({ server }) => server.role === 'leader')
+  const commitIndexes = () =>
+    commit === null ? null : [world.committed, world.hostOf(commit.server)?.server.commitIndex]
+  const leaders = () =>
+    findLogBoardLeader(board) === null ? null : world.hosts.map(({ server }) => server.role === 'leader')
   for (const { at, leaderTerm } of termEnds) {
     advanceWorldTo(world, at)
     const { role, currentTerm } = (world.hostOf(leaderTerm.leader) as Host).server
@@ -59,16 +70,19 @@ function* checkpointStates(
   }
   for (const at of [end, (end + SETTLE_MICROS) as Micros]) {
     advanceWorldTo(world, at)
-    const given = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, s) => [
+    const servers = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, s) => ({
       up,
-      board[s]?.currentTerm === null || currentTerm,
-      board[s]?.votedFor === null || votedFor,
-    ])
-    yield JSON.stringify([given, logs(), commitIndexes(), leaders()])
+      currentTerm: board[s]?.currentTerm === null ? 'any' : currentTerm,
+      votedFor: board[s]?.votedFor === null ? 'any' : votedFor,
+    }))
+    yield JSON.stringify([servers, logs(), commitIndexes(), leaders()])
   }
 }
 
-/** Yields the script without item `i`, then variants that merge that item with the next partition or heal. */
+/**
+ * Yields the script without item `i`. If that item is a partition or heal, also yields two ways to merge the next
+ * partition or heal into it: with the later item's groups, and with only the links that both items leave intact.
+ */
 function* shorterScripts(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
   yield script.toSpliced(i, 1)
   const currentGroups = groupsAfter((script[i] as ScriptItem).act, servers)
@@ -79,6 +93,7 @@ function* shorterScripts(script: readonly ScriptItem[], i: number, servers: numb
     nextGroups.map((nextGroup) => group.filter((id) => nextGroup.includes(id))),
   )
   for (const groups of [nextGroups, intersections.filter((group) => group.length > 0)]) {
+    // A partition need not list its last group, because the servers that it leaves out form one.
     const act: Intervention =
       groups.length === 1 ? { kind: 'Heal' } : { kind: 'Partition', groups: groups.slice(0, -1) }
     yield script.toSpliced(nextPosition, 1).with(i, { ...(script[i] as ScriptItem), act })
@@ -90,6 +105,6 @@ function groupsAfter(intervention: Intervention, servers: number): readonly (rea
   const all = Array.from({ length: servers }, (_, s) => serverId(s + 1))
   if (intervention.kind === 'Heal') return [all]
   if (intervention.kind !== 'Partition') return null
-  const rest = all.filter((id) => !intervention.groups.some((group) => group.includes(id)))
-  return rest.length === 0 ? intervention.groups : [...intervention.groups, rest]
+  const unlisted = all.filter((id) => !intervention.groups.some((group) => group.includes(id)))
+  return unlisted.length === 0 ? intervention.groups : [...intervention.groups, unlisted]
 }

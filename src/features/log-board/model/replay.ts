@@ -1,3 +1,16 @@
+// Turns a *history* (each term's leader, and what it appended and replicated) into a run of the real simulator that
+// ends in the state that a user entered on the log board (the *board*). The run confirms the history, and the user can
+// watch it. No timer fires on its own: a script of timeouts, partitions and client commands drives everything.
+//
+// For each term:
+// 1. Let the losing candidates collect the votes that the user entered for them.
+// 2. Connect the leader to its voters, and make it time out and win.
+// 3. Connect it to the followers that receive entries, send it commands, and cut each follower off once it has enough.
+// Finally, bring each server to its entered term, and crash the servers that are marked as down.
+//
+// For example, for the logs S1 `1 1`, S2 `1` and S3 empty: partition {S1, S2} from S3, time out S1, write one entry,
+// isolate S1, and write another.
+
 import {
   findLogBoardCommit,
   findLogBoardLeader,
@@ -51,22 +64,23 @@ export function replayLeaderHistory(
   board: LogBoardState,
   history: LeaderTermHistory,
 ): LeaderHistoryReplay | null {
+  // The need for an early request shows only partway through a replay, which then starts over with that request.
   const earlyRequests: EarlyRequest[] = []
   for (;;)
     try {
       return new ReplayBuilder(board, history, earlyRequests).result()
     } catch (error) {
       if (!(error instanceof ScriptDivergedError)) throw error
-      const found =
-        error instanceof MissingRequestError ? planEarlyRequest(board, history, earlyRequests, error) : null
-      if (found === null) return null
-      earlyRequests.push(found)
+      if (!(error instanceof MissingRequestError)) return null
+      const request = planEarlyRequest(board, history, earlyRequests, error)
+      if (request === null) return null
+      earlyRequests.push(request)
     }
 }
 
 /**
- * A request that the replay holds in the network. When it is finally delivered, the reply tells its sender of
- * a new term, without the sender casting a vote.
+ * A request that `server` sends in `term`, and that the replay holds in the network. When it is finally delivered, the
+ * reply carries a later term. This brings a server to a term in which, according to the user, it has not voted.
  */
 interface EarlyRequest {
   readonly server: ServerId
@@ -90,7 +104,7 @@ class MissingRequestError extends ScriptDivergedError {
 }
 
 /**
- * Chooses an earlier term in which a server can send a request whose late reply will tell it of a new term.
+ * Chooses an earlier term in which a server can send a request whose late reply will carry the new term.
  * Picks the latest term in which it led or its vote was not needed. Returns `null` if there is none, or if
  * such a request is already planned.
  */
@@ -103,9 +117,10 @@ function planEarlyRequest(
   if (earlyRequests.some((request) => request.server === server)) return null
   for (let earlierTerm = term - 1; earlierTerm > 0; earlierTerm--) {
     const leaderTerm = history.find((candidate) => candidate.term === earlierTerm)
-    const isBusy = (id: ServerId) =>
+    // A server that sends its request as a candidate votes for itself, so the leader has to win without it.
+    const sendsRequest = (id: ServerId) =>
       id === server || earlyRequests.some((request) => request.server === id && request.term === earlierTerm)
-    const votes = leaderTerm?.voters.filter((id) => !isBusy(id)) ?? []
+    const votes = leaderTerm?.voters.filter((id) => !sendsRequest(id)) ?? []
     if (leaderTerm === undefined || leaderTerm.leader === server || winsElection(votes, board))
       return { server, to, term: earlierTerm as Term }
   }
@@ -113,16 +128,18 @@ function planEarlyRequest(
 }
 
 /** Whether entries must be sent one at a time, so that a follower can stop partway through catching up. */
-const needsSmallSteps = (history: LeaderTermHistory): boolean =>
+const needsOneEntryPerRequest = (history: LeaderTermHistory): boolean =>
   history.some(({ from, recipients }) => recipients.some(({ length }) => length < from))
 
 type Recipient = ReconstructedLeaderTerm['recipients'][number]
 
+/** One attempt at a replay. Its methods throw `ScriptDivergedError` if the simulation does not go as planned. */
 class ReplayBuilder {
   private readonly board: LogBoardState
   private readonly history: LeaderTermHistory
   private readonly earlyRequests: readonly EarlyRequest[]
   private readonly cluster: ScriptedCluster
+  /** The server and commit index that the user entered, if any. */
   private readonly commit: LogBoardCell | null
 
   constructor(board: LogBoardState, history: LeaderTermHistory, earlyRequests: readonly EarlyRequest[]) {
@@ -130,7 +147,10 @@ class ReplayBuilder {
     this.history = history
     this.earlyRequests = earlyRequests
     this.commit = findLogBoardCommit(board)
-    this.cluster = new ScriptedCluster(board.length, needsSmallSteps(history) ? { maxEntries: 1 } : {})
+    this.cluster = new ScriptedCluster(
+      board.length,
+      needsOneEntryPerRequest(history) ? { maxEntries: 1 } : {},
+    )
   }
 
   result(): LeaderHistoryReplay {
@@ -153,7 +173,7 @@ class ReplayBuilder {
     return [...new Set([...voted, ...others])].sort((a, b) => a - b)
   }
 
-  /** Returns `null` for a term without a leader. */
+  /** Simulates one term, and returns its end. Returns `null` for a term without a leader. */
   private playTerm(term: Term): TermEnd | null {
     const leaderTerm = this.history.find((candidate) => candidate.term === term)
     this.loseElections(term, leaderTerm?.leader ?? null)
@@ -169,54 +189,60 @@ class ReplayBuilder {
     return { at: this.cluster.now, leaderTerm, commitPlan }
   }
 
-  /** Brings each server to its term on the board. Without one, a former leader learns that the board's has replaced it. */
+  /**
+   * Brings each server to the term that the user entered for it. A running server without an entered term only has to
+   * step down, if it still leads an earlier term than the board's leader.
+   */
   private reachFinalTerms(): void {
     const leader = findLogBoardLeader(this.board)
     const servers = this.board.map((state, s) => ({ ...state, id: serverId(s + 1) }))
-    // Earlier terms go first, while a server that will end in a later one can still depose a leader in passing.
-    for (const { id, currentTerm, up } of servers.sort(
-      (a, b) => (a.currentTerm ?? 0) - (b.currentTerm ?? 0),
-    )) {
+    // Lower terms go first. Deposing a leader takes a second server that has not yet passed the leader's final term.
+    servers.sort((a, b) => (a.currentTerm ?? 0) - (b.currentTerm ?? 0))
+    for (const { id, currentTerm, up } of servers) {
       if (currentTerm !== null) this.raiseTerm(id, currentTerm)
       else if (leader !== null && up) this.depose(id, leader.term)
     }
   }
 
+  /** Fails the replay unless every entered vote matches the simulated one. */
   private checkVotes(): void {
     for (const [s, { votedFor }] of this.board.entries())
       if (votedFor !== null && (this.cluster.server(serverId(s + 1)).votedFor ?? 'nobody') !== votedFor)
         throw new ScriptDivergedError()
   }
 
+  /** Elects the term's leader, and has it append and replicate its entries. */
   private lead(leaderTerm: ReconstructedLeaderTerm, commitPlan: TermCommitPlan): void {
     const { cluster } = this
-    const { term, leader, recipients } = leaderTerm
-    // These servers would reject the leader now. They vote for it once its older log has replaced theirs.
+    const { term, leader } = leaderTerm
+    // According to the user, these servers voted for the leader, but their logs would make them reject it now.
+    // Their vote requests are held back until the leader's older log has replaced theirs.
     const lateVoters = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader && server !== leader && !leaderTerm.voters.includes(server) ? [server] : [],
     )
     this.startElection(leader, term, [...this.electorate(leaderTerm), ...lateVoters])
     for (const voter of lateVoters) cluster.delay(leader, voter)
     cluster.runUntil(() => cluster.server(leader).role === 'leader')
-    const nonVoters = listLogBoardVotesInTerm(this.board, term).filter(
-      ({ votedFor }) => votedFor === 'nobody',
-    )
-    if (nonVoters.length > 0) {
-      cluster.connectNow([
-        leader,
-        ...recipients.map(({ server }) => server),
-        ...nonVoters.map(({ server }) => server),
-      ])
-      cluster.runUntil(() => nonVoters.every(({ server }) => cluster.server(server).currentTerm === term))
-    }
+    this.announceTermToNonVoters(leaderTerm)
     this.replicate(leaderTerm, lateVoters, commitPlan)
+  }
+
+  /** Lets the new leader reach the servers that, according to the user, are in its term but have not voted. */
+  private announceTermToNonVoters({ term, leader, recipients }: ReconstructedLeaderTerm): void {
+    const { cluster } = this
+    const nonVoters = listLogBoardVotesInTerm(this.board, term)
+      .filter(({ votedFor }) => votedFor === 'nobody')
+      .map(({ server }) => server)
+    if (nonVoters.length === 0) return
+    cluster.connectNow([leader, ...recipients.map(({ server }) => server), ...nonVoters])
+    cluster.runUntil(() => nonVoters.every((server) => cluster.server(server).currentTerm === term))
   }
 
   /**
    * Appends the leader's entries, and disconnects each follower as soon as its log reaches the target length.
    */
   private replicate(
-    { leader, to, recipients }: ReconstructedLeaderTerm,
+    { leader, to: finalLength, recipients }: ReconstructedLeaderTerm,
     lateVoters: readonly ServerId[],
     commitPlan: TermCommitPlan,
   ): void {
@@ -228,24 +254,28 @@ class ReplayBuilder {
       const leaderLength = cluster.server(leader).log.length
       const isCaughtUp = ({ server, length }: Recipient) =>
         cluster.isEqualUpTo(Math.min(length, leaderLength), server, leader)
-      // Such a follower would receive too many entries if it stayed connected.
+      // A follower that has reached a target below the leader's length would receive too much if it stayed connected.
       const hasFinalLog = (recipient: Recipient) => recipient.length < leaderLength && isCaughtUp(recipient)
       cluster.runUntil(() => connected.some(hasFinalLog) || connected.every(isCaughtUp))
-      const ready = connected.filter(
-        (recipient) => yetToVote.includes(recipient.server) && isCaughtUp(recipient),
-      )
-      for (const { server } of ready) cluster.release(leader, server)
-      yetToVote = yetToVote.filter((id) => !ready.some(({ server }) => server === id))
-      const mustLeave = connected.some(hasFinalLog)
-        ? hasFinalLog
-        : ({ length }: Recipient) => length === leaderLength && length < to
+
+      const readyToVote = connected
+        .filter((recipient) => yetToVote.includes(recipient.server) && isCaughtUp(recipient))
+        .map(({ server }) => server)
+      for (const voter of readyToVote) cluster.release(leader, voter)
+      yetToVote = yetToVote.filter((id) => !readyToVote.includes(id))
+
+      const mustMissNextEntry = ({ length }: Recipient) => length === leaderLength && length < finalLength
+      const mustLeave = connected.some(hasFinalLog) ? hasFinalLog : mustMissNextEntry
       if (connected.some(mustLeave)) connected = connected.filter((recipient) => !mustLeave(recipient))
-      else if (leaderLength === to) return
-      else this.append(leader, Math.min(to, ...connected.map(({ length }) => length)), commitPlan)
+      else if (leaderLength === finalLength) return
+      else {
+        const nextTargetLength = Math.min(finalLength, ...connected.map(({ length }) => length))
+        this.append(leader, nextTargetLength, commitPlan)
+      }
     }
   }
 
-  /** Extends the leader's log toward `length`. At the index that it has to commit, it stops and does so. */
+  /** Extends the leader's log toward `length`. Stops early to commit, if the planned commit index is on the way. */
   private append(leader: ServerId, length: number, { commitIndex, loseRepliesAfter }: TermCommitPlan): void {
     const { board, cluster } = this
     const last = cluster.server(leader).log.length
@@ -270,7 +300,10 @@ class ReplayBuilder {
     this.cluster.raiseTerm(server, term)
   }
 
-  /** A restart is the shortest way to end a leadership, but it would erase the commit index that the board gives. */
+  /**
+   * Whether a restart would erase the commit index that the user entered for `server`. `ScriptedCluster` ends a
+   * leadership by restarting the leader, so such a server has to be deposed beforehand.
+   */
   private mustKeepRunning(server: ServerId): boolean {
     return server === this.commit?.server && this.cluster.server(server).commitIndex >= this.commit.index
   }
@@ -303,6 +336,7 @@ class ReplayBuilder {
       (id) => id === leader || (couldHaveVotedFor(this.board, id, leader, term) && !sendsEarlyRequest(id)),
     )
     const receiving = eligible.filter((id) => id === leader || recipients.some(({ server }) => server === id))
+    // The smaller group must also include the entered voters and the next leader.
     const nextLeader = this.history.find((later) => later.term > term)?.leader
     const mustBeAsked = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader ? [server] : [],
@@ -342,6 +376,7 @@ class ReplayBuilder {
     cluster.hold(server, to)
   }
 
+  /** Brings to `term`, which nobody won, the servers that the user entered as not having voted in it. */
   private learnLeaderlessTerm(term: Term): void {
     for (const { server, votedFor } of listLogBoardVotesInTerm(this.board, term))
       if (votedFor === 'nobody') this.learnTerm(term, server)
@@ -352,16 +387,27 @@ class ReplayBuilder {
     const { board, cluster } = this
     const logEnds = cluster.ids.map((id) => cluster.logEnd(id))
     const rejectedCandidate = findRejectedCandidate(board, term, logEnds, server)
-    const hasReachedTerm = () => cluster.server(server).currentTerm === term
-    if (rejectedCandidate !== null) {
-      if (cluster.server(rejectedCandidate).currentTerm < term)
-        this.startElection(rejectedCandidate, term, [server])
-      else {
-        cluster.connect([rejectedCandidate, server])
-        cluster.intervene({ kind: 'Retry', server: rejectedCandidate, peer: server })
-      }
-      return cluster.runUntil(hasReachedTerm)
+    if (rejectedCandidate !== null) this.sendVoteRequest(rejectedCandidate, term, server)
+    else this.provokeReplyFromTerm(term, server)
+    cluster.runUntil(() => cluster.server(server).currentTerm === term)
+  }
+
+  private sendVoteRequest(candidate: ServerId, term: Term, recipient: ServerId): void {
+    const { cluster } = this
+    if (cluster.server(candidate).currentTerm < term) this.startElection(candidate, term, [recipient])
+    else {
+      cluster.connect([candidate, recipient])
+      cluster.intervene({ kind: 'Retry', server: candidate, peer: recipient })
     }
+  }
+
+  /**
+   * Brings another server to `term`, and lets a request from `server` reach it. That is the early request if one was
+   * planned, and otherwise a vote request of the previous term.
+   * @throws MissingRequestError if there is no early request, and `server` is already in the previous term.
+   */
+  private provokeReplyFromTerm(term: Term, server: ServerId): void {
+    const { board, cluster } = this
     const others = cluster.ids.filter((id) => id !== server && couldHaveBeenCandidate(board, id, term))
     const earlyRequest = this.earlyRequests.find((request) => request.server === server)
     const other =
@@ -375,7 +421,6 @@ class ReplayBuilder {
       cluster.connect([server, other])
       cluster.release(server, other)
     }
-    cluster.runUntil(hasReachedTerm)
   }
 }
 

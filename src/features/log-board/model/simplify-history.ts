@@ -1,12 +1,19 @@
+// Makes the log board's example run shorter to watch. A *history* lists each term's leader and the followers that
+// received its entries (the *recipients*). The search returns one in which followers get their entries very late.
+//
+// Two rewrites are tried greedily, and each is kept only if the history still obeys Raft and ends in the same logs:
+// 1. Add a recipient to a term. For the logs `1 2`, `1 2` and `1 2`, the search may have S1 write entry 1 in isolation
+//    and send both entries in term 2. Sending entry 1 to everyone in term 1 needs no partition.
+// 2. If a server leads twice in a row, let one of its recipients lead the first of the two terms. The server then
+//    does not have to be deposed in between.
+
+import { dequal } from 'dequal'
 import { commonPrefixLength, getLogEnd, isLogEndUpToDate, type LogBoardState } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 import { winsElection } from './votes.ts'
 
-/**
- * Returns a history that produces the same logs but takes fewer interventions to replay. Entries are
- * replicated as early as possible, which saves partitions. Where possible, no server leads twice in a row.
- */
+/** Returns a history that produces the same logs but takes fewer partitions and restarts to simulate. */
 export function simplifyLeaderHistory(board: LogBoardState, history: LeaderTermHistory): LeaderTermHistory {
   // The rewrites below do not preserve votes.
   if (board.some(({ votedFor }) => votedFor !== null)) return history
@@ -42,17 +49,13 @@ function avoidReelections(board: LogBoardState, history: LeaderTermHistory): Lea
  */
 function withRecipient(history: LeaderTermHistory, term: Term, server: ServerId): LeaderTermHistory | null {
   const leaderTerm = history.find((current) => current.term === term)
-  if (leaderTerm === undefined || leaderTerm.leader === server) return null
-  if (leaderTerm.recipients.some((recipient) => recipient.server === server)) return null
-  const next = history.find(
-    (current) =>
-      current.term > term &&
-      (current.leader === server || current.recipients.some((recipient) => recipient.server === server)),
-  )
+  if (leaderTerm === undefined || takesPartIn(leaderTerm, server)) return null
+  const nextTermWithServer = history.find((current) => current.term > term && takesPartIn(current, server))
   return history.map((current) => {
     if (current === leaderTerm)
       return { ...current, recipients: [...current.recipients, { server, length: current.to }] }
-    if (current !== next) return current
+    if (current !== nextTermWithServer) return current
+    // If the server was to receive a log of the same length in this later term, it no longer needs to.
     return {
       ...current,
       recipients: current.recipients.filter(
@@ -62,16 +65,20 @@ function withRecipient(history: LeaderTermHistory, term: Term, server: ServerId)
   })
 }
 
-/** Swaps the leader of `history[i]` with a follower that receives its entire log. */
+const takesPartIn = ({ leader, recipients }: ReconstructedLeaderTerm, server: ServerId): boolean =>
+  leader === server || recipients.some((recipient) => recipient.server === server)
+
+/**
+ * Swaps the leader of `history[i]` with the follower `server`. Returns `null` if that follower does not receive the
+ * leader's entire log, or would then lead twice in a row itself.
+ */
 function withLeader(history: LeaderTermHistory, i: number, server: ServerId): LeaderTermHistory | null {
   const leaderTerm = history[i] as ReconstructedLeaderTerm
   if (history[i + 1]?.leader === server || history[i - 1]?.leader === server) return null
-  if (
-    !leaderTerm.recipients.some(
-      (recipient) => recipient.server === server && recipient.length === leaderTerm.to,
-    )
+  const receivesEntireLog = leaderTerm.recipients.some(
+    (recipient) => recipient.server === server && recipient.length === leaderTerm.to,
   )
-    return null
+  if (!receivesEntireLog) return null
   const others = leaderTerm.recipients.filter((recipient) => recipient.server !== server)
   const recipients = [...others, { server: leaderTerm.leader, length: leaderTerm.to }]
   return history.map((current) =>
@@ -80,34 +87,36 @@ function withLeader(history: LeaderTermHistory, i: number, server: ServerId): Le
 }
 
 /**
- * Returns `history` with its voters recomputed, or `null` if it breaks a Raft rule or its final logs differ
- * from `board`.
+ * Plays `history` forward from empty logs, and returns it with its voters recomputed. Returns `null` if it breaks a
+ * Raft rule or its final logs differ from `board`. A rewrite that did not apply passes `null`, and gets it back.
  */
 function revalidate(board: LogBoardState, history: LeaderTermHistory | null): LeaderTermHistory | null {
   if (history === null) return null
   let logs: readonly (readonly Term[])[] = board.map(() => [])
   const checked: ReconstructedLeaderTerm[] = []
   for (const leaderTerm of history) {
-    const { term, leader, from, to, recipients } = leaderTerm
+    const { term, leader, from: lengthAtElection, to: finalLength, recipients } = leaderTerm
     const reachedTerm = (id: ServerId) => (board[id - 1]?.currentTerm ?? Infinity) >= term
     const logAtElection = logs[leader - 1] as readonly Term[]
     const noMoreUpToDate = logs.flatMap((log, s) =>
       isLogEndUpToDate(getLogEnd(logAtElection), getLogEnd(log)) ? [serverId(s + 1)] : [],
     )
     const voters = noMoreUpToDate.filter((id) => id !== leader && reachedTerm(id))
-    if (logAtElection.length !== from || !reachedTerm(leader) || !winsElection(voters, board)) return null
-    const log = [...logAtElection, ...Array.from({ length: to - from }, () => term)]
-    const next = [...logs]
-    next[leader - 1] = log
+    if (logAtElection.length !== lengthAtElection) return null
+    if (!reachedTerm(leader) || !winsElection(voters, board)) return null
+    const log = [...logAtElection, ...Array.from({ length: finalLength - lengthAtElection }, () => term)]
+    const logsAfterTerm = [...logs]
+    logsAfterTerm[leader - 1] = log
     for (const { server, length } of recipients) {
       const received = log.slice(0, length)
-      // Entries that the follower already has would not truncate its log.
-      const hasThem = commonPrefixLength(received, logs[server - 1] as readonly Term[]) === received.length
-      if (!reachedTerm(server) || hasThem) return null
-      next[server - 1] = received
+      // Entries that the follower already has would not truncate its log, so receiving them changes nothing.
+      const alreadyHasEntries =
+        commonPrefixLength(received, logs[server - 1] as readonly Term[]) === received.length
+      if (!reachedTerm(server) || alreadyHasEntries) return null
+      logsAfterTerm[server - 1] = received
     }
-    logs = next
+    logs = logsAfterTerm
     checked.push({ ...leaderTerm, voters })
   }
-  return logs.every((log, s) => `${log}` === `${board[s]?.log}`) ? checked : null
+  return logs.every((log, s) => dequal(log, board[s]?.log)) ? checked : null
 }

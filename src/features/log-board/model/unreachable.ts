@@ -1,3 +1,11 @@
+// Finds the reason to show when Raft cannot produce the state that a user entered on the log board (the *board*).
+// 1. Check the rules that need no search. For example, with each entry written as its term, `2 1` has a falling term,
+//    and `1 2` next to `1 1 2` would take two leaders in term 2.
+// 2. Otherwise, find the part of the input that makes the search for a history of leaders fail. Search with the logs
+//    alone, then add the votes one at a time, then the current leader. If all of that succeeds, blame the commit index.
+//
+// A *cell* is a place to highlight in the grid of logs: an entry, or a server's name.
+
 import {
   findLogBoardCommit,
   findLogBoardLeader,
@@ -5,7 +13,11 @@ import {
   type LogBoardState,
 } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import { type ContradictedClaim, listContradictedClaims, toServerCell } from './claims.ts'
+import {
+  type LeaderOrCommitContradiction,
+  listLeaderAndCommitContradictions,
+  toServerCell,
+} from './claims.ts'
 import {
   findLeaderHistoryProducingLogs,
   findUnwinnableElection,
@@ -15,18 +27,24 @@ import {
 import { couldHaveBeenCandidate } from './votes.ts'
 
 /** Why the board's servers cannot reach its state on their own. `cells` are the entries or servers in conflict. */
-export type UnreachableLogsReason = ContradictedClaim | ImpossibleLogsReason
+export type UnreachableLogsReason = LeaderOrCommitContradiction | ImpossibleLogsReason
 
 /** The reasons that do not involve the leader or the commit index. */
-type ImpossibleLogsReason = { readonly cells: readonly [LogBoardCell, LogBoardCell] } & (
+type ImpossibleLogsReason = LogsConflict & { readonly cells: readonly [LogBoardCell, LogBoardCell] }
+
+type LogsConflict =
+  /** An entry has a lower term than the entry before it. `terms` are in log order. */
   | { readonly kind: 'TermsFall'; readonly terms: readonly [Term, Term] }
-  /** An entry's term exceeds its server's currentTerm. A cell with index 0 refers to the server itself. */
+  /** An entry's term exceeds its server's currentTerm. */
   | { readonly kind: 'TermAhead'; readonly term: Term; readonly currentTerm: Term }
   /** Log Matching is violated: two entries have the same index and term but different preceding entries. */
   | { readonly kind: 'EntriesBefore'; readonly term: Term }
   /** Election Safety: a term starts at different indexes in two logs, so it must have had two leaders. */
   | { readonly kind: 'TwoLeaders'; readonly term: Term }
-  /** A vote went to a server that was not a candidate: it did not vote for itself or never reached `term`. */
+  /**
+   * A vote went to a server that was not a candidate. `votedFor` is that server's own vote in `term`, or `null` if it
+   * never reached the term.
+   */
   | { readonly kind: 'NoCandidate'; readonly term: Term; readonly votedFor: ServerId | 'nobody' | null }
   /** No Raft execution produces this server's vote, given the logs and the votes checked before it. */
   | {
@@ -41,7 +59,6 @@ type ImpossibleLogsReason = { readonly cells: readonly [LogBoardCell, LogBoardCe
    * lacked.
    */
   | ({ readonly kind: 'NoMajority' } & UnwinnableElection)
-)
 
 /** Whether each reason rests on counting servers, or on a search among them, so that more servers may remove it. */
 const DEPENDS_ON_CLUSTER_SIZE: Readonly<Record<UnreachableLogsReason['kind'], boolean>> = {
@@ -76,11 +93,16 @@ export function findUnreachableLogsReason(board: LogBoardState): UnreachableLogs
   const reasons = [
     checkEachLog(board),
     checkLogPairs(board),
-    ...listContradictedClaims(board),
+    ...listLeaderAndCommitContradictions(board),
     checkCandidates(board),
   ].filter((reason) => reason !== null)
   const directReason = reasons.find(holdsForAnyClusterSize) ?? reasons[0] ?? null
   if (directReason !== null || board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return directReason
+  return findReasonBySearching(board)
+}
+
+/** Step 2 above. The search is exact only for small clusters. */
+function findReasonBySearching(board: LogBoardState): UnreachableLogsReason | null {
   const withoutLeader = board.map(({ isLeader: _, ...server }) => server)
   if (findLeaderHistoryProducingLogs(withoutLeader) === null)
     return checkElections(withoutLeader) ?? checkVotes(withoutLeader)
@@ -93,6 +115,7 @@ export function findUnreachableLogsReason(board: LogBoardState): UnreachableLogs
   return commit === null ? null : { kind: 'CommitImpossible', cells: [commit, commit] }
 }
 
+/** Looks for an entry whose term is lower than the previous entry's, or higher than its server's currentTerm. */
 function checkEachLog(board: LogBoardState): UnreachableLogsReason | null {
   for (const [s, { log, currentTerm }] of board.entries()) {
     const server = serverId(s + 1)
@@ -136,15 +159,11 @@ function checkLogPair(board: LogBoardState, first: ServerId, second: ServerId): 
   return null
 }
 
+/** Looks for a vote for a server that cannot have been a candidate in that term. */
 function checkCandidates(board: LogBoardState): UnreachableLogsReason | null {
   for (const [s, { currentTerm: term, votedFor }] of board.entries()) {
-    if (
-      term === null ||
-      votedFor === null ||
-      votedFor === 'nobody' ||
-      couldHaveBeenCandidate(board, votedFor, term)
-    )
-      continue
+    if (term === null || votedFor === null || votedFor === 'nobody') continue
+    if (couldHaveBeenCandidate(board, votedFor, term)) continue
     const candidate = board[votedFor - 1]
     const cells = [toServerCell(serverId(s + 1)), toServerCell(votedFor)] as const
     return {
@@ -157,14 +176,19 @@ function checkCandidates(board: LogBoardState): UnreachableLogsReason | null {
   return null
 }
 
+/** Looks for an election that the logs require, but that could not have been won. */
 function checkElections(board: LogBoardState): UnreachableLogsReason | null {
-  const obstacle = findUnwinnableElection(board)
-  if (obstacle === null) return null
-  const { leader, from, newer, absent } = obstacle
-  const [first] = newer
-  const other =
-    first === undefined ? toServerCell(absent[0] ?? leader) : { server: first.server, index: first.length }
-  return { kind: 'NoMajority', cells: [{ server: leader, index: from + 1 }, other], ...obstacle }
+  const election = findUnwinnableElection(board)
+  if (election === null) return null
+  const { leader, from: lengthAtElection, newer, absent } = election
+  const firstEntryOfTerm = { server: leader, index: lengthAtElection + 1 }
+  // The evidence is the last entry of a more up-to-date log, or else a server that never reached the term.
+  const [newerLog] = newer
+  const evidence =
+    newerLog === undefined
+      ? toServerCell(absent[0] ?? leader)
+      : { server: newerLog.server, index: newerLog.length }
+  return { kind: 'NoMajority', cells: [firstEntryOfTerm, evidence], ...election }
 }
 
 /** Finds the first server whose vote no Raft execution can explain. The logs alone must be reachable. */

@@ -1,3 +1,9 @@
+// On the log board, a user may enter a server's currentTerm and votedFor along with its log. This file works out what
+// those values imply about past elections. For example, "S2 is in term 3 and voted for S1" implies that S1 was a
+// candidate in term 3, that S1's log was at least as up-to-date as S2's, and that neither voted for anyone else.
+//
+// A value that the user left unspecified is `null`. A votedFor of `'nobody'` says that the server has not voted.
+
 import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 
@@ -37,11 +43,15 @@ export const winsElection = (otherVoters: readonly ServerId[], board: LogBoardSt
   otherVoters.length + 1 > board.length / 2
 
 /**
- * Returns the servers that can have reached `term` only by seeing it in an RPC reply, because no leader or
- * candidate can have told them. Returns `null` if the votes entered for that term are impossible.
+ * Checks the votes entered for `term`, and returns `null` if they are impossible. Otherwise, returns the servers that
+ * must have learned of the term from the reply to a request of their own.
+ *
+ * A server can enter a term without voting in three ways: it hears from the term's leader, it rejects a candidate with
+ * an outdated log, or it sees the term in a reply. The result lists the servers for which only the third is possible.
  * @param logEnds Each server's last entry at the start of the term.
- * @param leastUpToDate Each server's least up-to-date log during the term. A server can vote after its log is
- * overwritten.
+ * @param leader The term's leader, or `null` if nobody won.
+ * @param leastUpToDate Each server's least up-to-date log during the term. A server may cast its vote late, after the
+ * leader has overwritten its log with older entries.
  */
 export function findServersLearningTermFromReply(
   board: LogBoardState,
@@ -64,7 +74,7 @@ export function findServersLearningTermFromReply(
   return awaitingReply
 }
 
-/** The server must have sent its request in an earlier term, and another server must have started this one. */
+/** To see `term` in a reply, a server must have sent a request in an earlier term, and another must reach `term`. */
 const couldHaveLearnedTermFromReply = (board: LogBoardState, server: ServerId, term: Term): boolean =>
   term !== 1 && board.some((_, s) => s + 1 !== server && couldHaveBeenCandidate(board, serverId(s + 1), term))
 
@@ -75,12 +85,12 @@ export function findRejectedCandidate(
   logEnds: readonly LogEndPosition[],
   server: ServerId,
 ): ServerId | null {
-  const found = logEnds.findIndex(
-    (last, s) =>
-      !isLogEndUpToDate(last, logEndOf(logEnds, server)) &&
+  const candidatePosition = logEnds.findIndex(
+    (candidateLogEnd, s) =>
+      !isLogEndUpToDate(candidateLogEnd, logEndOf(logEnds, server)) &&
       couldHaveBeenCandidate(board, serverId(s + 1), term),
   )
-  return found < 0 ? null : serverId(found + 1)
+  return candidatePosition < 0 ? null : serverId(candidatePosition + 1)
 }
 
 const logEndOf = (logEnds: readonly LogEndPosition[], server: ServerId): LogEndPosition =>

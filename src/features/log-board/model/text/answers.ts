@@ -1,4 +1,8 @@
-// Call a function that takes no board inside `withServerLabels` or `withSimulatorNames`, which name its servers.
+// The sentences with which the log board answers questions about the logs that a user entered (the *board*): who can
+// win an election, whether an entry is safe, and what each leader did to produce the logs.
+//
+// The user may give the servers labels. A function that takes the board uses those labels by itself. Call any other
+// inside `withServerLabels` or `withSimulatorNames`, which set the names that `formatNodeName` returns.
 
 import {
   findLogBoardCommit,
@@ -43,6 +47,7 @@ export function describeLeaderAndCommitIndex(board: LogBoardState): string {
   if (leader !== null) {
     const { term, label } = leader
     sentences.push(
+      // Avoid "The leader of term 3 is leader."
       label === 'leader'
         ? t('The leader is in term {term}.', { term })
         : t('The leader of term {term} is {server}.', { term, server: getServerLabel(board, leader.server) }),
@@ -92,21 +97,24 @@ export function describeLeaderHistory(history: LeaderTermHistory): string {
  * @param voters The other servers whose votes the leader counted.
  */
 export function describeLeaderActionsInTerm(
-  { leader, term, from, to, recipients }: ReconstructedLeaderTerm,
+  { leader, term, from: lengthAtElection, to: lastIndex, recipients }: ReconstructedLeaderTerm,
   voters: readonly ServerId[],
 ): string {
   const sentences = [
     t('**{server} is the leader of term {term}.**', { server: formatNodeName(leader), term }),
   ]
   if (voters.length > 0) sentences.push(t('{voters} voted for it.', { voters: formatServerList(voters) }))
-  if (to === from + 1) sentences.push(t('It appends entry {index}.', { index: to }))
-  else if (to > from) sentences.push(t('It appends entries {first}–{last}.', { first: from + 1, last: to }))
+  const firstNewIndex = lengthAtElection + 1
+  if (lastIndex === firstNewIndex) sentences.push(t('It appends entry {index}.', { index: lastIndex }))
+  else if (lastIndex > firstNewIndex)
+    sentences.push(t('It appends entries {first}–{last}.', { first: firstNewIndex, last: lastIndex }))
+  // The followers that end up with the same log length share a sentence.
   const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
   for (const index of lengths) {
     const ids = recipients.filter(({ length }) => length === index).map(({ server }) => server)
     const servers = formatServerList(ids.sort((a, b) => a - b))
     sentences.push(
-      index === to
+      index === lastIndex
         ? t('It replicates its log to {servers}.', { servers })
         : t('It replicates its log up to index {index} to {servers}.', { index, servers }),
     )
@@ -114,7 +122,10 @@ export function describeLeaderActionsInTerm(
   return joinSentences(...sentences)
 }
 
-/** Says how a term brings a run to the board's commit index, or keeps it there. Empty if it does neither. */
+/**
+ * Says what a leader commits, and which replies are lost so that it does not pass the commit index that the user
+ * entered. Empty if neither happens in its term.
+ */
 export const describeCommitInTerm = ({ commitIndex, loseRepliesAfter }: TermCommitPlan): string =>
   joinSentences(
     commitIndex === null ? '' : t('It commits the entries up to index {index}.', { index: commitIndex }),
@@ -131,7 +142,7 @@ export const describeElectionResultFromLogs = (
   board: LogBoardState,
 ): VerdictWithReason => withServerLabels(board, () => describeElectionResult(result, board.length))
 
-/** @param total The cluster size. */
+/** `total` is the cluster size. Of the other running servers, `voters` grant their vote and `newer` refuse it. */
 function describeElectionResult(
   { server: id, up, wins, voters, newer }: LogBasedElectionResult,
   total: number,
@@ -147,19 +158,19 @@ function describeElectionResult(
     return { verdict: t(/* id: boardWins */ '{server} wins.', { server }), reason }
   }
   const running = voters.length + newer.length + 1
-  const reason =
-    running * 2 <= total
-      ? t('Only {count} of {total} servers {count, plural, one {is} other {are}} up.', {
-          count: running,
-          total,
-        })
-      : t(
-          /* id: boardNewerLogs */ '{servers} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}.',
-          {
-            servers: formatServerList(newer),
-            count: newer.length,
-          },
-        )
+  const lacksRunningMajority = running * 2 <= total
+  const reason = lacksRunningMajority
+    ? t('Only {count} of {total} servers {count, plural, one {is} other {are}} up.', {
+        count: running,
+        total,
+      })
+    : t(
+        /* id: boardNewerLogs */ '{servers} {count, plural, one {has a more up-to-date log} other {have more up-to-date logs}}.',
+        {
+          servers: formatServerList(newer),
+          count: newer.length,
+        },
+      )
   return { verdict: t(/* id: boardLoses */ '{server} loses.', { server }), reason }
 }
 
@@ -204,7 +215,10 @@ export const askWhetherEntryIsSafe = (board: LogBoardState, { server, index }: L
     term: board[server - 1]?.log[index - 1] ?? 0,
   })
 
-/** The winner lacks an entry that another server has, so it is never alone and always needs other votes. */
+/**
+ * Describes the election after which an entry is overwritten. No sentence covers a winner that needs no other votes:
+ * the winner lacks an entry that another server has, so the cluster has at least two servers.
+ */
 function describeEntryLoss({
   winner,
   voters,

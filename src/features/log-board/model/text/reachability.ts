@@ -1,3 +1,7 @@
+// Words the log board's main answer: can a correct Raft cluster reach the state that the user entered (the *board*)?
+// The analysis first takes the entered servers to be the whole cluster, and finds the state `possible`, `impossible` or
+// `undecided`. If it needed more servers to reach exactly that state, it also has a `largerCluster`.
+
 import {
   findLogBoardCommit,
   getLogBoardNumbering,
@@ -43,10 +47,19 @@ export function answerWhetherLogsCanOccur(
 /** Returns the answer of `answerWhetherLogsCanOccur` as one paragraph. */
 export function describeWhetherLogsCanOccur(analysis: LogBoardAnalysis, board: LogBoardState): string {
   const { verdict, reasons, citation, withMoreServers } = answerWhetherLogsCanOccur(analysis, board)
-  const source = citation === null ? '' : `(${[citation.name ?? [], citation.rule].flat().join(', ')})`
-  return joinSentences(verdict, ...reasons, source, ...withMoreServers)
+  return joinSentences(
+    verdict,
+    ...reasons,
+    citation === null ? '' : formatSource(citation),
+    ...withMoreServers,
+  )
 }
 
+/** Returns `(Log Matching, §5.3)`, or `(§5.3)` for a rule without a name. */
+const formatSource = ({ name, rule }: NonNullable<ReachabilityAnswer['citation']>): string =>
+  name === null ? `(${rule})` : `(${name}, ${rule})`
+
+/** Returns the headline of the answer. `count` is the number of servers that the user entered. */
 function stateVerdict(analysis: LogBoardAnalysis, count: number): string {
   if (analysis.kind === 'possible')
     return analysis.replay.matchesCommitIndex
@@ -66,6 +79,7 @@ function stateVerdict(analysis: LogBoardAnalysis, count: number): string {
     : t('A cluster of {count, plural, one {# server} other {# servers}} cannot reach this state.', { count })
 }
 
+/** Says what the entered servers can do without any others. The caller adds the proof of an impossibility. */
 function describeOwnCluster(analysis: LogBoardAnalysis, board: LogBoardState): string[] {
   if (analysis.kind === 'impossible')
     return analysis.largerCluster ? [t('The servers shown cannot reach it on their own.')] : []
@@ -80,7 +94,7 @@ function describeOwnCluster(analysis: LogBoardAnalysis, board: LogBoardState): s
   ]
 }
 
-/** Says that a run commits the board's entries, but does not end with its commit index. Empty if it has none. */
+/** Says that the entered commit index can be reached, but that no run was found to end at it. Empty without one. */
 export function describeMissedCommitIndex(board: LogBoardState): string {
   const commit = findLogBoardCommit(board)
   if (commit === null) return ''
@@ -90,6 +104,7 @@ export function describeMissedCommitIndex(board: LogBoardState): string {
   )
 }
 
+/** Reports the outcome of the search with added servers. Empty if there is nothing to report. */
 function describeLargerClusters(analysis: LogBoardAnalysis, board: LogBoardState): string[] {
   const larger = analysis.largerCluster?.board
   if (larger !== undefined)
@@ -112,6 +127,7 @@ function describeLargerClusters(analysis: LogBoardAnalysis, board: LogBoardState
 
 /** Returns a sentence for each distinct log of the servers after the first `enteredCount`. */
 function describeAddedLogs(board: LogBoardState, enteredCount: number): string[] {
+  // If the user's logs start at a later index, `hidden` entries take the place of the earlier ones. Leave those out.
   const { hidden } = getLogBoardNumbering(board)
   const added = board
     .map(({ log }, s) => ({ id: serverId(s + 1), log: log.slice(hidden).join(', ') }))

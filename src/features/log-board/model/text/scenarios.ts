@@ -1,3 +1,7 @@
+// Builds the scenarios with which the log board opens the simulator: how the logs that the user entered (the *board*)
+// can arise, a cluster that starts from them, and how one of their entries can be lost. A *replay* is the simulated run
+// from empty logs to the entered ones, which the board's analysis has already found.
+
 import {
   findLogBoardCommit,
   findLogBoardLeader,
@@ -45,6 +49,7 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
       notes: '',
     }),
   )
+  // The servers start empty, so an initial state is needed only to give them names.
   const initial = names.every((name) => name === undefined)
     ? null
     : names.map((name) => ({ currentTerm: term(0), votedFor: null, log: [], ...(name && { name }) }))
@@ -77,14 +82,17 @@ export function buildScenarioStartingFromLogs(
   return { ...FRESH_SCENARIO, name: t('Starting from these logs'), servers: board.length, initial }
 }
 
-/** Builds a scenario that shows how one entry in the user-entered logs can be overwritten. */
+/**
+ * Builds a scenario that shows how the entry at `cell` is overwritten after the election in `loss`.
+ * @param start The result of `buildScenarioStartingFromLogs`.
+ */
 export function buildEntryLossScenario(
   board: LogBoardState,
   start: Scenario,
   loss: LogEntryOverwritePlan,
   cell: LogBoardCell,
 ): Scenario {
-  // The entry can be lost only if the current leader stops before it replicates anything more.
+  // Start without a leader, because the entry can be lost only if the current one replicates nothing more.
   const initial = start.initial?.map(({ isLeader: _, ...server }) => server) ?? null
   const { setup } = simulateEntryLoss(board, initial, loss)
   const view = { ...afterEventsAt(micros(0)), selection: null }
@@ -96,20 +104,21 @@ export function buildEntryLossScenario(
   return { ...setup, engine: ENGINE_VERSION, name, view, steps: [] }
 }
 
-/** Like `withServerLabels`, but with the names that the board's servers have in the simulator. */
+/** Calls `write`, during which `formatNodeName` returns the names that the board's servers have in the simulator. */
 export const withSimulatorNames = (board: LogBoardState, write: () => string): string =>
   withDisplayFormat({ serverNames: nameSimulatedServers(board) }, write)
 
 /**
  * Returns each server's name in the simulator, or `undefined` for its default name. A label that does not fit is
- * abbreviated. The label "leader" is left out, because the role may pass to another server.
+ * abbreviated. The label "leader" is left out, because the role may pass to another server. If two servers, or a
+ * server and a client, would share a name, all servers keep their default names.
  */
 function nameSimulatedServers(board: LogBoardState): (string | undefined)[] {
   const names = board.map(({ label }, s) =>
     label === undefined || label === 'leader' ? `S${s + 1}` : abbreviate(label),
   )
-  const all = [...names, ...[MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID].map(formatNodeName)]
-  const areDistinct = new Set(all).size === all.length
+  const namesWithClients = [...names, ...[MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID].map(formatNodeName)]
+  const areDistinct = new Set(namesWithClients).size === namesWithClients.length
   return names.map((name, s) => (areDistinct && name !== `S${s + 1}` ? name : undefined))
 }
 
@@ -124,9 +133,11 @@ function abbreviate(label: string): string {
 /** Says how the simulator's server names and indexes differ from the board's. Empty if they do not. */
 export function describeSimulatorDifferences(board: LogBoardState): string {
   const renamed = nameSimulatedServers(board).flatMap((name, s) => {
-    const [server, label] = [name ?? `S${s + 1}`, board[s]?.label]
+    const server = name ?? `S${s + 1}`
+    const label = board[s]?.label
     return label === undefined || label === server ? [] : t('{server} for {label}', { server, label })
   })
+  // The simulator counts from 1, and puts `hidden` entries before the user's first. `shift` is 0 if the indexes agree.
   const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
   return joinSentences(
     renamed.length === 0

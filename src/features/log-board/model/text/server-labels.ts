@@ -1,15 +1,20 @@
+// On the log board, users can give the servers labels of their own, such as `(a)` or `Node 0`. These helpers make
+// sentences use those labels in place of S1, S2 and so on.
+
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { withDisplayFormat } from '#core/base/display-format.ts'
 import { formatNodeName, type ServerId, serverId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 
-/** Calls a synchronous function, in which servers are named by their labels on the board. Returns its result. */
+/** Calls the synchronous function `write`, during which `formatNodeName` returns the labels, and returns its result. */
 export const withServerLabels = <Text>(board: LogBoardState, write: () => Text): Text =>
   withDisplayFormat({ serverNames: board.map(({ label }) => label) }, write)
 
 /**
- * Like `formatNodeList`, but leaves each name as it was typed. The IDs are joined first, because `formatList` spaces
- * Chinese by script: it would split the label `节点1`, and put no space around `(a)`.
+ * Lists servers by name, as in "S1, S2 and S3", and leaves each name exactly as it was typed.
+ *
+ * It formats a list of the IDs, and then replaces each ID with its name. In Chinese, `formatList` inserts spaces
+ * between scripts. Given the names, it would split the label `节点1`, and put no space around `(a)`.
  */
 export const formatServerList = (ids: readonly ServerId[], type?: Intl.ListFormatType): string =>
   formatList(ids.map(String), type).replace(/\d+/g, (id) => formatNodeName(serverId(Number(id))))

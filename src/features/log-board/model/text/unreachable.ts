@@ -1,3 +1,6 @@
+// Puts into sentences the reason why Raft cannot produce the logs that a user entered on the log board. Each reason
+// names two *cells* of the grid of logs (entries or servers) that contradict each other.
+
 import { type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -21,13 +24,14 @@ const explain = (rule: PaperSection, ...sentences: string[]): ExplanationWithCit
 
 /**
  * Explains why the board's servers cannot produce the logs that the user entered, using the user's indexes.
- * Call it inside `withServerLabels`.
+ * Call it inside `withServerLabels`, which makes `formatNodeName` return the user's names for the servers.
  */
 export function explainUnreachableLogs(
   reason: UnreachableLogsReason,
   board: LogBoardState,
 ): ExplanationWithCitation {
   const [cell, otherCell] = reason.cells
+  // The placeholders that the sentences share. A reason without a term has no sentence that uses `{term}`.
   const values = {
     server: formatNodeName(cell.server),
     index: toShownIndex(board, cell.index),
@@ -71,6 +75,7 @@ export function explainUnreachableLogs(
     }
     case 'NoCandidate': {
       const vote = { ...values, candidate: values.other }
+      // `votedFor` is the supposed candidate's own vote. It is `null` if that server never reached the term.
       if (reason.votedFor === null)
         return explain(
           '§5.2',
@@ -196,8 +201,9 @@ function explainWrongVote({
   )
 }
 
+/** Explains a lost election: the `newer` servers had more up-to-date logs, and the `absent` ones never saw the term. */
 function explainNoMajority(
-  { leader, term, from, newer, absent }: UnreachableLogsReason & { kind: 'NoMajority' },
+  { leader, term, from: lengthAtElection, newer, absent }: UnreachableLogsReason & { kind: 'NoMajority' },
   board: LogBoardState,
 ): ExplanationWithCitation {
   const sentences = [
@@ -205,12 +211,12 @@ function explainNoMajority(
   ]
   if (newer.length > 0) {
     const values = {
-      index: toShownIndex(board, from),
+      index: toShownIndex(board, lengthAtElection),
       servers: formatServerList(newer.map(({ server }) => server)),
       count: newer.length,
     }
     sentences.push(
-      from === 0
+      lengthAtElection === 0
         ? t(
             'At the time, its log was empty, and {servers} had {count, plural, one {a more up-to-date log} other {more up-to-date logs}}.',
             values,
