@@ -5,7 +5,10 @@ import type { CommitStatus } from './model/analyze.ts'
 /** The width and height of a swatch, in CSS pixels. */
 export const SWATCH_PX = 18
 
-/** Draws a gray entry for a legend, with its top left corner at the origin. No text fits into it. */
+/**
+ * Draws the sample log entry that a legend shows for one commit status, as SVG with its top left corner at the origin.
+ * Term 0 makes the entry gray, and the infinite minimum font size keeps it from drawing any text.
+ */
 export const CommitSwatch = ({ status }: { readonly status: CommitStatus }) => (
   <EntryGlyph
     look={COMMIT_STATUS_LOOKS[status]}

@@ -1,3 +1,8 @@
+// The grid of the log board, the page on which users enter Raft logs: a row per server and a cell per entry.
+//
+// The drawing uses the indexes that the user sees. A `LogBoardCell` counts from 1, and includes the `hidden` entries
+// that fill the start of each log if the user's logs begin at a later index. Adding `shift` gives the user's index.
+
 import { useEffect, useRef } from 'react'
 import {
   getLogBoardNumbering,
@@ -34,15 +39,18 @@ interface Props {
   readonly maxHeight?: number | undefined
 }
 
-/** With the rim of its button, a cell is a touch target of 44 pixels. Present mode zooms the text to 20 pixels. */
+/**
+ * The smallest sizes, in CSS pixels. A cell's button extends past the cell, which makes a touch target of 44 pixels.
+ * Present mode zooms the page, which brings the text to 20 pixels.
+ */
 const SIZES = { minCellSize: 38, minFontSize: 14 } as const
 
-/** The board's logs and their legend. Each entry is a button, and so are each name and the place after each log. */
+/** The board's logs and their legend. Each entry is a button, as are each name and the "+" after each log. */
 export function EditableLogGrid(props: Props) {
   const { board, analysis, selected, onChange } = props
   const grid = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    // If the focus is on an entry, it follows the selection.
+    // If an entry has the keyboard focus, move the focus to the newly selected entry.
     if (selected === null || !grid.current?.querySelector('td :focus')) return
     grid.current.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus()
   }, [selected])
@@ -71,7 +79,7 @@ export function EditableLogGrid(props: Props) {
   )
 }
 
-/** Adds the word that switches a server off, and the place that appends an entry. */
+/** Adds a row's controls: the word "up" or "down", which toggles the server, and a "+" cell that appends. */
 function withControls(log: StaticLog, row: number, { board, selected }: Props): StaticLog {
   const { firstIndex, shift } = getLogBoardNumbering(board)
   const index = firstIndex + log.entries.length
@@ -81,6 +89,7 @@ function withControls(log: StaticLog, row: number, { board, selected }: Props): 
     notes: [log.isDown ? t('down') : t('up')],
     entries: [
       ...log.entries,
+      // The look `expected` is an empty, dotted cell. It shows no term.
       { index, term: 0, look: 'expected', label: '+', outline: isSelected ? 'highlighted' : null },
     ],
   }
@@ -107,6 +116,7 @@ function getEntryButton(entry: StaticEntry, row: number, props: Props): LogButto
   const { hidden, shift } = getLogBoardNumbering(board)
   const cell = { server: serverId(row + 1), index: entry.index - shift }
   const exists = ({ server, index }: LogBoardCell) => board[server - 1]?.log[index - 1] !== undefined
+  // The grid is one tab stop: the selected cell, or else the first cell. Arrow keys move between cells.
   const firstRow = board.findIndex(({ log }) => onChange !== undefined || log.length > hidden)
   const firstCell = { server: serverId(firstRow + 1), index: hidden + 1 }
   return {

@@ -1,3 +1,6 @@
+// The answers beside the logs that a user entered on the log board (the *board*), and below a solved log puzzle. Its
+// buttons open the simulator with a run that demonstrates an answer.
+
 import { Check, CircleHelp, Info, Play, Plus, X } from 'lucide-react'
 import { useRef } from 'react'
 import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
@@ -43,7 +46,7 @@ interface Props {
 export function LogAnalysisPanel({ analysis, isStale, cell, onChange }: Props) {
   if (analysis === null) return <p className="board-loading">{t('Analyzing the logs…')}</p>
   const { board, result, losses } = analysis
-  // A newly added entry is not in the analysis yet.
+  // A newly added entry is not in the analysis yet. Until it is, explain the default entry.
   const isAnalyzed = cell !== null && board[cell.server - 1]?.log[cell.index - 1] !== undefined
   const activeCell = isAnalyzed ? cell : pickLogEntryToExplain(analysis)
   return (
@@ -76,11 +79,13 @@ interface ReachabilityProps extends SectionProps {
   readonly onChange: LogBoardChangeHandler | undefined
 }
 
+/** Says whether a correct cluster can reach the logs, and offers to show a run that does. */
 function ReachabilitySection({ board, result, isStale, onChange }: ReachabilityProps) {
   const open = useOpenScenarioWithAutoplay()
   const watchButton = useRef<HTMLButtonElement>(null)
   const assumption = describeEarlierEntries(board)
   const { largerCluster } = result
+  // The logs and the run that reaches them: with the user's servers if possible, or else with added ones.
   const playable = result.kind === 'possible' ? { board, replay: result.replay } : largerCluster
   return (
     <section>
@@ -95,7 +100,7 @@ function ReachabilitySection({ board, result, isStale, onChange }: ReachabilityP
               disabled={isStale}
               onClick={() => {
                 onChange(largerCluster.board)
-                // This button is about to disappear.
+                // This button is about to disappear, so pass the keyboard focus to its neighbor.
                 watchButton.current?.focus()
               }}
             >
@@ -126,6 +131,7 @@ function ReachabilitySection({ board, result, isStale, onChange }: ReachabilityP
   )
 }
 
+/** Shows a toast if the simulator names the servers or numbers the entries differently than the user did. */
 function announceDifferences(board: LogBoardState): void {
   const sentence = describeSimulatorDifferences(board)
   if (sentence !== '') showToast(sentence)
@@ -162,6 +168,7 @@ function VerdictIcon({ result }: { result: LogBoardAnalysis }) {
   )
 }
 
+/** Lists how each server would fare if it started an election. */
 function Candidates({
   board,
   candidates,
@@ -202,9 +209,11 @@ interface EntrySafetyProps {
   readonly board: LogBoardState
   readonly cell: LogBoardCell
   readonly result: Exclude<LogBoardAnalysis, { kind: 'impossible' }>
+  /** An election after which the entry is overwritten, or `null` if the entry is safe. */
   readonly loss: LogEntryOverwritePlan | null
 }
 
+/** Says whether the entry at `cell` can still be overwritten, and offers to show that if one election is enough. */
 function EntrySafety({ board, cell, result, loss }: EntrySafetyProps) {
   const open = useOpenScenarioWithAutoplay()
   const { server, index } = cell
@@ -225,14 +234,8 @@ function EntrySafety({ board, cell, result, loss }: EntrySafetyProps) {
         <div className="button-row board-actions">
           <Button
             onClick={() => {
-              open(
-                buildEntryLossScenario(
-                  board,
-                  buildScenarioStartingFromLogs(board, result.replay),
-                  loss,
-                  cell,
-                ),
-              )
+              const start = buildScenarioStartingFromLogs(board, result.replay)
+              open(buildEntryLossScenario(board, start, loss, cell))
               announceDifferences(board)
             }}
           >

@@ -1,6 +1,6 @@
 import { QrCode, Undo2 } from 'lucide-react'
 import { useState } from 'react'
-import type { LogBoardState } from '#analysis/logs/board.ts'
+import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import {
@@ -30,9 +30,10 @@ import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
 import { LogPuzzlePage } from './LogPuzzlePage.tsx'
 import { LogInputReading, LogTextEditor } from './LogTextEditor.tsx'
 import { encodeClusterLogsForUrl } from './model/notation/board-url.ts'
+import type { AnalyzedLogs } from './worker/protocol.ts'
 import './log-board.css'
 
-/** It brings the outlines of the fonts with it. */
+/** Loaded on demand, because exporting an image needs the outlines of the fonts. */
 const LogDiagramExport = lazyPane(() =>
   import('./LogDiagramExport.tsx').then((module) => module.LogDiagramExport),
 )
@@ -49,20 +50,17 @@ export function LogBoardPage({ route }: { route: RouteOfKind<'board'> }) {
   return <LogPuzzlePage key={logs} logs={logs.slice(PUZZLE_ROUTE_PREFIX.length)} />
 }
 
+/** The editor for the *board* (each server's log, term and vote), with the answers about it alongside. */
 function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   const { board, input, enterText, selected, change, select, undo } = useLogBoardEditor(route)
 
   const [isExportOpen, setExportOpen] = useState(false)
   const latestAnalysis = useLogAnalysis(board)
-  // Answers about the previous logs would be mistaken for answers about the input.
-  const isUnread = input?.result.ok === false
-  const analysis = isUnread ? null : latestAnalysis
-  // Until the user selects an entry, default to the most instructive one.
-  const activeCell =
-    selected ??
-    (analysis === null || !isNumberedAlike(analysis.board, board) || analysis.result.kind === 'impossible'
-      ? null
-      : pickLogEntryToExplain(analysis))
+  // While the user's text cannot be parsed, the board still holds the previous logs. Hide the answers about those,
+  // which would be mistaken for answers about the text.
+  const hasParseError = input?.result.ok === false
+  const analysis = hasParseError ? null : latestAnalysis
+  const activeCell = selected ?? pickDefaultCell(analysis, board)
   const presenting = useUiState(isPresenting)
   useKeyboardCommands({
     only: ['presentation.toggle'],
@@ -132,7 +130,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
           {isExportOpen && <LogDiagramExport analysis={analysis} />}
         </section>
         <aside className="card board-answers" aria-label={t('Answers')}>
-          {isUnread ? (
+          {hasParseError ? (
             <p className="board-loading">
               {t(
                 /* id: boardUnread */ 'There are no answers, because your logs could not be read yet. The grid does not show them.',
@@ -170,6 +168,12 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   )
 }
 
-const isNumberedAlike = (a: LogBoardState, b: LogBoardState): boolean => a[0]?.firstIndex === b[0]?.firstIndex
+/** Returns the most instructive entry, which is selected until the user selects another, or `null` if there is none. */
+function pickDefaultCell(analysis: AnalyzedLogs | null, board: LogBoardState): LogBoardCell | null {
+  if (analysis === null || analysis.result.kind === 'impossible') return null
+  // The analysis may predate the last edit. Its cells do not fit the board if the logs now start at another index.
+  const hasSameFirstIndex = analysis.board[0]?.firstIndex === board[0]?.firstIndex
+  return hasSameFirstIndex ? pickLogEntryToExplain(analysis) : null
+}
 
 const isInField = (event: KeyboardEvent): boolean => isKeyEventInsideElement(event, 'input, textarea, select')

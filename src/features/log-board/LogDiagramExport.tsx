@@ -20,11 +20,12 @@ const PNG_SCALE = 2
 /** Previews the user's logs as an image, optionally with their analysis, and saves it as SVG or PNG. */
 export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }) {
   const preview = useRef<HTMLDivElement>(null)
-  const [colored, setColored] = useState(true)
-  const [solved, setSolved] = useState(false)
-  const image = analysis === null ? null : layOutBoardImage(analysis, solved)
+  const [isColored, setColored] = useState(true)
+  const [hasAnswers, setHasAnswers] = useState(false)
+  const image = analysis === null ? null : layOutBoardImage(analysis, hasAnswers)
   const save = async (format: 'svg' | 'png') => {
     await loadExportFonts()
+    // The file is made from the SVG element of the preview, so the two always match.
     const drawing = preview.current?.firstElementChild
     if (image === null || !drawing) return
     const file = toSvgImage(
@@ -49,7 +50,7 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
           className="board-image"
           role="img"
           aria-label={t('Preview of the exported image')}
-          data-theme={colored ? 'light' : 'black'}
+          data-theme={isColored ? 'light' : 'black'}
           translate="no"
           ref={preview}
         >
@@ -64,10 +65,11 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
         </div>
       )}
       <label>
-        <input type="checkbox" checked={solved} onChange={() => setSolved(!solved)} /> {t('Include answers')}
+        <input type="checkbox" checked={hasAnswers} onChange={() => setHasAnswers(!hasAnswers)} />{' '}
+        {t('Include answers')}
       </label>
       <label>
-        <input type="checkbox" checked={!colored} onChange={() => setColored(!colored)} />{' '}
+        <input type="checkbox" checked={!isColored} onChange={() => setColored(!isColored)} />{' '}
         {t('Black and white')}
       </label>
       <span className="button-row board-actions">

@@ -1,3 +1,6 @@
+// A log puzzle shows each server's log (the *board*) and asks three questions: can a correct cluster reach this state,
+// who can win an election, and is a given entry committed? The log board's analysis supplies the correct answers.
+
 import { Check, RotateCcw, X } from 'lucide-react'
 import { useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
@@ -33,7 +36,7 @@ import {
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
 const TITLE = t('Read the logs')
-/** The room for the legend and the note below the logs. */
+/** The space for the legend and the note below the logs. */
 const LEGEND_HEIGHT_PX = 80
 
 /** An exercise about a set of server logs, URL-encoded in `logs`. Reveals the solution once the user answers. */
@@ -44,76 +47,73 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
   return <Questions logs={logs} board={decoded.board} />
 }
 
-function Questions({ logs, board: first }: { logs: string; board: LogBoardState }) {
-  const [board] = useState(first)
-
+function Questions({ logs, board: decodedBoard }: { logs: string; board: LogBoardState }) {
+  // The parent decodes a new object on every render. Keep the first, so that the logs are analyzed only once.
+  const [board] = useState(decodedBoard)
   const analysis = useLogAnalysis(board)
   const [guess, setGuess] = useState(EMPTY_PUZZLE_GUESS)
-  const [reasons, setReasons] = useState<readonly string[] | null>(null)
+  // An explanation of each wrong answer, or `null` until the user submits the answers.
+  const [mistakes, setMistakes] = useState<readonly string[] | null>(null)
   const [activeCell, setActiveCell] = useState<LogBoardCell | null>(null)
-  const cell = activeCell ?? (analysis === null ? null : questionCell(analysis))
+  const cell = activeCell ?? (analysis === null ? null : pickQuestionCell(analysis))
   const check = () => {
     if (analysis === null) return
-    const found = explainPuzzleMistakes(guess, analysis, cell)
-    setReasons(found)
-    if (found.length === 0) markCourseItemDone(puzzleProgressId(logs))
+    const explanations = explainPuzzleMistakes(guess, analysis, cell)
+    setMistakes(explanations)
+    if (explanations.length === 0) markCourseItemDone(puzzleProgressId(logs))
   }
-  const disabledReason =
-    analysis === null
-      ? t('The logs are still being analyzed.')
-      : isPuzzleGuessComplete(guess, cell)
-        ? null
-        : t('Answer every question first.')
+  const incompleteReason = isPuzzleGuessComplete(guess, cell) ? null : t('Answer every question first.')
+  const disabledReason = analysis === null ? t('The logs are still being analyzed.') : incompleteReason
   return (
     <StaticExercisePage
       series={placeInSeries(LOG_PUZZLES.map(puzzleUrlFragment), LOG_PUZZLES.indexOf(logs))}
       title={TITLE}
-      check={reasons === null ? { onSelect: check, disabledReason } : null}
+      check={mistakes === null ? { onSelect: check, disabledReason } : null}
       renderPicture={(height) => (
-        <div className="board-logs" data-puzzle={reasons === null ? 'open' : 'answered'}>
+        <div className="board-logs" data-puzzle={mistakes === null ? 'open' : 'answered'}>
           <EditableLogGrid
             board={board}
-            analysis={reasons === null ? null : analysis}
+            analysis={mistakes === null ? null : analysis}
             selected={cell}
             maxHeight={height - LEGEND_HEIGHT_PX}
-            onSelect={reasons === null ? undefined : setActiveCell}
+            onSelect={mistakes === null ? undefined : setActiveCell}
           />
           <p className="board-hint">
             {joinSentences(
               describeLeaderAndCommitIndex(board),
-              reasons === null ? describeEarlierEntries(board) : '',
+              mistakes === null ? describeEarlierEntries(board) : '',
             )}
           </p>
         </div>
       )}
     >
-      {reasons === null ? (
+      {mistakes === null ? (
         <GuessForm board={board} cell={cell} guess={guess} onChange={setGuess} />
       ) : (
         <>
           <p
             className="question-feedback"
-            data-verdict={reasons.length === 0 ? 'correct' : 'wrong'}
+            data-verdict={mistakes.length === 0 ? 'correct' : 'wrong'}
             tabIndex={-1}
             ref={focusOn}
           >
             <strong>
-              {reasons.length === 0 ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
-              {reasons.length === 0
+              {mistakes.length === 0 ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
+              {mistakes.length === 0
                 ? t(/* id: puzzleSolved */ 'All of your answers are correct.')
                 : t('Incorrect.')}
             </strong>
           </p>
-          {reasons.length > 0 && (
+          {mistakes.length > 0 && (
             <ul className="board-reasons bullets" aria-label={t('Reasons')}>
-              {reasons.map((reason) => (
+              {mistakes.map((reason) => (
                 <li key={reason}>{reason}</li>
               ))}
             </ul>
           )}
           <div className="button-row question-follow-ups">
-            {reasons.length > 0 && (
-              <Button onClick={() => setReasons(null)}>
+            {mistakes.length > 0 && (
+              <Button onClick={() => setMistakes(null)}>
                 <RotateCcw aria-hidden="true" /> {t('Try again')}
               </Button>
             )}
@@ -137,12 +137,13 @@ const focusOn = (verdict: HTMLElement | null) => verdict?.focus()
  * Picks the log entry that the exercise asks about. It does so even if Raft cannot produce the logs, since a
  * missing question would give that away.
  */
-function questionCell(analysis: AnalyzedLogs): LogBoardCell | null {
-  const found = analysis.result.kind === 'impossible' ? null : pickLogEntryToExplain(analysis)
+function pickQuestionCell(analysis: AnalyzedLogs): LogBoardCell | null {
+  const instructiveCell = analysis.result.kind === 'impossible' ? null : pickLogEntryToExplain(analysis)
+  if (instructiveCell !== null) return instructiveCell
+  // Fall back to the first server's last entry, unless that server's log appears empty.
   const index = analysis.board[0]?.log.length ?? 0
-  return (
-    found ?? (index > getLogBoardNumbering(analysis.board).hidden ? { server: serverId(1), index } : null)
-  )
+  const isShown = index > getLogBoardNumbering(analysis.board).hidden
+  return isShown ? { server: serverId(1), index } : null
 }
 
 const COMMIT_STATUS_CHOICES: Readonly<Record<CommitStatus, string>> = {
@@ -158,6 +159,7 @@ interface GuessFormProps {
   readonly onChange: (guess: PuzzleGuess) => void
 }
 
+/** The puzzle's questions. Answering that the state is unreachable hides the other two. */
 function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
   const { isReachable, winners, commitStatus } = guess
   const toggle = (id: ServerId) =>
@@ -231,9 +233,9 @@ const Choice = ({ title, children }: { title: string; children: React.ReactNode 
 
 const ToggleButton = ({
   isOn,
-  ...rest
+  ...buttonProps
 }: {
   isOn: boolean
   onClick: () => void
   children: React.ReactNode
-}) => <button type="button" aria-pressed={isOn} className="question-option" {...rest} />
+}) => <button type="button" aria-pressed={isOn} className="question-option" {...buttonProps} />

@@ -7,19 +7,21 @@ import type { LogBoardInput, LogBoardTextHandler } from './hooks.ts'
 import { formatClusterLogs } from './model/notation/board-text.ts'
 
 interface Props {
+  /** The Raft logs that the log board currently shows. */
   readonly board: LogBoardState
+  /** The text or link that the user last entered, with the result of parsing it. `null` after an edit in the grid. */
   readonly input: LogBoardInput | null
   readonly onText: LogBoardTextHandler
 }
 
-/** Edits the logs as text, one line per server. It unfolds by itself for input that has to be corrected. */
+/** Edits the logs as text, one line per server. It opens by itself if the user's input cannot be parsed. */
 export function LogTextEditor({ board, input, onText }: Props) {
   const id = useId()
   const [isOpen, setOpen] = useState(false)
-  const isUnread = input?.result.ok === false
+  const hasParseError = input?.result.ok === false
   useEffect(() => {
-    if (isUnread) setOpen(true)
-  }, [isUnread])
+    if (hasParseError) setOpen(true)
+  }, [hasParseError])
   return (
     <details
       className="board-text"
@@ -36,7 +38,7 @@ export function LogTextEditor({ board, input, onText }: Props) {
           autoCapitalize="off"
           autoComplete="off"
           value={input?.text ?? formatClusterLogs(board)}
-          aria-invalid={isUnread}
+          aria-invalid={hasParseError}
           aria-describedby={`${id}-reading`}
           onChange={({ currentTarget }) => onText(currentTarget.value, 'typed')}
         />
@@ -79,7 +81,7 @@ export function LogInputReading({
   const reading = formatClusterLogs(result.board)
   return (
     <div className="notice neutral board-reading">
-      {/* Elsewhere, the grid is in view and shows the reading. */}
+      {/* Only typed text is echoed. After a paste or a link, the grid is in view and shows how the logs were read. */}
       {source === 'typed' && reading !== text?.trim() && (
         <>
           <p>{t('Read as:')}</p>

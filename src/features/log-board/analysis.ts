@@ -1,3 +1,6 @@
+// Prepares the log board's analysis for presentation: which entry to explain first, and the guided scenario in which
+// the simulator arrives at the logs that the user entered (the *board*).
+
 import { getLogBoardNumbering, type LogBoardCell, type LogBoardState } from '#analysis/logs/board.ts'
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -21,6 +24,7 @@ import type { AnalyzedLogs } from './worker/protocol.ts'
  * the last entry on a majority, or `null` if there is none.
  */
 export function pickLogEntryToExplain({ board, losses }: AnalyzedLogs): LogBoardCell | null {
+  // Skip the hidden entries, which fill the start of each log if the user's logs begin at a later index.
   const cells = board.flatMap(({ log }, s) =>
     log
       .map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell)
@@ -38,6 +42,7 @@ const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' 
 
 /**
  * Builds the scenario that "Watch how" opens at time 0: an introduction, a step for each leader and a conclusion.
+ * A step is a page of text at one position of the run, and `replay` is the run from empty logs to the board's.
  * @param enteredCount How many of the board's servers the user entered. The search added the rest.
  */
 export function buildWatchHowScenario(
@@ -45,7 +50,7 @@ export function buildWatchHowScenario(
   enteredCount = board.length,
 ): Scenario {
   const scenario = buildScenarioProducingLogs(board, replay)
-  const first: ScenarioStep = {
+  const introduction: ScenarioStep = {
     ...START,
     ...STEP_DEFAULTS,
     text: joinSentences(
@@ -56,7 +61,7 @@ export function buildWatchHowScenario(
       describeSimulatorDifferences(board),
     ),
   }
-  const last: ScenarioStep = {
+  const conclusion: ScenarioStep = {
     at: scenario.view.at,
     skip: scenario.view.skip,
     ...STEP_DEFAULTS,
@@ -65,14 +70,26 @@ export function buildWatchHowScenario(
       replay.matchesCommitIndex ? '' : withSimulatorNames(board, () => describeMissedCommitIndex(board)),
     ),
   }
-  // If a step already exists at the final time, append the closing text to it.
-  const leaderSteps = scenario.steps.map((step) =>
+  return {
+    ...scenario,
+    steps: joinSteps(introduction, scenario.steps, conclusion),
+    view: { ...scenario.view, ...START },
+  }
+}
+
+/** Puts the steps in order. The conclusion merges with another step that is at the same time. */
+function joinSteps(
+  first: ScenarioStep,
+  leaderSteps: readonly ScenarioStep[],
+  last: ScenarioStep,
+): ScenarioStep[] {
+  const isRunEmpty = last.at === 0
+  if (isRunEmpty) return [{ ...first, text: last.text }]
+  const merged = leaderSteps.map((step) =>
     step.at === last.at ? { ...step, text: joinSentences(step.text, last.text) } : step,
   )
-  const hasFinalStep = scenario.steps.at(-1)?.at === last.at
-  const steps =
-    last.at === 0 ? [{ ...first, text: last.text }] : [first, ...leaderSteps, ...(hasFinalStep ? [] : [last])]
-  return { ...scenario, steps, view: { ...scenario.view, ...START } }
+  const hasFinalStep = leaderSteps.at(-1)?.at === last.at
+  return hasFinalStep ? [first, ...merged] : [first, ...merged, last]
 }
 
 function describeAddedServers(board: LogBoardState, enteredCount: number): string {

@@ -1,4 +1,5 @@
-// Lays out the exported image of the log board. All sizes are in pixels.
+// Lays out the image that "Export image" saves on the log board: the Raft logs that the user entered, optionally with
+// the answers about them. All sizes are in pixels.
 
 import { formatCitation } from '#content/narration/paper-sections.ts'
 import type { TextShape } from '#ui/cluster/logs/scene/shapes.ts'
@@ -36,41 +37,48 @@ export function layOutBoardImage(analysis: BoardAnswers, hasAnswers: boolean): B
   const scene = buildStaticLogsScene(listBoardLogs(board, hasAnswers ? analysis : null), { width: Infinity })
   const left = scene.rows[0]?.nameBox.x ?? 0
   const texts: TextShape[] = []
+  /** Adds left-aligned text to the image, and returns its shape. */
   const write = (text: string, at: Point) => {
     const shape = textShape(text, { ...at, align: 'left' }, { fontSize: FONT_SIZE_PX, style: 'note' })
     texts.push(shape)
     return shape
   }
   let bottom = scene.height
+  /** Makes the image one line taller, and returns the y coordinate for that line's text. */
   const nextLine = () => {
     bottom += LINE_HEIGHT_PX
     return bottom - FONT_SIZE_PX / 2
   }
   const swatches: BoardImage['swatches'][number][] = []
   if (hasAnswers && result.kind !== 'impossible') {
+    // To the right of each log: how its server would fare in an election.
     for (const [i, { nameBox }] of scene.rows.entries()) {
       const election = result.candidates[i]
       if (election === undefined) continue
       const verdict = formatVerdict(describeElectionResultFromLogs(election, board))
       write(verdict, { x: scene.width + GAP_PX, y: centerOf(nameBox).y })
     }
+    // Below the logs: the legend, on one line.
     const y = nextLine()
     let x = left
     for (const status of COMMIT_STATUSES) {
       swatches.push({ status, x, y: y - SWATCH_PX / 2 })
-      x = rightOf(write(COMMIT_STATUS_LABELS[status], { x: x + SWATCH_PX + GAP_PX / 2, y }).box) + GAP_PX
+      const label = write(COMMIT_STATUS_LABELS[status], { x: x + SWATCH_PX + GAP_PX / 2, y })
+      x = rightOf(label.box) + GAP_PX
     }
   }
   const lines = [describeLeaderAndCommitIndex(board), ...(hasAnswers ? describeReachability(analysis) : [])]
   for (const line of lines) if (line !== '') write(line, { x: left, y: nextLine() })
   const width = Math.ceil(Math.max(scene.width, ...texts.map(({ box }) => rightOf(box))))
-  return { ...scene, width, height: bottom + (bottom > scene.height ? GAP_PX / 2 : 0), texts, swatches }
+  const hasTextBelowLogs = bottom > scene.height
+  const height = hasTextBelowLogs ? bottom + GAP_PX / 2 : bottom
+  return { ...scene, width, height, texts, swatches }
 }
 
-/** Returns one sentence per line. */
+/** Returns the lines that say whether Raft can produce the logs. Some may be empty. */
 function describeReachability({ board, result }: BoardAnswers): string[] {
   const { verdict, reasons, citation, withMoreServers } = answerWhetherLogsCanOccur(result, board)
-  // The summary of a run is of no use without the run.
+  // If the state is reachable, `reasons` only summarize an example run. Leave them out, since an image cannot play it.
   const isSummary = result.kind === 'possible' && result.replay.matchesCommitIndex
   return [
     verdict,

@@ -1,3 +1,6 @@
+// Converts the *board* (the Raft logs that a user entered on the log board) to the rows that the grid and the exported
+// image draw. The analysis of the logs decides how each entry is filled and outlined.
+
 import {
   findEntryCommand,
   getLogBoardNumbering,
@@ -16,6 +19,9 @@ import type { AnalyzedLogs } from './worker/protocol.ts'
 /** Logs and what was found out about them. */
 export type BoardAnswers = Pick<AnalyzedLogs, 'board' | 'result'>
 
+/** The index with which a conflict points at a server itself, rather than at one of its entries. */
+const SERVER_NAME_INDEX = 0
+
 /** How an entry is drawn for each commit status. */
 export const COMMIT_STATUS_LOOKS: Readonly<Record<CommitStatus, EntryLook>> = {
   yes: 'committed',
@@ -26,29 +32,34 @@ export const COMMIT_STATUS_LOOKS: Readonly<Record<CommitStatus, EntryLook>> = {
 /**
  * Converts a board to the logs to draw, numbered as the user knows them.
  *
- * @param answers Fills the committed entries, or outlines those that Raft cannot produce. It may be about an
- *   earlier state of the board.
+ * @param answers The analysis, from which committed entries are filled and conflicting entries are outlined. It may
+ *   predate the last edit, in which case no conflicts are shown.
  */
 export function listBoardLogs(
   board: LogBoardState,
   answers: BoardAnswers | null,
   selected: LogBoardCell | null = null,
 ): StaticLog[] {
+  // If the user's logs start at a later index, `hidden` entries replace the earlier ones. They are not drawn.
   const { firstIndex, hidden } = getLogBoardNumbering(board)
   const result = answers?.board === board ? answers.result : null
   const conflicts = result?.kind === 'impossible' && !result.largerCluster ? result.why.cells : []
-  // Where the fills tell what is committed, a tint would claim that an entry is not.
+  // The look of an entry without a commit status. Once statuses are shown, the tinted `stored` means "not committed",
+  // so such an entry is drawn hollow instead.
   const plainLook = answers === null || answers.result.kind === 'impossible' ? 'stored' : 'unknown'
   return board.map(({ log, up, isLeader, currentTerm }, row) => {
     const server = serverId(row + 1)
     const isConflicting = (index: number) => conflicts.some((cell) => isSameCell(cell, { server, index }))
+    const getOutline = (cell: LogBoardCell) => {
+      if (isConflicting(cell.index)) return 'violation'
+      return isSameCell(cell, selected) ? 'highlighted' : null
+    }
     return {
       name: getServerLabel(board, server),
       leaderTerm: isLeader ? (currentTerm ?? 0) : undefined,
       isDown: !up,
       notes: up ? [] : [t('down')],
-      // A conflict at index 0 is about the server itself.
-      isInViolation: isConflicting(0),
+      isInViolation: isConflicting(SERVER_NAME_INDEX),
       entries: log.slice(hidden).map((term, i) => {
         const cell = { server, index: hidden + i + 1 }
         const status = findCommitStatus(answers, cell, term)
@@ -58,11 +69,7 @@ export function listBoardLogs(
           term,
           label: command && formatEntryPayload(command),
           look: status === null ? plainLook : COMMIT_STATUS_LOOKS[status],
-          outline: isConflicting(cell.index)
-            ? 'violation'
-            : isSameCell(cell, selected)
-              ? 'highlighted'
-              : null,
+          outline: getOutline(cell),
         }
       }),
     }

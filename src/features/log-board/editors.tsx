@@ -1,3 +1,9 @@
+// The controls below the log board's grid. They edit the *board*: each server's log, label, term and vote, as well as
+// the leader and the commit index.
+//
+// The board's indexes count from 1, and include the `hidden` entries that fill the start of each log if the user's logs
+// begin at a later index. Adding `shift` gives the index that the user sees.
+
 import { Trash2 } from 'lucide-react'
 import { type CSSProperties, useState } from 'react'
 import {
@@ -31,10 +37,12 @@ import { MAX_LOG_BOARD_TERM } from './model/notation/read-logs.ts'
 
 interface Props {
   readonly board: LogBoardState
+  /** The selected entry, or the empty cell after a log. */
   readonly cell: LogBoardCell | null
   readonly onChange: LogBoardChangeHandler
 }
 
+// The bounds on the number of term buttons in the toolbar.
 const MAX_TERM_CHOICES = 7
 const MIN_TERM_CHOICES = 5
 /** How many terms beyond the highest one on the board are offered for a server's currentTerm. */
@@ -46,6 +54,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
   const term = board[cell.server - 1]?.log[cell.index - 1]
   const { hidden, shift } = getLogBoardNumbering(board)
   const entry = { server: getServerLabel(board, cell.server), index: cell.index + shift }
+  const cellAfterRemoval = { ...cell, index: Math.max(hidden + 1, cell.index - 1) }
   return (
     <fieldset className="board-bar" aria-label={t('{server}’s entry at index {index}', entry)}>
       <span>{t('Term of {server}’s entry {index}', entry)}</span>
@@ -67,12 +76,7 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
           singleClick
           label={t('Remove this entry')}
           disabled={term === undefined}
-          onClick={() =>
-            onChange(withoutLogBoardEntry(board, cell), {
-              ...cell,
-              index: Math.max(hidden + 1, cell.index - 1),
-            })
-          }
+          onClick={() => onChange(withoutLogBoardEntry(board, cell), cellAfterRemoval)}
         >
           <Trash2 aria-hidden="true" />
         </Button>
@@ -95,9 +99,11 @@ function termChoices(board: LogBoardState, term: number): readonly number[] {
 /** Menus for the current leader, its term and the commit index. All three may be left unspecified. */
 export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) {
   const leader = findLogBoardLeader(board)
+  // In the menu, a commit index of 0 means "unspecified".
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
   const longest = Math.max(commitIndex, ...board.map(({ log }) => log.length))
   const { hidden, shift } = getLogBoardNumbering(board)
+  // Of the hidden entries, offer only the last, which means that no visible entry is committed, and the current choice.
   const commitChoices = Array.from({ length: longest }, (_, i) => i + 1).filter(
     (index) => index >= hidden || index === commitIndex,
   )
@@ -165,7 +171,7 @@ function listCurrentTermChoices(board: LogBoardState): Term[] {
 /** Edits each server's label, currentTerm and votedFor. All may be left unspecified. */
 export function TermAndVoteEditor({ board, onChange }: Omit<Props, 'cell'>) {
   const terms = listCurrentTermChoices(board)
-  // Only the initial state: afterward the user controls the disclosure.
+  // Start open if any term is set. The value never changes, so React leaves the element as the user toggles it.
   const [isOpen] = useState(() => board.some(({ currentTerm }) => currentTerm !== null))
   return (
     <details className="board-votes" open={isOpen}>
@@ -247,5 +253,8 @@ function LabelField({ board, server, onChange }: Omit<Props, 'cell'> & { server:
   )
 }
 
-const parseVote = (value: string): LogBoardServer['votedFor'] =>
-  value === '' ? null : value === 'nobody' ? value : serverId(Number(value))
+/** Converts the value of an option in the vote menu. `null` means unspecified. */
+function parseVote(value: string): LogBoardServer['votedFor'] {
+  if (value === '') return null
+  return value === 'nobody' ? value : serverId(Number(value))
+}

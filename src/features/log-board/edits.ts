@@ -1,3 +1,8 @@
+// Immutable edits of the log board (the Raft logs, terms and votes that a user enters), and the keys that make them.
+//
+// A *cell* is a server and an index into its log. If the user's logs begin at a later index, each log starts with
+// `hidden` entries in place of the earlier ones. Cells count those entries, but they cannot be selected or edited.
+
 import {
   findLogBoardCommit,
   getLogBoardNumbering,
@@ -10,8 +15,6 @@ import { chooseCommitIndexOwner, suggestLeaderTerm } from './model/claims.ts'
 import { withAddedServers } from './model/larger-cluster.ts'
 import { formatClusterLogs, parseClusterLogs } from './model/notation/board-text.ts'
 import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM } from './model/notation/read-logs.ts'
-
-// Immutable edits of the logs in the log board, and their keyboard bindings.
 
 const withServer = (
   board: LogBoardState,
@@ -30,7 +33,8 @@ export function withLogBoardEntryTerm(
 ): LogBoardState {
   const length = board[server - 1]?.log.length ?? 0
   const maxIndex = getLogBoardNumbering(board).hidden + MAX_LOG_BOARD_ENTRIES
-  if (newTerm < 1 || newTerm > MAX_LOG_BOARD_TERM || index > Math.min(length + 1, maxIndex)) return board
+  if (newTerm < 1 || newTerm > MAX_LOG_BOARD_TERM) return board
+  if (index > length + 1 || index > maxIndex) return board
   return withServer(board, server, (state) => {
     const log = [...state.log]
     log[index - 1] = term(newTerm)
@@ -43,13 +47,12 @@ export function withLogBoardEntryTerm(
  * the log's last entry.
  */
 export const withoutLogBoardEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
-  withServer(board, server, (state) => ({
-    ...state,
-    log: state.log.toSpliced(
-      Math.min(index, state.log.length) - 1,
-      state.log.length > getLogBoardNumbering(board).hidden ? 1 : 0,
-    ),
-  }))
+  withServer(board, server, (state) => {
+    const hasShownEntries = state.log.length > getLogBoardNumbering(board).hidden
+    if (!hasShownEntries) return state
+    const removedIndex = Math.min(index, state.log.length)
+    return { ...state, log: state.log.toSpliced(removedIndex - 1, 1) }
+  })
 
 /** Returns the term of the server's last entry, or 1 if its log is empty. */
 export const defaultNewEntryTerm = (board: LogBoardState, server: ServerId): Term =>
@@ -74,7 +77,7 @@ export const withLogBoardCurrentTerm = (
       : { ...state, currentTerm },
   )
 
-/** The label "leader" goes with the role. */
+/** Removes a server's leader role, and also its label if that is "leader". */
 function withoutLeadership({ isLeader: _, ...state }: LogBoardServer): LogBoardServer {
   const { label, ...unlabeled } = state
   return label === 'leader' ? unlabeled : state
@@ -85,7 +88,8 @@ function withoutLeadership({ isLeader: _, ...state }: LogBoardServer): LogBoardS
  * logs, and takes over the commit index.
  */
 export function withLogBoardLeader(board: LogBoardState, server: ServerId | null): LogBoardState {
-  // The old leader's term was usually filled in along with its role, so it goes too unless a vote needs it.
+  // Clear the old leader's term too, because it was usually filled in along with the role. Keep the term if the server
+  // has a vote, which belongs to that term.
   const leaderless = board.map((state) =>
     state.isLeader
       ? { ...withoutLeadership(state), ...(state.votedFor === null && { currentTerm: null }) }
@@ -123,6 +127,7 @@ export function withLogBoardLabel(
   const next = withServer(board, server, ({ label: _, ...state }) =>
     isDefault ? state : { ...state, label },
   )
+  // The label is usable if the board comes back the same after being written as text and parsed again.
   const parsed = parseClusterLogs(formatClusterLogs(next))
   return parsed.ok && formatClusterLogs(parsed.board) === formatClusterLogs(next) ? next : null
 }
@@ -150,6 +155,9 @@ export function withLogBoardServerCount(board: LogBoardState, servers: number): 
 /**
  * Returns the logs and the selection after `key` is pressed on a log grid cell, or `null` if the key is
  * ignored. With `canAppend`, the cell after a log's last entry can be selected too.
+ *
+ * A digit sets the entry's term, + and - change it, Backspace and Delete remove the entry, and the arrows, Home and End
+ * move the selection.
  */
 export function applyLogGridKeyPress(
   key: string,
@@ -163,20 +171,22 @@ export function applyLogGridKeyPress(
   if (/^[1-9]$/.test(key)) {
     const next = withLogBoardEntryTerm(board, cell, Number(key))
     // Advance after appending, so that a whole log can be typed digit by digit.
-    return { board: next, cell: term === undefined && next !== board ? { server, index: index + 1 } : cell }
+    const didAppend = term === undefined && next !== board
+    return { board: next, cell: didAppend ? { server, index: index + 1 } : cell }
   }
-  if (key === '+' || key === '-')
-    return term === undefined
-      ? null
-      : { board: withLogBoardEntryTerm(board, cell, term + (key === '+' ? 1 : -1)), cell }
+  if (key === '+' || key === '-') {
+    if (term === undefined) return null
+    return { board: withLogBoardEntryTerm(board, cell, key === '+' ? term + 1 : term - 1), cell }
+  }
   if (key === 'Backspace' || key === 'Delete') {
-    const isBack = key === 'Backspace' && index > getLogBoardNumbering(board).hidden + 1
-    return { board: withoutLogBoardEntry(board, cell), cell: isBack ? { server, index: index - 1 } : cell }
+    const movesLeft = key === 'Backspace' && index > getLogBoardNumbering(board).hidden + 1
+    return { board: withoutLogBoardEntry(board, cell), cell: movesLeft ? { server, index: index - 1 } : cell }
   }
   const moved = cellAfterKey(key, board, cell, canAppend)
   return moved === null ? null : { board, cell: moved }
 }
 
+/** Returns the cell to which a navigation key moves the selection, or `null` if there is none. */
 function cellAfterKey(
   key: string,
   board: LogBoardState,
@@ -188,7 +198,7 @@ function cellAfterKey(
     const log = board[row - 1]?.log
     if (log === undefined) return null
     const last = canAppend ? log.length + 1 : log.length
-    // A row without cells is skipped.
+    // Skip a row without cells, by going one row further in the same direction.
     if (last < first) return row === server ? null : clampedCell(row + Math.sign(row - server), column)
     return { server: serverId(row), index: Math.max(first, Math.min(column, last)) }
   }

@@ -1,6 +1,12 @@
 import { t } from '#core/i18n/translate.ts'
 
-/** Example logs in their URL encoding, mostly from the figures of the Raft paper. */
+/**
+ * The examples that the log board offers, mostly from the figures of the Raft paper.
+ *
+ * `logs` is in the form that links use (`encodeClusterLogsForUrl`). Dots separate the servers, and each digit is the
+ * term of one entry. After a log, `t3` is the server's current term, `d` means down, `L` marks the leader, `c7` is the
+ * commit index, and `~` starts a label, in which `_28_` and `_29_` are parentheses.
+ */
 export const LOG_BOARD_EXAMPLES = [
   {
     name: t('Exam question'),

@@ -1,3 +1,6 @@
+// The React state of the log board, the page on which users enter Raft logs. The *board* is what they have entered:
+// each server's log, term and vote. A *cell* is one entry in the grid of logs.
+
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
@@ -15,9 +18,12 @@ export function useLogAnalysis(board: LogBoardState): AnalyzedLogs | null {
   const [analysis, setAnalysis] = useState<AnalyzedLogs | null>(null)
   const client = useRef<LogAnalysisWorkerClient | null>(null)
   useEffect(() => {
-    const opened = new LogAnalysisWorkerClient({ onResponse: setAnalysis, onFail: notifyChunkLoadError })
-    client.current = opened
-    return () => opened.close()
+    const workerClient = new LogAnalysisWorkerClient({
+      onResponse: setAnalysis,
+      onFail: notifyChunkLoadError,
+    })
+    client.current = workerClient
+    return () => workerClient.close()
   }, [])
   useEffect(() => client.current?.request(board), [board])
   return analysis
@@ -36,6 +42,7 @@ export type LogBoardTextHandler = (text: string, source: LogBoardInput['source']
 
 interface State {
   readonly input: LogBoardInput | null
+  /** The route from which this state was initialized. Navigating to another one starts over. */
   readonly route: Route
   readonly board: LogBoardState
   readonly selected: LogBoardCell | null
@@ -57,28 +64,29 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   const [state, setState] = useState<State>(() => initialState(route))
   if (state.route !== route) setState(initialState(route))
   useEffect(() => {
-    // The QR code shows the URL, so it has to name the logs.
+    // If the logs came from storage, put them into the URL, because the QR code shares the URL.
     const saved = route.logs === null ? safeLocalStorage.get(STORAGE_KEY) : null
     if (saved !== null) replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${saved}`)
   }, [route])
   const { board, input, selected, undoStack } = state
-  const show = (next: Partial<State> & { readonly board: LogBoardState }) => {
+  /** Applies a change to the state, and writes the new logs to the URL and to storage. */
+  const update = (next: Partial<State> & { readonly board: LogBoardState }) => {
     const logs = encodeClusterLogsForUrl(next.board)
     replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${logs}`)
     if (next.board !== board) safeLocalStorage.set(STORAGE_KEY, logs)
-    setState((last) => ({ ...last, input: null, ...next }))
+    setState((previous) => ({ ...previous, input: null, ...next }))
   }
   const change: LogBoardChangeHandler = (next, cell = selected) => {
     const isSame = next === board
-    show({ board: next, selected: cell, undoStack: isSame ? undoStack : [...undoStack, board] })
+    update({ board: next, selected: cell, undoStack: isSame ? undoStack : [...undoStack, board] })
   }
   const enterText: LogBoardTextHandler = (text, source) => {
     const result = parseClusterLogs(text)
     const input = { source, text, result }
-    if (result.ok) show({ board: result.board, input, selected: null, undoStack: [...undoStack, board] })
+    if (result.ok) update({ board: result.board, input, selected: null, undoStack: [...undoStack, board] })
     else setState((previous) => ({ ...previous, input }))
   }
-  const last = undoStack.at(-1)
+  const previousBoard = undoStack.at(-1)
   return {
     board,
     input,
@@ -86,20 +94,22 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
     selected,
     change,
     select: (cell: LogBoardCell | null) => setState((previous) => ({ ...previous, selected: cell })),
+    /** `null` if there is nothing to undo. */
     undo:
-      last === undefined
+      previousBoard === undefined
         ? null
-        : () => show({ board: last, selected: null, undoStack: undoStack.slice(0, -1) }),
+        : () => update({ board: previousBoard, selected: null, undoStack: undoStack.slice(0, -1) }),
   }
 }
 
+/** Loads the logs from the URL, or else from storage. If they are invalid, shows the default example and the error. */
 function initialState(route: RouteOfKind<'board'>): State {
   const decoded = decodeClusterLogsFromUrl(
     route.logs ?? safeLocalStorage.get(STORAGE_KEY) ?? DEFAULT_EXAMPLE_LOGS,
   )
-  const first = decoded.ok ? decoded : decodeClusterLogsFromUrl(DEFAULT_EXAMPLE_LOGS)
+  const loaded = decoded.ok ? decoded : decodeClusterLogsFromUrl(DEFAULT_EXAMPLE_LOGS)
   const input = { source: 'link', text: null, result: decoded } as const
-  return { route, input, board: first.ok ? first.board : [], selected: null, undoStack: [] }
+  return { route, input, board: loaded.ok ? loaded.board : [], selected: null, undoStack: [] }
 }
 
 /** Passes on text that is pasted outside any text field. */

@@ -1,3 +1,6 @@
+// Grades a log puzzle. The puzzle shows each server's log (the *board*) and asks three questions: can a correct cluster
+// reach this state, who can win an election, and is the entry at a given *cell* of the grid committed?
+
 import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -17,6 +20,7 @@ import type { AnalyzedLogs } from './worker/protocol.ts'
 /** The user's answers to a log puzzle. `null` marks an unanswered question. */
 export interface PuzzleGuess {
   readonly isReachable: boolean | null
+  /** The servers that the user thinks can win an election. */
   readonly winners: readonly ServerId[]
   readonly commitStatus: CommitStatus | null
 }
@@ -40,15 +44,12 @@ export function explainPuzzleMistakes(
   cell: LogBoardCell | null,
 ): string[] {
   const { result, board, losses } = analysis
-  if (result.kind === 'impossible')
-    return isReachable
-      ? [
-          joinSentences(
-            t('These logs cannot occur in this cluster.'),
-            ...withServerLabels(board, () => explainUnreachableLogs(result.why, board).sentences),
-          ),
-        ]
-      : []
+  if (result.kind === 'impossible') {
+    if (!isReachable) return []
+    const { sentences } = withServerLabels(board, () => explainUnreachableLogs(result.why, board))
+    return [joinSentences(t('These logs cannot occur in this cluster.'), ...sentences)]
+  }
+  // If the analysis could not decide, no answer counts as wrong.
   if (result.kind === 'undecided') return []
   if (isReachable === false)
     return [
@@ -67,6 +68,7 @@ export function explainPuzzleMistakes(
   return [...winnerMistakes, explainCommitStatus(actualStatus, board, cell, loss)]
 }
 
+/** Explains an entry's true commit status. `loss` is an election that would overwrite the entry, if there is one. */
 function explainCommitStatus(
   status: CommitStatus,
   board: LogBoardState,

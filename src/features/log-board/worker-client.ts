@@ -1,3 +1,6 @@
+// Runs the analysis of the logs that a user entered (a *board*) in a worker, because its search can be slow. The search
+// cannot be interrupted, so a request that has become outdated and takes too long is aborted by replacing the worker.
+
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
 import type { AnalyzedLogs, LogAnalysisResponse } from './worker/protocol.ts'
@@ -16,24 +19,26 @@ interface Options {
 export class LogAnalysisWorkerClient {
   private readonly options: Options
   private worker: BoardPort
-  private inProgress: { readonly board: LogBoardState; readonly at: number } | null = null
+  private inProgress: { readonly board: LogBoardState; readonly sentAtMs: number } | null = null
   private queued: LogBoardState | null = null
-  private timer: ReturnType<typeof setTimeout> | undefined
+  private restartTimer: ReturnType<typeof setTimeout> | undefined
 
   constructor(options: Options) {
     this.options = options
     this.worker = this.startWorker()
   }
 
+  /** Asks for an analysis of `board`. It replaces any request that is still queued, which then gets no response. */
   request(board: LogBoardState): void {
     if (this.inProgress === null) return this.send(board)
     this.queued = board
-    clearTimeout(this.timer)
-    this.timer = setTimeout(() => this.restartWorker(), this.inProgress.at + SUPERSEDE_AFTER_MS - Date.now())
+    clearTimeout(this.restartTimer)
+    const remainingMs = this.inProgress.sentAtMs + SUPERSEDE_AFTER_MS - Date.now()
+    this.restartTimer = setTimeout(() => this.restartWorker(), remainingMs)
   }
 
   close(): void {
-    clearTimeout(this.timer)
+    clearTimeout(this.restartTimer)
     this.worker.terminate()
   }
 
@@ -47,12 +52,12 @@ export class LogAnalysisWorkerClient {
   }
 
   private send(board: LogBoardState): void {
-    this.inProgress = { board, at: Date.now() }
+    this.inProgress = { board, sentAtMs: Date.now() }
     this.worker.postMessage(board)
   }
 
   private handleResponse(response: LogAnalysisResponse): void {
-    clearTimeout(this.timer)
+    clearTimeout(this.restartTimer)
     const board = this.inProgress?.board
     this.inProgress = null
     this.sendQueued()

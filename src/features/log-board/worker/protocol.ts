@@ -1,9 +1,13 @@
+// The messages of the log board's worker. A request is a *board*: the log, term and vote that a user entered for each
+// server.
+
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import type { LogBoardAnalysis } from '../model/analyze.ts'
 import type { LogEntryOverwritePlan } from '../model/entry-loss.ts'
 
 /** The worker's response to a board: its analysis, including how each entry could be lost. */
 export interface LogAnalysisResponse {
+  /** Whether Raft can produce the logs, who can win an election, and which entries are committed. */
   readonly result: LogBoardAnalysis
   /**
    * A way to lose each log entry, or `null` where the entry is safe. Has a row per server and a column
