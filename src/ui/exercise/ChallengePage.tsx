@@ -1,3 +1,6 @@
+// A challenge is an exercise in which the user acts on a cluster, for example by crashing servers, until it reaches
+// a goal. It is played as a lesson with one step (page).
+
 import { useMemo } from 'react'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
@@ -8,9 +11,12 @@ import type { ExerciseSeries } from './series.tsx'
 interface Props {
   readonly series: ExerciseSeries
   readonly challenge: CourseChallenge
-  /** Keeps an unfinished attempt apart from those of other students. Defaults to the challenge's ID. */
+  /**
+   * The name under which an unfinished attempt is stored. Defaults to the challenge's ID, so students who share a
+   * browser need names of their own.
+   */
   readonly attemptName?: string
-  /** Receives the user's script when it reaches the goal, possibly more than once. */
+  /** Receives the run's script (its timed list of actions) when the user reaches the goal, possibly more than once. */
   readonly onSolved: (script: readonly ScriptItem[]) => void
 }
 
@@ -20,8 +26,13 @@ export function ChallengePage({ series, challenge, attemptName = challenge.id, o
   const lesson = useMemo(() => {
     if (!isAssigned) return { ...challenge, attemptName }
     const { scenario, question } = challenge
-    const unsolved = { scene: { ...scenario, script: [] }, question: { ...question, solution: [] } }
-    return { ...challenge, attemptName, steps: challenge.steps.map((step) => ({ ...step, ...unsolved })) }
+    // The solution is both in the question and in the scenario's script. Homework gets neither.
+    const withoutSolution = { scene: { ...scenario, script: [] }, question: { ...question, solution: [] } }
+    return {
+      ...challenge,
+      attemptName,
+      steps: challenge.steps.map((step) => ({ ...step, ...withoutSolution })),
+    }
   }, [challenge, attemptName, isAssigned])
   return (
     <GoalReachedContext value={onSolved}>

@@ -8,12 +8,15 @@ interface Props extends Pick<ComponentProps<typeof LessonPage>, 'lesson' | 'answ
   readonly series: ExerciseSeries
 }
 
-/** Plays an exercise on a cluster, which is a lesson with one step. See also `StaticExercisePage`. */
-export function ExercisePage({ series, ...page }: Props) {
+/**
+ * Plays an exercise on a simulated cluster, as a lesson with a single step (page). Buttons for the neighboring
+ * exercises replace the navigation between steps. An exercise without a cluster uses `StaticExercisePage`.
+ */
+export function ExercisePage({ series, ...lessonProps }: Props) {
   const { home, status, isAssigned } = series
   return (
     <LessonPage
-      {...page}
+      {...lessonProps}
       home={home}
       endAction={getEndAction(series)}
       mode={{
@@ -22,13 +25,14 @@ export function ExercisePage({ series, ...page }: Props) {
         seriesButtons: <LessonSeriesButtons series={series} />,
       }}
       initialStep={1}
-      onStepChange={ignoreStep}
+      onStepChange={ignoreStepChange}
     />
   )
 }
 
-const ignoreStep = () => {}
+const ignoreStepChange = () => {}
 
+/** A component of its own, because the lesson's state can only be read from inside `LessonPage`. */
 const LessonSeriesButtons = ({ series }: { series: ExerciseSeries }) => (
-  <SeriesButtons series={series} isOpen={useLessonState(hasUnrevealedAnswer)} />
+  <SeriesButtons series={series} isUnanswered={useLessonState(hasUnrevealedAnswer)} />
 )

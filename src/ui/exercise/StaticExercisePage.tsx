@@ -14,15 +14,21 @@ interface Props {
   readonly title: string
   /** Draws the picture for a pane of this height, in CSS pixels. It is 0 until the pane has been measured. */
   readonly renderPicture: (height: number) => ReactNode
-  /** Checks the user's answer, unless there is a reason not to yet. It is `null` once that has been done. */
+  /**
+   * The "Check answer" button, which is disabled while it has a `disabledReason`. It is `null` once the answer has
+   * been checked, and the button then leads on from the exercise.
+   */
   readonly check: { readonly onSelect: () => void; readonly disabledReason: string | null } | null
   /** The task, or the feedback. */
   readonly children: ReactNode
 }
 
-/** Lays out an exercise like `ExercisePage`, for a picture that no simulated cluster could show. */
+/**
+ * The page of an exercise that has a picture of its own instead of a simulated cluster, such as a puzzle about logs.
+ * It looks like `ExercisePage`: the picture, and beside it the task and its buttons.
+ */
 export function StaticExercisePage({ series, title, renderPicture, check, children }: Props) {
-  const action = check === null ? getEndAction(series) : { ...check, label: t('Check answer') }
+  const mainAction = check === null ? getEndAction(series) : { ...check, label: t('Check answer') }
   const pane = useRef<HTMLDivElement>(null)
   const { height } = useElementSize(pane, {})
   usePageTitle(title)
@@ -37,14 +43,14 @@ export function StaticExercisePage({ series, title, renderPicture, check, childr
           <section className="step-panel" aria-label={t('Your answers')}>
             <div className="step-content">{children}</div>
             <div className="step-nav">
-              <SeriesButtons series={series} isOpen={check !== null} />
+              <SeriesButtons series={series} isUnanswered={check !== null} />
               <Button
                 variant="primary"
                 singleClick
                 disabledReason={check?.disabledReason ?? null}
-                onClick={action.onSelect}
+                onClick={mainAction.onSelect}
               >
-                {action.label}
+                {mainAction.label}
               </Button>
             </div>
           </section>

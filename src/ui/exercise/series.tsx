@@ -1,3 +1,6 @@
+// Exercises come in series, such as the challenges under Learn or the items of an assignment. This file describes
+// the place of an exercise in its series, and has the buttons that lead to its neighbors.
+
 import { ChevronLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -8,8 +11,9 @@ import type { HomeLink } from '../lesson/layout/PlayerFrame.tsx'
 import type { LessonEndAction } from '../lesson/navigation/StepNavigation.tsx'
 import './exercise.css'
 
-/** Where an exercise stands in its series, such as the list under Learn or an assignment. */
+/** The place of an exercise in its series. */
 export interface ExerciseSeries {
+  /** Leads to the page that lists the series. */
   readonly home: HomeLink
   /** How far the user is, such as "3 / 20". */
   readonly status?: ReactNode
@@ -23,20 +27,27 @@ export interface ExerciseSeries {
 /** Leads to the list of all exercises. */
 export const EXERCISES_HOME: HomeLink = { label: t('All exercises'), fragment: EXERCISES_URL_FRAGMENT }
 
-/** Places the exercise at the 0-based `position` among the URL fragments of a series. −1 stands for one of its own. */
-export const placeInSeries = (
+/** What `indexOf` returns for an exercise that is not in the list. */
+const NOT_IN_SERIES = -1
+
+/**
+ * Returns the place of an exercise in a series. An exercise that is not in the series gets only the link to `home`.
+ * @param fragments The URL fragments of the series' exercises, in order.
+ * @param index The exercise's index in that list, as `indexOf` returns it.
+ */
+export function placeInSeries(
   fragments: readonly string[],
-  position: number,
+  index: number,
   home = EXERCISES_HOME,
-): ExerciseSeries =>
-  position === -1
-    ? { home }
-    : {
-        home,
-        status: `${position + 1} / ${fragments.length}`,
-        previous: fragments[position - 1],
-        next: fragments[position + 1],
-      }
+): ExerciseSeries {
+  if (index === NOT_IN_SERIES) return { home }
+  return {
+    home,
+    status: `${index + 1} / ${fragments.length}`,
+    previous: fragments[index - 1],
+    next: fragments[index + 1],
+  }
+}
 
 /** Returns what the main button does once an exercise is done. */
 export const getEndAction = ({ home, next }: ExerciseSeries): LessonEndAction => ({
@@ -44,13 +55,13 @@ export const getEndAction = ({ home, next }: ExerciseSeries): LessonEndAction =>
   onSelect: () => navigate(next ?? home.fragment),
 })
 
-/** The buttons that lead to the previous exercise and, while this one is open, past it. */
+/** The Previous button and, until the exercise has been answered, the Skip button. */
 export function SeriesButtons({
   series: { previous, next },
-  isOpen,
+  isUnanswered,
 }: {
   series: ExerciseSeries
-  isOpen: boolean
+  isUnanswered: boolean
 }) {
   return (
     <div className="exercise-series">
@@ -59,7 +70,7 @@ export function SeriesButtons({
           <ChevronLeft aria-hidden="true" /> {tInContext('exercise', 'Previous')}
         </Button>
       )}
-      {next !== undefined && isOpen && (
+      {next !== undefined && isUnanswered && (
         <Button variant="quiet" onClick={() => navigate(next)}>
           {t('Skip')}
         </Button>
