@@ -1,3 +1,5 @@
+// The More menu and the Edit button in the header of a lesson's page.
+
 import { ChevronDown, Ellipsis } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
@@ -18,25 +20,30 @@ export interface OpenAction {
 
 interface Props {
   readonly permissions: LessonPermissions
-  /** `null` for a text step. A large screen has a button for this instead. */
+  /** `null` for a step (page) that has only text. On a large screen, this action is a button instead of a menu item. */
   readonly open: OpenAction | null
 }
 
-/** The menu with everything that a lesson offers besides its steps. */
+/** Lists the tools for the current step's cluster, and the ways to share and edit the lesson, as far as permitted. */
 export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props) {
+  // A step's scene is the scenario that it shows. A text step or an experiment has none.
   const hasCluster = useCurrentStep()?.scene !== null
   const isSmallScreen = useIsSmallScreen()
   const lessonId = useLessonState((state) => state.lesson.savedId ?? state.lesson.id)
-  const isOwn = useLessonState((state) => state.lesson.savedId !== undefined)
+  const isSavedLesson = useLessonState((state) => state.lesson.savedId !== undefined)
   const debuggerItem = useDebuggerMenuItem()
-  if (!hasCluster && !canPresent && !(isSmallScreen && open)) return null
+  const hasItems = hasCluster || canPresent || (isSmallScreen && open !== null)
+  if (!hasItems) return null
   const trigger = (
     <button type="button" className="button quiet lesson-menu" aria-label={t('More')}>
       {!isSmallScreen && t('More')}
       {isSmallScreen ? <Ellipsis aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
     </button>
   )
-  const offersEditing = canCopy && lessonId !== '' && (isSmallScreen || !isOwn)
+  // A lesson that only explains the open scenario has no ID for the editor to open.
+  const isEditable = canCopy && lessonId !== ''
+  const hasEditButton = isSavedLesson && !isSmallScreen
+  const offersEditing = isEditable && !hasEditButton
   const items: MenuItems = [
     isSmallScreen && open !== null && { kind: 'action', ...open },
     hasCluster && debuggerItem,
@@ -48,7 +55,7 @@ export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props
     hasCluster && canCopy && { kind: 'command', command: 'dialog.export' },
     offersEditing && {
       kind: 'action',
-      label: isOwn ? t('Edit') : t('Edit a copy'),
+      label: isSavedLesson ? t('Edit') : t('Edit a copy'),
       onSelect: () => navigate(lessonEditorUrlFragment(lessonId)),
     },
   ]

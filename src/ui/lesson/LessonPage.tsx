@@ -1,3 +1,10 @@
+// The page that plays a lesson. A lesson is a list of *steps* (pages), each of which shows a simulated cluster, an
+// experiment or only text. A step's *scene* is the scenario that it simulates. A *detour* shows the steps of another
+// scenario, such as one run of an experiment, and then returns to the lesson.
+//
+// `LessonPage` creates the lesson's simulation (its `Run`), `ActiveLesson` reports the user's progress and chooses
+// between present mode and the ordinary page, and `LessonView` draws the ordinary page.
+
 import { type ReactNode, useEffect, useState } from 'react'
 import { getStepAddress, hasCredits, type Lesson, listScenes } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -52,7 +59,7 @@ import {
   StepNavigation,
   type StepNavigationProps,
 } from './navigation/StepNavigation.tsx'
-import { ShuffleSeedContext, useLessonAnswers } from './question/lesson-answers.ts'
+import { DEFAULT_SHUFFLE_SEED, ShuffleSeedContext, useLessonAnswers } from './question/lesson-answers.ts'
 import { StepContent } from './step/StepContent.tsx'
 import { StepPanel } from './step/StepPanel.tsx'
 import { useLessonKeys } from './use-lesson-keys.ts'
@@ -76,9 +83,13 @@ interface Props {
   readonly initialStep: number
   /** Whether a start at step 1 opens that step, and not the title slide before it. */
   readonly skipsTitleSlide?: boolean
-  /** `address` is a result of `getStepAddress`, or `null` on the title slide. */
+  /**
+   * Called when a step is shown. `address` names the step in a URL (see `getStepAddress`), and is `null` on the
+   * title slide.
+   */
   readonly onStepChange: (step: number, isLast: boolean, address: string | number | null) => void
   readonly home: HomeLink
+  /** What the forward button does at the end of the lesson. With `null`, it is disabled and says "The end". */
   readonly endAction: LessonEndAction | null
   /** The answers submitted so far. They are shown at their steps, and scored in the summary. */
   readonly answers?: LessonAnswers
@@ -89,6 +100,7 @@ interface Props {
 }
 
 interface ActiveLessonProps extends Props {
+  /** Opens a scenario in the main simulator. */
   readonly onExplore: (scenario: Scenario) => void
 }
 
@@ -98,29 +110,33 @@ interface ActiveLessonProps extends Props {
  */
 export function LessonPage(props: Props) {
   const { lesson, revision, mode, initialStep, skipsTitleSlide, notice = '' } = props
-  // Later changes to the step must not restart the lesson.
+  // Keep the first value, because `initialStep` may change as the user moves on, which must not restart the lesson.
   const [firstStep] = useState(() => findFirstStep(props))
-  const run = useLessonRun(lesson, firstStep, mode.kind === 'reading' && !skipsTitleSlide)
+  const mayOpenTitleSlide = mode.kind === 'reading' && !skipsTitleSlide
+  const run = useLessonRun(lesson, firstStep, mayOpenTitleSlide)
   useEffect(() => (run && revision ? reviseLesson(run, revision) : undefined), [run, revision])
   usePageTitle((revision ?? lesson).title)
-  const explore = useOpenInSimulator()
+  const openInSimulator = useOpenInSimulator()
   const lockNotice = firstStep < initialStep ? STEP_LOCKED_MESSAGE : ''
   useNotice(joinSentences(notice, lockNotice, describeLessonLinkChanges(lesson, firstStep)))
   if (run === null) return <div className="lesson" aria-busy="true" />
+  const shuffleSeed = mode.kind === 'assignedLesson' ? mode.shuffleSeed : DEFAULT_SHUFFLE_SEED
   return (
     <RunContext value={run}>
-      <ShuffleSeedContext value={mode.kind === 'assignedLesson' ? mode.shuffleSeed : 0}>
-        <ActiveLesson {...props} lesson={revision ?? lesson} onExplore={explore} />
+      <ShuffleSeedContext value={shuffleSeed}>
+        <ActiveLesson {...props} lesson={revision ?? lesson} onExplore={openInSimulator} />
       </ShuffleSeedContext>
     </RunContext>
   )
 }
 
-/** Returns the 1-based step to start at, which is an earlier one than requested if that is not open yet. */
+/** Returns the 1-based step to start at: the requested one or, if homework still locks that, the last unlocked one. */
 function findFirstStep({ lesson, mode, answers, initialStep }: Props): number {
-  return Math.min(initialStep, getPermissions(mode, { lesson, index: 0 }, answers).lastOpenIndex + 1)
+  const { lastOpenIndex } = getPermissions(mode, { lesson, index: 0 }, answers)
+  return Math.min(initialStep, lastOpenIndex + 1)
 }
 
+/** Enforces the permissions, reports steps and answers to the caller, and shows the view for the display mode. */
 function ActiveLesson(props: ActiveLessonProps) {
   const { onStepChange } = props
   const run = useRun()
@@ -128,23 +144,24 @@ function ActiveLesson(props: ActiveLessonProps) {
   const isDetour = detourEndLabel !== null
   const endAction = isDetour ? { label: detourEndLabel, onSelect: () => endDetour(run) } : props.endAction
   const index = useLessonState((state) => state.index)
-  const count = useLessonState((state) => state.lesson.steps.length)
+  const stepCount = useLessonState((state) => state.lesson.steps.length)
   const address = useLessonState((state) =>
     state.isAtTitle ? null : getStepAddress(state.lesson, state.index),
   )
   useEffect(() => {
-    // Do not carry over a comparison from another page.
+    // Do not carry over a side-by-side comparison of two runs from another page.
     endComparison()
     restoreFeatureViewAfterReload()
     return () => endComparison()
   }, [])
   const permissions = useEnforcedPermissions(props.mode, props.answers)
-  const isOwnStep = index >= 0 && index <= permissions.lastAllowedIndex && !isDetour
+  // Do not report a detour's steps, or a locked step from which the lesson is about to be sent back.
+  const shouldReportStep = index >= 0 && index <= permissions.lastAllowedIndex && !isDetour
   useFocusRecovery()
   useLessonAnswers(props.answers, props.onAnswer)
   useEffect(() => {
-    if (isOwnStep) onStepChange(index + 1, index === count - 1, address)
-  }, [onStepChange, index, count, address, isOwnStep])
+    if (shouldReportStep) onStepChange(index + 1, index === stepCount - 1, address)
+  }, [onStepChange, index, stepCount, address, shouldReportStep])
   return (
     <WithServerNames>
       <DisplayModeRouter
@@ -173,10 +190,10 @@ function LessonView({
   answers = {},
 }: LessonViewProps) {
   const { canSkipQuestions, canUseTools, canCopy, lastOpenIndex } = permissions
-  // A detour has a title and steps of its own.
   const isDetour = useIsDetour()
+  // During a detour, this differs from `lesson`: it has the detour's title and steps.
   const shownLesson = useLessonState((state) => state.lesson)
-  const exercise = isExercise(mode) && !isDetour ? mode : null
+  const exerciseMode = isExercise(mode) && !isDetour ? mode : null
   const index = useLessonState((state) => state.index)
   const experiment = useCurrentStep()?.experiment
   const summary = useSummary(mode, answers)
@@ -189,15 +206,32 @@ function LessonView({
   const navigation: StepNavigationProps = {
     endAction,
     requiresAnswer: !canSkipQuestions,
-    lastOpenStep: lastOpenIndex,
+    lastOpenIndex,
     hasTitleSlide,
     hotkey: getShortcutHint('step.next'),
   }
+  const stepCounter = !showsTitleSlide && `${index + 1} / ${shownLesson.steps.length}`
+
+  function renderBody(): ReactNode {
+    if (showsTitleSlide) return <TitlePage lesson={shownLesson} hotkey={navigation.hotkey} />
+    if (experiment !== undefined && !showsSummary)
+      return (
+        <ExperimentLayout source={experiment}>
+          <StepNavigation {...navigation} hasSummary={hasSummary} />
+        </ExperimentLayout>
+      )
+    return (
+      <PictureLayout canUseTools={canUseTools}>
+        <StepPanel {...navigation} summary={summary} seriesButtons={exerciseMode?.seriesButtons} />
+      </PictureLayout>
+    )
+  }
+
   return (
     <PlayerFrame
       home={home}
       title={shownLesson.title}
-      status={exercise ? exercise.status : !showsTitleSlide && `${index + 1} / ${shownLesson.steps.length}`}
+      status={exerciseMode ? exerciseMode.status : stepCounter}
       tools={
         <>
           <BackToExperimentButton />
@@ -205,17 +239,7 @@ function LessonView({
         </>
       }
     >
-      {showsTitleSlide ? (
-        <TitlePage lesson={shownLesson} hotkey={navigation.hotkey} />
-      ) : experiment === undefined || showsSummary ? (
-        <PictureLayout canUseTools={canUseTools}>
-          <StepPanel {...navigation} summary={summary} seriesButtons={exercise?.seriesButtons} />
-        </PictureLayout>
-      ) : (
-        <ExperimentLayout source={experiment}>
-          <StepNavigation {...navigation} hasSummary={hasSummary} />
-        </ExperimentLayout>
-      )}
+      {renderBody()}
       <ActiveDialog />
       {canCopy && <ShareDialogIfOpen lesson={lesson} />}
     </PlayerFrame>
@@ -232,7 +256,7 @@ function useSummary(mode: LessonMode, answers: LessonAnswers): ReactNode {
   return <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
 }
 
-/** Returns to the current step if it was edited in present mode. */
+/** A presenter may edit a step's scenario, which suspends the lesson. This undoes such edits after present mode. */
 function useDiscardPresenterEdits(): void {
   const run = useRun()
   const isSuspended = useIsLessonSuspended()
@@ -257,6 +281,7 @@ function LessonTools({ permissions, onExplore }: Pick<LessonViewProps, 'permissi
   )
 }
 
+/** Returns the action that opens the step's cluster or experiment on its own page, or `null` for a text step. */
 function useOpenAction(onExplore: (scenario: Scenario) => void): OpenAction | null {
   const run = useRun()
   const step = useCurrentStep()
@@ -315,6 +340,7 @@ function ExperimentLayout({ source, children }: { source: string; children: Reac
 
 function ShareDialogIfOpen({ lesson }: { lesson: Lesson }) {
   const isOpen = useUiState(({ dialog }) => dialog === 'shareLesson')
+  // During a detour, share the step of the lesson from which the detour started.
   const index = useLessonState((state) => (state.detourFrom ?? state).index)
   if (!isOpen) return null
   return (
@@ -325,15 +351,17 @@ function ShareDialogIfOpen({ lesson }: { lesson: Lesson }) {
 }
 
 /** Creates a separate run for a lesson and closes it on unmount. Returns `null` until it exists. */
-function useLessonRun(lesson: Lesson, initialStep: number, hasTitleSlide: boolean): Run | null {
+function useLessonRun(lesson: Lesson, initialStep: number, mayOpenTitleSlide: boolean): Run | null {
   const [run, setRun] = useState<Run | null>(null)
   useEffect(() => {
-    // Given a copy, the lesson opens the scene again at its step. That is then the first frame that the worker sends.
+    // Pass a copy, because `startLesson` would treat the scene itself as already open. With a copy, it opens the
+    // scene at the step's position, so the first state that the worker sends is that of the step, not of time zero.
     const lessonRun = new Run({ ...(listScenes(lesson)[0] ?? DEFAULT_SCENARIO) })
     pausePlayback(lessonRun)
     void startLesson(lessonRun, lesson, initialStep - 1)
+    // Outside present mode, only a lesson with credits (an author, a course or an image) has a title slide.
     getLessonStore(lessonRun).setState({
-      isAtTitle: hasTitleSlide && initialStep === 1 && (isPresenting() || hasCredits(lesson)),
+      isAtTitle: mayOpenTitleSlide && initialStep === 1 && (isPresenting() || hasCredits(lesson)),
     })
     lessonRun.player.start()
     lessonRun.start()
@@ -342,6 +370,6 @@ function useLessonRun(lesson: Lesson, initialStep: number, hasTitleSlide: boolea
       setRun(null)
       lessonRun.close()
     }
-  }, [lesson, initialStep, hasTitleSlide])
+  }, [lesson, initialStep, mayOpenTitleSlide])
   return run
 }

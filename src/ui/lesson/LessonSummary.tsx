@@ -28,8 +28,11 @@ const RESULT_ICONS = {
 export function LessonSummary({ lesson, answers, onRetry }: Props) {
   const run = useRun()
   const { score, total, questions } = gradeLesson(lesson, answers)
-  // A lesson stays done when it is retaken, or when a revision replaces its questions.
+  // Read this from the saved progress, not from `answers`: a completed lesson stays completed when it is retaken, or
+  // when a revision replaces its questions.
   const isDone = useStore(courseProgressStore, ({ done }) => done.includes(lesson.id))
+  const canRetry = onRetry !== undefined
+  const hasUnansweredQuestion = questions.some(({ isAnswered }) => !isAnswered)
   const { recap, experiment } = lesson
   const retry = () => {
     onRetry?.()
@@ -38,7 +41,7 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
   return (
     <div className="lesson-summary">
       {total > 0 && <h2>{t('Your score: {score} of {total}', { score, total })}</h2>}
-      {onRetry !== undefined && !isDone && questions.some(({ isAnswered }) => !isAnswered) && (
+      {canRetry && !isDone && hasUnansweredQuestion && (
         <p>
           {t(
             /* id: lessonIncomplete */ 'To complete this lesson, answer every question without revealing the answer first.',
@@ -47,8 +50,8 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
       )}
       {total > 0 && (
         <ol className="lesson-results" aria-label={t('Results')}>
-          {questions.map(({ id, stepIndex, text, isAnswered, isCorrect }) => {
-            const result = isCorrect ? 'correct' : isAnswered ? 'incorrect' : 'unanswered'
+          {questions.map(({ id, stepIndex, text, ...grade }) => {
+            const result = getResult(grade)
             return (
               <li key={id} data-result={result}>
                 <button type="button" onClick={() => void jumpToStep(run, stepIndex)}>
@@ -72,11 +75,16 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
         </>
       )}
       <div className="lesson-summary-actions">
-        {onRetry !== undefined && total > 0 && <Button onClick={retry}>{t('Try again')}</Button>}
+        {canRetry && total > 0 && <Button onClick={retry}>{t('Try again')}</Button>}
         {experiment !== undefined && (
           <a href={experimentUrlFragment(experiment)}>{t('Run the experiment')}</a>
         )}
       </div>
     </div>
   )
+}
+
+function getResult(grade: { isAnswered: boolean; isCorrect: boolean }): keyof typeof RESULT_ICONS {
+  if (grade.isCorrect) return 'correct'
+  return grade.isAnswered ? 'incorrect' : 'unanswered'
 }

@@ -1,3 +1,9 @@
+// The Share dialog of a lesson. It offers one of two kinds of link:
+// - An *app link* opens the lesson in this app. It contains the lesson's ID, which for a user's lesson is the whole
+//   text in encoded form, so a long lesson or its images may not fit.
+// - A *page link* leads to a *hosted page*: the lesson, saved with the app as one HTML file, which its author has
+//   uploaded. If there is such a page, its link replaces the app link.
+
 import { Download, ExternalLink, Link } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
@@ -42,17 +48,20 @@ import { WebPageSection } from '../sharing/WebPageSection.tsx'
 
 interface Props {
   readonly title: string
-  /** The ID that opens the lesson in any browser, without its images. It is `null` if the lesson is too long, and undefined until that is known. */
+  /**
+   * The ID that opens the lesson in any browser, without its images. It is `null` if the lesson is too long for a
+   * link, and undefined until that is known.
+   */
   readonly link: string | null | undefined
   /** Returns the ID that opens the lesson in this browser, with its speaker notes. */
   readonly getLocalId: () => string
   /** Whether the lesson is the user's own, so that `getLocalId` returns the ID of a saved lesson. */
   readonly isOwn: boolean
-  /** The lesson's IDs, as far as it has them yet. See `findHostedPage`. */
+  /** The IDs by which to look up the lesson's hosted page. A lesson that has not been saved has no `savedId`. */
   readonly ids: Parameters<typeof findHostedPage>[0]
-  /** The step that is shown, if it is not the first. The link can start there. */
+  /** The step (page of the lesson) that is shown, if it is not the first. The link can start there. */
   readonly position?: LessonPosition | undefined
-  /** Whether a link to a hosted web page starts at `position` by default. Any other link starts at the beginning by default. */
+  /** Whether "Start at this step" is checked at first for a page link. For an app link, it never is. */
   readonly prefersStep?: boolean
   /** The lesson's Markdown, unless it is built in. */
   readonly text?: string | undefined
@@ -63,25 +72,24 @@ interface Props {
 /** Offers a lesson as a link, as a web page, as slides, as an embed and, unless it is built in, as a file. */
 export function ShareLessonDialog(props: Props) {
   const { text, mistake } = props
-  // The next page may not have this dialog.
+  // Close the dialog when the user navigates, because the next page may not render it.
   useEffect(() => onNavigation(closeDialog), [])
-  const sharedLink = useSharedLink(props)
+  const appLink = useAppLink(props)
+  // Render again whenever the result of `findHostedPage` may have changed.
   useStore(hostedPagesStore)
   const page = findHostedPage(props.ids)
+  const linkDescription = page === null ? describeAppLink(appLink) : describePageLink(page)
   const fileNotice = hasNotes(text)
     ? t(/* id: lessonFileHasNotes */ '“Save to file” includes your speaker notes.')
     : ''
   return (
     <DialogFrame
       title={t('Share this lesson')}
-      description={joinSentences(
-        mistake ?? (page === null ? describeLink(sharedLink) : describePageLink(page)),
-        fileNotice,
-      )}
+      description={joinSentences(mistake ?? linkDescription, fileNotice)}
       shape="small"
     >
       {mistake === undefined ? (
-        <WaysToShare {...props} sharedLink={sharedLink} page={page} />
+        <WaysToShare {...props} appLink={appLink} page={page} />
       ) : (
         <div className="button-row">
           <SaveButton text={text} variant="primary" />
@@ -91,50 +99,59 @@ export function ShareLessonDialog(props: Props) {
   )
 }
 
-/** The app cannot check an address that was typed in, so only the running page is known to open. */
+/** Says where a page link leads. The app cannot check an address that was typed in, so the user should test it. */
 const describePageLink = (page: HostedPage): string =>
-  isEntered(page)
+  hasEnteredAddress(page)
     ? t(
         /* id: linkLeadsToEnteredPage */ 'The link leads to the address that you entered. Test it before you share it.',
       )
     : t(/* id: linkOpensHostedPage */ 'The link opens this lesson’s web page.')
 
-const isEntered = (page: HostedPage): boolean => page.address !== location.href
+/** Whether the user typed in the hosted page's address. Otherwise, the hosted page is the one that is running. */
+const hasEnteredAddress = (page: HostedPage): boolean => page.address !== location.href
 
-function WaysToShare(props: Props & { readonly sharedLink: SharedLink; readonly page: HostedPage | null }) {
-  const { title, getLocalId, text, position, prefersStep = false, sharedLink, page } = props
-  const { url, lacksImages } = sharedLink
-  const isPageBest = page === null ? url === null || lacksImages : page.warning !== ''
+function WaysToShare(props: Props & { readonly appLink: AppLink; readonly page: HostedPage | null }) {
+  const { title, getLocalId, text, position, prefersStep = false, appLink, page } = props
+  const { url, lacksImages } = appLink
+  // Saving a web page is the main button if the app link cannot hold the lesson, or the hosted page may be outdated.
+  const shouldSavePage = page === null ? url === null || lacksImages : page.warning !== ''
   const isLocal = useLinkReach().kind === 'local'
-  const canEmbedLink = url !== null && !lacksImages && !isLocal && hasCompactPlayer()
-  const copyVariant = isPageBest ? 'plain' : 'primary'
+  const canEmbedAppLink = url !== null && !lacksImages && !isLocal && hasCompactPlayer()
+  const copyVariant = shouldSavePage ? 'plain' : 'primary'
   const saveButton = <SaveButton text={text} variant="plain" />
-  return (
-    <>
-      {page !== null ? (
+
+  function renderLink(): ReactNode {
+    if (page !== null)
+      return (
         <PageLinkField page={page} position={position} prefersStep={prefersStep} copyVariant={copyVariant}>
           {saveButton}
         </PageLinkField>
-      ) : url !== null ? (
-        <AppLinkField link={sharedLink} position={position} copyVariant={copyVariant}>
-          {saveButton}
-        </AppLinkField>
-      ) : (
-        <div className="button-row">{saveButton}</div>
-      )}
-      <LessonWebPageSection {...props} isPreferred={isPageBest} />
+      )
+    if (url === null) return <div className="button-row">{saveButton}</div>
+    return (
+      <AppLinkField link={appLink} position={position} copyVariant={copyVariant}>
+        {saveButton}
+      </AppLinkField>
+    )
+  }
+
+  function renderEmbedSection(): ReactNode {
+    if (page !== null && !canEmbedAppLink)
+      return <EmbedSection source={{ pageUrl: buildPageUrl(page, null) }} title={title} />
+    if (!appLink.id) return null
+    return <EmbedSection source={{ fragment: lessonUrlFragment(appLink.id), lacksImages }} title={title} />
+  }
+
+  return (
+    <>
+      {renderLink()}
+      <LessonWebPageSection {...props} isPreferred={shouldSavePage} />
       <FeatureSlot
         name="slideExport"
         getSource={() => lessonUrlFragment(getLocalId())}
         hasHostedPage={page !== null}
       />
-      {page !== null && !canEmbedLink ? (
-        <EmbedSection source={{ pageUrl: buildPageUrl(page, null) }} title={title} />
-      ) : (
-        sharedLink.id && (
-          <EmbedSection source={{ fragment: lessonUrlFragment(sharedLink.id), lacksImages }} title={title} />
-        )
-      )}
+      {renderEmbedSection()}
     </>
   )
 }
@@ -151,7 +168,7 @@ function AppLinkField({
   position,
   copyVariant,
   children,
-}: LinkFieldProps & { readonly link: SharedLink }) {
+}: LinkFieldProps & { readonly link: AppLink }) {
   const [startsAtStep, setStartsAtStep] = useState(false)
   const step = position && startsAtStep ? getStepAddress(position.lesson, position.index) : undefined
   const url = link.id ? buildPublicUrl(lessonUrlFragment(link.id, step)) : undefined
@@ -197,7 +214,7 @@ function PageLinkField({ page, position, prefersStep, copyVariant, children }: P
           {page.warning}
         </p>
       )}
-      {isEntered(page) && mayNotRunPage(page.address) && (
+      {hasEnteredAddress(page) && mayNotRunPage(page.address) && (
         <p className="notice" role="status">
           {FILE_HOST_ADVICE}
         </p>
@@ -210,7 +227,7 @@ function PageLinkField({ page, position, prefersStep, copyVariant, children }: P
       <Button variant={copyVariant} onClick={() => void copyLink(url)}>
         <Link aria-hidden="true" /> {t('Copy link')}
       </Button>
-      {isEntered(page) && (
+      {hasEnteredAddress(page) && (
         <a className="button" href={url} target="_blank" rel="noreferrer">
           <ExternalLink aria-hidden="true" /> {t('Test link')}
         </a>
@@ -230,18 +247,21 @@ function LessonWebPageSection({
   isPreferred,
 }: Props & { readonly isPreferred: boolean }) {
   const address = ids.savedId === undefined ? '' : loadPageAddress(ids.savedId)
+  // After the user saves a new page, the hosted one stays as it was, with any speaker notes, until they upload it.
   const [needsUpload, setNeedsUpload] = useState(false)
   const [replacesNotes, setReplacesNotes] = useState(false)
   const createPage = async ({ includesNotes }: { includesNotes: boolean }) =>
     text === undefined
       ? { title, fragment: lessonUrlFragment(getLocalId()), lessons: [] }
       : (await import('#services/sharing/lesson-page.ts')).createLessonPage(text, includesNotes)
+  /** Records what the saved page contains, so that the dialog can warn once the lesson differs from it. */
   const recordPage = async ({ includesNotes }: { includesNotes: boolean }) => {
     if (!isOwn || text === undefined) return
     setNeedsUpload(address !== '')
     if (findHostedPage(ids)?.hasNotes) setReplacesNotes(true)
     const savedId = getLocalId()
     const lesson = await loadLesson(savedId)
+    // A string is an error message.
     if (typeof lesson !== 'string')
       recordSavedPage(savedId, { text, steps: lesson.steps, hasNotes: includesNotes && hasNotes(text) })
   }
@@ -293,7 +313,9 @@ export function ShareLoadedLessonDialog({
   readonly index?: number
 }) {
   const { id, savedId, title } = lesson
-  const linkedText = useLinkedText(savedId === undefined && id.includes('.') ? id : null)
+  // An ID that holds an encoded lesson always contains a period, and no other ID does.
+  const isFromLink = savedId === undefined && id.includes('.')
+  const linkedText = useLinkedText(isFromLink ? id : null)
   return (
     <ShareLessonDialog
       title={title}
@@ -317,17 +339,19 @@ function useLinkedText(link: string | null): string | undefined {
       loadLessonText(link),
     )
     void trackWork(loading).then(
-      (found) => typeof found !== 'string' && setText(found.text),
+      (lessonOrError) => typeof lessonOrError !== 'string' && setText(lessonOrError.text),
       notifyChunkLoadError,
     )
   }, [link])
   return text
 }
 
-interface SharedLink {
-  /** The lesson's ID in a link to the app, if there is such a link. */
+interface AppLink {
+  /**
+   * The lesson's ID in the link. Like `url`, it is `null` if the lesson is too long, and undefined until that is
+   * known.
+   */
   readonly id: string | null | undefined
-  /** It is `null` if the lesson is too long for a link, and undefined until that is known. */
   readonly url: string | null | undefined
   /** Whether the lesson has images that do not fit in the link. */
   readonly lacksImages: boolean
@@ -336,7 +360,7 @@ interface SharedLink {
 }
 
 /** Returns the link to offer, which has the lesson's images if they fit. */
-function useSharedLink({ link, text = '' }: Props): SharedLink {
+function useAppLink({ link, text = '' }: Props): AppLink {
   const reach = useLinkReach()
   const linkWithImages = useLinkWithImages(text)
   const id = linkWithImages === null ? link : linkWithImages
@@ -348,23 +372,26 @@ function useSharedLink({ link, text = '' }: Props): SharedLink {
   }
 }
 
-/** Returns the ID that holds a lesson with its images: `null` if it has none or they do not fit, and undefined until that is known. */
+/**
+ * Returns the ID that holds a lesson with its images. It is `null` if the lesson has none or they do not fit, and
+ * undefined until that is known.
+ */
 function useLinkWithImages(text: string): string | null | undefined {
   const hasImages = listImageIds(text).length > 0
   const [encoded, setEncoded] = useState<{ readonly text: string; readonly link: string | null }>()
   useEffect(() => {
     if (!hasImages) return
-    const encode = async () =>
-      (await import('#services/lessons/lesson-links.ts')).encodeLessonLink(
-        await embedStoredImages(removeSpeakerNotes(text)),
-      )
+    const encode = async () => {
+      const { encodeLessonLink } = await import('#services/lessons/lesson-links.ts')
+      return encodeLessonLink(await embedStoredImages(removeSpeakerNotes(text)))
+    }
     void trackWork(encode().catch(() => null)).then((link) => setEncoded({ text, link }))
   }, [text, hasImages])
   if (!hasImages) return null
   return encoded?.text === text ? encoded.link : undefined
 }
 
-function describeLink({ url, lacksImages, omitsNotes }: SharedLink): string {
+function describeAppLink({ url, lacksImages, omitsNotes }: AppLink): string {
   if (url === null)
     return t(/* id: lessonTooLongForLink */ 'This lesson is too long for a link. Save it as a web page.')
   if (lacksImages)

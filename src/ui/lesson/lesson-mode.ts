@@ -1,3 +1,7 @@
+// A lesson can be read, practiced or done as homework. This file defines those modes, and what the user may do in
+// each. Homework withholds whatever would give away an answer, and locks the steps (pages) after an unanswered
+// question.
+
 import type { ReactNode } from 'react'
 import { isSameScene, type Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -37,13 +41,13 @@ interface ExerciseMode {
 export const isExercise = (mode: LessonMode): mode is ExerciseMode =>
   mode.kind === 'practice' || mode.kind === 'assignedExercise'
 
-/** Each of these is a way to find out an answer without giving one, or to earn a point without the work. */
+/** What the user may do. Homework restricts each of these, because it would reveal an answer or earn a free point. */
 export interface LessonPermissions {
-  /** Reveal a solution. Without a second attempt, one key press too many would cost the point. */
+  /** Reveal a solution without answering. Homework allows one attempt, so a stray key press would lose the point. */
   readonly canSkipQuestions: boolean
   /** Enter present mode, which shows a solution without using up the attempt, or show a QR code. */
   readonly canPresent: boolean
-  /** Look into the run, or ahead in it: with the debugger, the timeline, Ask, What if or "Open in simulator". */
+  /** Inspect the run or look ahead in it: with the debugger, the timeline, Ask, What if or "Open in simulator". */
   readonly canUseTools: boolean
   /** Share, export or edit the lesson, with its solutions. */
   readonly canCopy: boolean
@@ -73,7 +77,10 @@ const HOMEWORK: LessonPermissions = {
   canCopy: false,
 }
 
-/** Returns what the user may do at a step. During a detour, pass the step that it started from. */
+/**
+ * Returns what the user may do at a step. During a detour (a side trip through another scenario's steps), pass the
+ * step from which the detour started.
+ */
 export function getPermissions(
   mode: LessonMode,
   position: LessonPosition,
@@ -92,37 +99,48 @@ export function getPermissions(
 }
 
 /**
- * The steps after an unanswered question would give its answer away, and so would the tools anywhere in its run. The
- * point for finishing takes seeing every step.
+ * Locks the steps after the first unanswered question, because they would give its answer away. For the same reason,
+ * the tools are off at any step whose scenario an unanswered question may concern. If finishing the lesson is worth
+ * a point, the student also cannot skip steps that they have not seen.
  */
 function getAssignedLessonPermissions(
   { furthestIndex }: AssignedLessonMode,
   { lesson, index }: LessonPosition,
   answers: LessonAnswers,
 ): LessonPermissions {
-  const { open, answered } = listQuestionSteps(lesson, answers)
+  const { unanswered, answered } = listQuestionSteps(lesson, answers)
   const completionId = getCompletionId(lesson.id)
   const mustSeeEveryStep = lesson.countedIds?.includes(completionId) && !answers[completionId]
-  // Answers may have come from another computer, in a result file.
+  // An answered step counts as seen, because the answer may have come from another computer, in a result file.
   const lastSeenIndex = mustSeeEveryStep ? Math.max(furthestIndex, ...answered) : Number.POSITIVE_INFINITY
   const sceneAt = (i: number) => lesson.steps[i]?.scene ?? null
   return {
     ...HOMEWORK,
-    canUseTools: !open.some((i) => mayBeAbout(sceneAt(i), sceneAt(index))),
-    lastOpenIndex: Math.min(lastSeenIndex, ...open),
-    lastAllowedIndex: Math.min(lastSeenIndex + 1, ...open),
+    canUseTools: !unanswered.some((i) => mayRevealAnswer(sceneAt(index), sceneAt(i))),
+    lastOpenIndex: Math.min(lastSeenIndex, ...unanswered),
+    lastAllowedIndex: Math.min(lastSeenIndex + 1, ...unanswered),
   }
 }
 
-/** Whether a question may be about a scene. Another script can have the same start, and a text step can be about any. */
-const mayBeAbout = (asked: Scenario | null, shown: Scenario | null): boolean =>
-  asked === null || (shown !== null && isSameScene({ ...asked, script: shown.script }, shown))
+/**
+ * Whether inspecting the scenario that is shown may reveal the answer to a question. A scene is a step's scenario, or
+ * `null` for a step without one.
+ */
+function mayRevealAnswer(shownScene: Scenario | null, questionScene: Scenario | null): boolean {
+  // A question without a scenario of its own can refer to any.
+  if (questionScene === null) return true
+  // Ignore the scripts of actions, because two scenarios that differ only in those can begin alike.
+  return shownScene !== null && isSameScene({ ...questionScene, script: shownScene.script }, shownScene)
+}
 
 /** Lists the indexes of the steps whose questions are worth a point. */
-function listQuestionSteps(lesson: Lesson, answers: LessonAnswers): Record<'open' | 'answered', number[]> {
+function listQuestionSteps(
+  lesson: Lesson,
+  answers: LessonAnswers,
+): Record<'unanswered' | 'answered', number[]> {
   const questions = listLessonPoints(lesson).filter((point) => 'question' in point)
   return {
-    open: questions.filter(({ id }) => !answers[id]).map(({ stepIndex }) => stepIndex),
+    unanswered: questions.filter(({ id }) => !answers[id]).map(({ stepIndex }) => stepIndex),
     answered: questions.filter(({ id }) => answers[id]).map(({ stepIndex }) => stepIndex),
   }
 }

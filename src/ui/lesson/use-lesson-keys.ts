@@ -1,3 +1,6 @@
+// The keyboard shortcuts of a lesson's page: those that move between its steps (pages), and those that open its
+// tools.
+
 import type { Run } from '#engine/client/run/run.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
 import {
@@ -26,16 +29,18 @@ interface LessonEnds {
   readonly hasSummary: boolean
 }
 
-/** Installs the commands of a lesson's page: those that suit the current step, as far as the permissions go. */
+/** Installs the commands that suit the current step and that the permissions allow. All other shortcuts are off. */
 export function useLessonKeys(permissions: LessonPermissions, ends: LessonEnds): void {
   const { canPresent, canUseTools, canCopy } = permissions
   const step = useCurrentStep()
   const hasCluster = step?.scene !== null
   useKeyboardCommands({
+    // The app-wide commands that keep their shortcuts.
     only: [
       ...(canPresent ? (['presentation.toggle', 'dialog.qrCode'] as const) : []),
       ...(canCopy && hasCluster ? (['dialog.export'] as const) : []),
     ],
+    // The commands that this page handles itself.
     bindings: [
       ...(canUseTools && hasCluster ? DEBUGGER_BINDINGS : []),
       ...listStepBindings(permissions, ends),
@@ -47,22 +52,33 @@ export function useLessonKeys(permissions: LessonPermissions, ends: LessonEnds):
 
 const SHARE_BINDING = { id: 'dialog.shareLesson', run: () => openDialog('shareLesson') } as const
 
+/** Whether a key press is left to the focused button, field, slider, tab or table, and runs no shortcut. */
 const pictureControlOwnsKey = (event: KeyboardEvent): boolean =>
   isButtonActivationKey(event) ||
   isKeyEventInsideElement(event, 'input, [role=slider]') ||
   (/^(Arrow|Home|End)/.test(event.key) && isKeyEventInsideElement(event, '[role=tab], .state-table'))
 
-/** Like `STEP_BINDINGS`, but with the title slide and the summary, and neither Next nor a digit skips what it may not. */
+/**
+ * Returns the handlers for Next, Back and the digit keys. Unlike the simulator's `STEP_BINDINGS`, they include the
+ * title slide and the summary, and refuse to skip a required answer or to jump to a locked step.
+ */
 function listStepBindings(
   { canSkipQuestions, lastOpenIndex }: LessonPermissions,
   { hasTitleSlide, hasSummary }: LessonEnds,
 ): ViewCommandHandler[] {
-  const back = (run: Run) => (hasTitleSlide && returnToTitleSlide(run)) || goToAdjacentStep(run, -1)
+  // Each function that moves through the lesson returns false if it had nowhere to go.
+  const back = (run: Run) => {
+    if (hasTitleSlide && returnToTitleSlide(run)) return
+    goToAdjacentStep(run, -1)
+  }
   const next = (run: Run) => {
     if (hasTitleSlide && leaveTitleSlide(run)) return
-    if (!canSkipQuestions && isAwaitingAnswer(getLessonStore(run).getState()))
+    if (!canSkipQuestions && isAwaitingAnswer(getLessonStore(run).getState())) {
       showToast(ANSWER_REQUIRED_MESSAGE)
-    else if (!revealAnswerOrAdvance(run) && hasSummary) finishLesson(run)
+      return
+    }
+    const hasAdvanced = revealAnswerOrAdvance(run)
+    if (!hasAdvanced && hasSummary) finishLesson(run)
   }
   const goTo = (run: Run, digit?: string) => {
     const index = Number(digit) - 1

@@ -1,3 +1,5 @@
+// Opens a scenario in the main simulator from another page, such as a lesson, and remembers how to get back.
+
 import { createStore } from 'zustand/vanilla'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { autoplay } from '#services/actions/playback.ts'
@@ -5,12 +7,11 @@ import { getOpenScenarioId, openScenario } from '#services/persistence/open-scen
 import { clearHistoryEntryScenarioId, currentUrlFragment, navigate } from '#services/routing/navigation.ts'
 import { useRun } from '../hooks/run-context.ts'
 
-/**
- * Holds the URL fragment of the page, such as a lesson, from which the user opened the simulator, if any,
- * and the ID of the scenario that it opened. The link belongs to that scenario only.
- */
+/** The target of the simulator's button that returns to the page from which the user came. */
 export const simulatorBackLinkStore = createStore<{
+  /** The URL fragment of that page, or `null` if there is none. */
   readonly from: string | null
+  /** The ID of the scenario that the page opened. The button is shown only with that scenario. */
   readonly scenarioId?: string
 }>()(() => ({ from: null }))
 
@@ -23,14 +24,15 @@ export function useOpenInSimulator(): (scenario: Scenario) => void {
   return (scenario) => {
     const from = currentUrlFragment()
     navigate('#/')
-    // Otherwise, the browser's Back button would first show the simulator's previous scenario.
+    // Make the new scenario reuse this history entry. Otherwise, the browser's Back button would first show the
+    // simulator's previous scenario.
     clearHistoryEntryScenarioId()
     void openScenario(mainRun, scenario)
     simulatorBackLinkStore.setState({ from, scenarioId: getOpenScenarioId(mainRun) })
   }
 }
 
-/** Returns a function that opens a scenario in the simulator and starts playback unless it has steps. */
+/** Like `useOpenInSimulator`, but also starts playback, unless the scenario has steps (pages of text) to go through. */
 export function useOpenScenarioWithAutoplay(): (scenario: Scenario) => void {
   const run = useRun()
   const openInSimulator = useOpenInSimulator()

@@ -1,3 +1,9 @@
+// The controls of a *goal*: a task in a lesson in which the user acts on the simulated cluster until it reaches some
+// state, such as having a new leader. Each action, such as crashing a server, is a *move*.
+//
+// An attempt's `phase` is `ready` before the first move, then `trying`, and `reached` on success. If the user asks
+// for the solution instead, it is `showing` while the solution plays and `shown` afterward.
+
 import { Check, ChevronDown, Pause, Play, RotateCcw } from 'lucide-react'
 import { useEffect, useLayoutEffect } from 'react'
 import { allowsKind } from '#analysis/goals/controls.ts'
@@ -27,11 +33,11 @@ import { mayNeedReset } from './attempt-moves.ts'
 import {
   createGoalButton,
   createGoalLinkAction,
+  hasMessageControls,
   hasNoMoveLeft,
   hasServerControls,
   listGoalInstructions,
   listGoalServerActions,
-  picksMessages,
 } from './goal-actions.ts'
 import { HintButton } from './HintButton.tsx'
 
@@ -41,13 +47,15 @@ import './goal.css'
 /** The action bar of a goal step: what to do next, the allowed actions, Play and Reset. */
 export function GoalBar() {
   const run = useRun()
+  // Create the goal player, which from then on sets up an attempt whenever the lesson reaches a goal.
   useEffect(() => void getGoalPlayer(run), [run])
   const playing = useRunState((state) => state.playing)
   const question = useCurrentStep()?.question
   const phase = useLessonState(({ attempt }) => attempt?.phase)
   const isAnimating = useLessonState((state) => state.isAnimating)
-  const isOpen = useLessonState(getOpenGoal) !== null
+  const canMakeMoves = useLessonState(getOpenGoal) !== null
   const frame = useThrottledRunState((state) => state.frame)
+  // Until the attempt has been set up, the bar has no buttons.
   if (question?.kind !== 'goal' || phase === undefined || frame === null)
     return (
       <div className="action-bar goal-bar">
@@ -56,7 +64,8 @@ export function GoalBar() {
         )}
       </div>
     )
-  const awaitsMove = phase === 'ready' || (phase === 'trying' && !playing && needsSimultaneousMoves(question))
+  const isBetweenSimultaneousMoves = phase === 'trying' && !playing && needsSimultaneousMoves(question)
+  const awaitsMove = phase === 'ready' || isBetweenSimultaneousMoves
   return (
     <div
       className="action-bar goal-bar"
@@ -66,7 +75,7 @@ export function GoalBar() {
       data-invites-click={(awaitsMove && hasServerControls(question)) || undefined}
     >
       <GoalStatus question={question} phase={phase} />
-      {isOpen ? (
+      {canMakeMoves ? (
         <GoalControls question={question} frame={frame} />
       ) : (
         <div className="action-row goal-actions">
@@ -77,7 +86,7 @@ export function GoalBar() {
   )
 }
 
-/** Whether all moves of the solution come at one moment, so that pressing Play would spoil it. */
+/** Whether the solution has several moves and no time passes between them, so that pressing Play would spoil it. */
 const needsSimultaneousMoves = ({ solution }: GoalQuestion): boolean =>
   solution.length > 1 && solution.every(({ wait }) => wait === 0)
 
@@ -87,7 +96,7 @@ function useIsStuck(question: GoalQuestion): boolean {
   return useRunState(({ frame }) => frame !== null && hasNoMoveLeft(question, frame)) || isAtDeadEnd
 }
 
-/** Whether the attempt may be at a dead end. */
+/** Whether to remind the user of Reset, because their moves suggest a dead end. Unlike `useIsStuck`, it is a guess. */
 function useSuggestsReset(): boolean {
   const moveCount = useRunState(({ undoable }) => undoable.length)
   return useLessonState((state) => mayNeedReset(state, moveCount))
@@ -110,20 +119,23 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
   )
 }
 
-/** Tells the user what to do while it is their turn. A move that they have begun comes first, and advice waits for a pause. */
+/**
+ * Returns the sentence that tells the user what to do on their turn. Finishing a move that they have begun takes
+ * priority. Advice on how to continue appears only while playback is paused.
+ */
 function useGoalPrompt(question: GoalQuestion, phase: GoalAttempt['phase']): string {
   const isChoosing = useRunState(({ selection, selectedLink }) => selection !== null || selectedLink !== null)
   const hasTool = useRunState(({ tool }) => tool !== 'select')
   const playing = useRunState((state) => state.playing)
   const advice = useGoalAdvice(question)
   if (isChoosing) return t('Choose an action.')
-  // A tool has its own instructions.
+  // A tool, such as the one that splits the network, shows its own instructions.
   if (hasTool) return ''
   if (phase === 'ready') return joinSentences(...listGoalInstructions(question))
   return playing ? t('Watch what happens…') : advice
 }
 
-/** Says whether a paused attempt is worth continuing. The surest reason to reset comes first. */
+/** Says whether a paused attempt is worth continuing. The reasons to reset are checked from most to least certain. */
 function useGoalAdvice(question: GoalQuestion): string {
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
   const isStuck = useIsStuck(question)
@@ -145,53 +157,65 @@ function useGoalAdvice(question: GoalQuestion): string {
 
 interface ControlsProps {
   readonly question: GoalQuestion
+  /** The state of the cluster that is displayed. */
   readonly frame: Frame
 }
 
+/** Shows the goal's buttons or, in their place, the actions for the selected tool, server, message or link. */
 function GoalControls({ question, frame }: ControlsProps) {
   const run = useRun()
   const selection = useRunState((state) => state.selection)
   const tool = useRunState((state) => state.tool)
   const server = selection?.kind === 'server' ? frame.servers[selection.server - 1] : undefined
-  const actions = server === undefined ? [] : listGoalServerActions(run, question, frame, server)
-  const flight = picksMessages(question)
+  const serverActions = server === undefined ? [] : listGoalServerActions(run, question, frame, server)
+  const message = hasMessageControls(question)
     ? frame.inFlightMessages.find(({ name }) => isMessageSelected(selection, name))
     : undefined
-  const cutsLinks = question.allow.includes('cut-link')
-  const link = useRunState((state) => (cutsLinks ? state.selectedLink : null))
-  const showsServer = server !== undefined && (actions.length > 0 || cutsLinks)
-  // A selection stops the clock, so one that offers nothing is cleared at once.
+  const canCutLinks = question.allow.includes('cut-link')
+  const link = useRunState((state) => (canCutLinks ? state.selectedLink : null))
+  const hasServerToolbar = server !== undefined && (serverActions.length > 0 || canCutLinks)
+  // Playback pauses while anything is selected, so clear a selection that has no actions at once.
   useLayoutEffect(() => {
-    if (selection !== null && !showsServer && flight === undefined) setSelection(run, null)
+    if (selection !== null && !hasServerToolbar && message === undefined) setSelection(run, null)
   })
-  const choice =
-    tool !== 'select' ? (
-      <ToolControls tool={tool} />
-    ) : showsServer ? (
-      <SelectionToolbar label={formatNodeName(server.id)} title={formatNodeName(server.id)}>
-        {actions.map(renderAction)}
-        {cutsLinks && <LinkMenu frame={frame} server={server} />}
-      </SelectionToolbar>
-    ) : flight !== undefined ? (
-      <SelectionToolbar label={t('Message')} title={formatFlight(flight)}>
-        <MessageActions message={flight.name} isOffered={(kind) => allowsKind(question, kind)} />
-      </SelectionToolbar>
-    ) : link !== null ? (
-      <SelectionToolbar label={formatLinkName(link)}>
-        {renderAction(createGoalLinkAction(run, frame, link), 0)}
-      </SelectionToolbar>
-    ) : null
-  // The buttons keep their room while a choice covers them, so that the picture does not move.
+
+  function renderSelectionControls() {
+    if (tool !== 'select') return <ToolControls tool={tool} />
+    if (hasServerToolbar)
+      return (
+        <SelectionToolbar label={formatNodeName(server.id)} title={formatNodeName(server.id)}>
+          {serverActions.map(renderAction)}
+          {canCutLinks && <LinkMenu frame={frame} server={server} />}
+        </SelectionToolbar>
+      )
+    if (message !== undefined)
+      return (
+        <SelectionToolbar label={t('Message')} title={formatFlight(message)}>
+          <MessageActions message={message.name} isOffered={(kind) => allowsKind(question, kind)} />
+        </SelectionToolbar>
+      )
+    if (link !== null)
+      return (
+        <SelectionToolbar label={formatLinkName(link)}>
+          {renderAction(createGoalLinkAction(run, frame, link), 0)}
+        </SelectionToolbar>
+      )
+    return null
+  }
+
+  const selectionControls = renderSelectionControls()
+  // The buttons keep their space while the selection's controls cover them, so that the picture does not move.
   return (
     <div className="goal-controls">
-      <div aria-hidden={choice !== null || undefined}>
+      <div aria-hidden={selectionControls !== null || undefined}>
         <GoalButtons question={question} frame={frame} />
       </div>
-      {choice}
+      {selectionControls}
     </div>
   )
 }
 
+/** The buttons that need no selection: the goal's own actions, Play, Reset and, on a small screen, Hint. */
 function GoalButtons({ question, frame }: ControlsProps) {
   const run = useRun()
   const player = getGoalPlayer(run)
@@ -199,20 +223,19 @@ function GoalButtons({ question, frame }: ControlsProps) {
   const suggestsReset = useSuggestsReset()
   const isSmallScreen = useIsSmallScreen()
   const { allow, buttons, hints } = question
-  const heals = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
+  const needsHealButton = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
+  const moves = needsHealButton ? [...buttons, { kind: 'Heal' } as const] : buttons
   const hasEnded = frame.end !== null
   const isStuck = useIsStuck(question) || (suggestsReset && needsSimultaneousMoves(question))
   return (
     <div className="action-row goal-actions" role="toolbar" aria-label={t('Actions')}>
-      {[...buttons, ...(heals ? [{ kind: 'Heal' } as const] : [])]
-        .map((act) => createGoalButton(run, frame, act))
-        .map(renderAction)}
+      {moves.map((move) => createGoalButton(run, frame, move)).map(renderAction)}
       {allow.includes('partition') && (
         <Button className="goal-action" disabled={hasEnded} onClick={() => toggleRingTool(run, 'partition')}>
           {t('Split the network')}
         </Button>
       )}
-      {picksMessages(question) && <MessageMenu flights={frame.inFlightMessages} />}
+      {hasMessageControls(question) && <MessageMenu messages={frame.inFlightMessages} />}
       <span className="goal-clock">
         <Button
           className="goal-play"
@@ -229,8 +252,8 @@ function GoalButtons({ question, frame }: ControlsProps) {
   )
 }
 
-const renderAction = ({ label, disabledReason, onSelect }: Action, i: number) => (
-  <Button key={i} className="goal-action" disabledReason={disabledReason} singleClick onClick={onSelect}>
+const renderAction = ({ label, disabledReason, onSelect }: Action, key: number) => (
+  <Button key={key} className="goal-action" disabledReason={disabledReason} singleClick onClick={onSelect}>
     {label}
   </Button>
 )
@@ -253,25 +276,25 @@ const renderMenuButton = (label: string, isDisabled = false) => (
   </Button>
 )
 
-/** The keyboard's way to a server's links. */
+/** A menu that cuts or restores a server's links, for users who cannot click them in the picture. */
 function LinkMenu({ frame, server: { id } }: { frame: Frame; server: ServerViewModel }) {
   const run = useRun()
   const items: MenuItems = frame.servers
-    .filter((other) => other.id !== id)
-    .map((other) => toActionItem(createGoalLinkAction(run, frame, [id, other.id])))
+    .filter((peer) => peer.id !== id)
+    .map((peer) => toActionItem(createGoalLinkAction(run, frame, [id, peer.id])))
   return <DropdownMenu trigger={renderMenuButton(t('Links'))} items={items} side="top" />
 }
 
-/** The keyboard's way to the messages in flight. */
-function MessageMenu({ flights }: { flights: readonly InFlightMessage[] }) {
+/** A menu that selects a message in flight, for users who cannot click it in the picture. */
+function MessageMenu({ messages }: { messages: readonly InFlightMessage[] }) {
   const run = useRun()
-  const trigger = renderMenuButton(t('Messages'), flights.length === 0)
-  if (flights.length === 0) return trigger
-  const items: MenuItems = flights.map((flight) => ({
+  const trigger = renderMenuButton(t('Messages'), messages.length === 0)
+  if (messages.length === 0) return trigger
+  const items: MenuItems = messages.map((message) => ({
     kind: 'action',
-    key: String(flight.serial),
-    label: formatFlight(flight),
-    onSelect: () => setSelection(run, { kind: 'message', message: flight.name }),
+    key: String(message.serial),
+    label: formatFlight(message),
+    onSelect: () => setSelection(run, { kind: 'message', message: message.name }),
   }))
   return <DropdownMenu trigger={trigger} items={items} side="top" />
 }

@@ -1,3 +1,6 @@
+// The text below a *goal*, which is a task in a lesson in which the user acts on the cluster until it reaches some
+// state. The user's actions are *moves*, and the goal's `reply` is the author's explanation of the outcome.
+
 import { dequal } from 'dequal'
 import { type ComponentType, use, useEffect, useEffectEvent } from 'react'
 import { isSameScene } from '#content/lessons/lesson.ts'
@@ -16,11 +19,14 @@ import './goal.css'
 
 interface Props {
   readonly question: GoalQuestion
-  /** Renders a paragraph of feedback. Importing it would make this folder and its parent depend on each other. */
+  /** Renders a paragraph of feedback. It is passed in, because importing it would create a cycle between folders. */
   readonly Reply: ComponentType<{ readonly text: string }>
 }
 
-/** What follows a goal's task: its hints while the user tries, and then its reply. On a small screen, `GoalBar` has the Hint button. */
+/**
+ * Shows the hints while the user tries. Afterward it shows the reply, below the solution unless the user reached the
+ * goal. It also reports success to `GoalReachedContext`. On a small screen, `GoalBar` has the Hint button.
+ */
 export function GoalTask({ question, Reply }: Props) {
   const run = useRun()
   const attempt = useLessonState((state) => state.attempt)
@@ -28,10 +34,10 @@ export function GoalTask({ question, Reply }: Props) {
   const continuesDifferently = useLessonState((state) => willContinueDifferently(state, question))
   const isSmallScreen = useIsSmallScreen()
   const onReached = use(GoalReachedContext)
-  const report = useEffectEvent(() => onReached?.(run.state.getState().scenario.script))
+  const reportReached = useEffectEvent(() => onReached?.(run.state.getState().scenario.script))
   const isReached = attempt?.phase === 'reached'
   useEffect(() => {
-    if (isReached) report()
+    if (isReached) reportReached()
   }, [isReached])
   const { hints, reply, solution, isImpossible } = question
   if (!isRevealed) {
@@ -62,16 +68,15 @@ export function GoalTask({ question, Reply }: Props) {
   )
 }
 
-/** Whether the user has reached the goal with other moves than those that the next step shows. */
+/**
+ * Whether the lesson's next step continues the same run from the author's solution, although the user has reached
+ * the goal with other moves.
+ */
 function willContinueDifferently(state: LessonState, { solution }: GoalQuestion): boolean {
   const { attempt, lesson, index } = state
-  if (
-    attempt?.phase !== 'reached' ||
-    !isSameScene(lesson.steps[index + 1]?.scene, lesson.steps[index]?.scene)
-  )
-    return false
-  return !dequal(
-    listAttemptMoves(state),
-    solution.map(({ act }) => act),
-  )
+  if (attempt?.phase !== 'reached') return false
+  const continuesSameRun = isSameScene(lesson.steps[index + 1]?.scene, lesson.steps[index]?.scene)
+  if (!continuesSameRun) return false
+  const solutionMoves = solution.map(({ act }) => act)
+  return !dequal(listAttemptMoves(state), solutionMoves)
 }

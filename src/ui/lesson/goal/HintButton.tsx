@@ -6,20 +6,24 @@ import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 
-/** Reveals a goal's next hint. Renders nothing if the goal has no hints. */
+/**
+ * Reveals the next hint for a goal, which is a lesson's task of steering the cluster into some state. Renders
+ * nothing if the goal has no hints.
+ */
 export function HintButton({ hints }: Pick<GoalQuestion, 'hints'>) {
   const run = useRun()
-  const hintCount = useLessonState(({ attempt }) => attempt?.hintCount ?? 0)
+  const revealedCount = useLessonState(({ attempt }) => attempt?.hintCount ?? 0)
   if (hints.length === 0) return null
+  const hasMoreHints = revealedCount < hints.length
   return (
     <Button
       variant="quiet"
       className="goal-hint"
-      disabled={hintCount >= hints.length}
+      disabled={!hasMoreHints}
       onClick={() => getGoalPlayer(run).showHint()}
     >
       <Lightbulb aria-hidden="true" />
-      {hintCount === 0 || hintCount >= hints.length ? t('Hint') : t('Another hint')}
+      {revealedCount === 0 || !hasMoreHints ? t('Hint') : t('Another hint')}
     </Button>
   )
 }

@@ -1,3 +1,6 @@
+// Examines the user's attempt at a *goal*, which is a lesson's task of steering the cluster into some state. A
+// *move* is one action on the cluster (an `Intervention`), such as a crash.
+
 import { groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
@@ -7,24 +10,24 @@ import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 export function listAttemptMoves({ lesson, index, opened }: LessonState): Intervention[] {
   const step = lesson.steps[index]
   if (opened === null || !step?.scene) return []
-  const start = listScriptUpTo(step.scene.script, step).length
-  return opened.scenario.script.slice(start).map(({ act }) => act)
+  // The attempt's script is the author's script up to this step of the lesson, followed by the user's moves.
+  const authoredCount = listScriptUpTo(step.scene.script, step).length
+  return opened.scenario.script.slice(authoredCount).map(({ act }) => act)
 }
 
-/** Stands in for the length of a solution that is not known. */
+/** Stands in for the length of the solution if the goal is impossible, or comes without one, as in homework. */
 const TYPICAL_MOVE_COUNT = 6
 
 /**
- * Whether to remind the user of Reset, because they may be at a dead end: they have made as many moves as the solution
- * or, at some point, another kind of move.
+ * Whether to remind the user of Reset, because they may be at a dead end: they have made as many moves as the
+ * solution has, or one of their moves is of another kind than the solution's move in that place.
+ * @param clickCount The number of edits that the user has made. Cutting both directions of a link counts as one.
  */
 export function mayNeedReset(state: LessonState, clickCount: number): boolean {
   const question = getCurrentStep(state)?.question
   if (question?.kind !== 'goal') return false
   const solution = question.isImpossible ? [] : question.solution
   if (solution.length === 0) return clickCount >= TYPICAL_MOVE_COUNT
-  return (
-    clickCount >= groupMovesByClick(solution).length ||
-    listAttemptMoves(state).some(({ kind }, i) => kind !== solution[i]?.act.kind)
-  )
+  if (clickCount >= groupMovesByClick(solution).length) return true
+  return listAttemptMoves(state).some(({ kind }, i) => kind !== solution[i]?.act.kind)
 }

@@ -1,3 +1,9 @@
+// Lists and labels what the user may do at a *goal*, which is a lesson's task of steering the cluster into some
+// state. A goal permits actions in two ways. Its `allow` lists *controls*, such as `crash`, which apply to any
+// server, link or message that the user selects. Its `buttons` are specific actions, such as "Crash S1".
+//
+// An action on the cluster is an `Intervention`, or a *move* for short. A `Frame` is the cluster's displayed state.
+
 import { allowsKind, MESSAGE_CONTROLS } from '#analysis/goals/controls.ts'
 import { describeIntervention } from '#content/narration/interventions.ts'
 import { formatNodeList, formatPartitionGroups } from '#content/narration/sentence.ts'
@@ -26,7 +32,7 @@ import {
   toActionItem,
 } from '../../cluster/actions/target-actions.ts'
 
-/** What the user is told to do if a control is the only one for servers. */
+/** The controls that apply to a server, each with the instruction to show if the goal has no other such control. */
 const SERVER_CONTROL_INSTRUCTIONS: Partial<Record<GoalControl, string>> = {
   crash: t('Select a server to crash or restart it.'),
   restart: t('Select a crashed server to restart it.'),
@@ -37,35 +43,37 @@ const SERVER_CONTROL_INSTRUCTIONS: Partial<Record<GoalControl, string>> = {
   read: t('Select a server to read from it.'),
 }
 
-const listServerControls = ({ allow }: GoalQuestion): GoalControl[] =>
-  allow.filter(
-    (control) =>
-      control in SERVER_CONTROL_INSTRUCTIONS && !(control === 'restart' && allow.includes('crash')),
-  )
+/** Lists a goal's controls for servers. `crash` includes restarting, so `restart` is left out beside it. */
+function listServerControls({ allow }: GoalQuestion): GoalControl[] {
+  const controls = allow.filter((control) => control in SERVER_CONTROL_INSTRUCTIONS)
+  return allow.includes('crash') ? controls.filter((control) => control !== 'restart') : controls
+}
 
 /** Whether any server can be acted on by selecting it. */
 export const hasServerControls = (question: GoalQuestion): boolean => listServerControls(question).length > 0
 
 /** Whether any message can be acted on by selecting it. */
-export const picksMessages = ({ allow }: GoalQuestion): boolean =>
+export const hasMessageControls = ({ allow }: GoalQuestion): boolean =>
   allow.some((control) => MESSAGE_CONTROLS.includes(control))
 
 /** Tells the user how to act on the picture. Returns no sentence if there are only buttons. */
 export function listGoalInstructions(question: GoalQuestion): string[] {
-  const [control, ...others] = listServerControls(question)
-  const onServer =
-    control &&
-    (others.length === 0
-      ? SERVER_CONTROL_INSTRUCTIONS[control]
-      : t('Select a server to see what you can do.'))
   return [
-    onServer,
+    getServerInstruction(question),
     question.allow.includes('cut-link') && t('Select a link to cut or restore it.'),
-    picksMessages(question) && t('Select a message to act on it.'),
+    hasMessageControls(question) && t('Select a message to act on it.'),
   ].filter((sentence) => typeof sentence === 'string')
 }
 
-/** The context menu in a lesson: what the open goal allows, and nothing if there is none. */
+function getServerInstruction(question: GoalQuestion): string | undefined {
+  const [control, ...otherControls] = listServerControls(question)
+  if (control === undefined) return undefined
+  return otherControls.length === 0
+    ? SERVER_CONTROL_INSTRUCTIONS[control]
+    : t('Select a server to see what you can do.')
+}
+
+/** Lists the context menu's items in a lesson: what the goal in progress allows, and nothing if there is none. */
 export const listGoalMenuItems: ListMenuItems = (run, frame, target) => {
   const question = getOpenGoal(getLessonStore(run).getState())
   return question === null ? [] : listGoalActions(run, question, frame, target).map(toActionItem)
@@ -100,29 +108,49 @@ export function listGoalServerActions(
   frame: Frame,
   server: ServerViewModel,
 ): Action[] {
-  const { allow, buttons } = question
+  // Without controls for servers, offer those of the goal's enabled buttons that act on this server.
   if (!hasServerControls(question))
-    return buttons
+    return question.buttons
       .filter((act) => 'server' in act && act.server === server.id)
       .map((act) => createGoalButton(run, frame, act))
       .filter(({ disabledReason }) => disabledReason === null)
-  const isAllowed: Readonly<Record<string, boolean>> = {
+  return [
+    ...listFaultActions(run, question, frame, server),
+    ...listCommandActions(run, question, frame, server),
+  ]
+}
+
+/** Lists those of the simulator's actions on a server, such as Crash and Pause, that the goal allows. */
+function listFaultActions(run: Run, question: GoalQuestion, frame: Frame, server: ServerViewModel): Action[] {
+  const { allow } = question
+  const isAllowedByKind: Readonly<Record<string, boolean>> = {
+    // The same action restarts a server that is down.
     crash: allowsKind(question, server.state === 'down' ? 'Restart' : 'Crash'),
     pause: allow.includes('pause'),
     'time out': allow.includes('time-out'),
     isolate: allow.includes('isolate'),
   }
-  const faults = listServerActions(run, frame, server).flatMap(({ kind, label, disabledReason, onSelect }) =>
-    isAllowed[kind] && typeof onSelect === 'function' ? [{ label, disabledReason, onSelect }] : [],
+  return listServerActions(run, frame, server).flatMap(({ kind, label, disabledReason, onSelect }) =>
+    isAllowedByKind[kind] && typeof onSelect === 'function' ? [{ label, disabledReason, onSelect }] : [],
   )
-  const commands = [
-    ...(allow.includes('write') ? [{ ...suggestCommand(run.state.getState().scenario), key: GOAL_KEY }] : []),
-    ...(allow.includes('read') ? [{ kind: 'Get', key: GOAL_KEY } as const] : []),
-  ].map((command) => ({
+}
+
+/** Lists the actions that send a server a write or a read, as far as the goal allows them. */
+function listCommandActions(
+  run: Run,
+  { allow }: GoalQuestion,
+  frame: Frame,
+  server: ServerViewModel,
+): Action[] {
+  const writes = allow.includes('write')
+    ? [{ ...suggestCommand(run.state.getState().scenario), key: GOAL_KEY }]
+    : []
+  const reads = allow.includes('read') ? [{ kind: 'Get', key: GOAL_KEY } as const] : []
+  return [...writes, ...reads].map((command) => ({
     ...createGoalButton(run, frame, buildCommandIntervention(frame, server.id, command)),
+    // The label leaves out the server, which the user has just selected.
     label: formatMove({ kind: 'Command', server: null, command }),
   }))
-  return [...faults, ...commands]
 }
 
 /** Returns the button that performs one specific intervention. */
@@ -132,6 +160,7 @@ export const createGoalButton = (run: Run, frame: Frame, act: Intervention): Act
   onSelect: () => addIntervention(run, act),
 })
 
+/** Returns the reason to disable a move's button, or `null` if there is none. */
 function whyMoveHasNoEffect({ servers, cuts }: Frame, act: Intervention): string | null {
   if (act.kind === 'Heal') return cuts.length === 0 ? t('No link is cut.') : null
   const target = 'server' in act && act.server !== null ? servers[act.server - 1] : undefined
@@ -143,14 +172,16 @@ function whyMoveHasNoEffect({ servers, cuts }: Frame, act: Intervention): string
 }
 
 /** Whether the user has only buttons, and each of them needs a server that is down. */
-export const hasNoMoveLeft = ({ allow, buttons }: GoalQuestion, { servers }: Frame): boolean =>
-  allow.length === 0 &&
-  buttons.every(
-    (act) =>
-      'server' in act && !canHaveEffect(act, 'restart') && servers[(act.server ?? 0) - 1]?.state === 'down',
-  )
+export const hasNoMoveLeft = ({ allow, buttons }: GoalQuestion, frame: Frame): boolean =>
+  allow.length === 0 && buttons.every((act) => isBlockedByCrash(frame, act))
 
-/** Words a goal's solution on one line, one move after another. It is empty if the goal is impossible. */
+/** Whether a move acts on a server that is down, and does not restart it. */
+function isBlockedByCrash({ servers }: Frame, act: Intervention): boolean {
+  if (!('server' in act) || act.server === null || canHaveEffect(act, 'restart')) return false
+  return servers[act.server - 1]?.state === 'down'
+}
+
+/** Formats a goal's solution on one line, one move after another. It is empty if the goal is impossible. */
 export const formatSolution = ({ solution, isImpossible }: GoalQuestion): string =>
   isImpossible
     ? ''
@@ -158,7 +189,7 @@ export const formatSolution = ({ solution, isImpossible }: GoalQuestion): string
         .map(({ acts: [act] }) => formatMove(act))
         .join(' → ')
 
-/** Words an intervention as something to do, such as "Crash S1". Rare kinds are worded as events instead. */
+/** Formats a move as something to do, such as "Crash S1". Rare kinds are described as events instead. */
 export function formatMove(act: Intervention): string {
   switch (act.kind) {
     case 'Heal':
@@ -167,10 +198,11 @@ export function formatMove(act: Intervention): string {
       return t('Cut {link}', { link: formatLink(act) })
     case 'Mend':
       return t('Restore {link}', { link: formatLink(act) })
-    case 'Partition':
-      return t('Split off {servers}', {
-        servers: formatPartitionGroups(act.groups.slice(0, Math.max(1, act.groups.length - 1))),
-      })
+    case 'Partition': {
+      // The last of several groups is the remainder of the cluster, which needs no mention.
+      const splitGroups = act.groups.length > 1 ? act.groups.slice(0, -1) : act.groups
+      return t('Split off {servers}', { servers: formatPartitionGroups(splitGroups) })
+    }
     case 'Command':
       return formatCommandMove(act)
     case 'Change':

@@ -1,3 +1,7 @@
+// A step (page) of a lesson can show an experiment, which plots the results of many simulated runs. The user can
+// pick one of those runs to watch. That is a *detour*: the lesson shows the run, and then returns to the step. The
+// feedback on a question can start a detour too.
+
 import { Undo2 } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { endDetour, getCurrentStep, startDetour } from '#services/lesson-player/lesson-state.ts'
@@ -41,9 +45,12 @@ export function BackToExperimentButton() {
   )
 }
 
-/** Leaves keys to an experiment's plot and form, except for the Page keys that a clicker sends. */
-export const experimentControlOwnsKey = (event: KeyboardEvent): boolean =>
-  isButtonActivationKey(event) ||
-  (!event.key.startsWith('Page') &&
-    (isKeyEventInsideElement(event, 'select, input:not([type=range], [type=radio])') ||
-      (/^(Arrow|Home|End)/.test(event.key) && isKeyEventInsideElement(event, 'input, [role=slider]'))))
+/** Whether a key press is left to the focused control of an experiment's plot or form, and runs no shortcut. */
+export function experimentControlOwnsKey(event: KeyboardEvent): boolean {
+  if (isButtonActivationKey(event)) return true
+  // A presenter's remote sends Page Up and Page Down, which must always move through the lesson.
+  if (event.key.startsWith('Page')) return false
+  if (isKeyEventInsideElement(event, 'select, input:not([type=range], [type=radio])')) return true
+  // Sliders and radio buttons need only the keys that change their value.
+  return /^(Arrow|Home|End)/.test(event.key) && isKeyEventInsideElement(event, 'input, [role=slider]')
+}

@@ -1,3 +1,6 @@
+// Lays out one step (page) of a lesson. Its picture consists of the *ring*, which is the diagram of servers and
+// messages, and the servers' logs. The data attributes tell lesson-layout.css how to divide the space.
+
 import type { CSSProperties, ReactNode } from 'react'
 import { isTextStep } from '#content/lessons/lesson.ts'
 import { useRunState } from '../../hooks/run-context.ts'
@@ -22,13 +25,13 @@ interface Props {
  */
 export function LessonLayout({ isLesson, footer, children }: Props) {
   const step = useCurrentStep()
-  const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
+  const serverCount = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   return (
     <div
       className="lesson-layout"
       data-subject={usePictureSubject()}
       data-subject-pane={useStepPane()}
-      style={{ '--servers': servers } as CSSProperties}
+      style={{ '--servers': serverCount } as CSSProperties}
       data-question={step?.question != null || undefined}
       data-text={(step !== undefined && isTextStep(step)) || undefined}
     >

@@ -21,7 +21,7 @@ interface Props {
   readonly children: ReactNode
 }
 
-/** The page of a lesson or an exercise: it fills the window, under a header with the way back and the title. */
+/** The page of a lesson or an exercise: it fills the window, under a header with a back button and the title. */
 export const PlayerFrame = ({ home, title, status, tools, children }: Props) => (
   <div className="lesson">
     <SiteHeader

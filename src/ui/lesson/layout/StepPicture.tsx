@@ -1,3 +1,7 @@
+// The picture of a lesson's current step (page). It has up to two panes: the *ring*, which is the diagram of servers
+// and messages, and the servers' logs. A *close-up*, such as one message or a figure of the paper, can replace
+// either. When the user is asked to decide for a server, a *decision board* replaces the logs.
+
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
@@ -13,25 +17,28 @@ import { TextSlide } from './TextSlide.tsx'
 import './lesson-layout.css'
 
 /**
- * Returns which of the ring and the logs the current step gives the space to. Without a step, both get it.
- * @param isSlide A slide has one large picture, so there the board of a decision about logs needs no ring.
+ * Returns which panes the picture has: only the ring (`ring`), only the logs (`only-logs`), or both of them, with the
+ * emphasis on the logs (`logs`) or without (`both`). Without a step, it is `both`.
+ * @param isSlide Whether the picture is on a slide, where a decision board needs no ring if the logs have entries.
  */
 export function usePictureSubject(isSlide = false): 'ring' | 'logs' | 'both' | 'only-logs' {
   const { needsLogsPane, isRingOmitted } = useCloseUp()
   const shows = useCurrentStep()?.shows ?? ['ring', 'logs']
   const showsBoard = useShowsDecisionBoard()
-  const canFillSlide = useRunState(
+  // Every tool except `select` is applied to the ring, which must then stay.
+  const canBoardFillSlide = useRunState(
     ({ frame, tool }) => tool === 'select' && frame?.servers.some(({ lastIndex }) => lastIndex > 0) === true,
   )
+  // A fault that a presenter injects, such as a crash, can start an election, which only the ring shows.
   const hasFault = useHasImprovisedFault()
   if (hasFault && (needsLogsPane || shows.includes('logs'))) return 'both'
-  if (isRingOmitted || (isSlide && showsBoard && canFillSlide)) return 'only-logs'
+  if (isRingOmitted || (isSlide && showsBoard && canBoardFillSlide)) return 'only-logs'
   if (needsLogsPane) return 'logs'
   if (!shows.includes('logs')) return 'ring'
   return shows.includes('ring') ? 'both' : 'logs'
 }
 
-/** What it takes to follow an election, and so comes back after a presenter's fault. */
+/** The details that are needed to follow an election. After a presenter injects a fault, no step omits them. */
 const ELECTION_DETAILS: readonly OmittableDetail[] = ['crown', 'terms', 'timers']
 
 interface Props {
@@ -49,27 +56,28 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
   const closeUp = useCloseUp()
   const subject = usePictureSubject(hasAudience)
   const hasFault = useHasImprovisedFault()
+  // A step can omit details that the lesson has not explained yet. omitted-details.css hides them.
   const omitted = useLessonState(getOmittedDetails).filter(
     (detail) => !(hasFault && ELECTION_DETAILS.includes(detail)),
   )
+
+  function renderRingPane() {
+    // A step without a scene (a scenario to simulate) shows its text here.
+    if (step?.scene === null) return <TextSlide key={step.id} step={step} />
+    if (closeUp.ring) return <LazyCloseUp id={closeUp.ring} minFontSize={minFontSize} />
+    return (
+      <RingPane
+        isLesson={isLesson}
+        listAllowedMenuItems={listGoalMenuItems}
+        showsLogs={subject === 'ring'}
+        minFontSize={minFontSize}
+      />
+    )
+  }
+
   return (
     <div className="step-picture" data-omits={omitted.join(' ') || undefined}>
-      {subject !== 'only-logs' && (
-        <div className="lesson-ring">
-          {step?.scene === null ? (
-            <TextSlide key={step.id} step={step} />
-          ) : closeUp.ring ? (
-            <LazyCloseUp id={closeUp.ring} minFontSize={minFontSize} />
-          ) : (
-            <RingPane
-              isLesson={isLesson}
-              listAllowedMenuItems={listGoalMenuItems}
-              showsLogs={subject === 'ring'}
-              minFontSize={minFontSize}
-            />
-          )}
-        </div>
-      )}
+      {subject !== 'only-logs' && <div className="lesson-ring">{renderRingPane()}</div>}
       {subject !== 'ring' && (
         <div className="lesson-logs">
           <PanelErrorBoundary name={t('The log view')}>

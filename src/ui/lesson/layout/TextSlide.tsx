@@ -6,9 +6,9 @@ import { LessonImageView } from '../text/LessonImageView.tsx'
 import { MarkupText } from '../text/MarkupText.tsx'
 import './text-slide.css'
 
-/** The style sheet also sets a smallest size in pixels. */
+/** The smallest factor by which a long text shrinks to fit. The style sheet also sets a smallest size in pixels. */
 const MIN_TEXT_SCALE = 0.5
-/** A longer paragraph would take too much of an image's height, in characters. */
+/** The most characters that go below an image. A longer paragraph would take too much of the image's height. */
 const MAX_CAPTION_LENGTH = 160
 
 interface Props {
@@ -18,8 +18,8 @@ interface Props {
 }
 
 /**
- * The picture of a text step: its title, its text and any image, as large as the room allows. A title alone is
- * centered. A short paragraph goes below the image, and any other text beside it.
+ * Shows a step (page) of a lesson that has no cluster: its title, its text and any image, as large as the space
+ * allows. A title alone is centered. A short paragraph goes below the image, and any other text beside it.
  */
 export function TextSlide({ step, onPartClick }: Props) {
   const { title, text, image } = step
@@ -44,9 +44,9 @@ export function TextSlide({ step, onPartClick }: Props) {
   )
 }
 
+/** Whether a text is at most one short paragraph, and so fits below an image. */
 function isCaption(text: string): boolean {
-  const [first, second] = parseTextBlocks(text)
-  return (
-    text.length <= MAX_CAPTION_LENGTH && second === undefined && (first?.kind ?? 'paragraph') === 'paragraph'
-  )
+  const blocks = parseTextBlocks(text)
+  const isPlainParagraph = blocks.length <= 1 && blocks.every(({ kind }) => kind === 'paragraph')
+  return isPlainParagraph && text.length <= MAX_CAPTION_LENGTH
 }

@@ -5,16 +5,19 @@ import { useShrinkTextToFit } from '../../hooks/use-shrink-text-to-fit.ts'
 import { LessonImageView } from '../text/LessonImageView.tsx'
 import './title-slide.css'
 
+/** The smallest factor by which long text shrinks to fit. */
 const MIN_TEXT_SCALE = 0.5
+/** A leader and four followers in term 1. The style sheet hides this drawing if the lesson's own image is shown. */
+const DEFAULT_CLUSTER = 'L1 f1 f1 f1 f1'
 
 interface Props extends TitleSlideFields {
   /** The element for the title. It is the page's heading in present mode. */
   readonly heading?: 'h1' | 'h2'
-  /** Goes below the words. */
+  /** Shown below the lines of text. */
   readonly footnote?: ReactNode
   /** Called on a click or tap on one of the lines. */
   readonly onLineClick?: (line: 'title' | 'description' | 'author' | 'course') => void
-  /** Go below the picture. */
+  /** Shown below the picture. */
   readonly children?: ReactNode
 }
 
@@ -31,12 +34,12 @@ export function TitleSlide(props: Props) {
     onLineClick,
     children,
   } = props
-  const words = useRef<HTMLDivElement>(null)
-  useShrinkTextToFit(words, MIN_TEXT_SCALE)
+  const textBox = useRef<HTMLDivElement>(null)
+  useShrinkTextToFit(textBox, MIN_TEXT_SCALE)
   return (
     <div className="title-slide">
       <div className="title-slide-layout">
-        <div className="title-slide-words" ref={words}>
+        <div className="title-slide-words" ref={textBox}>
           <Heading className="title-slide-title" onPointerUp={() => onLineClick?.('title')}>
             {title}
           </Heading>
@@ -59,7 +62,7 @@ export function TitleSlide(props: Props) {
         </div>
         <div className="title-slide-picture">
           {image && <LessonImageView image={image} isOptional />}
-          <ClusterThumbnail notation="L1 f1 f1 f1 f1" />
+          <ClusterThumbnail notation={DEFAULT_CLUSTER} />
           {children}
         </div>
       </div>

@@ -4,21 +4,29 @@ import { useSubjectPane } from '../../cluster/scene/use-subject-pane.ts'
 import { useCurrentStep, useLessonState, useShowsStep } from '../../hooks/use-lesson-state.ts'
 
 /**
- * Returns the pane that gets the room on a small screen: the one that the current step is about. At a step that shows both
- * alike, after a move toward a goal, and away from the steps, it is the one that the run is about.
+ * On a small screen, the ring (the diagram of the cluster) and the logs compete for height. Returns the one that gets
+ * the spare space. The lesson's current step (page) decides if it favors one of them. Otherwise, the choice follows
+ * what is happening in the simulation.
  */
 export function useStepPane(): PicturePane {
   const step = useCurrentStep()
   const showsStep = useShowsStep() && step !== undefined
+  // At a goal, the user acts on the cluster, and only what has happened since the step's time counts.
   const isGoal = showsStep && step.question?.kind === 'goal'
-  const runPane = useSubjectPane(isGoal ? step.at : 0)
+  const paneForEvents = useSubjectPane(isGoal ? step.at : 0)
   const isSeeking = useLessonState((state) => state.isSeeking)
-  if (useCloseUp().logs !== undefined) return 'logs'
-  if (step === undefined || !(showsStep || isSeeking)) return runPane ?? 'ring'
+  const hasCloseUpInLogsPane = useCloseUp().logs !== undefined
+  if (hasCloseUpInLogsPane) return 'logs'
+
+  const isAwayFromStep = !showsStep && !isSeeking
+  if (step === undefined || isAwayFromStep) return paneForEvents ?? 'ring'
+
   const { shows, targets, question } = step
+  // A question that asks the user to decide for a server is drawn in the pane of the logs.
   if (question?.kind === 'decide') return 'logs'
-  if (isGoal && runPane !== null) return runPane
+  if (isGoal && paneForEvents !== null) return paneForEvents
   if (!shows.includes('logs')) return 'ring'
-  const isAboutLogs = !shows.includes('ring') || targets.some(({ kind }) => kind === 'entry')
-  return isAboutLogs ? 'logs' : (runPane ?? 'ring')
+  const highlightsEntry = targets.some(({ kind }) => kind === 'entry')
+  if (!shows.includes('ring') || highlightsEntry) return 'logs'
+  return paneForEvents ?? 'ring'
 }

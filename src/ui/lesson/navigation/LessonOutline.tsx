@@ -5,10 +5,11 @@ import type { PresentedLesson } from '#services/lesson-player/outline.ts'
 import { Button } from '../../components/Button.tsx'
 import './lesson-outline.css'
 
-/** Lists a lesson's sections and, for one section at a time, its steps. Choosing any of them goes there. */
+/** Lists a lesson's sections and, for one section at a time, its steps (pages). Choosing any of them goes there. */
 export function LessonOutline({ sections, stepNumber, goToStep }: Omit<PresentedLesson, 'showDetour'>) {
-  const current = sections.findLastIndex(({ firstStep }) => firstStep <= stepNumber)
-  const [expanded, setExpanded] = useState(current)
+  // Step numbers start at 1. The title slide has the number 0, and so is in no section.
+  const currentIndex = sections.findLastIndex(({ firstStep }) => firstStep <= stepNumber)
+  const [expandedIndex, setExpandedIndex] = useState<number | null>(currentIndex)
   return (
     <ol className="lesson-outline" aria-label={t('Outline')}>
       {sections.map(({ title, firstStep, steps }, i) => (
@@ -16,20 +17,20 @@ export function LessonOutline({ sections, stepNumber, goToStep }: Omit<Presented
           <Button
             variant="quiet"
             label={t('Steps of “{title}”', { title })}
-            aria-expanded={i === expanded}
-            onClick={() => setExpanded(i === expanded ? -1 : i)}
+            aria-expanded={i === expandedIndex}
+            onClick={() => setExpandedIndex(i === expandedIndex ? null : i)}
           >
-            {i === expanded ? <ChevronDown aria-hidden="true" /> : <ChevronRight aria-hidden="true" />}
+            {i === expandedIndex ? <ChevronDown aria-hidden="true" /> : <ChevronRight aria-hidden="true" />}
           </Button>
           <button
             type="button"
             className="lesson-outline-link"
-            aria-current={i === current || undefined}
+            aria-current={i === currentIndex || undefined}
             onClick={() => goToStep(firstStep)}
           >
             {title}
           </button>
-          {i === expanded && (
+          {i === expandedIndex && (
             <ol>
               {steps.map((step, j) => (
                 <li key={j}>

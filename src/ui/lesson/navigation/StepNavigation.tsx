@@ -1,3 +1,9 @@
+// The Back button, the progress bar and the forward button below a step (page) of a lesson. The forward button also
+// checks or reveals the answer to the step's question.
+//
+// Going forward plays the simulation up to the next step, during which `isAnimating` is set. `isAtStep` says that
+// playback is at the current step, and not on its way there or somewhere else in the run.
+
 import { ChevronLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -41,7 +47,7 @@ export interface StepNavigationProps {
   /** Whether a solution is shown only after the user has entered an answer. */
   readonly requiresAnswer?: boolean
   /** The index of the last step that the progress bar leads to. By default, it leads to all. */
-  readonly lastOpenStep?: number | undefined
+  readonly lastOpenIndex?: number | undefined
   /** Replaces Back and the progress bar, for an exercise. */
   readonly seriesButtons?: ReactNode
   readonly hotkey?: string | undefined
@@ -49,20 +55,20 @@ export interface StepNavigationProps {
 
 /** A lesson's Back and Next buttons, and its progress. */
 export function StepNavigation({
-  lastOpenStep = Number.POSITIVE_INFINITY,
+  lastOpenIndex = Number.POSITIVE_INFINITY,
   seriesButtons,
   hasTitleSlide = false,
-  ...forward
+  ...forwardProps
 }: StepNavigationProps) {
   return (
     <div className="step-nav">
       {seriesButtons ?? (
         <>
           <BackButton hasTitleSlide={hasTitleSlide} />
-          <StepProgress lastOpenStep={lastOpenStep} />
+          <StepProgress lastOpenIndex={lastOpenIndex} />
         </>
       )}
-      <ForwardButton {...forward} />
+      <ForwardButton {...forwardProps} />
     </div>
   )
 }
@@ -71,8 +77,13 @@ function BackButton({ hasTitleSlide }: { readonly hasTitleSlide: boolean }) {
   const run = useRun()
   const stepIndex = useStepIndex()
   const isAtStep = useIsAtStep()
-  const isAtStart = stepIndex < 0 || (stepIndex === 0 && isAtStep && !hasTitleSlide)
-  const goBack = () => (hasTitleSlide && returnToTitleSlide(run)) || goToAdjacentStep(run, -1)
+  const isBeforeFirstStep = stepIndex < 0
+  const isAtFirstStep = stepIndex === 0 && isAtStep
+  const isAtStart = isBeforeFirstStep || (isAtFirstStep && !hasTitleSlide)
+  const goBack = () => {
+    const hasReturnedToTitle = hasTitleSlide && returnToTitleSlide(run)
+    if (!hasReturnedToTitle) goToAdjacentStep(run, -1)
+  }
   return (
     <Button variant="quiet" disabled={isAtStart} onClick={goBack}>
       <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
@@ -80,9 +91,12 @@ function BackButton({ hasTitleSlide }: { readonly hasTitleSlide: boolean }) {
   )
 }
 
-type ForwardButtonProps = Omit<StepNavigationProps, 'lastOpenStep' | 'seriesButtons' | 'hasTitleSlide'>
+type ForwardButtonProps = Omit<StepNavigationProps, 'lastOpenIndex' | 'seriesButtons' | 'hasTitleSlide'>
 
-/** Leads through the steps, then to the summary, and then to `endAction`. It stays one element, and so keeps the focus. */
+/**
+ * Leads through the steps, then to the summary, and then to `endAction`. Every case renders a `Button` in the same
+ * place, so that React keeps the element and it keeps the focus.
+ */
 function ForwardButton({
   endAction,
   hasSummary = false,
@@ -93,7 +107,7 @@ function ForwardButton({
   const isAtStep = useIsAtStep()
   const isAtEnd = useIsAtEnd()
   const isFinished = useLessonState((state) => state.isFinished)
-  const isBlocked = useLessonState(isAwaitingAnswer) && requiresAnswer && isAtStep
+  const mustAnswerFirst = useLessonState(isAwaitingAnswer) && requiresAnswer && isAtStep
   const nextLabel = useLessonState((state) => getNextLabel(state, isAtStep))
   const className = useLessonState(hasTaskInPicture) ? 'task-skip' : undefined
   if (!isAtEnd)
@@ -101,11 +115,11 @@ function ForwardButton({
       <Button
         variant="primary"
         className={className}
-        disabledReason={isBlocked ? ANSWER_REQUIRED_MESSAGE : null}
+        disabledReason={mustAnswerFirst ? ANSWER_REQUIRED_MESSAGE : null}
         onClick={() => revealAnswerOrAdvance(run)}
         hotkey={hotkey}
       >
-        {isBlocked ? t('Check answer') : nextLabel}
+        {mustAnswerFirst ? t('Check answer') : nextLabel}
       </Button>
     )
   if (hasSummary && !isFinished)
@@ -135,11 +149,14 @@ function useIsAtEnd(): boolean {
   const isAtStep = useIsAtStep()
   const lastIndex = useLessonState((state) => state.lesson.steps.length - 1)
   const isAnimating = useLessonState((state) => state.isAnimating)
-  const hasTask = useLessonState(hasUnrevealedAnswer) && isAtStep
-  return stepIndex === lastIndex && !isAnimating && !hasTask
+  const hasOpenQuestion = useLessonState(hasUnrevealedAnswer) && isAtStep
+  return stepIndex === lastIndex && !isAnimating && !hasOpenQuestion
 }
 
-/** Whether the picture is the thing to click, so that the forward button only skips the task. */
+/**
+ * Whether the user answers by clicking in the picture, to reach a goal or to decide for a server. The forward button
+ * then only skips the task, and is drawn less prominently.
+ */
 const hasTaskInPicture = (state: LessonState): boolean =>
   getOpenGoal(state) !== null ||
   (isAwaitingAnswer(state) && getCurrentStep(state)?.question?.kind === 'decide')
@@ -154,6 +171,6 @@ export function getNextLabel(state: LessonState, isAtStep: boolean): string {
   if (question.kind === 'what if') return t('Compare runs')
   if (question.kind === 'goal') return question.isImpossible ? t('Give up') : t('Show me')
   if (question.kind === 'majorities') return t('Pick for me')
-  const isGuess = isPredictionStep(state) && question.kind !== 'decide'
-  return chosenAnswers.length === 0 || isGuess ? t('Show answer') : t('Check answer')
+  const isUngradedGuess = isPredictionStep(state) && question.kind !== 'decide'
+  return chosenAnswers.length === 0 || isUngradedGuess ? t('Show answer') : t('Check answer')
 }

@@ -7,11 +7,11 @@ import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState, useStepIndex } from '../../hooks/use-lesson-state.ts'
 
 /**
- * A lesson's progress bar, whose segments jump to their steps. There is one for each
- * section of a lesson that has sections, and otherwise for each step.
- * @param props.lastOpenStep The index of the last step that can be jumped to.
+ * A lesson's progress bar. It has a segment for each section of the lesson or, without sections, for each step
+ * (page). A click on a segment jumps to its first step.
+ * @param props.lastOpenIndex The index of the last step that can be jumped to. Homework locks the later ones.
  */
-export function StepProgress({ lastOpenStep }: { lastOpenStep: number }) {
+export function StepProgress({ lastOpenIndex }: { lastOpenIndex: number }) {
   const run = useRun()
   const lesson = useLessonState((state) => state.lesson)
   const segments = useMemo(() => listSegments(lesson), [lesson])
@@ -19,16 +19,17 @@ export function StepProgress({ lastOpenStep }: { lastOpenStep: number }) {
   return (
     <ol className="step-dots" aria-label={t('Steps')}>
       {segments.map(({ start, length, title }) => {
-        const done = Math.max(0, Math.min(1, (index + 1 - start) / length))
+        const reachedStepCount = index + 1 - start
+        const doneFraction = Math.max(0, Math.min(1, reachedStepCount / length))
         return (
-          <li key={start} style={{ '--done': `${100 * done}%` } as CSSProperties}>
+          <li key={start} style={{ '--done': `${100 * doneFraction}%` } as CSSProperties}>
             <button
               type="button"
               aria-label={t('Step {number}', { number: start + 1 })}
               // The title of an unanswered question's step, or of a later one, could give the answer away.
-              title={start < lastOpenStep ? title : undefined}
+              title={start < lastOpenIndex ? title : undefined}
               aria-current={index >= start && index < start + length ? 'step' : undefined}
-              disabled={start > lastOpenStep}
+              disabled={start > lastOpenIndex}
               onClick={() => void jumpToStep(run, start)}
             />
           </li>
@@ -39,7 +40,9 @@ export function StepProgress({ lastOpenStep }: { lastOpenStep: number }) {
 }
 
 interface Segment {
+  /** The index of the segment's first step. */
   readonly start: number
+  /** The number of steps in the segment. */
   readonly length: number
   readonly title: string | undefined
 }

@@ -1,3 +1,7 @@
+// Feedback on a *decision* question, in which the user handles a message in a server's place, for example by
+// granting or refusing a vote. Many wrong answers match one of the simulator's deliberate bugs, so the user can
+// watch what the mistake would lead to. That run is a *detour*, after which the lesson returns to the question.
+
 import { Play, RotateCcw } from 'lucide-react'
 import { useMemo } from 'react'
 import { findBug } from '#analysis/decisions/decision.ts'
@@ -20,8 +24,8 @@ import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { Feedback } from './Feedback.tsx'
 
 /**
- * Explains a server's decision with the rule that the core applied, ahead of the author's reply. After a mistake, it
- * offers another try, and a run in which the matching bug does harm if one is known.
+ * Explains the server's real decision with the Raft rule that it applied, followed by the author's explanation
+ * (`reply`). After a mistake, it offers another try and, if one is known, a run in which the matching bug does harm.
  */
 export function DecisionFeedback({ question }: { readonly question: DecisionQuestion }) {
   const run = useRun()
@@ -53,11 +57,12 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
   const decision = useDecision()
   const chosen = useLessonState((state) => (state.isAnswerRevealed ? state.chosenAnswers[0] : undefined))
   const scene = useCurrentStep()?.scene
+  // A step that still hides the names from Figure 2 is for beginners. They see the harm in the step's own scenario.
   const isForBeginners = useLessonState(getOmittedDetails).includes('names')
   const harmScenario = useMemo(() => {
     if (decision === null || chosen === undefined || !scene) return null
-    const id = findBug(decision, chosen)
-    const bug = BUGS.find(({ key }) => key === id)
+    const bugId = findBug(decision, chosen)
+    const bug = BUGS.find(({ key }) => key === bugId)
     if (bug === undefined) return null
     return isForBeginners ? buildWrongAnswerScenario(scene, decision, bug) : buildHarmScenario(bug)
   }, [decision, chosen, scene, isForBeginners])
@@ -71,6 +76,7 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
 
 const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })
 
+/** Returns the bug's standard demonstration, with the logs shown at every step. */
 function buildHarmScenario(bug: Bug): Scenario {
   const scenario = explainDemonstration(bug)
   return { ...scenario, steps: scenario.steps.map((step) => ({ ...step, shows: ['logs'] })) }

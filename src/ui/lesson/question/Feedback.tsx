@@ -1,3 +1,7 @@
+// The feedback below a lesson's question, once its answer is revealed. A *reply* is the explanation that the author
+// wrote for the question or for one of its options. A *prediction* is a question that comes before its answer has
+// been taught, and is not graded. An answer is a list of numbers: server IDs, an option's index or a typed number.
+
 import { Check, X } from 'lucide-react'
 import { formatAnswer, getReply } from '#content/lessons/answer-text.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -16,7 +20,9 @@ export function Feedback({ question }: { question: Question }) {
   const state = useLessonState((state) => state)
   const chosen = state.chosenAnswers
   const correct = findCorrectAnswer(question, getCorrectAnswerServers(state) ?? undefined)
+  // `GoalTask` shows the feedback on a goal.
   if (question.kind === 'goal') return null
+  // A question without a right answer gets only its reply.
   if (correct === null) {
     const reply = getReply(question, chosen[0])
     return reply === '' ? null : <Reply text={reply} />
@@ -67,7 +73,10 @@ function renderGradedFeedback(answer: CheckedAnswer) {
   )
 }
 
-/** Repeats a wrong answer or, for an option, gives its reply. Returns an empty string if the solution has the same reply. */
+/**
+ * Returns the text for a wrong answer. For a multiple-choice question, that is the chosen option's reply, or an
+ * empty string if the solution has the same reply. For any other question, it repeats the user's answer.
+ */
 function describeMistake({ question, chosen, correct }: CheckedAnswer): string {
   if (question.kind !== 'choice')
     return t('Your answer: {answer}', { answer: formatAnswer(question, chosen) })
@@ -99,10 +108,13 @@ export function Reply({
   )
 }
 
-/** Scrolls the feedback on an answer and the rules below it into view, from its first paragraph if they do not fit. */
+/**
+ * Scrolls a paragraph of feedback into view, along with any Raft rules that are listed below it. The first paragraph
+ * is scrolled to last, so that it stays visible if not everything fits.
+ */
 function revealReply(element: Element | null): void {
   const rules = element?.closest('.step-content')?.querySelector('.step-rules')
-  const last = rules ?? element
-  last?.scrollIntoView({ block: 'nearest' })
+  const bottomElement = rules ?? element
+  bottomElement?.scrollIntoView({ block: 'nearest' })
   element?.parentElement?.querySelector('.question-feedback')?.scrollIntoView({ block: 'nearest' })
 }

@@ -1,3 +1,6 @@
+// A question in which the user picks two majorities of the servers, one after the other, to see that they always
+// overlap. Servers are picked with the buttons here, or on the ring (the diagram of the cluster).
+
 import { Play } from 'lucide-react'
 import { splitPicks } from '#analysis/decisions/majority-picks.ts'
 import { buildSharedVoterScenario } from '#content/decisions/shared-voter.ts'
@@ -12,6 +15,7 @@ import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import './majority-picker.css'
 
+/** The labels of the first and the second majority, by what the question says that they stand for. */
 const GROUP_NAMES: Readonly<Record<MajoritiesQuestion['subject'], readonly [string, string]>> = {
   any: [t('One majority'), t('Another majority')],
   entry: [t('Stores the entry'), t('Elects the next leader')],
@@ -19,25 +23,25 @@ const GROUP_NAMES: Readonly<Record<MajoritiesQuestion['subject'], readonly [stri
 
 interface Props {
   readonly question: MajoritiesQuestion
-  /** Plays the run of the shared server. */
+  /** Plays a scenario in which the server in both majorities keeps a committed entry from being lost (§5.4.3). */
   readonly onFollow: (scenario: Scenario) => void
 }
 
-/** The legend of the two majorities that the user picks on the ring. Its buttons pick servers too. */
+/** Shows the majorities so far, and a button for each server until both are complete. */
 export function MajorityPicker({ question }: Pick<Props, 'question'>) {
   const run = useRun()
-  const { count, isComplete, current } = useMajorityPicks()
+  const { serverCount, isComplete, activeGroup } = useMajorityPicks()
   return (
     <>
       <MajorityLegend question={question} />
       <div className="question-options">
         {!isComplete &&
-          Array.from({ length: count }, (_, i) => (
+          Array.from({ length: serverCount }, (_, i) => (
             <button
               key={i}
               type="button"
               className="question-option"
-              aria-pressed={current.includes(i + 1)}
+              aria-pressed={activeGroup.includes(i + 1)}
               onClick={() => chooseAnswer(run, i + 1)}
             >
               {formatServerName(i + 1)}
@@ -52,13 +56,12 @@ export function MajorityPicker({ question }: Pick<Props, 'question'>) {
 /** Once both majorities are picked, offers to follow the server that they share, or to pick again. */
 export function MajorityFollowUps({ question, onFollow }: Props) {
   const run = useRun()
-  const { count, isComplete, first, second, shared } = useMajorityPicks()
+  const { serverCount, isComplete, first, second, shared } = useMajorityPicks()
   if (!isComplete) return null
-  const follow = () =>
-    onFollow(buildSharedVoterScenario({ serverCount: count, holders: first, voters: second }))
+  const follow = () => onFollow(buildSharedVoterScenario({ serverCount, holders: first, voters: second }))
   return (
     <>
-      {question.subject === 'entry' && count >= 3 && (
+      {question.subject === 'entry' && serverCount >= 3 && (
         <button type="button" className="question-option" onClick={follow}>
           <Play aria-hidden="true" /> {t('Follow {server}', { server: formatServerName(shared[0] ?? 1) })}
         </button>
@@ -72,16 +75,18 @@ export function MajorityFollowUps({ question, onFollow }: Props) {
 
 /** Names the two majorities on the ring, and lists their servers. */
 export function MajorityLegend({ question: { subject } }: Pick<Props, 'question'>) {
-  const { isComplete, size, first, second, shared, current } = useMajorityPicks()
+  const { isComplete, majoritySize, first, second, shared, activeGroup } = useMajorityPicks()
   return (
     <ul className="majority-legend">
       {[first, second].map((group, i) => (
-        <li key={i} aria-current={!isComplete && group === current}>
+        <li key={i} aria-current={!isComplete && group === activeGroup}>
           <b>{GROUP_NAMES[subject][i]}</b>
           <span>{group.map(formatServerName).join(' ')}</span>
-          {!isComplete && group === current && (
+          {!isComplete && group === activeGroup && (
             <em>
-              {t('Pick {count, plural, one {# server} other {# servers}}', { count: size - group.length })}
+              {t('Pick {count, plural, one {# server} other {# servers}}', {
+                count: majoritySize - group.length,
+              })}
             </em>
           )}
         </li>
@@ -95,11 +100,13 @@ export function MajorityLegend({ question: { subject } }: Pick<Props, 'question'
   )
 }
 
+/** Returns the IDs of the servers in the `first` and `second` majority, and of those that are in both (`shared`). */
 function useMajorityPicks() {
-  const count = useRunState(({ scenario }) => scenario.servers)
+  const serverCount = useRunState(({ scenario }) => scenario.servers)
   const picks = useLessonState((state) => state.chosenAnswers)
   const isComplete = useLessonState((state) => state.isAnswerRevealed)
-  const { size, first, second, shared } = splitPicks(picks, count)
-  const current = first.length < size ? first : second
-  return { count, isComplete, size, first, second, shared, current }
+  const { size: majoritySize, first, second, shared } = splitPicks(picks, serverCount)
+  /** The majority to which the next pick is added. */
+  const activeGroup = first.length < majoritySize ? first : second
+  return { serverCount, isComplete, majoritySize, first, second, shared, activeGroup }
 }

@@ -1,3 +1,6 @@
+// The lesson player forgets an answer when the user leaves the question's step (page). The page that hosts the
+// lesson keeps the answers, to score them. This file passes answers between the two.
+
 import { createContext, useEffect, useLayoutEffect, useMemo } from 'react'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { submitAnswer } from '#services/lesson-player/questions.ts'
@@ -6,38 +9,61 @@ import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 
+/** The seed of a lesson that is not assigned. In an assigned lesson, each student has a seed of their own. */
+export const DEFAULT_SHUFFLE_SEED = 0
+
 /** The seed that orders the options of a lesson's multiple-choice questions. */
-export const ShuffleSeedContext = createContext(0)
+export const ShuffleSeedContext = createContext(DEFAULT_SHUFFLE_SEED)
+
+type AnswerListener = (questionId: string, chosen: readonly number[]) => void
 
 /**
- * Connects the lesson being played to the answers that its page keeps. Reports the first answer to each graded
- * question, and shows that answer again whenever the user returns to the question. Also reports the end of a lesson
- * that is worth a point.
- *
- * An audience should see each question unanswered, so present mode restores nothing, and showing the solution
- * there does not count as skipping the question.
+ * Reports the first answer to each graded question to `onAnswer`, and shows the answer in `answers` again whenever the
+ * user returns to the question. Also reports the end of a lesson, if finishing it is worth a point.
  */
 export function useLessonAnswers(
   answers: LessonAnswers | undefined,
-  onAnswer: ((questionId: string, chosen: readonly number[]) => void) | undefined,
+  onAnswer: AnswerListener | undefined,
 ): void {
+  const questionId = useStepQuestionId()
+  const savedAnswer = questionId === undefined ? undefined : answers?.[questionId]
+  useRestoreAnswer(savedAnswer)
+  useReportAnswer(savedAnswer === undefined ? questionId : undefined, onAnswer)
+  useReportCompletion(answers, onAnswer)
+}
+
+/**
+ * Submits the saved answer again once its question is shown. It skips this during a retry, and in present mode, where
+ * the audience should see the question unanswered.
+ */
+function useRestoreAnswer(savedAnswer: readonly number[] | undefined): void {
   const run = useRun()
-  const lesson = useLessonState((state) => state.lesson)
-  const id = useStepQuestionId()
-  const saved = id === undefined ? undefined : answers?.[id]
-  const isOpen = useLessonState((state) => !state.isAnswerRevealed && !state.isAnimating && !state.isSeeking)
+  const isAsking = useLessonState(
+    (state) => !state.isAnswerRevealed && !state.isAnimating && !state.isSeeking,
+  )
   const isRetry = useLessonState((state) => state.isRetry)
   const hasAudience = useUiState(() => isPresenting())
   useLayoutEffect(() => {
-    if (isOpen && !isRetry && !hasAudience && saved !== undefined) submitAnswer(run, saved)
-  }, [run, isOpen, isRetry, hasAudience, saved])
+    if (isAsking && !isRetry && !hasAudience && savedAnswer !== undefined) submitAnswer(run, savedAnswer)
+  }, [run, isAsking, isRetry, hasAudience, savedAnswer])
+}
+
+/** Reports what the user has chosen when the solution of an unanswered question is revealed. */
+function useReportAnswer(unansweredId: string | undefined, onAnswer: AnswerListener | undefined): void {
+  const run = useRun()
   useEffect(() => {
-    if (id === undefined || saved !== undefined) return
+    if (unansweredId === undefined) return
     return getLessonStore(run).subscribe(({ isAnswerRevealed, chosenAnswers }, before) => {
       if (!isAnswerRevealed || before.isAnswerRevealed) return
-      if (chosenAnswers.length > 0 || !isPresenting()) onAnswer?.(id, chosenAnswers)
+      // An empty answer means that the user skipped the question. Showing an audience the solution is not skipping.
+      if (chosenAnswers.length > 0 || !isPresenting()) onAnswer?.(unansweredId, chosenAnswers)
     })
-  }, [run, id, saved, onAnswer])
+  }, [run, unansweredId, onAnswer])
+}
+
+/** An assignment can give a point for finishing a lesson. That point is reported like a correct answer. */
+function useReportCompletion(answers: LessonAnswers | undefined, onAnswer: AnswerListener | undefined): void {
+  const lesson = useLessonState((state) => state.lesson)
   const isFinished = useLessonState(
     (state) => state.isFinished && state.index === state.lesson.steps.length - 1,
   )

@@ -22,7 +22,7 @@ const KIND_LABELS: Readonly<Record<LessonSource['kind'], string>> = {
 export function LessonSources({ sources = [], isBrief = false }: Props) {
   if (sources.length === 0) return null
   return (
-    // Not announced again with every step.
+    // Keep screen readers from announcing the list again on every page of the lesson.
     <ul className="lesson-sources" aria-label={t('Sources')} aria-live="off">
       {sources.map(({ kind, title, publisher, date, url }) => {
         const link = (
@@ -30,8 +30,8 @@ export function LessonSources({ sources = [], isBrief = false }: Props) {
             {isBrief ? publisher : title}
           </a>
         )
-        const name = <span translate="no">{publisher}</span>
-        const values = { kind: KIND_LABELS[kind], link, publisher: name, date: formatDate(date) }
+        const publisherName = <span translate="no">{publisher}</span>
+        const values = { kind: KIND_LABELS[kind], link, publisher: publisherName, date: formatDate(date) }
         return (
           <li key={url}>
             {isBrief

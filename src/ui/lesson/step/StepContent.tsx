@@ -1,3 +1,11 @@
+// The text and question of a lesson's step (page). Each kind of question has its own inputs:
+// - `choice` and `number`: pick an option, or type a number.
+// - `servers`: pick the servers that fit a description. `winners`: pick those that could win an election now.
+// - `majorities`: pick two majorities, to see that they overlap.
+// - `goal`: act on the cluster until it reaches some state.
+// - `decide` and `what if` have no inputs here. They use the picture and the forward button.
+// A *prediction* is a question that comes before its answer has been taught, and is not graded.
+
 import { ArrowRight, Check, X } from 'lucide-react'
 import { type ReactNode, use } from 'react'
 import { useShallow } from 'zustand/react/shallow'
@@ -48,16 +56,17 @@ export function StepContent({ controls }: { readonly controls?: ReactNode }) {
   const { question } = step
   // The election results need the space, so they replace the text.
   const showsElectionResults = question?.kind === 'winners' && isAnswerRevealed
+  const questionForm = question !== null && <QuestionForm question={question} controls={controls} />
   return (
     <FamiliarTermsContext value={familiarTerms}>
-      {/* The text of a text step is its picture, which is not a live region. */}
+      {/* A text step's text is drawn in place of the picture, where screen readers do not announce it. */}
       {isTextStep(step) && <p className="visually-hidden">{getStepLabel(step)}</p>}
       {!showsElectionResults && !isTextStep(step) && (
         <p className="step-text" data-animating={isAnimating ? '' : undefined}>
           <MarkupText text={step.text} />
         </p>
       )}
-      {isAnimating ? controls : question !== null && <QuestionForm question={question} controls={controls} />}
+      {isAnimating ? controls : questionForm}
     </FamiliarTermsContext>
   )
 }
@@ -96,8 +105,9 @@ function QuestionLabel({ question: { kind } }: { question: Question }) {
   const { id, countedIds } = useLessonState((state) => state.lesson)
   const isCounted = useStepQuestionId() !== undefined
   if (isPrediction && kind !== 'decide') return <p className="question-label">{t('Make a prediction')}</p>
+  // Only an assigned lesson lists what counts toward the grade.
   if (countedIds === undefined) return null
-  // A goal is a way to the point for finishing, if there is one.
+  // If finishing the lesson is worth a point, a goal is part of earning it, so do not call the goal "Ungraded".
   if (kind === 'goal' && countedIds.includes(getCompletionId(id))) return null
   return <p className="question-label">{isCounted ? t('Worth 1 point') : t('Ungraded')}</p>
 }
@@ -108,14 +118,16 @@ function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }
   const chosen = useLessonState((state) => state.chosenAnswers[0])
   const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
   const isPrediction = useLessonState(isPredictionStep)
-  const { options, right } = question
+  // `rightIndex` is `null` if no option is right or wrong.
+  const { options, right: rightIndex } = question
+  const isGraded = rightIndex !== null && !isPrediction
   return (
     <div className="question-options">
       {getOptionOrder(question, lesson, use(ShuffleSeedContext)).map((i) => {
-        const isSolution = isAnswerRevealed && i === right
+        const isSolution = isAnswerRevealed && i === rightIndex
         const isCorrect = isSolution && !isPrediction
         const isOutcome = isSolution && isPrediction
-        const isWrong = isAnswerRevealed && i === chosen && right !== null && !isSolution && !isPrediction
+        const isWrong = isAnswerRevealed && isGraded && i === chosen && !isSolution
         return (
           <button
             key={i}
@@ -142,7 +154,9 @@ function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }
 function ServerOptions({ isSingle }: { isSingle: boolean }) {
   const run = useRun()
   const chosen = useLessonState((state) => state.chosenAnswers)
-  const states = useRunState(useShallow(({ frame }) => (frame?.servers ?? []).map(({ state }) => state)))
+  const serverStates = useRunState(
+    useShallow(({ frame }) => (frame?.servers ?? []).map(({ state }) => state)),
+  )
   return (
     <>
       <p className="question-hint">
@@ -151,19 +165,24 @@ function ServerOptions({ isSingle }: { isSingle: boolean }) {
           : t('Select all that apply, here or in the diagram.')}
       </p>
       <div className="question-options">
-        {states.map((state, i) => (
-          <button
-            key={i}
-            type="button"
-            className="question-option"
-            aria-pressed={chosen.includes(i + 1)}
-            disabled={state === 'down'}
-            title={state === 'down' ? t('{server} is down', { server: formatServerName(i + 1) }) : undefined}
-            onClick={() => chooseAnswer(run, i + 1)}
-          >
-            {formatServerName(i + 1)}
-          </button>
-        ))}
+        {serverStates.map((state, i) => {
+          const server = i + 1
+          return (
+            <button
+              key={i}
+              type="button"
+              className="question-option"
+              aria-pressed={chosen.includes(server)}
+              disabled={state === 'down'}
+              title={
+                state === 'down' ? t('{server} is down', { server: formatServerName(server) }) : undefined
+              }
+              onClick={() => chooseAnswer(run, server)}
+            >
+              {formatServerName(server)}
+            </button>
+          )
+        })}
         {!isSingle && (
           <button
             type="button"
@@ -211,8 +230,8 @@ function ElectionResults() {
       <ul className="question-results">
         {electionForecasts
           .filter(({ noElectionReason }) => noElectionReason !== 'down')
-          .map((candidacy) => {
-            const { server, wins } = candidacy
+          .map((forecast) => {
+            const { server, wins } = forecast
             const isSurprise = chosen.length > 0 && wins !== chosen.includes(server)
             return (
               <li key={server} className={isSurprise ? 'surprise' : undefined}>
@@ -220,7 +239,7 @@ function ElectionResults() {
                   {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
                 </span>
                 <b>{formatServerName(server)}</b>
-                <span>{describeElectionForecast(candidacy)}</span>
+                <span>{describeElectionForecast(forecast)}</span>
               </li>
             )
           })}

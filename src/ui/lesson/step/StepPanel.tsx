@@ -1,3 +1,6 @@
+// The panel beside a lesson's picture. It shows the current step (page) of the lesson, which belongs to one position
+// in the simulation. The user is *away* from the step when playback is somewhere else.
+
 import { type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getSlideHeading, getStepSources } from '#services/lesson-player/current-step.ts'
@@ -12,7 +15,7 @@ import { LessonSources } from './LessonSources.tsx'
 import { StepContent } from './StepContent.tsx'
 import './step-panel.css'
 
-/** Loaded on demand, because it runs the simulator on the page. */
+/** The controls of a goal, a task of steering the cluster. Loaded on demand, because it includes the simulator. */
 const GoalBar = lazyComponent(() => import('../goal/GoalBar.tsx').then((module) => module.GoalBar))
 
 interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
@@ -36,10 +39,10 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
   const isSeeking = useLessonState((state) => state.isSeeking)
   const isAway = !useShowsStep()
   const isReplaced = isAway && !isSeeking && whileAway !== undefined
-  const content = useNeededHeight(!isSeeking && !isReplaced)
+  const contentRef = useNeededHeight(!isSeeking && !isReplaced)
   function renderContent(): ReactNode {
     if (showsSummary) return summary
-    // The text refers to the ring, so after a jump it waits for the ring.
+    // The text refers to the picture, so after a jump it waits until the simulation has reached the step.
     if (isSeeking) return <p className="step-loading">{t('Simulating…')}</p>
     if (isReplaced) return whileAway
     return (
@@ -53,7 +56,7 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
     <section className="step-panel" aria-label={t('Current step')} tabIndex={-1} ref={ref}>
       {header}
       {/* Away from the steps, `ScreenReaderAnnouncer` reads out the events. */}
-      <div className="step-content" ref={content} aria-live={isReplaced ? 'off' : 'polite'}>
+      <div className="step-content" ref={contentRef} aria-live={isReplaced ? 'off' : 'polite'}>
         {renderContent()}
         {banner}
       </div>
@@ -62,12 +65,16 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
   )
 }
 
-/** A goal's bar has its phase, and its buttons, once the attempt has been set up. */
+/**
+ * The parts of a step that should be visible without scrolling. A goal's bar counts once it has `data-phase`,
+ * because it has no buttons before that.
+ */
 const NEEDED_PARTS = '.step-text, .question h2, .question-option, .question-number, .goal-bar[data-phase]'
 
 /**
- * Tells the panel's styles, in `--needed-height`, what it takes to show the step's text, its question and every option or button.
- * It is measured again only for a part that loads late, so that feedback does not resize the picture. Returns the ref for the panel's content.
+ * Sets the panel's CSS variable `--needed-height` to the height that shows all of `NEEDED_PARTS`. The layout for
+ * small screens uses it. Within a step, the height is measured again only when a part loads late or the window is
+ * resized, so that feedback does not resize the picture. Returns the ref for the panel's content.
  */
 function useNeededHeight(isShown: boolean) {
   const ref = useRef<HTMLDivElement>(null)
@@ -95,14 +102,15 @@ function useNeededHeight(isShown: boolean) {
 
 const listNeededParts = (content: HTMLElement): Element[] => [...content.querySelectorAll(NEEDED_PARTS)]
 
-/** Measures down to the last of the needed parts. */
+/** Sets `--needed-height` to the panel height at which the last needed part ends at the bottom edge of `content`. */
 function measureNeededHeight(content: HTMLElement): void {
   const panel = content.parentElement
-  const last = listNeededParts(content).at(-1)
-  if (panel === null || last === undefined) return
-  const overflow =
-    last.getBoundingClientRect().bottom + content.scrollTop - content.getBoundingClientRect().bottom
-  panel.style.setProperty('--needed-height', `${Math.ceil(panel.offsetHeight + overflow)}px`)
+  const lastPart = listNeededParts(content).at(-1)
+  if (panel === null || lastPart === undefined) return
+  const unscrolledBottom = lastPart.getBoundingClientRect().bottom + content.scrollTop
+  // It is negative if there is space to spare.
+  const overflowPx = unscrolledBottom - content.getBoundingClientRect().bottom
+  panel.style.setProperty('--needed-height', `${Math.ceil(panel.offsetHeight + overflowPx)}px`)
 }
 
 function Step({ isAway }: { isAway: boolean }) {
@@ -131,7 +139,7 @@ function Step({ isAway }: { isAway: boolean }) {
   )
 }
 
-/** Most steps teach no rule, so the rules' text is loaded with the first that does. */
+/** Shows the Raft rules that the step teaches. Most steps teach none, so their text is loaded on demand. */
 function LazyStepRules() {
   return <ToastErrorBoundary>{useAllStepRules().length > 0 && <StepRules />}</ToastErrorBoundary>
 }

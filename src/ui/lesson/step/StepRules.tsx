@@ -5,21 +5,23 @@ import { useDebuggerTab } from '../../debugger/DebuggerPane.tsx'
 import { useAllStepRules, useStepRules } from '../../hooks/use-lesson-state.ts'
 import './step-rules.css'
 
+/** A step only quotes rules. It does not show how a server evaluated them. */
 const NO_RESULTS = new Map()
 
 /**
- * The part of the Algorithm panel that the current lesson step teaches, with the step's rules marked. Renders
- * nothing if there are none, or while the debugger pane is open.
- * @param reservesRoom Takes up its room unseen until the step's question is answered, so that the answer moves nothing.
+ * Shows the part of the Algorithm panel (the rules of Figure 2) that the lesson's current step (page) teaches, with
+ * the step's rules marked. Renders nothing if there are none, or while the debugger pane is open. The rules are
+ * withheld until the step's question is answered, because they could give the answer away.
+ * @param props.reservesRoom Whether withheld rules take up their space, so that nothing moves when they appear.
  */
 export function StepRules({ reservesRoom = false }) {
-  const marked = useAllStepRules()
+  const taughtRules = useAllStepRules()
   const isWithheld = useStepRules().length === 0
   const hasDebugger = useDebuggerTab() !== null
-  if (marked.length === 0 || hasDebugger || (isWithheld && !reservesRoom)) return null
+  if (taughtRules.length === 0 || hasDebugger || (isWithheld && !reservesRoom)) return null
   const sections = groupRulesIntoSections(
-    RULE_IDS.filter((id) => marked.includes(id)),
-    marked,
+    RULE_IDS.filter((id) => taughtRules.includes(id)),
+    taughtRules,
   )
   return (
     <section
@@ -31,7 +33,7 @@ export function StepRules({ reservesRoom = false }) {
       {sections.map(({ title, rules }) => (
         <div key={title}>
           <h2>{t('Algorithm: {title}', { title })}</h2>
-          <RuleList rules={rules} marked={marked} results={NO_RESULTS} deciding={null} compact />
+          <RuleList rules={rules} marked={taughtRules} results={NO_RESULTS} deciding={null} compact />
         </div>
       ))}
     </section>

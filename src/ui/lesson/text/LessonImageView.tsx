@@ -15,8 +15,11 @@ interface Props {
 /** Shows a lesson's image as large as its container allows or, if it is missing or damaged, its description. */
 export const LessonImageView = (props: Props) => <LoadedImage key={props.image.id} {...props} />
 
+/** Has the image's ID as its key, so that another image starts with fresh state. */
 function LoadedImage({ image: { id, alt }, isOptional = false }: Props) {
+  // `url` is undefined while the image's data loads, and `null` if this browser does not have it.
   const url = useStore(imageStore, (urls) => urls[id])
+  // This is undefined until the browser has decoded the image, or has failed to.
   const [aspectRatio, setAspectRatio] = useState<number | 'damaged'>()
   useEffect(() => void loadImage(id), [id])
   if (url === null || aspectRatio === 'damaged')

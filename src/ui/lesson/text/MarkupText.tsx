@@ -1,3 +1,7 @@
+// Renders the subset of Markdown in which lessons are written: paragraphs, lists, tables and code blocks, with
+// emphasis, links and citations of the paper. The first use of a glossary term shows its definition, and pointing at
+// a server's name highlights that server in the picture.
+
 import { type AriaRole, type ComponentProps, Fragment, type ReactNode, useEffect } from 'react'
 import type { GlossaryEntry } from '#content/narration/glossary.ts'
 import { type MarkupSpan, parseMarkup } from '#content/narration/markup.ts'
@@ -8,11 +12,11 @@ import { linkGlossaryTerms } from '../../components/GlossaryText.tsx'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import './markup.css'
 
-/** Renders a step's text (see `parseTextBlocks` and `parseMarkup`), with definitions for glossary terms. */
+/** Renders a text as inline content, which can go inside a `<p>`. Its first paragraph continues the current line. */
 export function MarkupText({ text }: { text: string }) {
-  const seen = new Set<GlossaryEntry>()
+  const linkedTerms = new Set<GlossaryEntry>()
   const renderLine = (line: string) =>
-    parseMarkup(line).map((span, i) => <Fragment key={i}>{renderSpan(span, seen)}</Fragment>)
+    parseMarkup(line).map((span, i) => <Fragment key={i}>{renderSpan(span, linkedTerms)}</Fragment>)
   return parseTextBlocks(text).map((block, i) => (
     <Fragment key={i}>
       {i === 0 && block.kind === 'paragraph' ? renderLine(block.text) : renderBlock(block, renderLine)}
@@ -20,7 +24,7 @@ export function MarkupText({ text }: { text: string }) {
   ))
 }
 
-/** Blocks are spans with roles, so that the text can continue a line inside a paragraph. */
+/** A list, a table or a part of one. It is a span with an ARIA role, because a `<p>` cannot contain block elements. */
 const Block = ({ as: role, ...props }: { as: AriaRole } & ComponentProps<'span'>) => (
   <span role={role} className={`markup-${role}`} {...props} />
 )
@@ -34,14 +38,10 @@ function renderBlock(block: TextBlock, renderLine: (line: string) => ReactNode):
     case 'list':
       return (
         <Block as="list" data-ordered={block.isOrdered || undefined}>
-          {block.items.map(({ text, children }, i) => (
+          {block.items.map(({ text, children: nestedLines }, i) => (
             <Block key={i} as="listitem">
               {renderLine(text)}
-              {children.length > 0 &&
-                renderBlock(
-                  { kind: 'list', isOrdered: false, items: children.map((text) => ({ text, children: [] })) },
-                  renderLine,
-                )}
+              {nestedLines.length > 0 && renderBlock(toBulletList(nestedLines), renderLine)}
             </Block>
           ))}
         </Block>
@@ -63,12 +63,18 @@ function renderBlock(block: TextBlock, renderLine: (line: string) => ReactNode):
   }
 }
 
-function renderSpan(span: MarkupSpan, seen: Set<GlossaryEntry>): ReactNode {
+const toBulletList = (lines: readonly string[]): TextBlock => ({
+  kind: 'list',
+  isOrdered: false,
+  items: lines.map((text) => ({ text, children: [] })),
+})
+
+function renderSpan(span: MarkupSpan, linkedTerms: Set<GlossaryEntry>): ReactNode {
   switch (span.kind) {
     case 'plain':
-      return renderWords(span.text, seen)
+      return renderWords(span.text, linkedTerms)
     case 'bold':
-      return <b>{renderWords(span.text, seen)}</b>
+      return <b>{renderWords(span.text, linkedTerms)}</b>
     case 'italic':
       return <i>{span.text}</i>
     case 'code':
@@ -88,19 +94,21 @@ function renderSpan(span: MarkupSpan, seen: Set<GlossaryEntry>): ReactNode {
 
 const SERVER_NAME = /\bS([1-9])\b/
 
-const renderWords = (text: string, seen: Set<GlossaryEntry>): ReactNode =>
+/** Renders plain text. Splitting at a pattern with a group puts the captured server numbers at the odd indexes. */
+const renderWords = (text: string, linkedTerms: Set<GlossaryEntry>): ReactNode =>
   text
     .split(SERVER_NAME)
     .map((part, i) =>
       i % 2 === 1 ? (
         <ServerName key={i} server={serverId(Number(part))} />
       ) : (
-        <Fragment key={i}>{linkGlossaryTerms(part, seen)}</Fragment>
+        <Fragment key={i}>{linkGlossaryTerms(part, linkedTerms)}</Fragment>
       ),
     )
 
 /** Highlights the server in the picture while the pointer is on its name. */
 function ServerName({ server }: { server: ServerId }) {
+  // Also remove the highlight on unmount, when no pointer event would.
   useEffect(() => stopPointing, [])
   return (
     <span
