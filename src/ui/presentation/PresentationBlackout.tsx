@@ -10,18 +10,19 @@ import './presentation-blackout.css'
 export function PresentationBlackout() {
   const run = useRun()
   useEffect(() => {
-    const playing = isPlayingOn(run)
+    const wasPlaying = isPlayingOn(run)
     pausePlayback(run)
-    const leave = (event: KeyboardEvent) => {
+    const endBlackout = (event: KeyboardEvent) => {
       if (isModifierKey(event.key)) return
       event.preventDefault()
       event.stopImmediatePropagation()
       toggleBlankScreen()
     }
-    addEventListener('keydown', leave, true)
+    // Listen in the capture phase, so that the key that ends the blackout does not also run a shortcut.
+    addEventListener('keydown', endBlackout, true)
     return () => {
-      removeEventListener('keydown', leave, true)
-      if (playing) setPlaying(run, true)
+      removeEventListener('keydown', endBlackout, true)
+      if (wasPlaying) setPlaying(run, true)
     }
   }, [run])
   return (

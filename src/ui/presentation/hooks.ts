@@ -1,3 +1,6 @@
+// Hooks for present mode, which shows a lesson or a scenario on a projector. One enlarges dialogs for the audience,
+// and the other hides the presenter's controls while they are not in use. A *clicker* is a presenter's remote.
+
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { presentationMinFontSize } from '../cluster/ring/layout/ring-layout.ts'
 
@@ -23,10 +26,13 @@ const IDLE_TIMEOUT_MS = 3000
 
 type PresenterActivity = 'pointer' | 'clicker' | 'idle'
 
-/** Outlives a view, so that the controls do not appear when the clicker leads to a comparison and back. */
+/**
+ * Whether the presenter's last input came from the clicker. It is kept outside React, so that the controls stay
+ * hidden when the clicker leads to another view, such as a comparison of two runs, and back.
+ */
 let isUsingClicker = false
 
-/** What a clicker sends, or someone who uses the keyboard as one. */
+/** The keys that a clicker sends. Pressing them on a keyboard counts too. */
 const CLICKER_KEYS = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'ArrowDown', 'ArrowUp']
 
 /**
@@ -44,7 +50,7 @@ export function usePresenterActivity(): PresenterActivity {
       timer = setTimeout(() => setActivity('idle'), IDLE_TIMEOUT_MS)
     }
     const onKeyDown = ({ key, target }: KeyboardEvent) => {
-      // The arrow keys also move a slider or a caret, which must stay in view.
+      // In a slider or a field, the arrow keys edit the value. Counting them as the clicker would hide that control.
       const isEditing = target instanceof Element && target.matches('input, [role=slider]')
       clearTimeout(timer)
       isUsingClicker = CLICKER_KEYS.includes(key) && !(isEditing && key.startsWith('Arrow'))
