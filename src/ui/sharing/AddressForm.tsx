@@ -20,7 +20,10 @@ interface Props {
   readonly onSave: (address: string) => void
 }
 
-/** A field for a web address that others can reach. It says what is wrong with any other text. */
+/**
+ * A form in a Share dialog for the web address at which the user has published the app or a lesson. If `parse`
+ * rejects the text, the form says why and saves nothing.
+ */
 export function AddressForm({ label, placeholder, address, parse, onSave }: Props) {
   const [text, setText] = useState(address)
   const [problem, setProblem] = useState<string | null>(null)
@@ -28,8 +31,9 @@ export function AddressForm({ label, placeholder, address, parse, onSave }: Prop
   const submit = (event: FormEvent) => {
     event.preventDefault()
     const parsed = parse(text)
+    const hasClearedAddress = address !== '' && text.trim() === ''
     if (parsed.ok) onSave(parsed.address)
-    else if (address !== '' && text.trim() === '') onSave('')
+    else if (hasClearedAddress) onSave('')
     else setProblem(describeProblem(parsed))
   }
   return (

@@ -21,7 +21,7 @@ interface Props {
 export function EmbedSection(props: Props) {
   const [isOpen, setOpen] = useState(false)
   const isLocal = useLinkReach().kind === 'local'
-  // No website can embed a file on disk.
+  // No website can embed a file on disk, so offer nothing if the code would point at a local single-file build.
   if (import.meta.env.MODE === 'single-file' && isLocal && 'fragment' in props.source) return null
   return (
     <details
@@ -35,6 +35,7 @@ export function EmbedSection(props: Props) {
 }
 
 function EmbedPreview({ source, title }: Props) {
+  // Remember which code was copied, so that the button stops saying "Copied" when the code changes.
   const [copiedCode, setCopiedCode] = useState<string | null>(null)
   const isLocal = useLinkReach().kind === 'local'
   const code = buildEmbedCode('pageUrl' in source ? source.pageUrl : buildEmbedUrl(source.fragment), title)

@@ -1,3 +1,6 @@
+// The parts that the exports in a Share dialog have in common, such as those of a web page and of slides: a section
+// with buttons and a status line, and a hook that creates and downloads the file.
+
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
@@ -35,27 +38,30 @@ export const ExportSection = ({ title, description, status, children, footer }: 
 )
 
 /**
- * Makes a file and downloads it, unless that is canceled or the component unmounts first.
- * @param failure What to say if `createFile` rejects.
+ * Returns an export's status, and the functions that start and cancel it. `start` makes a file and downloads it,
+ * unless the export is canceled or the component unmounts first.
+ * @param failureMessage What to say if `createFile` rejects.
  * @param createFile Resolves to the file, or to the reason why there is none. It reports progress from 0 to 1.
  */
 export function useExport(
-  failure: string,
+  failureMessage: string,
   createFile: (signal: AbortSignal, onProgress: (done: number) => void) => Promise<File | string>,
 ) {
   const [status, setStatus] = useState<ExportStatus>({ kind: 'idle' })
-  const active = useRef<AbortController | null>(null)
-  useEffect(() => () => active.current?.abort(), [])
+  const controllerRef = useRef<AbortController | null>(null)
+  useEffect(() => () => controllerRef.current?.abort(), [])
   const cancel = () => {
-    active.current?.abort()
+    controllerRef.current?.abort()
     setStatus({ kind: 'idle' })
   }
   const start = async () => {
-    active.current = new AbortController()
-    const { signal } = active.current
-    const onProgress = (done: number) => void (signal.aborted || setStatus({ kind: 'working', done }))
+    controllerRef.current = new AbortController()
+    const { signal } = controllerRef.current
+    const onProgress = (done: number) => {
+      if (!signal.aborted) setStatus({ kind: 'working', done })
+    }
     onProgress(0)
-    const file = await createFile(signal, onProgress).catch(() => failure)
+    const file = await createFile(signal, onProgress).catch(() => failureMessage)
     if (signal.aborted) return
     if (typeof file === 'string') return setStatus({ kind: 'failed', message: file })
     downloadFile(file.name, file, file.type)

@@ -1,3 +1,9 @@
+// When the app runs on the user's own computer, the links that it creates do not work for anyone else. This notice
+// in the Share dialogs says so, and lets the user enter the address of a *hosted copy* of the app for links to use.
+//
+// A link's *reach* is `public` if others can open the running app, `hosted` if links lead to a hosted copy, and
+// otherwise `local`.
+
 import { useRef, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { parseHostedAddress } from '#services/sharing/hosted-address.ts'
@@ -9,7 +15,7 @@ import { AddressForm } from './AddressForm.tsx'
 import './local-link-notice.css'
 
 interface Props {
-  /** The line to show while links work only on this computer. By default it is about the link above it. */
+  /** The line to show while links work only on this computer. The default refers to the link above it. */
   readonly message?: string
   readonly startsOpen?: boolean
   /** Whether a Save as a web page button follows, as it does by default. */
@@ -42,7 +48,7 @@ export function LocalLinkNotice({
     >
       <summary ref={summary}>
         {reach.kind === 'hosted'
-          ? t('Links lead to {address}', { address: reach.address.replace(/^https:\/\/|\/$/g, '') })
+          ? t('Links lead to {address}', { address: shortenAddress(reach.address) })
           : message}{' '}
         <span className="local-link-action">
           {reach.kind === 'hosted' ? tInContext('address', 'Change') : t('Reach others')}
@@ -52,6 +58,9 @@ export function LocalLinkNotice({
     </details>
   )
 }
+
+/** Shortens an address for display, by removing `https://` and a final slash. */
+export const shortenAddress = (address: string): string => address.replace(/^https:\/\/|\/$/g, '')
 
 /** Warns that a link leads to a web page that was saved with its speaker notes. */
 export const SpeakerNotesWarning = () => (

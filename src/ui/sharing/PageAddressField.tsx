@@ -1,9 +1,13 @@
+// An author can save a lesson as a web page (one HTML file that includes the app) and upload it. Once they enter the
+// page's address here, the lesson's links and QR codes lead there.
+
 import { useRef, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { getPageDocument } from '#services/routing/page-document.ts'
 import { parsePageAddress } from '#services/sharing/hosted-address.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { AddressForm } from './AddressForm.tsx'
+import { shortenAddress } from './LocalLinkNotice.tsx'
 import './local-link-notice.css'
 
 interface Props {
@@ -13,8 +17,14 @@ interface Props {
   readonly onSave: (address: string) => void
 }
 
-/** Someone who edits a copy in a saved web page may well replace that very page. */
-const parse = (text: string) => parsePageAddress(text, getPageDocument() === null ? buildPublicUrl('') : '')
+/**
+ * Parses the address, and rejects that of the app itself, which holds no lesson. If the app is running from a saved web
+ * page, its address is accepted, because the author may upload the new page in that page's place.
+ */
+function parse(text: string) {
+  const isRunningFromSavedPage = getPageDocument() !== null
+  return isRunningFromSavedPage ? parsePageAddress(text) : parsePageAddress(text, buildPublicUrl(''))
+}
 
 /** One line that says where a lesson's saved web page is hosted. A click on it shows the field for that address. */
 export function PageAddressField({ address, onSave }: Props) {
@@ -34,7 +44,7 @@ export function PageAddressField({ address, onSave }: Props) {
       <summary ref={summary}>
         {address === ''
           ? t('Once it is uploaded, links and QR codes can be short.')
-          : t('Links lead to {address}', { address: address.replace(/^https:\/\/|\/$/g, '') })}{' '}
+          : t('Links lead to {address}', { address: shortenAddress(address) })}{' '}
         <span className="local-link-action">
           {address === '' ? t('Enter its address') : tInContext('address', 'Change')}
         </span>

@@ -8,7 +8,9 @@ import { Button } from '../components/Button.tsx'
 import { ExportSection, useExport } from './ExportSection.tsx'
 
 interface Props {
-  /** Resolves to what the page opens, or to the reason why there is no page. */
+  /**
+   * Resolves to the scenario, lesson or assignment that the page opens, or to a message that says why there is none.
+   */
   readonly getDocument: (options: { includesNotes: boolean }) => Promise<WebPageDocument | string>
   /** Whether there are speaker notes to offer. */
   readonly hasNotes?: boolean
@@ -24,7 +26,7 @@ const DOWNLOAD_FAILED = t(
   /* id: webPageFailed */ 'The web page could not be created, because the app could not be downloaded. Check your connection and try again.',
 )
 
-/** Saves a scenario, lesson or assignment as one HTML file that holds the whole app. */
+/** The part of a Share dialog that saves a scenario, lesson or assignment as one HTML file with the whole app. */
 export function WebPageSection({
   getDocument,
   hasNotes,
@@ -35,12 +37,13 @@ export function WebPageSection({
 }: Props) {
   const [includesNotes, setIncludesNotes] = useState(false)
   const { status, start, cancel } = useExport(DOWNLOAD_FAILED, async (signal, onProgress) => {
-    const saved = await getDocument({ includesNotes })
-    if (typeof saved === 'string') return saved
-    const html = buildWebPage(await loadSingleFile(signal, onProgress), saved)
+    const content = await getDocument({ includesNotes })
+    if (typeof content === 'string') return content
+    const appHtml = await loadSingleFile(signal, onProgress)
+    const html = buildWebPage(appHtml, content)
     signal.throwIfAborted()
     onSaved?.({ includesNotes })
-    return new File([html], `${toFileNameStem(saved.title) ?? 'whitewater'}.html`, { type: 'text/html' })
+    return new File([html], `${toFileNameStem(content.title) ?? 'whitewater'}.html`, { type: 'text/html' })
   })
   const isWorking = status.kind === 'working'
   return (
