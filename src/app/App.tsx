@@ -38,9 +38,7 @@ export const App = ({ run }: { readonly run: Run }) => (
   </StrictMode>
 )
 
-/**
- * Closes the open dialog and leaves presentation mode after a fatal error, since either may have caused it.
- */
+/** Closes the open dialog and leaves presentation mode after a fatal error, since either may have caused it. */
 function resetUiMode(): void {
   closeDialog()
   stopPresenting()

@@ -40,9 +40,7 @@ const WalkthroughButtons = lazyComponent(() =>
   import('#ui/workspace/WalkthroughButtons.tsx').then((module) => module.WalkthroughButtons),
 )
 
-/**
- * The main page. Shows the open simulation in the workbench, a what-if comparison or presentation mode.
- */
+/** The main page. Shows the open simulation in the workbench, a what-if comparison or presentation mode. */
 export function SimulatorPage() {
   const endAction = useLessonEndAction()
   const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)

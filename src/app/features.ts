@@ -19,10 +19,7 @@ import { slideExportFeatureModule } from '#features/slide-export/feature.ts'
 import { whatIfFeatureModule } from '#features/what-if/feature.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 
-/**
- * The feature modules registered at startup. Components that they add to the same UI slot appear in this
- * order.
- */
+/** The feature modules registered at startup. Components that they add to the same UI slot appear in this order. */
 export const APP_FEATURE_MODULES: readonly FeatureModule[] = [
   editStateFeatureModule,
   whatIfFeatureModule,

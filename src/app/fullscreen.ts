@@ -8,10 +8,7 @@ import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 /** The longest expected delay between pressing Escape and the browser leaving full screen. */
 const FULLSCREEN_EXIT_MS = 1000
 
-/**
- * Keeps the page in full screen during presentation mode. Does nothing without the Fullscreen API, as on
- * iPhones.
- */
+/** Keeps the page in full screen during presentation mode. Does nothing without the Fullscreen API, as on iPhones. */
 export function useFullscreenWhilePresenting(): void {
   const presenting = useUiState(isPresenting)
   useEffect(() => {

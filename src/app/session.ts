@@ -139,9 +139,7 @@ async function openInitialScenario(
   }
 }
 
-/**
- * Opens the scenario that belongs to the new URL after Back, Forward or a link pasted into the address bar.
- */
+/** Opens the scenario that belongs to the new URL after Back, Forward or a link pasted into the address bar. */
 async function handleNavigation(run: Run, { route, scenarioId, signal }: BrowserNavigation): Promise<void> {
   if (scenarioId === getOpenScenarioId(run)) return
   const link = getScenarioLink(route)

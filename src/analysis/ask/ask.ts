@@ -30,8 +30,8 @@ import {
   summarizeCluster,
 } from '../queries/world.ts'
 import {
+  type CommitRecoveryAction,
   type CommitRecoveryPlan,
-  type CommitRecoveryStep,
   findSmallestCommitRecoveryPlan,
 } from './commit-recovery.ts'
 import {
@@ -102,9 +102,7 @@ export interface EntryCommitAnalysis extends EntryStatus {
   readonly obstacles: readonly CommitObstacle[]
   /** The running leader with the highest term, if there is one. */
   readonly leader: { readonly id: ServerId; readonly term: Term; readonly hasEntry: boolean } | null
-  /**
-   * The fewest actions, such as restarts, that get the entry committed. `null` if none were found or needed.
-   */
+  /** The fewest actions, such as restarts, that get the entry committed. `null` if none were found or needed. */
   readonly recoveryPlan: CommitRecoveryPlan | null
   /** How many futures were simulated. */
   readonly tried: number
@@ -120,8 +118,8 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
   const holders = findServersStoringEntry(hosts, entry)
   const elections = hosts
     .filter((host) => host.server.role !== 'leader' && logHasEntry(host.server.log, entry))
-    .map(({ id }): CommitRecoveryStep => ({ kind: 'Elect', server: id }))
-  const extraActions: readonly CommitRecoveryStep[] = [{ kind: 'Command' }, ...elections]
+    .map(({ id }): CommitRecoveryAction => ({ kind: 'Elect', server: id }))
+  const extraActions: readonly CommitRecoveryAction[] = [{ kind: 'Command' }, ...elections]
   const recoveryPlan =
     status.outcome === 'open'
       ? findSmallestCommitRecoveryPlan(fork, extraActions, (future, actions) =>
@@ -156,7 +154,7 @@ const TIMEOUTS_TO_WAIT = { forEntry: 4, forNewCommand: 6 }
 /** Performs the `Elect` and `Command` actions among `actions`, and returns whether `entry` is then committed. */
 function tryToCommitEntry(
   future: ForkedSimulation,
-  actions: readonly CommitRecoveryStep[],
+  actions: readonly CommitRecoveryAction[],
   entry: LogEntryRef,
 ): boolean {
   const timeout = TIMEOUTS_TO_WAIT.forEntry * maxElectionTimeoutOrRoundTripMicros(future.world)
@@ -181,10 +179,7 @@ export interface ClusterProgressAnalysis {
   /** The present conditions that delay or prevent commits, such as too few running servers. */
   readonly obstacles: readonly CommitObstacle[]
   readonly leader: ServerId | null
-  /**
-   * The fewest actions, such as restarts, that let a command commit (possibly zero). `null` if the search
-   * failed.
-   */
+  /** The fewest actions, such as restarts, that let a command commit (possibly zero). `null` if the search failed. */
   readonly recoveryPlan: CommitRecoveryPlan | null
   /** How many futures were simulated. */
   readonly tried: number

@@ -8,7 +8,7 @@ import { summarizeCluster } from '../queries/world.ts'
 import type { ForkedSimulation, ForkedSimulationScript, SimulationForkPoint } from './forked-simulation.ts'
 
 /** One action that may help a stalled cluster commit, such as restarting a server or healing the network. */
-export type CommitRecoveryStep =
+export type CommitRecoveryAction =
   | { readonly kind: 'Restart'; readonly server: ServerId }
   | { readonly kind: 'Resume'; readonly server: ServerId }
   | { readonly kind: 'Heal' }
@@ -26,9 +26,9 @@ export type CommitRecoveryStep =
  */
 export interface CommitRecoveryPlan {
   /** The actions to take. Empty if waiting is enough. */
-  readonly steps: readonly CommitRecoveryStep[]
+  readonly steps: readonly CommitRecoveryAction[]
   /** Other sets of actions, of the same size as `steps`, that also lead to a commit. */
-  readonly alternatives: readonly (readonly CommitRecoveryStep[])[]
+  readonly alternatives: readonly (readonly CommitRecoveryAction[])[]
   readonly future: ForkedSimulationScript
   /** How long it takes to commit an entry with this plan, in simulated time. */
   readonly timeToCommit: Micros
@@ -46,8 +46,8 @@ const MAX_ALTERNATIVES = 2
  */
 export function findSmallestCommitRecoveryPlan(
   fork: SimulationForkPoint,
-  extraActions: readonly CommitRecoveryStep[],
-  succeeds: (future: ForkedSimulation, actions: readonly CommitRecoveryStep[]) => boolean,
+  extraActions: readonly CommitRecoveryAction[],
+  succeeds: (future: ForkedSimulation, actions: readonly CommitRecoveryAction[]) => boolean,
 ): CommitRecoveryPlan | null {
   const cluster = summarizeCluster(fork.state)
   const possibleActions = [...listRepairActions(fork), ...extraActions, ...listActionsToDeposeLeader(cluster)]
@@ -66,17 +66,17 @@ export function findSmallestCommitRecoveryPlan(
 }
 
 /** Lists the actions that undo the present faults. */
-function listRepairActions(fork: SimulationForkPoint): CommitRecoveryStep[] {
+function listRepairActions(fork: SimulationForkPoint): CommitRecoveryAction[] {
   const { hosts, network } = fork.state
   const hasCut = hosts.some((from) => hosts.some((to) => network.isCut(from.id, to.id)))
-  const actions: CommitRecoveryStep[] = []
+  const actions: CommitRecoveryAction[] = []
   if (hasCut) actions.push({ kind: 'Heal' })
   for (const { id, paused } of hosts) if (paused) actions.push({ kind: 'Resume', server: id })
   for (const { id, up } of hosts) if (!up) actions.push({ kind: 'Restart', server: id })
   return actions
 }
 
-function listActionsToDeposeLeader({ servers }: ClusterSummary): CommitRecoveryStep[] {
+function listActionsToDeposeLeader({ servers }: ClusterSummary): CommitRecoveryAction[] {
   const leader = currentLeader(servers)
   if (leader === null) return []
   return [
@@ -88,7 +88,7 @@ function listActionsToDeposeLeader({ servers }: ClusterSummary): CommitRecoveryS
 /** Starts a future and performs the actions in it, except for `Elect` and `Command`, which are left to `succeeds`. */
 function createFutureWith(
   fork: SimulationForkPoint,
-  actions: readonly CommitRecoveryStep[],
+  actions: readonly CommitRecoveryAction[],
 ): ForkedSimulation {
   const future = fork.createFuture()
   for (const action of actions) {
@@ -103,7 +103,7 @@ function createFutureWith(
 function buildPlan(
   fork: SimulationForkPoint,
   future: ForkedSimulation,
-  actions: readonly CommitRecoveryStep[],
+  actions: readonly CommitRecoveryAction[],
 ): CommitRecoveryPlan {
   const script = future.toScript()
   return {
@@ -114,12 +114,12 @@ function buildPlan(
   }
 }
 
-const canAddAlternative = (plan: CommitRecoveryPlan, actions: readonly CommitRecoveryStep[]): boolean =>
+const canAddAlternative = (plan: CommitRecoveryPlan, actions: readonly CommitRecoveryAction[]): boolean =>
   actions.length === plan.steps.length && plan.alternatives.length < MAX_ALTERNATIVES
 
 const addAlternative = (
   plan: CommitRecoveryPlan,
-  actions: readonly CommitRecoveryStep[],
+  actions: readonly CommitRecoveryAction[],
 ): CommitRecoveryPlan => ({ ...plan, alternatives: [...plan.alternatives, actions] })
 
 /** Yields all subsets, ordered by size and then lexicographically. */
@@ -136,11 +136,11 @@ function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly 
 /** Whether a set of recovery actions is free of contradictions and leaves a quorum of servers running. */
 function isWorthTrying(
   { servers, settings }: ClusterSummary,
-  actions: readonly CommitRecoveryStep[],
+  actions: readonly CommitRecoveryAction[],
 ): boolean {
   // Simply waiting is always tried.
   if (actions.length === 0) return true
-  const hasAction = (kind: CommitRecoveryStep['kind'], id: ServerId) =>
+  const hasAction = (kind: CommitRecoveryAction['kind'], id: ServerId) =>
     actions.some((action) => action.kind === kind && 'server' in action && action.server === id)
   const willRun = (id: ServerId) => {
     const isRunningNow = servers[id - 1]?.state === 'up'

@@ -81,9 +81,7 @@ function subtractFacts(facts: readonly Fact[], others: readonly Fact[]): readonl
  */
 const MAX_LAG_MICROS = millis(50)
 
-/**
- * A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log.
- */
+/** A quantity tracked when comparing two runs: the committed entries, or a server's term, leadership or log. */
 export type RunComparisonMetric = 'committed' | `${'term' | 'leads' | 'log'} ${ServerId}`
 
 /** A time interval in which one run has made a change, such as a commit, that the other makes soon after. */
@@ -101,10 +99,7 @@ interface MetricChange {
   readonly value: string
 }
 
-/**
- * Records when a run's committed entries and each server's term, leadership and log change, and to which
- * value.
- */
+/** Records when a run's committed entries and each server's term, leadership and log change, and to which value. */
 class MetricChangeRecorder {
   readonly changes = new Map<RunComparisonMetric, MetricChange[]>()
   /** For each metric that follows a log, the last entry that was recorded. */

@@ -78,10 +78,7 @@ export function findBug(decision: Decision, answer: DecisionAnswer): BugId | nul
   return bugs.find(givesAnswer) ?? null
 }
 
-/**
- * Whether the bugs that the scenario has switched on make its server give a different answer than correct
- * Raft.
- */
+/** Whether the bugs that the scenario has switched on make its server give a different answer than correct Raft. */
 export function isDecidedByBug(decision: Decision): boolean {
   const outcome = handleMessage(decision, {})
   return outcome === null || DECISIONS[decision.kind].readAnswer(outcome) !== decision.answer

@@ -5,10 +5,7 @@
 
 const majorityOf = (count: number): number => Math.floor(count / 2) + 1
 
-/**
- * Splits the picks into the two groups, either of which may be incomplete, and finds the servers that are in
- * both.
- */
+/** Splits the picks into the two groups, either of which may be incomplete, and finds the servers that are in both. */
 export function splitPicks(picks: readonly number[], count: number) {
   const size = majorityOf(count)
   const first = picks.slice(0, size).sort()

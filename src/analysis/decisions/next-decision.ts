@@ -45,18 +45,12 @@ export interface DecisionInRun extends Decision {
 export const DECISION_SEARCH_MS = 2000
 /** Bounds the work, because this runs on the page and a link can hold any scenario. */
 const MAX_EVENTS = 100_000
-/**
- * The fraction of its path that the message has left at the pause, so that it is not hidden behind the
- * server.
- */
+/** The fraction of its path that the message has left at the pause, so that it is not hidden behind the server. */
 const REMAINING_PATH_FRACTION = 0.25
 
 const NO_REPORTER: RuleReporter = { report() {} }
 
-/**
- * Simulates a scenario, and finds the first matching decision after `start`. Returns `null` if none comes
- * soon.
- */
+/** Simulates a scenario, and finds the first matching decision after `start`. Returns `null` if none comes soon. */
 export function findNextDecision(
   setup: SimulationConfig,
   start: StoredPosition,
@@ -96,10 +90,7 @@ export function findNextDecision(
   return result
 }
 
-/**
- * Decides as the queried server would if the message arrived now. Returns `null` if it does not match the
- * query.
- */
+/** Decides as the queried server would if the message arrived now. Returns `null` if it does not match the query. */
 export function decideOnArrival(
   world: World,
   { message }: InFlightMessage,

@@ -70,10 +70,7 @@ class ElectionTracker {
     this.latestActivity.set(term, now)
   }
 
-  /**
-   * Extends a term's election through a vote, unless the vote is already split and later replies decide
-   * nothing.
-   */
+  /** Extends a term's election through a vote, unless the vote is already split and later replies decide nothing. */
   onVote(term: Term, now: EpisodeBoundary): void {
     if (!this.splitTerms.has(term)) this.latestActivity.set(term, now)
   }

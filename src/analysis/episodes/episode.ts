@@ -15,10 +15,7 @@ export interface EpisodeBoundary {
 export type Episode = {
   readonly start: EpisodeBoundary
   readonly end: EpisodeBoundary
-  /**
-   * Whether it reached its outcome. If not, it was cut short or is still going on, and `end` is its latest
-   * event.
-   */
+  /** Whether it reached its outcome. If not, it was cut short or is still going on, and `end` is its latest event. */
   readonly isComplete: boolean
 } & (
   | {
@@ -31,17 +28,11 @@ export type Episode = {
       readonly splitTerm?: Term
     }
   | {
-      /**
-       * From a client's request to its outcome. A trace has no clients, so there it is from append to
-       * commit.
-       */
+      /** From a client's request to its outcome. A trace has no clients, so there it is from append to commit. */
       readonly kind: 'command' | 'membership'
       /** A trace has only the text of a command, which may be empty. */
       readonly command: ClientCommand | string
-      /**
-       * The outcome. Absent while the client waits and the command is neither committed nor lost, and in a
-       * trace.
-       */
+      /** The outcome. Absent while the client waits and the command is neither committed nor lost, and in a trace. */
       readonly fate?: CommandEpisodeOutcome
     }
   | {

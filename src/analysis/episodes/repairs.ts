@@ -86,9 +86,7 @@ export function findRepairEpisodes(
   return joinOverlapping(repairs.all)
 }
 
-/**
- * Finds the snapshot transfers (§7), from the sending of the first chunk that arrives to the installation.
- */
+/** Finds the snapshot transfers (§7), from the sending of the first chunk that arrives to the installation. */
 export function findSnapshotEpisodes(
   facts: readonly FactRecord[],
   messages: readonly MessageRecord[],
@@ -134,19 +132,14 @@ class CatchUpTracker {
     return catchUp
   }
 
-  /**
-   * Stops extending the catch-up of a follower that crashes or moves to another term, since it has to start
-   * over.
-   */
+  /** Stops extending the catch-up of a follower that crashes or moves to another term, since it has to start over. */
   endIfInterrupted({ fact }: FactRecord): void {
     if (fact.kind === 'ServerCrashed' || fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate')
       this.latest.delete(fact.server)
   }
 }
 
-/**
- * Returns the event that sent the message behind a fact, or the fact's own event if that is not on record.
- */
+/** Returns the event that sent the message behind a fact, or the fact's own event if that is not on record. */
 function findSending(record: FactRecord, messages: readonly MessageRecord[]): EpisodeBoundary {
   const message = messages[countLeadingMatches(messages, ({ event }) => event < record.cause)]
   return message?.event === record.cause

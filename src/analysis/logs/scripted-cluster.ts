@@ -36,10 +36,7 @@ const HOLD_DELAY_MICROS = millis(20_000)
 /** Thrown when a `ScriptedCluster` does not reach the state that its caller is waiting for. */
 export class ScriptDivergedError extends Error {}
 
-/**
- * A simulation whose script is built while it runs, so each intervention can wait for the previous one's
- * effect.
- */
+/** A simulation whose script is built while it runs, so each intervention can wait for the previous one's effect. */
 export class ScriptedCluster {
   /** The configuration that replays the run, including the script so far. */
   readonly setup: SimulationConfig
@@ -146,9 +143,7 @@ export class ScriptedCluster {
     this.held.push(inFlight.name)
   }
 
-  /**
-   * Holds back the latest message between two servers, then runs until only held messages remain in flight.
-   */
+  /** Holds back the latest message between two servers, then runs until only held messages remain in flight. */
   hold(from: ServerId, to: ServerId): void {
     this.delay(from, to)
     // Let the sender's other messages arrive or be lost now, so that restoring a link later cannot deliver them.

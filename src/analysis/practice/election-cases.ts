@@ -27,9 +27,7 @@ export const VOTE_SITUATIONS = [...GRANTED, ...REFUSED]
 const isUpToDate = (server: PracticeServer, other: PracticeServer): boolean =>
   isLogEndUpToDate(getLogEnd(server.log), getLogEnd(other.log))
 
-/**
- * Names how a candidate's log compares with a voter's, or returns `null` if it is not an instructive case.
- */
+/** Names how a candidate's log compares with a voter's, or returns `null` if it is not an instructive case. */
 function compareLogs(candidate: PracticeServer, voter: PracticeServer): VoteSituation | null {
   const candidateEnd = getLogEnd(candidate.log)
   const voterEnd = getLogEnd(voter.log)

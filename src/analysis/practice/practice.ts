@@ -32,10 +32,7 @@ export const PRACTICE_GENERATOR_VERSION = 2
 export interface PracticeQuestion
   extends PracticeReplay,
     Pick<PracticeCase, 'kind' | 'situation' | 'cluster'> {
-  /**
-   * The right answer, in the form that lessons use: one `DecisionAnswer`, or the IDs of the servers that can
-   * win.
-   */
+  /** The right answer, in the form that lessons use: one `DecisionAnswer`, or the IDs of the servers that can win. */
   readonly solution: readonly number[]
 }
 

@@ -15,9 +15,7 @@ type Logs = readonly (readonly Term[])[]
 const SERVERS = [0, 1, 2, 3, 4]
 const LAST_LEADER_TERM = 4
 
-/**
- * Returns a reachable cluster of five servers whose possible winners depend on both last terms and lengths.
- */
+/** Returns a reachable cluster of five servers whose possible winners depend on both last terms and lengths. */
 export function generateClusterWithoutShortcut(random: RandomSequence): PracticeCluster {
   let logs = generateDivergedLogs(random)
   while (hasShortcut(logs)) logs = generateDivergedLogs(random)
@@ -26,10 +24,7 @@ export function generateClusterWithoutShortcut(random: RandomSequence): Practice
   return logs.map((log, server) => ({ log, currentTerm, votedFor: serverId(server + 1), up: true }))
 }
 
-/**
- * Term 1 reaches every server. Each later leader appends entries and replicates part of its log to some
- * servers.
- */
+/** Term 1 reaches every server. Each later leader appends entries and replicates part of its log to some servers. */
 function generateDivergedLogs(random: RandomSequence): Logs {
   const committed = new Array<Term>(random.between(1, 2)).fill(term(1))
   let logs: Logs = SERVERS.map(() => committed)

@@ -25,10 +25,7 @@ export interface ServerStatus {
   readonly currentTerm: Term
 }
 
-/**
- * A server's status, last log entry and latest configuration. `members.index` is 0 for the initial
- * configuration.
- */
+/** A server's status, last log entry and latest configuration. `members.index` is 0 for the initial configuration. */
 interface ServerLogSummary extends ServerStatus {
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
@@ -46,10 +43,7 @@ export interface ServerSummary extends ServerLogSummary {
   readonly stalledUntil: number | null
 }
 
-/**
- * A read-only view of the servers and the network at one point in time. It is the input to the cluster
- * queries.
- */
+/** A read-only view of the servers and the network at one point in time. It is the input to the cluster queries. */
 export interface ClusterSummary {
   /** All servers, including non-members, ordered by id starting at S1. */
   readonly servers: readonly ServerSummary[]
@@ -133,9 +127,7 @@ export function getCommitStateAtIndex(
 
 /** How many voters meet some condition, out of how many, and how many a quorum needs. */
 export interface QuorumCount {
-  /**
-   * Which configuration was counted: `old` or `new` during joint consensus (§6), and `only` at other times.
-   */
+  /** Which configuration was counted: `old` or `new` during joint consensus (§6), and `only` at other times. */
   readonly set: 'only' | 'old' | 'new'
   readonly size: number
   readonly count: number

@@ -18,9 +18,7 @@ import type { CounterexampleSearchActionKind } from './random-actions.ts'
 interface SearchHints {
   /** The part of Raft to stress, which decides the basic mix of faults. */
   readonly focus: RaftProtocolArea
-  /**
-   * The violations that show the harm this bug does, such as a lost entry. `null` if any violation will do.
-   */
+  /** The violations that show the harm this bug does, such as a lost entry. `null` if any violation will do. */
   readonly symptoms: readonly SearchableViolationKind[] | null
   /** Safe settings that make the bug more likely to show. Most runs use them. */
   readonly preferredSettings: readonly Partial<Settings>[]

@@ -14,15 +14,10 @@ import type { RunHalt } from '#core/simulation/cluster/event-context.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 
-/**
- * What the counterexample search can find: a violated safety property, or a failed invariant inside a server.
- */
+/** What the counterexample search can find: a violated safety property, or a failed invariant inside a server. */
 export type SearchableViolationKind = SafetyPropertyId | InvariantViolation['kind']
 
-/**
- * All kinds of violation that the counterexample search can find. The record makes a missing kind a compile
- * error.
- */
+/** All kinds of violation that the counterexample search can find. The record makes a missing kind a compile error. */
 export const SEARCHABLE_VIOLATION_KINDS = Object.keys({
   ElectionSafety: true,
   LeaderAppendOnly: true,
@@ -47,9 +42,7 @@ export const SEARCHABLE_VIOLATION_KINDS = Object.keys({
 
 /** Selects which violations count as a counterexample. */
 export interface ViolationFilter {
-  /**
-   * The kinds of violation to accept. `null` accepts any that Raft should prevent under the run's settings.
-   */
+  /** The kinds of violation to accept. `null` accepts any that Raft should prevent under the run's settings. */
   readonly kinds: ReadonlySet<SearchableViolationKind> | null
   /**
    * Whether a run keeps going after a command is applied twice, as can happen without client sessions (§8).
@@ -154,9 +147,7 @@ export class SafetyCheckedSimulation {
     }
   }
 
-  /**
-   * Records a violation if the simulation halted because a server's invariant failed. Ignores other halts.
-   */
+  /** Records a violation if the simulation halted because a server's invariant failed. Ignores other halts. */
   private recordHalt({ at, event, fact }: RunHalt): void {
     if (fact.kind !== 'Impossible') return
     const { server, what: failedInvariant } = fact
@@ -164,10 +155,7 @@ export class SafetyCheckedSimulation {
   }
 }
 
-/**
- * Runs `setup` for up to `maxEvents` events. Returns a counterexample if a violation matches `filter`, else
- * `null`.
- */
+/** Runs `setup` for up to `maxEvents` events. Returns a counterexample if a violation matches `filter`, else `null`. */
 export function reproduceViolation(
   setup: SimulationConfig,
   filter: ViolationFilter,

@@ -11,15 +11,10 @@ import type { SearchableViolationKind } from './counterexample.ts'
 import { OPTIONAL_FAULT_WEIGHTS, type OptionalFaultGroup } from './optional-faults.ts'
 import type { CounterexampleSearchActionKind } from './random-actions.ts'
 
-/**
- * The part of Raft that a counterexample search tests, with the settings and faults that help to break it.
- */
+/** The part of Raft that a counterexample search tests, with the settings and faults that help to break it. */
 export interface CounterexampleSearchTarget {
   readonly focus: RaftProtocolArea
-  /**
-   * Settings that make a violation more likely. Most search runs use them, unless the user has chosen other
-   * values.
-   */
+  /** Settings that make a violation more likely. Most search runs use them, unless the user has chosen other values. */
   readonly preferredSettings: readonly Partial<Settings>[]
   /** Actions to inject besides those of the focus, such as a disk losing data. */
   readonly extraFaults: readonly CounterexampleSearchActionKind[]

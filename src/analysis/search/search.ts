@@ -167,9 +167,7 @@ function planRecoveryFaults(
   return { setup, eventCount: world.eventCount, leavesMinorityDown }
 }
 
-/**
- * The properties that hold only with client sessions, without which a retry looks like a new command (§8).
- */
+/** The properties that hold only with client sessions, without which a retry looks like a new command (§8). */
 const REQUIRES_SESSIONS: readonly SearchableViolationKind[] = ['ExactlyOnce', 'Linearizability']
 
 /** Returns the filter that decides which violations end the search. */

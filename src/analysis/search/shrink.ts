@@ -31,10 +31,7 @@ interface ShrinkOptions {
 const MAX_RUNS = 3000
 /** How many times, at most, the whole list of passes is repeated. */
 const MAX_ROUNDS = 5
-/**
- * How many events later than the original a simplified scenario may reach its violation and still be
- * accepted.
- */
+/** How many events later than the original a simplified scenario may reach its violation and still be accepted. */
 const EXTRA_EVENTS = 100
 
 /**

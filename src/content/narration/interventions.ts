@@ -370,9 +370,7 @@ function placementTexts(client: string, place: ClientPlace | null): Intervention
   }
 }
 
-/**
- * Returns the timeline label of a settings change: `PreVote on` for one short change, otherwise `Settings`.
- */
+/** Returns the timeline label of a settings change: `PreVote on` for one short change, otherwise `Settings`. */
 function settingsLabel(settings: Partial<Settings>): string {
   const text = describeSettingsChange(settings)
   return Object.keys(settings).length === 1 && text.length <= MAX_LABEL_LENGTH ? text : t('Settings')

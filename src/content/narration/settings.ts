@@ -56,10 +56,7 @@ const SETTING_NAMES: Readonly<Record<Exclude<SettingKey, BugId>, string>> = {
 const hasDisplayName = (name: SettingKey): name is keyof typeof SETTING_NAMES =>
   Object.hasOwn(SETTING_NAMES, name)
 
-/**
- * Lists settings with their values, as in `loss 5%, heartbeat interval 50.0 ms`. An empty object gives
- * "nothing".
- */
+/** Lists settings with their values, as in `loss 5%, heartbeat interval 50.0 ms`. An empty object gives "nothing". */
 export function describeSettingsChange(settings: Partial<Settings>): string {
   const names = (Object.keys(settings) as SettingKey[]).filter((name) => settings[name] !== undefined)
   if (names.length === 0) return t('nothing')

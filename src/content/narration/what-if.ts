@@ -20,9 +20,7 @@ import { describeSettingsChange } from './settings.ts'
  */
 export interface ComparedRunOutcome extends LeadershipSummary {
   readonly hasDiverged: boolean
-  /**
-   * The recorded reason that the original leader stopped leading, such as a crash; `null` if there is none.
-   */
+  /** The recorded reason that the original leader stopped leading, such as a crash; `null` if there is none. */
   readonly leaderLossCause: Fact | null
   /** Whether the original leader still believes that it is the leader. */
   readonly isOldLeaderUnaware: boolean
@@ -146,10 +144,7 @@ function describeMainDifference({ committed, deposed, term, state, log }: Compar
 const isClearlyFewer = (count: number, countInOtherRun: number): boolean =>
   count > 0 && count <= 0.9 * countInOtherRun
 
-/**
- * Returns a sentence on a small difference between two compared runs, for use when their summaries are
- * identical.
- */
+/** Returns a sentence on a small difference between two compared runs, for use when their summaries are identical. */
 export function describeMinorRunDifference({
   servers,
   entries,
@@ -302,10 +297,7 @@ function formatSettingsQuestion(settings: Partial<Settings>): string {
     : t('What if {extension} is off?', { extension })
 }
 
-/**
- * Lists the original values of the settings changed in a what-if comparison, such as `PreVote off`. May be
- * empty.
- */
+/** Lists the original values of the settings changed in a what-if comparison, such as `PreVote off`. May be empty. */
 export const describeSettingsBeforeWhatIf = (original: Partial<Settings>): string =>
   Object.keys(original).length === 0 ? '' : describeSettingsChange(original)
 

@@ -2,7 +2,7 @@ import { assert, expect, test } from 'vitest'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { upgradeScenario } from '#core/scenario/upgrade.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { claimsSyntax } from '../lessons/markdown/claims.ts'
+import { assertionsSyntax } from '../lessons/markdown/conditions.ts'
 import { formatLesson } from '../lessons/markdown/format-lesson.ts'
 import { findLessonProblems } from '../lessons/markdown/testing/lesson-problems.ts'
 import { formatYamlLine, parseYaml } from '../lessons/markdown/yaml.ts'
@@ -56,9 +56,9 @@ test.for([
   ],
   ['{afterWhatIf: {any: [{termAtLeast: 2}]}}', '{afterWhatIf: {any: [{terms: 2+}]}}'],
 ] as const)('%s is now written %s', ([former, current]) => {
-  const claims = claimsSyntax.read(parseYaml(former, 1))
-  expect(formatYamlLine(claimsSyntax.write(claims))).toBe(current)
-  expect(claimsSyntax.read(parseYaml(current, 1))).toEqual(claims)
+  const claims = assertionsSyntax.read(parseYaml(former, 1))
+  expect(formatYamlLine(assertionsSyntax.write(claims))).toBe(current)
+  expect(assertionsSyntax.read(parseYaml(current, 1))).toEqual(claims)
 })
 
 test.for([

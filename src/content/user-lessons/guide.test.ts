@@ -2,7 +2,7 @@ import { assert, expect, test } from 'vitest'
 import { CLUSTER_SITUATIONS, RUN_OCCURRENCE_KINDS } from '#core/scenario/conditions.ts'
 import GUIDE from '../../../docs/lessons.md?raw'
 import { extractImages } from '../lessons/image-text.ts'
-import { claimsSyntax } from '../lessons/markdown/claims.ts'
+import { assertionsSyntax } from '../lessons/markdown/conditions.ts'
 import { STEP_FIELD_NAMES } from '../lessons/markdown/fields.ts'
 import { findLessonProblems } from '../lessons/markdown/testing/lesson-problems.ts'
 import { formatYamlLine, parseYaml } from '../lessons/markdown/yaml.ts'
@@ -35,7 +35,9 @@ test('the guide writes each condition as the editor does', () => {
   expect(rows.length).toBeGreaterThan(20)
   for (const [, name, examples = ''] of rows)
     for (const written of examples.split('`, `').map((example) => `{${name}: ${example}}`))
-      expect(formatYamlLine(claimsSyntax.write(claimsSyntax.read(parseYaml(written, 1))))).toBe(written)
+      expect(formatYamlLine(assertionsSyntax.write(assertionsSyntax.read(parseYaml(written, 1))))).toBe(
+        written,
+      )
 })
 
 test('the guide names every field of a step, and all that `now` and `happened` take', () =>

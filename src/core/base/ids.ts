@@ -3,9 +3,7 @@
 
 import { getDisplayFormat } from './display-format.ts'
 
-/**
- * The compile-time tag that makes numeric types distinct, so that a `Term` cannot be passed as a `LogIndex`.
- */
+/** The compile-time tag that makes numeric types distinct, so that a `Term` cannot be passed as a `LogIndex`. */
 declare const brand: unique symbol
 type Branded<Name extends string> = number & { readonly [brand]: Name }
 
@@ -38,9 +36,7 @@ export const millis = (n: number): Micros => Math.round(n * 1000) as Micros
 /** Maximum cluster size. Client IDs start above this value. */
 export const MAX_SERVERS = 9
 const FIRST_CLIENT_ID = 11
-/**
- * Maximum number of duplicates that the simulated network makes of one message, not counting the original.
- */
+/** Maximum number of duplicates that the simulated network makes of one message, not counting the original. */
 export const MAX_MESSAGE_COPIES = 31
 
 /** Whether the ID belongs to a server rather than a client. */

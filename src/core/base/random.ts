@@ -3,9 +3,7 @@
  * output of a shared generator, so editing a scenario does not shift unrelated random values.
  */
 
-/**
- * IDs that give each use of randomness its own sequence. Shared URLs depend on them, so never change them.
- */
+/** IDs that give each use of randomness its own sequence. Shared URLs depend on them, so never change them. */
 export const RandomPurpose = {
   ElectionTimeout: 1,
   Latency: 2,
@@ -46,9 +44,7 @@ export function randomUint32(seed: number, purpose: RandomPurpose, stream: numbe
   return hash >>> 0
 }
 
-/**
- * Returns a pseudorandom integer from `low` to `high` inclusive. See `randomUint32` for the other arguments.
- */
+/** Returns a pseudorandom integer from `low` to `high` inclusive. See `randomUint32` for the other arguments. */
 export function randomIntBetween(
   seed: number,
   purpose: RandomPurpose,
@@ -63,10 +59,7 @@ export function randomIntBetween(
   return low + (drawn - Math.floor(drawn / count) * count)
 }
 
-/**
- * Returns true with a probability of `partsPerMillion` / 1,000,000. See `randomUint32` for the other
- * arguments.
- */
+/** Returns true with a probability of `partsPerMillion` / 1,000,000. See `randomUint32` for the other arguments. */
 export function randomChance(
   seed: number,
   purpose: RandomPurpose,

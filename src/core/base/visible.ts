@@ -15,18 +15,12 @@ const BLANK = /^[\s\p{DI}\u2800]*$/u
 /** Replaces invisible, control and bidirectional characters with U+FFFD so that they cannot disguise text. */
 export const revealInvisibleChars = (text: string): string => text.replace(INVISIBLE, '\ufffd')
 
-/**
- * Turns control characters into spaces, collapses whitespace and trims. Returns '' if nothing visible
- * remains.
- */
+/** Turns control characters into spaces, collapses whitespace and trims. Returns '' if nothing visible remains. */
 export function sanitizeDisplayName(text: string): string {
   const name = text.replace(CONTROLS, ' ').replace(/\s+/g, ' ').trim()
   return BLANK.test(name) ? '' : name
 }
 
-/**
- * Replaces control characters, line breaks and bidi marks with `\uXXXX` escapes. Safe to apply to single-line
- * JSON.
- */
+/** Replaces control characters, line breaks and bidi marks with `\uXXXX` escapes. Safe to apply to single-line JSON. */
 export const escapeControlChars = (text: string): string =>
   text.replace(CONTROLS, (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, '0')}`)

@@ -9,9 +9,7 @@ import type { LogEntry } from '../raft/model/log.ts'
 import type { RepeatedWrite } from './properties.ts'
 import { ReferenceKeyValueStore } from './reference-store.ts'
 
-/**
- * The voting servers of a configuration. During joint consensus there are two sets, the old and the new (§6).
- */
+/** The voting servers of a configuration. During joint consensus there are two sets, the old and the new (§6). */
 export type VoterSets = Pick<Configuration, 'voters' | 'next'>
 
 /** Which server committed an entry, and in which term. If several did, the earliest term is kept. */
@@ -28,9 +26,7 @@ export interface CommittedEntryRecord {
   readonly server: ServerId
   /** The index of the simulation event in which that server did so. */
   readonly event: number
-  /**
-   * Which server committed the entry and in which term, or `null` if it was applied without being committed.
-   */
+  /** Which server committed the entry and in which term, or `null` if it was applied without being committed. */
   committed: CommitRecord | null
 }
 
@@ -47,10 +43,7 @@ export interface CommittedLogCheckpoint {
   readonly changeCount: number
 }
 
-/**
- * The checker's record of every entry that any server has committed or applied, and the resulting key-value
- * store.
- */
+/** The checker's record of every entry that any server has committed or applied, and the resulting key-value store. */
 export class CommittedLog {
   readonly store = new ReferenceKeyValueStore()
   /** The committed or applied entries, in log order. */

@@ -58,9 +58,7 @@ export class LeaderChecker {
     this.checkNewLeader(leader)
   }
 
-  /**
-   * Checks Leader Completeness for a new leader. By Log Matching, having the last committed entry is enough.
-   */
+  /** Checks Leader Completeness for a new leader. By Log Matching, having the last committed entry is enough. */
   private checkNewLeader(leader: ElectedLeader): void {
     const last = this.committedLog.lastCommittedBefore(leader.term)
     const record = this.committedLog.at(last)

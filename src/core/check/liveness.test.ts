@@ -17,9 +17,7 @@ const RUNS = byTestSize({ quick: 15, full: 150, long: 15_000 })
 /** Elections take a random time. In 10,000 runs, the slowest took seven election timeouts. */
 const ELECTION_DEADLINE_MICROS = 12 * DEFAULT_SETTINGS.electionTimeoutMax
 
-/**
- * Returns each leader with its term. A server wins a term only once, so equal results mean no leader changed.
- */
+/** Returns each leader with its term. A server wins a term only once, so equal results mean no leader changed. */
 const leadersOf = ({ hosts }: World): [ServerId, number][] =>
   hosts.filter(({ server }) => isEstablishedLeader(server)).map(({ id, server }) => [id, server.currentTerm])
 
@@ -50,9 +48,7 @@ interface Cuts {
   readonly cut: readonly boolean[]
 }
 
-/**
- * Returns interventions that heal the network and then cut the given links, except among `connected` servers.
- */
+/** Returns interventions that heal the network and then cut the given links, except among `connected` servers. */
 function cutLinks({ time, cut }: Cuts, servers: number, connected: readonly ServerId[]): ScriptItem[] {
   const ids = idsOf(servers)
   const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })))

@@ -39,10 +39,7 @@ export interface ObservedServerState {
   lastApplied: LogIndex
 }
 
-/**
- * Returns the observed state of a server that has not been checked yet: a follower in term 0 with an empty
- * log.
- */
+/** Returns the observed state of a server that has not been checked yet: a follower in term 0 with an empty log. */
 export const createObservedServerState = (): ObservedServerState => ({
   up: true,
   role: 'follower',
@@ -145,10 +142,7 @@ export interface LogSlice {
   readonly length: number
 }
 
-/**
- * Whether a log contains the entry. Compacted indexes count as present, since snapshots are checked
- * separately.
- */
+/** Whether a log contains the entry. Compacted indexes count as present, since snapshots are checked separately. */
 export function logSliceHasEntry({ buffer, base, length }: LogSlice, entry: LogEntry): boolean {
   const { index } = entry
   return index <= base || (index <= length && areEntriesEqual(buffer[index - 1 - base] as LogEntry, entry))
@@ -178,10 +172,7 @@ export function haveSameEntryContent(a: LogEntry, b: LogEntry): boolean {
   )
 }
 
-/**
- * Whether two entry payloads are equal. Independent of core/raft, so that a bug there cannot hide from the
- * checker.
- */
+/** Whether two entry payloads are equal. Independent of core/raft, so that a bug there cannot hide from the checker. */
 function samePayload(a: EntryPayload, b: EntryPayload): boolean {
   if (a === b) return true
   if (a.kind === 'NoOp') return b.kind === 'NoOp'

@@ -115,10 +115,7 @@ const LIVENESS_CONDITIONS: readonly LivenessCondition[] = [
 const missing = (world: World): LivenessCondition | null =>
   LIVENESS_CONDITIONS.find((need) => need.isMissing(world)) ?? null
 
-/**
- * Asserts that the cluster commits, if necessary after restoring one condition. Returns that condition's
- * name.
- */
+/** Asserts that the cluster commits, if necessary after restoring one condition. Returns that condition's name. */
 function ensureLive(trial: FuzzRun): string | null {
   if (isLive(trial)) return null
   const need = missing(trial.world)
@@ -281,9 +278,7 @@ describe('under random interventions', () => {
 /** Every nth run is replayed to check determinism. */
 const REPLAY_INTERVAL = byTestSize({ quick: 5, long: 1 })
 
-/**
- * Runs plans that may violate safety and returns how they ended. Asserts that replays end in the same state.
- */
+/** Runs plans that may violate safety and returns how they ended. Asserts that replays end in the same state. */
 function collectOutcomes(
   plans: fc.Arbitrary<FuzzPlan>,
   trace?: (world: World) => SimulationObserver,

@@ -27,9 +27,7 @@ export const NON_FATAL_SAFETY_PROPERTIES: readonly SafetyPropertyId[] = [
   'Linearizability',
 ]
 
-/**
- * Identifies a checked property: one of the five in Figure 3, a supporting invariant, or a client guarantee.
- */
+/** Identifies a checked property: one of the five in Figure 3, a supporting invariant, or a client guarantee. */
 export type SafetyPropertyId = SafetyViolation['kind']
 
 /** A violated safety property, with when it occurred and who was involved. `servers[0]` is the offender. */
@@ -176,10 +174,7 @@ export interface RepeatedWrite {
 /** A callback that reports a violation in the current event. The offending server comes first. */
 export type ViolationReporter = (servers: readonly ServerId[], details: SafetyViolationDetails) => void
 
-/**
- * Whether a violation breaks a guarantee of Raft. All do, except a command applied twice without a session
- * (§8).
- */
+/** Whether a violation breaks a guarantee of Raft. All do, except a command applied twice without a session (§8). */
 export const violatesRaftGuarantee = (details: SafetyViolationDetails): boolean =>
   details.kind !== 'ExactlyOnce' || details.promised
 

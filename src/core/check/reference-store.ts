@@ -96,10 +96,7 @@ type Change = readonly [sessionId: number, previous: OpenSession | null]
 
 const NO_CHANGES: readonly Change[] = []
 
-/**
- * An independent implementation of client sessions (Thesis §6.3), which the checker uses to filter
- * duplicates.
- */
+/** An independent implementation of client sessions (Thesis §6.3), which the checker uses to filter duplicates. */
 export class ReferenceSessionTable {
   /** The open sessions by ID, which is the log index of the entry that opened the session. */
   private readonly open = new Map<number, OpenSession>()

@@ -35,10 +35,7 @@ export class RunChecker {
     this.initialViolation = this.servers.initialViolation
   }
 
-  /**
-   * Checks the event just executed. Returns the first fatal violation, or `null`. Other findings go in
-   * `notes`.
-   */
+  /** Checks the event just executed. Returns the first fatal violation, or `null`. Other findings go in `notes`. */
   afterEvent(world: World): SafetyViolation | null {
     const violation = this.servers.afterEvent(world)
     const { notes } = this.servers
@@ -85,10 +82,7 @@ class ClientChecker {
     this.recordInitialLogs(world)
   }
 
-  /**
-   * Checks the client activity of the event just executed. Returns new violations and keys too expensive to
-   * check.
-   */
+  /** Checks the client activity of the event just executed. Returns new violations and keys too expensive to check. */
   afterEvent(world: World): readonly NonFatalCheckerFinding[] {
     let notes = NO_FINDINGS
     for (let i = 0; i < world.clients.length; i++) {
@@ -115,9 +109,7 @@ class ClientChecker {
     }))
   }
 
-  /**
-   * Records the commands in the initial logs as never-answered operations, which may or may not take effect.
-   */
+  /** Records the commands in the initial logs as never-answered operations, which may or may not take effect. */
   private recordInitialLogs({ setup: { initial }, now }: World): void {
     const recordedEntries = new Set<string>()
     let serial = 0

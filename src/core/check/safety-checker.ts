@@ -87,10 +87,7 @@ export class SafetyChecker {
     this.initialViolation = this.checkAllHosts(world)
   }
 
-  /**
-   * Checks the event just executed. Returns the first fatal violation, or `null`. Non-fatal ones go in
-   * `notes`.
-   */
+  /** Checks the event just executed. Returns the first fatal violation, or `null`. Non-fatal ones go in `notes`. */
   afterEvent(world: SafetyCheckerInput): SafetyViolation | null {
     const violation = this.checkAllHosts(world)
     if (this.initialViolation !== null && world.eventCount === this.initialEventCount + 1)
@@ -179,10 +176,7 @@ export class SafetyChecker {
     if (server.lastApplied > observed.lastApplied) this.stores.check(server, observed.lastApplied)
   }
 
-  /**
-   * Records a violation. Keeps only the first fatal one per event and the first non-fatal one of each kind
-   * per run.
-   */
+  /** Records a violation. Keeps only the first fatal one per event and the first non-fatal one of each kind per run. */
   private report(servers: readonly ServerId[], details: SafetyViolationDetails): void {
     const { now, event } = this.world
     // Servers that disagree about the log have different stores, which is not a separate finding.

@@ -9,10 +9,7 @@ import type { CommittedLog } from './committed-log.ts'
 import type { ViolationReporter } from './properties.ts'
 import { getKeyValueAfterCommand } from './reference-store.ts'
 
-/**
- * Checks that each server's key-value store reflects exactly its applied entries (§5.3), each applied once
- * (§8).
- */
+/** Checks that each server's key-value store reflects exactly its applied entries (§5.3), each applied once (§8). */
 export class KeyValueStoreChecker {
   private readonly committedLog: CommittedLog
   private readonly report: ViolationReporter
@@ -51,10 +48,7 @@ export class KeyValueStoreChecker {
     this.report([server], { kind: 'ExactlyOnce', promised: session !== null, client, command, first, index })
   }
 
-  /**
-   * Returns whether the server's store has the expected value for `key` at `index`, and reports a violation
-   * if not.
-   */
+  /** Returns whether the server's store has the expected value for `key` at `index`, and reports a violation if not. */
   private checkKey({ id, store }: Server, key: string, index: LogIndex): boolean {
     const expected = this.committedLog.store.valueAt(key, index)
     const found = store.get(key) ?? null

@@ -184,10 +184,7 @@ function fireExtensionTimers(server: Server, context: RaftContext): void {
   if (server.change !== null && server.change.due <= now) abandonMembershipChange(server, context)
 }
 
-/**
- * Describes what a finished disk write stored. `logVersion` reveals whether the log was truncated during the
- * write.
- */
+/** Describes what a finished disk write stored. `logVersion` reveals whether the log was truncated during the write. */
 export interface CompletedDiskWrite {
   readonly term: Term
   readonly upTo: LogIndex

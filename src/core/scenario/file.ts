@@ -9,10 +9,7 @@ import { type ScenarioValidationResult, validateScenario } from './validate.ts'
 
 /** The scenario file format's version. Increment it when older versions of the app cannot read new files. */
 const FILE_VERSION = 1
-/**
- * The size limit for scenario and lecture files, in bytes or characters. Every valid scenario is well below
- * it.
- */
+/** The size limit for scenario and lecture files, in bytes or characters. Every valid scenario is well below it. */
 export const MAX_SCENARIO_FILE_LENGTH = 4_000_000
 
 /**
@@ -36,10 +33,7 @@ export function serializeScenario(scenario: Scenario): string {
   return `{\n  ${lines.join(',\n  ')}\n}\n`
 }
 
-/**
- * Parses and validates a scenario file. Only `whitewater` and `seed` are required. Errors are returned, not
- * thrown.
- */
+/** Parses and validates a scenario file. Only `whitewater` and `seed` are required. Errors are returned, not thrown. */
 export function parseScenarioFile(text: string): ScenarioValidationResult {
   if (text.length > MAX_SCENARIO_FILE_LENGTH) return failure(t('This file is too large to be a scenario.'))
   let json: unknown

@@ -109,10 +109,7 @@ const partialSettingsCodec: Codec<Partial<Settings>> = {
   referencedServers: () => [],
 }
 
-/**
- * Validates a complete `Settings` object and encodes only the values that differ from
- * `BASIC_CLUSTER_SETTINGS`.
- */
+/** Validates a complete `Settings` object and encodes only the values that differ from `BASIC_CLUSTER_SETTINGS`. */
 export const settingsCodec: Codec<Settings> = {
   validate: (value) => validateFields(value, settingCodecs, Object.keys(settingCodecs)),
   write: (writer, settings) =>

@@ -10,9 +10,7 @@ export type CommandParseResult =
 
 /** The maximum length of a key or value, in code points. */
 const MAX_ARGUMENT_LENGTH = 16
-/**
- * The maximum length of a typed command, in characters. Bounds the quadratic time of the `ASSIGNMENT` regex.
- */
+/** The maximum length of a typed command, in characters. Bounds the quadratic time of the `ASSIGNMENT` regex. */
 const MAX_COMMAND_LENGTH = 1000
 /** Captures the key and value of `x=3`, `x:=3`, `x<-3` or `x←3`. The colon and equals sign may be full-width. */
 const ASSIGNMENT = /^([^=←\s]+?)\s*(?:[:：]?[=＝]|<-|←)\s*(\S+)$/u

@@ -97,9 +97,7 @@ const OPENS_DEBUGGER_TAG = 20
 const AUTO_RATE_TAG = 21
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
 
-/**
- * The values assumed for fields that a share URL omits. URLs without an engine version come from version 1.
- */
+/** The values assumed for fields that a share URL omits. URLs without an engine version come from version 1. */
 const OMITTED_VALUES: Partial<Scenario> = { engine: 1, ...SCENARIO_FORMAT_DEFAULTS }
 
 /** What a link says about the page, apart from its scenario. */
@@ -207,10 +205,7 @@ const withStatusAndName = (disk: object, downFlag: number, name: string): object
 
 const stepTextCodec = visibleTextCodec(MAX_STEP_TEXT_LENGTH)
 
-/**
- * The codec for speaker notes. It writes nothing: notes are private, and adding them would break existing
- * URLs.
- */
+/** The codec for speaker notes. It writes nothing: notes are private, and adding them would break existing URLs. */
 const notesCodec: Codec<string> = {
   ...visibleTextCodec(MAX_STEP_NOTES_LENGTH),
   write: () => {},

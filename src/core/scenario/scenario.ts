@@ -76,10 +76,7 @@ export interface Scenario extends SimulationConfig {
   readonly steps: readonly ScenarioStep[]
 }
 
-/**
- * The values assumed for fields that a link or file omits. Never change them, because existing links rely on
- * them.
- */
+/** The values assumed for fields that a link or file omits. Never change them, because existing links rely on them. */
 export const SCENARIO_FORMAT_DEFAULTS: Omit<Scenario, 'engine' | 'seed'> = {
   name: '',
   servers: 5,

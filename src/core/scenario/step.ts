@@ -128,10 +128,7 @@ export type Question =
       readonly reply: string
     }
 
-/**
- * One step of a lesson: a position at which playback pauses, with text, highlights and an optional
- * question.
- */
+/** One step of a lesson: a position at which playback pauses, with text, highlights and an optional question. */
 export interface ScenarioStep extends StoredPosition {
   /** The explanation shown at this step, in the subset of Markdown that `parseMarkup` reads. */
   readonly text: string

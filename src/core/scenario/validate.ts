@@ -42,10 +42,7 @@ export function validateScenario(input: unknown): ScenarioValidationResult {
   return { ok: true, scenario: { ...scenario, name: sanitizeDisplayName(scenario.name) } }
 }
 
-/**
- * Checks that a scenario's fields agree with each other. Returns a user-facing error message, or `null` if
- * they do.
- */
+/** Checks that a scenario's fields agree with each other. Returns a user-facing error message, or `null` if they do. */
 export function findScenarioInconsistency(scenario: Scenario): string | null {
   const inconsistency = locateInconsistency(scenario)
   if (inconsistency === null) return null

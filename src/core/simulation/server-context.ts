@@ -112,10 +112,7 @@ const FACTS_THAT_TRUST_LOGS: readonly ServerFact['kind'][] = [
 
 const NOBODY: readonly ServerId[] = []
 
-/**
- * Returns the recipients of the messages reported in a fact that are still waiting for the sender's disk
- * write.
- */
+/** Returns the recipients of the messages reported in a fact that are still waiting for the sender's disk write. */
 function heldRecipients(
   fact: ServerFact,
   { writing, server }: Host,
@@ -315,10 +312,7 @@ function noteMiscount(
   return countsWrongly || hasUnsafeEdit(world) || !followers.every(couldLose) ? { isMiscounted: true } : null
 }
 
-/**
- * Whether a follower lacks the leader's entry at `index`. Compacted entries are committed, and so count as
- * equal.
- */
+/** Whether a follower lacks the leader's entry at `index`. Compacted entries are committed, and so count as equal. */
 function lacksEntry({ log }: Server, leader: Server, index: LogIndex): boolean {
   if (index > log.length || index > leader.log.length) return true
   if (index < Math.max(log.base, leader.log.base)) return false

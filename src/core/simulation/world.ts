@@ -204,9 +204,7 @@ export class World {
     return this.hosts[id - 1]
   }
 
-  /**
-   * Creates any missing servers up to the given ID. They start with an empty disk and no configuration (§6).
-   */
+  /** Creates any missing servers up to the given ID. They start with an empty disk and no configuration (§6). */
   ensureServer(id: ServerId): void {
     while (this.hosts.length < id) {
       const server = serverId(this.hosts.length + 1)
@@ -274,9 +272,7 @@ export class World {
     this.observer.fact?.({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
   }
 
-  /**
-   * Has a server process one input, then updates the run's counters and reschedules the host's next timer.
-   */
+  /** Has a server process one input, then updates the run's counters and reschedules the host's next timer. */
   run(host: Host, input: ServerInput): void {
     const { server } = host
     // These are the values from before the input, to detect what it changes.

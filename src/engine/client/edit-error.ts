@@ -25,10 +25,7 @@ export function findEditError(
   return obstacle === null ? null : formatClaim(describeNoEffect(obstacle))
 }
 
-/**
- * Returns the name by which the user knows the field of `edit` at `path`. It is empty for the edit as a
- * whole.
- */
+/** Returns the name by which the user knows the field of `edit` at `path`. It is empty for the edit as a whole. */
 function nameInvalidField(edit: Edit, path: readonly (string | number)[]): string {
   const field = path.findLast((part) => typeof part === 'string') ?? ''
   const isNewValue = field === 'value' && path.length === 1

@@ -4,9 +4,7 @@
 let pendingCount = 0
 let listener: ((isSettled: boolean) => void) | null = null
 
-/**
- * Counts one piece of work as pending until the returned function is called. Call that function exactly once.
- */
+/** Counts one piece of work as pending until the returned function is called. Call that function exactly once. */
 export function beginWork(): () => void {
   if (++pendingCount === 1) listener?.(false)
   return () => {
@@ -20,10 +18,7 @@ export const trackWork = <T>(work: Promise<T>): Promise<T> => work.finally(begin
 /** Whether any work is pending. */
 export const hasPendingWork = (): boolean => pendingCount > 0
 
-/**
- * Sets the function that is called with `false` when work begins, and with `true` when all of it has
- * finished.
- */
+/** Sets the function that is called with `false` when work begins, and with `true` when all of it has finished. */
 export function setSettledListener(next: (isSettled: boolean) => void): void {
   listener = next
 }

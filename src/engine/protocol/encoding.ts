@@ -86,10 +86,7 @@ export class WorkerResponseEncoder {
   }
 }
 
-/**
- * Returns the fields that differ from their previous values in `known`, and updates `known` with copies of
- * them.
- */
+/** Returns the fields that differ from their previous values in `known`, and updates `known` with copies of them. */
 function diffAndUpdate<T extends object>(current: T, known: Partial<T>): Partial<T> {
   const changes: Partial<T> = {}
   for (const key in current) {
@@ -142,9 +139,7 @@ export class WorkerResponseDecoder {
 /** An id sent in place of an immutable object, such as a log entry. */
 type InternedId<T> = number & { readonly standsFor: T }
 
-/**
- * Changes to the decoder's table of objects by id: the objects new in this frame, and the ids no longer used.
- */
+/** Changes to the decoder's table of objects by id: the objects new in this frame, and the ids no longer used. */
 export interface InternTableUpdate {
   readonly added: readonly (readonly [number, object])[]
   readonly dropped: readonly number[]
@@ -168,9 +163,7 @@ class ObjectInterner {
     return id as InternedId<T>
   }
 
-  /**
-   * Forgets the objects that the current frame did not use, and returns the changes to send to the decoder.
-   */
+  /** Forgets the objects that the current frame did not use, and returns the changes to send to the decoder. */
   flush(): InternTableUpdate {
     const { added } = this
     const dropped: number[] = []

@@ -71,18 +71,14 @@ export interface FrameSource {
 
 /** The requests that the simulation worker answers. `load` must be sent first. */
 export interface SimulationWorkerApi extends FrameSource {
-  /**
-   * Replaces the scenario, keeping the simulated events that are still valid. `epoch` is its revision number.
-   */
+  /** Replaces the scenario, keeping the simulated events that are still valid. `epoch` is its revision number. */
   load(request: { scenario: Scenario; epoch: number }): { epoch: number }
   /**
    * Computes the hash of the simulation state at a position. Returns `'later'` if it ran out of time; repeat
    * the request to continue.
    */
   hash(request: { position: RunPosition }): { hash: number | 'later' }
-  /**
-   * Returns an earlier event with the rules that it evaluated, by replaying it. `null` if the run is shorter.
-   */
+  /** Returns an earlier event with the rules that it evaluated, by replaying it. `null` if the run is shorter. */
   event(request: { event: number }): { executed: ExecutedEvent | null }
   /** Predicts, for each server, whether it would win an election started at `position`. */
   winners(request: { position: RunPosition }): { electionForecasts: readonly ElectionForecast[] }
@@ -94,9 +90,7 @@ export interface SimulationWorkerApi extends FrameSource {
   differences(request: { from: SimulationConfig; until: Micros }): RunDifferences
 }
 
-/**
- * The further requests that a worker answers when a learner's program takes the place of the built-in Raft.
- */
+/** The further requests that a worker answers when a learner's program takes the place of the built-in Raft. */
 export interface ProgramWorkerApi {
   /** Sets the lines of the program, and the indexes of further events, after which playback pauses. */
   pauseAt(request: { lines: readonly number[]; events: readonly number[] }): { isSet: true }
@@ -108,10 +102,7 @@ export interface TraceWorkerApi extends FrameSource {
   lines(request: { eventCount: number }): Promise<{ lines: readonly TraceFileLine[] }>
 }
 
-/**
- * The constant scenario revision number that frames of a recorded trace carry, since a trace cannot be
- * edited.
- */
+/** The constant scenario revision number that frames of a recorded trace carry, since a trace cannot be edited. */
 export const RECORDED_TRACE_EPOCH = 0
 
 type Methods = SimulationWorkerApi & TraceWorkerApi & ProgramWorkerApi
@@ -152,9 +143,7 @@ export type WorkerResponseEnvelope =
   /** The worker threw an exception. `message` is shown to the user. */
   | { readonly id: number; readonly kind: 'failure'; readonly message: string }
 
-/**
- * The range of log entries to include in a frame. If `first` is `'head'`, the newest entries are included.
- */
+/** The range of log entries to include in a frame. If `first` is `'head'`, the newest entries are included. */
 export interface LogWindow {
   readonly first: LogIndex | 'head'
   /** The number of log indexes in the range. */
@@ -199,10 +188,7 @@ export interface Frame {
   readonly settings: Settings
   /** The first index of the requested `LogWindow`, with `'head'` resolved to a number. */
   readonly firstLogIndex: LogIndex
-  /**
-   * The last processed event, or `null` at the start. Recorded traces lack its trigger (`what`) and its
-   * `inputs`.
-   */
+  /** The last processed event, or `null` at the start. Recorded traces lack its trigger (`what`) and its `inputs`. */
   readonly lastEvent: (Omit<ExecutedEvent, 'what' | 'inputs'> & Partial<ExecutedEvent>) | null
   /** The rule whose breakpoint stopped this frame at `lastEvent`, if any. */
   readonly breakpoint?: RuleId | null
@@ -212,32 +198,21 @@ export interface Frame {
   readonly end: Omit<SimulationEndInfo<unknown>, 'verdict'> | null
   /** The violation first detected in the last event, if any. */
   readonly violation: SafetyViolation | null
-  /**
-   * The bugs and faults without which this violation, or else the last event's failed invariant, still
-   * happens.
-   */
+  /** The bugs and faults without which this violation, or else the last event's failed invariant, still happens. */
   readonly harmlessFaults?: HarmlessFaults
   readonly safety: SafetyCheckSummary
-  /**
-   * Why there have been elections lately, if there have. A trace and a learner's program are not diagnosed.
-   */
+  /** Why there have been elections lately, if there have. A trace and a learner's program are not diagnosed. */
   readonly diagnosis?: ElectionDiagnosis | null
   /** The records of the run that the page does not have yet. */
   readonly recordDelta: RunRecordsDelta
-  /**
-   * Set if the servers run a learner's program. Build Raft, the programming exercise, defines its contents.
-   */
+  /** Set if the servers run a learner's program. Build Raft, the programming exercise, defines its contents. */
   readonly program?: object
 }
 
-/**
- * The state of one server in a frame. All times are in global simulation time, not on the server's own clock.
- */
+/** The state of one server in a frame. All times are in global simulation time, not on the server's own clock. */
 export interface ServerViewModel {
   readonly id: ServerId
-  /**
-   * The state that a recorded trace does not show. Its fields hold placeholders, which must not be displayed.
-   */
+  /** The state that a recorded trace does not show. Its fields hold placeholders, which must not be displayed. */
   readonly unknown?: readonly ('term' | 'vote' | 'role' | 'commit' | 'log')[]
   readonly state: 'up' | 'down' | 'paused'
   readonly role: Role
@@ -288,9 +263,7 @@ export interface ServerViewModel {
   readonly diskLatency: Micros | null
   /** When the server's disk recovers from a stall, or `null` if it is not stalled. */
   readonly stalledUntil: Micros | null
-  /**
-   * When the page cache is due to be flushed, and the last log index on disk. `null` if nothing is unsynced.
-   */
+  /** When the page cache is due to be flushed, and the last log index on disk. `null` if nothing is unsynced. */
   readonly cache: { readonly flushAt: Micros; readonly syncedIndex: LogIndex } | null
   /** The disk write in progress, or `null` if there is none (Thesis §10.2.1). */
   readonly writing: DiskWriteViewModel | null
@@ -350,9 +323,7 @@ export interface DiskWriteViewModel {
   readonly held: number
 }
 
-/**
- * A leader's state apart from replication: leadership transfer, membership change, pending reads and timers.
- */
+/** A leader's state apart from replication: leadership transfer, membership change, pending reads and timers. */
 export interface LeaderViewModel {
   /** The leadership transfer in progress (Thesis §3.10). `told` is true once TimeoutNow has been sent. */
   readonly transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
@@ -376,9 +347,7 @@ export interface LeaderViewModel {
   readonly leaseUntil: Micros | null
   /** When the next quorum check is due (Thesis §6.2); Infinity without CheckQuorum. */
   readonly quorumDue: Micros
-  /**
-   * When the leader will send the entries that it is batching (Thesis §10.2.2); Infinity if there are none.
-   */
+  /** When the leader will send the entries that it is batching (Thesis §10.2.2); Infinity if there are none. */
   readonly batchDue: Micros
   /** The index of the first entry that the leader is holding back to send in a batch. */
   readonly batchFrom: LogIndex
@@ -402,17 +371,11 @@ export interface PeerViewModel {
   readonly sending: { readonly offset: number; readonly bytes: number } | null
 }
 
-/**
- * The display state of one client: the server it believes is leader, and its pending and completed
- * operations.
- */
+/** The display state of one client: the server it believes is leader, and its pending and completed operations. */
 export type ClientViewModel = Readonly<
   Pick<Client, 'id' | 'leader'> & Record<'open' | 'done', readonly ClientOperation[]>
 > & {
-  /**
-   * How many requests it has sent to each server, starting at S1. This determines the `MessageId` of the next
-   * one.
-   */
+  /** How many requests it has sent to each server, starting at S1. This determines the `MessageId` of the next one. */
   readonly requestCounts: readonly number[]
 }
 
@@ -447,7 +410,5 @@ export type CauseTopic =
   | 'violation'
   /** An event. The list has the event itself and its chain of causes, newest first. */
   | 'event'
-  /**
-   * Why a leader or a candidate lacks a quorum after an event. The list has the faults that keep it from one.
-   */
+  /** Why a leader or a candidate lacks a quorum after an event. The list has the faults that keep it from one. */
   | 'quorum'

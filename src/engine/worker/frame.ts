@@ -287,9 +287,7 @@ function findPendingTruncation(server: Server, flights: readonly InFlightMessage
   return null
 }
 
-/**
- * Whether a request would pass the term check and the consistency check. Compacted entries always match (§7).
- */
+/** Whether a request would pass the term check and the consistency check. Compacted entries always match (§7). */
 function wouldAccept(
   { currentTerm, log }: Server,
   { term, prevLogIndex, prevLogTerm }: AppendEntries,

@@ -11,9 +11,7 @@ import type { RunRecordsDelta } from '../protocol/protocol.ts'
 /** The approximate maximum number of records of each type per response, to keep the UI responsive. */
 const RECORDS_PER_BATCH = 2000
 
-/**
- * The `from` of a batch that starts over. It precedes every event, so the page discards all of its records.
- */
+/** The `from` of a batch that starts over. It precedes every event, so the page discards all of its records. */
 const BEFORE_ALL_EVENTS = -Infinity
 
 type RecordBatch = Pick<
@@ -21,9 +19,7 @@ type RecordBatch = Pick<
   'number' | 'from' | 'upTo' | 'messages' | 'changed' | 'facts' | 'statusChanges'
 >
 
-/**
- * The messages, facts and server status changes that a worker has recorded and can send to the main thread.
- */
+/** The messages, facts and server status changes that a worker has recorded and can send to the main thread. */
 export interface RunRecordsSource
   extends Pick<RunRecords, 'messages' | 'facts' | 'statusChanges' | 'completeFromEvent' | 'message'> {
   /** The index of the next event to be recorded. */
@@ -81,9 +77,7 @@ export class RunRecordsBatcher {
   }
 }
 
-/**
- * Removes up to one batch of messages from `recording.changed`, and returns those that are still recorded.
- */
+/** Removes up to one batch of messages from `recording.changed`, and returns those that are still recorded. */
 function drainChangedMessages(recording: RunRecordsSource): MessageRecord[] {
   const records: MessageRecord[] = []
   for (const serial of recording.changed) {

@@ -53,9 +53,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   private diagnoser: ElectionDiagnoser | null = null
   private epoch = 0
   private readonly recordSync = new RunRecordsBatcher()
-  /**
-   * Whether the page is still waiting for a position: the last frame fell short of it, or none has been sent.
-   */
+  /** Whether the page is still waiting for a position: the last frame fell short of it, or none has been sent. */
   private isSeeking = true
   /** The position of the last frame sent, as a number of processed events. */
   private lastEventCount = 0
@@ -197,10 +195,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return { setup: history.world.setup, state: history.world.snapshot() }
   }
 
-  /**
-   * Starts to hash the state at a position. Returns `null` if the position was not reached within a time
-   * slice.
-   */
+  /** Starts to hash the state at a position. Returns `null` if the position was not reached within a time slice. */
   private beginHash(position: RunPosition): Generator<void, number> | null {
     const history = this.requireHistory()
     return history.goTo(position, this.startTimer(TIME_SLICE_MS))

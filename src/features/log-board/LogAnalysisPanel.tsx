@@ -40,9 +40,7 @@ interface Props {
   readonly onChange?: LogBoardChangeHandler
 }
 
-/**
- * Shows whether Raft can produce the user's logs, who can win an election, and whether an entry can be lost.
- */
+/** Shows whether Raft can produce the user's logs, who can win an election, and whether an entry can be lost. */
 export function LogAnalysisPanel({ analysis, isStale, cell, onChange }: Props) {
   if (analysis === null) return <p className="board-loading">{t('Analyzing the logs…')}</p>
   const { board, result, losses } = analysis

@@ -40,10 +40,7 @@ const LogDiagramExport = lazyPane(() =>
 
 const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
 
-/**
- * The log board page, where users enter any Raft logs and see them analyzed, or solve a puzzle about given
- * logs.
- */
+/** The log board page, where users enter any Raft logs and see them analyzed, or solve a puzzle about given logs. */
 export function LogBoardPage({ route }: { route: RouteOfKind<'board'> }) {
   const { logs } = route
   if (!logs?.startsWith(PUZZLE_ROUTE_PREFIX)) return <EditableBoard route={route} />

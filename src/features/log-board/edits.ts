@@ -11,8 +11,8 @@ import {
   type LogBoardState,
 } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
-import { chooseCommitIndexOwner, suggestLeaderTerm } from './model/claims.ts'
 import { withAddedServers } from './model/larger-cluster.ts'
+import { chooseCommitIndexOwner, suggestLeaderTerm } from './model/leader-and-commit.ts'
 import { formatClusterLogs, parseClusterLogs } from './model/notation/board-text.ts'
 import { MAX_LOG_BOARD_ENTRIES, MAX_LOG_BOARD_TERM } from './model/notation/read-logs.ts'
 

@@ -24,9 +24,7 @@ import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-cont
 import type { SeekableLineNote, SeekableTraceProblem } from './worker/protocol.ts'
 import '#ui/cluster/safety/safety.css'
 
-/**
- * Shows the trace lines around the current event and the problems found. Clicking a line seeks to its event.
- */
+/** Shows the trace lines around the current event and the problems found. Clicking a line seeks to its event. */
 export function TracePanel() {
   const run = useRun()
   const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)

@@ -51,9 +51,7 @@ function useComparedRunsSelector<T>(selector: () => T): T {
   return useStore(getThrottledRunStores(variant).throttled, useDeep(selector))
 }
 
-/**
- * Starts a what-if comparison on mount and closes it on unmount. Returns it, or `null` until it has started.
- */
+/** Starts a what-if comparison on mount and closes it on unmount. Returns it, or `null` until it has started. */
 export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison | null {
   const original = useRun()
   const [comparison, setComparison] = useState<RunComparison | null>(null)

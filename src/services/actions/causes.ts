@@ -8,10 +8,7 @@ import { pausePlayback } from './playback.ts'
 
 /** What an open list of causes explains. */
 export interface OpenCauseList {
-  /**
-   * The index of the event to explain, or `null` until the view has filled in the event that the caption
-   * describes.
-   */
+  /** The index of the event to explain, or `null` until the view has filled in the event that the caption describes. */
   readonly event: number | null
   /** Whether to explain the event itself, a safety violation in it, or why a quorum is missing. */
   readonly topic: CauseTopic

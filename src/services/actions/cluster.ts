@@ -112,10 +112,7 @@ function describeUnavailableServer(server: string, state: 'down' | 'paused'): st
   return state === 'down' ? t('{server} is down.', { server }) : t('{server} is paused.', { server })
 }
 
-/**
- * Adds an intervention that expires the election timer of server `id`, or shows a toast explaining why it
- * cannot.
- */
+/** Adds an intervention that expires the election timer of server `id`, or shows a toast explaining why it cannot. */
 export function triggerElectionTimeout(run: Run, id: number): void {
   run.withSettledFrame(({ servers }) => {
     const server = servers[id - 1]

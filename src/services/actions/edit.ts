@@ -81,9 +81,7 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
     showUndoToast(run, t('Your change removed the later steps.'))
 }
 
-/**
- * Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them.
- */
+/** Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them. */
 const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number): readonly ScriptItem[] =>
   items.map((item) => (item.at === time ? { ...item, skip: item.skip + count } : item))
 

@@ -75,10 +75,7 @@ export type PlaybackStatus = 'playing' | 'pausedByUser' | 'pausedBySlide' | 'pau
 export const getPlaybackStatus = (run: Run): PlaybackStatus =>
   run.state.getState().playing ? 'playing' : getPausedStatusSource(run).get()
 
-/**
- * Lets whatever controls a run, such as a lesson or another window, supply its status while it is not
- * playing.
- */
+/** Lets whatever controls a run, such as a lesson or another window, supply its status while it is not playing. */
 export function setPausedStatusSource(run: Run, get: () => PlaybackStatus): void {
   getPausedStatusSource(run).get = get
 }
@@ -373,10 +370,7 @@ export function pauseUntilNextEdit(run: Run): void {
   getAutoResumeState(run).resumesAfterEdit = stepping === null
 }
 
-/**
- * Returns the flag that `pauseUntilNextEdit` sets. The next edit, or pressing Play, clears it and resumes
- * playback.
- */
+/** Returns the flag that `pauseUntilNextEdit` sets. The next edit, or pressing Play, clears it and resumes playback. */
 const getAutoResumeState = memoizePerRun((run) => {
   const autoResume = { resumesAfterEdit: false }
   run.state.subscribe(({ playing, operations }, before) => {

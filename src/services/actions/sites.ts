@@ -15,10 +15,7 @@ export interface LabeledIntervention {
   readonly intervention: Intervention
 }
 
-/**
- * Lists what can be done to a whole site in its current state: crash or restart it, and disconnect or
- * reconnect it.
- */
+/** Lists what can be done to a whole site in its current state: crash or restart it, and disconnect or reconnect it. */
 export function listSiteActions({ servers, topology }: Frame, site: Site): readonly LabeledIntervention[] {
   const isDown = site.servers.map((id) => servers[id - 1]?.state === 'down')
   const isDisconnected = topology.disconnected.includes(site.name)
@@ -45,9 +42,7 @@ export const listInterventionsToFlatten = ({ sites, clients }: Topology): readon
   ...(sites.length > 0 ? [{ kind: 'SetSites', sites: [], latencies: [] } as const] : []),
 ]
 
-/**
- * Lists the interventions that give a new cluster of any size the same sites, with the same clients in them.
- */
+/** Lists the interventions that give a new cluster of any size the same sites, with the same clients in them. */
 export const listInterventionsToCopySites = ({
   sites,
   latencies,

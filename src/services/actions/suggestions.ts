@@ -180,10 +180,7 @@ export function findCommandToRetry(frame: Frame): KeyValueCommand | null {
   return offered !== undefined && isKeyValueCommand(offered.command) ? offered.command : null
 }
 
-/**
- * Like `findCommandToRetry`, but `null` while it is unclear which of two sides or leaders should get the
- * command.
- */
+/** Like `findCommandToRetry`, but `null` while it is unclear which of two sides or leaders should get the command. */
 export const findOfferedRetry = (frame: Frame): KeyValueCommand | null =>
   runningLeaders(frame.servers).length > 1 || findCutOffLeader(frame) !== null
     ? null

@@ -312,9 +312,7 @@ export function hasActiveRingToolOrSelection(run: Run): boolean {
   return tool !== 'select' || selection !== null || selectedLink !== null || selectedSite !== null
 }
 
-/**
- * Ends the first of these that is active: a tool, a selection, the waiting one-click actions, present mode.
- */
+/** Ends the first of these that is active: a tool, a selection, the waiting one-click actions, present mode. */
 function handleEscape(run: Run): void {
   if (run.state.getState().tool !== 'select') resetRingTool(run)
   else if (hasActiveRingToolOrSelection(run)) setSelection(run, null)

@@ -14,9 +14,7 @@ type KeyPress = Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' |
 /** Matches a single printable ASCII character other than the space. */
 const PRINTABLE_ASCII = /^[!-~]$/
 
-/**
- * Whether a shortcut is a letter, digit or symbol without modifiers. Users can turn these off (WCAG 2.1.4).
- */
+/** Whether a shortcut is a letter, digit or symbol without modifiers. Users can turn these off (WCAG 2.1.4). */
 export const isSingleKeyShortcut = (shortcut: Shortcut): boolean => PRINTABLE_ASCII.test(shortcut)
 
 /** Returns the shortcut that was pressed, or null for Alt combinations, which are left to the browser. */

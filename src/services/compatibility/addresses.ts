@@ -15,9 +15,7 @@ export function unwrapJoinLink(fragment: string): string {
   return isEncodedScenario ? `#${path}` : `#/${path}`
 }
 
-/**
- * Converts the address of a page that has been renamed or replaced. Any other fragment is returned unchanged.
- */
+/** Converts the address of a page that has been renamed or replaced. Any other fragment is returned unchanged. */
 export const upgradeAddress = (fragment: string): string =>
   unwrapJoinLink(fragment)
     .replace(/^#\/talk\//, '#/learn/')

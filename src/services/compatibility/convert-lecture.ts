@@ -159,9 +159,7 @@ function readPart(part: LecturePart): Lesson {
   }
 }
 
-/**
- * Puts a lesson's steps in a section named after the lesson. An existing section becomes "Lesson · Section".
- */
+/** Puts a lesson's steps in a section named after the lesson. An existing section becomes "Lesson · Section". */
 const asSection = (lesson: Lesson): Lesson => ({
   ...lesson,
   steps: lesson.steps.map((step) => ({

@@ -56,9 +56,7 @@ export const hasTourEdits = (journal: string): boolean => upgradeJournal(journal
 
 const LESSON_KEY_PREFIX = 'whitewater.lesson.'
 
-/**
- * Lists the lessons in localStorage. For a damaged record, `text` is the raw stored value and `savedAt` is 0.
- */
+/** Lists the lessons in localStorage. For a damaged record, `text` is the raw stored value and `savedAt` is 0. */
 export const listLocalStorageLessons = (): { id: string; savedAt: number; text: string }[] =>
   safeLocalStorage
     .keys()

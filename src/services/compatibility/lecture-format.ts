@@ -36,16 +36,12 @@ export interface Lecture {
   readonly parts: readonly LecturePart[]
 }
 
-/**
- * One lesson, scenario or experiment in a lecture. Built-in content is referenced by ID to keep links short.
- */
+/** One lesson, scenario or experiment in a lecture. Built-in content is referenced by ID to keep links short. */
 export type LecturePart =
   | { readonly kind: 'lesson'; readonly id: string; readonly notes: string }
   | { readonly kind: 'library'; readonly id: string; readonly notes: string }
   | { readonly kind: 'own'; readonly scenario: Scenario; readonly notes: string }
-  /**
-   * A copy of a lesson that the user wrote. It may have mistakes, because it is parsed only when it is shown.
-   */
+  /** A copy of a lesson that the user wrote. It may have mistakes, because it is parsed only when it is shown. */
   | { readonly kind: 'markdown'; readonly text: string; readonly notes: string }
   | {
       readonly kind: 'experiment'
@@ -63,9 +59,7 @@ const MAX_LECTURE_DESCRIPTION_LENGTH = 300
 /** The maximum length of a lecture part's speaker notes, in UTF-16 code units. */
 const MAX_LECTURE_NOTES_LENGTH = 2000
 
-/**
- * The codec for speaker notes. It validates them but encodes nothing, so that share URLs never contain them.
- */
+/** The codec for speaker notes. It validates them but encodes nothing, so that share URLs never contain them. */
 const notes: Codec<string> = {
   ...visibleTextCodec(MAX_LECTURE_NOTES_LENGTH),
   write: () => undefined,
@@ -80,9 +74,7 @@ const source = stringCodec(
   (field) => t('{field} must be the ID or link of an experiment.', { field }),
 )
 
-/**
- * The codec for a user's own scenario, which is stored as its length in bytes followed by its usual encoding.
- */
+/** The codec for a user's own scenario, which is stored as its length in bytes followed by its usual encoding. */
 const scenario: Codec<Scenario> = {
   validate(value) {
     const checked = validateScenario(value)
@@ -124,9 +116,7 @@ const LECTURE_FIELD_CODECS: FieldCodecs<Lecture> = {
 export type LectureValidationResult =
   { readonly ok: true; readonly lecture: Lecture } | { readonly ok: false; readonly sentence: string }
 
-/**
- * Validates untrusted data as a lecture and sanitizes its name. Any error message starts with `errorPrefix`.
- */
+/** Validates untrusted data as a lecture and sanitizes its name. Any error message starts with `errorPrefix`. */
 function validateLecture(value: unknown, errorPrefix: string): LectureValidationResult {
   const issue = validateFields(value, LECTURE_FIELD_CODECS, Object.keys(LECTURE_FIELD_CODECS))
   if (issue !== null) return failure(joinSentences(errorPrefix, formatValidationIssue(issue)))

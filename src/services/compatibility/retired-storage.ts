@@ -25,10 +25,7 @@ const readKeys = (keys: readonly string[]): StoredText[] =>
 /** Holds a JSON array of `{ file, link }`, most recently edited first. Nothing writes to it anymore. */
 const EXPERIMENT_DRAFTS_KEY = 'whitewater.experiments'
 
-/**
- * Returns the drafts that the former experiment form saved, as experiment files. A damaged list counts as
- * empty.
- */
+/** Returns the drafts that the former experiment form saved, as experiment files. A damaged list counts as empty. */
 export function listExperimentDrafts(): { readonly fileName: string; readonly text: string }[] {
   try {
     const stored: ({ file?: unknown } | null)[] = JSON.parse(

@@ -41,10 +41,7 @@ const MAX_PLAY_MS = 12_000
 /** The longest that a whole solution takes to play, in milliseconds. */
 const MAX_SOLUTION_PLAY_MS = 2 * MAX_PLAY_MS
 
-/**
- * Returns the player of a run's goal steps. From the first call on, it takes over whenever the lesson reaches
- * one.
- */
+/** Returns the player of a run's goal steps. From the first call on, it takes over whenever the lesson reaches one. */
 export const getGoalPlayer = memoizePerRun((run) => new GoalPlayer(run))
 
 interface GoalStep {
@@ -53,10 +50,7 @@ interface GoalStep {
   readonly question: GoalQuestion
 }
 
-/**
- * Watches the lesson and its run, and controls playback during a goal step. It updates the lesson's
- * `attempt`.
- */
+/** Watches the lesson and its run, and controls playback during a goal step. It updates the lesson's `attempt`. */
 class GoalPlayer {
   private readonly run: Run
   /** The scenario that `outcome` is for. */
@@ -162,9 +156,7 @@ class GoalPlayer {
     getLessonStore(this.run).setState({ isAnswerRevealed: true })
   }
 
-  /**
-   * Marks an attempt that has run into its dead end within `eventCount` events, and reveals the first hint.
-   */
+  /** Marks an attempt that has run into its dead end within `eventCount` events, and reveals the first hint. */
   private checkDeadEnd({ scene, step }: GoalStep, eventCount: number): void {
     const state = getLessonStore(this.run).getState()
     const { attempt } = state
@@ -244,9 +236,7 @@ class GoalPlayer {
     if (this.scenario === scenario) this.setAttempt({ phase: 'shown' })
   }
 
-  /**
-   * Opens the scene at the step, with `moves` in place of its later interventions. Forgets any saved attempt.
-   */
+  /** Opens the scene at the step, with `moves` in place of its later interventions. Forgets any saved attempt. */
   private open({ scene, step }: GoalStep, phase: GoalAttempt['phase'], moves: readonly GoalMove[]): Scenario {
     this.saveScript(null)
     return this.openAt(withGoalMoves(scene, step, moves), step, phase)
@@ -296,10 +286,7 @@ class GoalPlayer {
     return attemptName === undefined ? null : `whitewater.attempt.${attemptName}`
   }
 
-  /**
-   * Returns the current step if it is a goal that can be attempted and playback has arrived there, or else
-   * `null`.
-   */
+  /** Returns the current step if it is a goal that can be attempted and playback has arrived there, or else `null`. */
   private getGoalStep(): GoalStep | null {
     const state = getLessonStore(this.run).getState()
     const step = getCurrentStep(state)

@@ -15,10 +15,7 @@ import { getCurrentStep, type LessonState } from './lesson-state.ts'
 /** Whether the current step asks for a prediction, which is neither graded nor marked as wrong. */
 export const isPredictionStep = (state: LessonState): boolean => getCurrentStep(state)?.isPrediction === true
 
-/**
- * Whether a step needs a caption beside its picture. A text-only step shows its text in place of a picture
- * instead.
- */
+/** Whether a step needs a caption beside its picture. A text-only step shows its text in place of a picture instead. */
 export const needsCaption = (step: LessonStep): boolean =>
   step.question !== null || (step.text !== '' && !isTextStep(step))
 

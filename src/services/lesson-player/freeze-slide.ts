@@ -14,9 +14,7 @@ import { attachStep, getLessonStore } from './lesson-state.ts'
 
 /** One of the slides of a lesson. */
 export interface SlidePosition {
-  /**
-   * The index of the slide's step in the lesson. The index after the last step stands for the lesson's recap.
-   */
+  /** The index of the slide's step in the lesson. The index after the last step stands for the lesson's recap. */
   readonly index: number
   /** A step with a question has two slides, and a step without one has a `plain` slide. */
   readonly kind: 'plain' | 'question' | 'answer'

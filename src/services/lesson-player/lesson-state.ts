@@ -54,10 +54,7 @@ export interface LessonState {
   readonly chosenAnswers: readonly number[]
   /** Whether the answer to the current step's question has been revealed. */
   readonly isAnswerRevealed: boolean
-  /**
-   * Whether the user has reopened the question after a wrong answer. The first answer is the one that is
-   * scored.
-   */
+  /** Whether the user has reopened the question after a wrong answer. The first answer is the one that is scored. */
   readonly isRetry: boolean
   /** Each server's simulated election result for a "who can win?" question; `null` until revealed. */
   readonly electionForecasts: readonly ElectionForecast[] | null
@@ -127,9 +124,7 @@ const NO_LESSON: LessonState = {
   ...INITIAL_STEP_STATE,
 }
 
-/**
- * Returns the store with the state of a run's lesson. It updates itself when a scenario is opened or edited.
- */
+/** Returns the store with the state of a run's lesson. It updates itself when a scenario is opened or edited. */
 export const getLessonStore = memoizePerRun((run) => {
   run.state.subscribe((state, before) => {
     // The list of edit operations is replaced whenever a scenario is opened or edited.
@@ -172,17 +167,11 @@ function isEdit({ undoable, redoable }: RunState, before: RunState): boolean {
   return [undoable, redoable].some((stack) => stack.at(-1)?.scenario === before.scenario)
 }
 
-/**
- * Treats an edited scenario as the user's attempt at the current goal, so that it does not suspend the
- * lesson.
- */
+/** Treats an edited scenario as the user's attempt at the current goal, so that it does not suspend the lesson. */
 export const acceptAsAttempt = (run: Run, scenario: Scenario): void =>
   getLessonStore(run).setState({ opened: { scene: null, scenario } })
 
-/**
- * Handles an edit that suspends the lesson. If the lesson had paused the run, it plays to show the edit's
- * effect.
- */
+/** Handles an edit that suspends the lesson. If the lesson had paused the run, it plays to show the edit's effect. */
 function onPresenterEdit(run: Run, scenarioBefore: Scenario): void {
   const store = getLessonStore(run)
   const { index, isAnimating } = store.getState()
@@ -193,10 +182,7 @@ function onPresenterEdit(run: Run, scenarioBefore: Scenario): void {
     store.setState({ index: Math.max(0, index - 1), isAnimating: false, ...INITIAL_STEP_STATE })
 }
 
-/**
- * Whether a paused run of `scenario` is at a goal, or where its slide stopped. Any other pause is the user's
- * own.
- */
+/** Whether a paused run of `scenario` is at a goal, or where its slide stopped. Any other pause is the user's own. */
 function isPausedByLesson(run: Run, scenario: Scenario): boolean {
   const state = getLessonStore(run).getState()
   const step = getCurrentStep(state)
@@ -265,10 +251,7 @@ export function startLesson(run: Run, lesson: Lesson, index = 0): Promise<void> 
   return jumpToStep(run, clampedIndex)
 }
 
-/**
- * Makes a step the current one without seeking or opening anything. The run must hold the step's scene
- * already.
- */
+/** Makes a step the current one without seeking or opening anything. The run must hold the step's scene already. */
 export function attachStep(run: Run, { lesson, index }: LessonPosition): void {
   const opened = { scene: lesson.steps[index]?.scene ?? null, scenario: run.state.getState().scenario }
   getLessonStore(run).setState({ ...NO_LESSON, lesson, index, opened }, true)
@@ -286,10 +269,7 @@ export function startDetour(run: Run, scenario: Scenario): void {
   void jumpToStep(run, 0)
 }
 
-/**
- * Returns to the step at which `startDetour` was called, with its answer. Returns false if there is no
- * detour.
- */
+/** Returns to the step at which `startDetour` was called, with its answer. Returns false if there is no detour. */
 export function endDetour(run: Run): boolean {
   const { detourFrom } = getLessonStore(run).getState()
   if (detourFrom === null) return false
@@ -299,9 +279,7 @@ export function endDetour(run: Run): boolean {
   return true
 }
 
-/**
- * Explains the open scenario with the given steps instead of its own. Resolves when the first one is shown.
- */
+/** Explains the open scenario with the given steps instead of its own. Resolves when the first one is shown. */
 export function explainWithSteps(run: Run, { name, steps }: Pick<Scenario, 'name' | 'steps'>): Promise<void> {
   attachStep(run, { lesson: toLesson({ ...run.state.getState().scenario, name, steps }), index: 0 })
   return jumpToStep(run, 0)
@@ -438,9 +416,7 @@ export async function jumpToStep(run: Run, index: number, answer?: Partial<StepA
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isSeeking: false })
 }
 
-/**
- * Undoes any edits that suspend the lesson, and pauses at a step's position, opening its scene if necessary.
- */
+/** Undoes any edits that suspend the lesson, and pauses at a step's position, opening its scene if necessary. */
 async function showStep(run: Run, step: LessonStep): Promise<void> {
   const { opened, isAnswerRevealed, isIdling, attempt } = getLessonStore(run).getState()
   if (isIdling) getLessonStore(run).setState({ isIdling: false })

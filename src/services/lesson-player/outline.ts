@@ -14,9 +14,7 @@ export interface OutlineSection {
 interface OutlineStep {
   readonly title: string
   readonly text: string
-  /**
-   * Where a search finds this step: the lesson or scenario that it comes from, and its 1-based number there.
-   */
+  /** Where a search finds this step: the lesson or scenario that it comes from, and its 1-based number there. */
   readonly address: BuiltInId & { readonly step: number }
 }
 
@@ -49,9 +47,7 @@ const EMPHASIS_MARKERS = /\*\*|\b_|_\b/g
 /** Text up to the first sentence-ending mark. Chinese marks need no space after them. */
 const FIRST_SENTENCE = /^.*?(?:[.?!](?=\s)|[。？！])/su
 
-/**
- * Returns a step's title or, if it has none, the first sentence of its text, question or image description.
- */
+/** Returns a step's title or, if it has none, the first sentence of its text, question or image description. */
 export function getStepLabel({ title, text, question, image }: LessonStep): string {
   if (title) return title
   const markdown = text || (question?.text ?? image?.alt ?? '')
@@ -65,9 +61,7 @@ export interface PresentedLesson {
   /** The current step, starting at 1. It is 0 on the title slide. */
   readonly stepNumber: number
   readonly goToStep: (stepNumber: number) => void
-  /**
-   * Shows another lesson, and then returns to the current step. Absent when presenting from the simulator.
-   */
+  /** Shows another lesson, and then returns to the current step. Absent when presenting from the simulator. */
   readonly showDetour?: ((lesson: Lesson, stepNumber: number) => void) | undefined
 }
 

@@ -153,10 +153,7 @@ export function hasUnrevealedAnswer({ lesson, index, isAnswerRevealed }: LessonS
   return question !== null && !isAnswerRevealed
 }
 
-/**
- * Whether the picture must avoid giving away the current question's answer. A goal has no answer to give
- * away.
- */
+/** Whether the picture must avoid giving away the current question's answer. A goal has no answer to give away. */
 export const isAnswerWithheld = (state: LessonState): boolean =>
   hasUnrevealedAnswer(state) && getCurrentStep(state)?.question?.kind !== 'goal'
 

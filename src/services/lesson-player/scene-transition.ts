@@ -10,9 +10,7 @@ import type { PlayToOptions } from '#engine/client/run/shared-clock.ts'
 
 /** The longest that playback takes from one step to the next, in milliseconds. */
 const MAX_TRANSITION_MS = { reading: 30_000, slide: 10_000, figure8Stages: 8000 } as const
-/**
- * How many times faster than normal a slide may play. Any faster, and an audience cannot follow a message.
- */
+/** How many times faster than normal a slide may play. Any faster, and an audience cannot follow a message. */
 const MAX_SLIDE_SPEEDUP = 2
 
 /**

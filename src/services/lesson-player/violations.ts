@@ -31,9 +31,7 @@ export function shouldShowViolation(frame: Frame, { lesson }: Pick<LessonState, 
   return frame.time >= (lastStepWithCluster?.at ?? 0)
 }
 
-/**
- * Finds what to blame for this frame's violation or failed invariant, or returns `null` if nothing is known.
- */
+/** Finds what to blame for this frame's violation or failed invariant, or returns `null` if nothing is known. */
 export function findCauseOfFrameViolation(run: Run, frame: Frame): ViolationCause | null {
   const { violation, end, safety, eventCount, harmlessFaults = NO_HARMLESS_FAULTS } = frame
   const hasFailedInvariant = end?.fact?.kind === 'Impossible'

@@ -26,19 +26,13 @@ import { lessonRepository } from './lesson-repository.ts'
 
 /** The outcome of `convertSavedWork`. */
 export interface Conversion {
-  /**
-   * Whether lessons were added after the call returned, so that a list requested in the meantime may lack
-   * them.
-   */
+  /** Whether lessons were added after the call returned, so that a list requested in the meantime may lack them. */
   readonly hasAdded: boolean
   /** What could not be converted. It stays where it is, and the next visit tries again. */
   readonly unreadable: readonly UnreadableStoredRecord[]
 }
 
-/**
- * Identifies a copy. `revision` grows when a tab that still runs the earlier version saves the original
- * again.
- */
+/** Identifies a copy. `revision` grows when a tab that still runs the earlier version saves the original again. */
 interface Copy {
   readonly id: string
   readonly savedAt: number
@@ -109,9 +103,7 @@ const copyOfScenario = ({ id, savedAt }: SavedScenario): Copy => ({ id: `my-${id
 
 const MARK_PREFIX = 'whitewater.converted.'
 
-/**
- * Whether this revision of a copy, or a later one, has been saved. The mark holds the last saved revision.
- */
+/** Whether this revision of a copy, or a later one, has been saved. The mark holds the last saved revision. */
 function isConverted({ id, revision }: Copy): boolean {
   const mark = safeLocalStorage.get(MARK_PREFIX + id)
   return mark !== null && Number(mark) >= revision

@@ -50,10 +50,7 @@ function estimateStepSeconds(step: LessonStep, previous: LessonStep | undefined)
   return SECONDS_PER_STEP + playbackSeconds + speakingSeconds + thinkingSeconds
 }
 
-/**
- * Estimates how long a step's scenario (its `scene`) plays before it reaches the step's simulated time, `at`
- * (µs).
- */
+/** Estimates how long a step's scenario (its `scene`) plays before it reaches the step's simulated time, `at` (µs). */
 function estimatePlaybackSeconds({ scene, at }: LessonStep, previous: LessonStep | undefined): number {
   if (scene === null || previous === undefined) return 0
   // A scenario that the previous step did not show plays from its start.
@@ -72,10 +69,7 @@ function listSpokenTexts(question: Question | null): string[] {
 
 const UNSPACED_CHARACTERS = new RegExp(UNSPACED_CHARACTER, 'gu')
 
-/**
- * Counts words. Characters of scripts that have no spaces, such as Chinese, count as a fraction of a word
- * each.
- */
+/** Counts words. Characters of scripts that have no spaces, such as Chinese, count as a fraction of a word each. */
 function countWords(text: string): number {
   const characters = text.match(UNSPACED_CHARACTERS)?.length ?? 0
   const words = text.replace(UNSPACED_CHARACTERS, ' ').split(/\s+/)

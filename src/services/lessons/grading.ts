@@ -40,9 +40,7 @@ export interface LessonGrade {
   readonly questions: readonly (LessonPoint & { readonly isAnswered: boolean; readonly isCorrect: boolean })[]
 }
 
-/**
- * Lists what earns a point in a lesson: its graded questions or, if it is assigned, what its teacher chose.
- */
+/** Lists what earns a point in a lesson: its graded questions or, if it is assigned, what its teacher chose. */
 export function listLessonPoints(lesson: Lesson): readonly LessonPoint[] {
   const { countedIds } = lesson
   return countedIds === undefined

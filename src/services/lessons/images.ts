@@ -70,10 +70,7 @@ export async function embedStoredImages(text: string): Promise<string> {
 export const hasMissingImage = (text: string): boolean =>
   listImageIds(text).some((id) => imageStore.getState()[id] === null)
 
-/**
- * Stores the images that a lesson's text refers to. Resolves to false if that fails, and a later call tries
- * again.
- */
+/** Stores the images that a lesson's text refers to. Resolves to false if that fails, and a later call tries again. */
 export async function saveImages(text: string): Promise<boolean> {
   if (unsavedIds.size === 0) return true
   // Take the IDs out of the set at once, so that an overlapping call does not store the same images again.

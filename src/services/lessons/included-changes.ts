@@ -12,10 +12,7 @@ import { findCorrectAnswer } from './grading.ts'
 /** A checksum of each included step, by its address, such as `lesson/<lesson ID>/<step ID>`. */
 export type IncludedSteps = Readonly<Record<string, number>>
 
-/**
- * Returns the checksums of a lesson's included steps. They leave out the wording, which depends on the
- * language.
- */
+/** Returns the checksums of a lesson's included steps. They leave out the wording, which depends on the language. */
 export const hashIncludedSteps = ({ steps }: Lesson): IncludedSteps =>
   Object.fromEntries(
     steps.flatMap((step) => (step.origin ? [[getAddress(step), hashStep(step.origin.step)]] : [])),
@@ -66,10 +63,7 @@ export function describeIncludedChanges(before: IncludedSteps | undefined, lesso
   )
 }
 
-/**
- * Lists the first few titles of `steps`, and says how many more there are. Returns an empty string for no
- * steps.
- */
+/** Lists the first few titles of `steps`, and says how many more there are. Returns an empty string for no steps. */
 function formatTitles(steps: readonly LessonStep[]): string {
   const titles = steps.slice(0, MAX_LISTED_TITLES).map(({ title }) => t('“{title}”', { title }))
   const unlistedCount = steps.length - titles.length

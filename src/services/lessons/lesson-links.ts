@@ -66,10 +66,7 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
   return restoreSpeakerNotes(shared)
 }
 
-/**
- * Returns the full text from which a link's `shared` text was made if this page has it, or else `shared`
- * itself.
- */
+/** Returns the full text from which a link's `shared` text was made if this page has it, or else `shared` itself. */
 function restoreSpeakerNotes(shared: string): LessonText {
   const fromWebPage = findWebPageLesson(shared)
   if (fromWebPage !== undefined) return { text: fromWebPage }

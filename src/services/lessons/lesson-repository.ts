@@ -61,10 +61,7 @@ export interface TextPatch {
   readonly text: string
 }
 
-/**
- * Returns the patch that turns `from` into `to`, by replacing what lies between their common prefix and
- * suffix.
- */
+/** Returns the patch that turns `from` into `to`, by replacing what lies between their common prefix and suffix. */
 export function diffText(from: string, to: string): TextPatch {
   const shorterLength = Math.min(from.length, to.length)
   let prefixLength = 0

@@ -40,9 +40,7 @@ function findStepIndex({ steps }: Lesson, stepId: string): number {
   return exact === -1 ? steps.findIndex(({ id }) => trimStepId(id) === stepId) : exact
 }
 
-/**
- * Returns a lesson with its number in the course before its title. The introduction and outages have none.
- */
+/** Returns a lesson with its number in the course before its title. The introduction and outages have none. */
 export function withCourseNumber(lesson: Lesson): Lesson {
   // The introduction has index 0, so the index of every other lesson is its number.
   const number = COURSE_INDEX.findIndex(({ id }) => id === lesson.id)

@@ -15,9 +15,7 @@ export function notePresentedFromEditor(savedId: string): void {
   safeSessionStorage.set(STORAGE_KEY, savedId)
 }
 
-/**
- * Opens the editor when present mode ends, if that is where it began. Returns a function that stops watching.
- */
+/** Opens the editor when present mode ends, if that is where it began. Returns a function that stops watching. */
 export const returnToEditorAfterPresenting = (savedId: string): (() => void) =>
   uiStore.subscribe((state, before) => {
     const hasEnded = isPresenting(before) && !isPresenting(state)

@@ -37,9 +37,7 @@ interface SavedLessonsState {
   readonly isPartial: boolean
   /** The IDs of the lessons that have edits which storage has not confirmed. */
   readonly unsaved: readonly string[]
-  /**
-   * The last conflict with another tab: the lesson's ID, and that of the copy to which this tab's edits went.
-   */
+  /** The last conflict with another tab: the lesson's ID, and that of the copy to which this tab's edits went. */
   readonly fork: { readonly from: string; readonly to: string } | null
 }
 
@@ -54,9 +52,7 @@ export const savedLessonStore = createErrorIsolatingStore<SavedLessonsState>({
 })
 
 const MAX_UNDO_PATCHES = 100
-/**
- * The most characters in a lesson's undo stack. The stack is saved at every key press, so it must stay small.
- */
+/** The most characters in a lesson's undo stack. The stack is saved at every key press, so it must stay small. */
 const MAX_UNDO_LENGTH = 300_000
 
 /** A random ID that identifies this tab's writes in a lesson's version vector. */
@@ -169,10 +165,7 @@ export function updateLesson(
   saveVersion({ ...entry, text, included, undo, redo: [] })
 }
 
-/**
- * Drops the oldest patches until the stack is within both limits. The newest patch is kept however long it
- * is.
- */
+/** Drops the oldest patches until the stack is within both limits. The newest patch is kept however long it is. */
 function limitUndoStack(stack: readonly TextPatch[]): readonly TextPatch[] {
   const kept: TextPatch[] = []
   let totalLength = 0
@@ -223,9 +216,7 @@ export async function restoreLesson(entry: SavedLesson): Promise<void> {
   await loadSavedLessons()
 }
 
-/**
- * Returns the title in a lesson's front matter, or a placeholder. It does not need the lesson to be valid.
- */
+/** Returns the title in a lesson's front matter, or a placeholder. It does not need the lesson to be valid. */
 export function peekLessonTitle(text: string): string {
   const [, quote, title = ''] = /^title: *(["']?)(.*)\1$/m.exec(text.replaceAll('\r', '')) ?? []
   // In YAML, only a double-quoted string has backslash escapes.
@@ -250,10 +241,7 @@ function downloadSavedLesson(id: string): void {
 
 const watchSave = createSaveFailureNotifier(lessonRepository, downloadSavedLesson)
 
-/**
- * Stores a lesson's images, and warns if that fails. Storage may have space for the text but not for an
- * image.
- */
+/** Stores a lesson's images, and warns if that fails. Storage may have space for the text but not for an image. */
 async function saveImagesOrWarn({ id, text }: SavedLesson): Promise<void> {
   if (await saveImages(text)) return
   showToast(
@@ -291,10 +279,7 @@ function clearUnsavedMark(id: string): void {
   savedLessonStore.setState({ unsaved: [...spareIds.keys()] })
 }
 
-/**
- * After a conflict with another tab, adds the copy that holds this tab's edits to the store, and tells the
- * user.
- */
+/** After a conflict with another tab, adds the copy that holds this tab's edits to the store, and tells the user. */
 function switchToCopy(entry: SavedLesson, copyId: string): void {
   savedLessonStore.setState(({ all }) => ({
     all: [{ ...entry, id: copyId }, ...without(all, copyId)],

@@ -8,10 +8,7 @@ import { matchLanguage } from '#content/locales/languages.ts'
 import { addSearchLanguage } from '#content/search/search.ts'
 import { loadCatalogForChunk } from '../ui-state/language.ts'
 
-/**
- * Downloads the course in another language than the page's, and makes it searchable. Rejects if the download
- * fails.
- */
+/** Downloads the course in another language than the page's, and makes it searchable. Rejects if the download fails. */
 export async function loadSearchLanguage(locale: string): Promise<void> {
   addSearchLanguage(await loadCatalogForChunk(matchLanguage([locale]), import.meta.url))
 }

@@ -19,9 +19,7 @@ export type OfflineStatus = SaveReport | { readonly kind: 'unknown' | 'insecure'
 /** The status of `saveAppOffline`. It stays `unknown` in builds that have no service worker. */
 export const offlineStatusStore = createStore<OfflineStatus>(() => ({ kind: 'unknown' }))
 
-/**
- * The delay before a visitor's service worker is registered, so that it does not slow the initial page load.
- */
+/** The delay before a visitor's service worker is registered, so that it does not slow the initial page load. */
 const REGISTRATION_DELAY_MS = 4000
 /**
  * How long to wait for a progress report before treating the save as interrupted, because a browser may stop
@@ -65,10 +63,7 @@ const setStatus = (status: OfflineStatus): void => offlineStatusStore.setState(s
 const hasServiceWorkerScript = (): boolean =>
   import.meta.env.PROD && document.querySelector('link[rel=manifest]') !== null
 
-/**
- * Registers the service worker once. Resolves when it is active, or to `null` if the browser does not allow
- * one.
- */
+/** Registers the service worker once. Resolves when it is active, or to `null` if the browser does not allow one. */
 function getRegistration(): Promise<ServiceWorkerRegistration | null> {
   registrationPromise ??= new Promise((resolve) => {
     void retryWithBackoff(async () => {

@@ -39,10 +39,7 @@ export async function updateUnsavedApp(registration: ServiceWorkerRegistration):
   await activateUpdate()
 }
 
-/**
- * Installs the newest service worker. Resolves to `false` if there is a new version that could not be
- * downloaded.
- */
+/** Installs the newest service worker. Resolves to `false` if there is a new version that could not be downloaded. */
 export async function downloadUpdate(registration: ServiceWorkerRegistration): Promise<boolean> {
   // Ignore a failed check, as when offline. The next visit checks again.
   await registration.update().catch(() => undefined)

@@ -116,10 +116,7 @@ function abort(transaction: Abortable): void {
 /** How long to wait for browser storage before reporting it unresponsive. The request is not cancelled. */
 export const STORAGE_TIMEOUT_MS = 3000
 
-/**
- * Settles like `promise`, or resolves to `onTimeout()` if that takes more than `ms`. Does not cancel
- * `promise`.
- */
+/** Settles like `promise`, or resolves to `onTimeout()` if that takes more than `ms`. Does not cancel `promise`. */
 export function withTimeout<T, F>(promise: Promise<T>, ms: number, onTimeout: () => F): Promise<T | F> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => resolve(onTimeout()), ms)

@@ -20,9 +20,7 @@ export function downloadScenarioBackup(run: Run): void {
   downloadFile(toScenarioFileName(scenario.name), serializeScenarioCompact(scenario))
 }
 
-/**
- * Downloads the run's scenario, set to open at the displayed position, once any pending seek has finished.
- */
+/** Downloads the run's scenario, set to open at the displayed position, once any pending seek has finished. */
 export async function downloadCurrentScenario(run: Run): Promise<void> {
   downloadScenario(await waitForScenarioToExport(run))
 }

@@ -27,9 +27,7 @@ const removeInvisibleChars = (line: string): string => revealInvisibleChars(line
 export const toScenarioFileName = (name: string): string =>
   `${toFileNameStem(translateStoredName(name)) ?? 'scenario'}.whitewater.json`
 
-/**
- * Joins the words of a name with hyphens, in lowercase. Returns `undefined` if it has no letters or digits.
- */
+/** Joins the words of a name with hyphens, in lowercase. Returns `undefined` if it has no letters or digits. */
 export const toFileNameStem = (name: string): string | undefined =>
   name
     .toLowerCase()

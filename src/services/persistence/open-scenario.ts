@@ -178,9 +178,7 @@ function saveToRepository(run: Run, record: SavedScenario): void {
   void warnIfSaveFails(id, saving).then((result) => onSaved(run, record, result))
 }
 
-/**
- * After a conflict with another tab, continues under the copy's ID. Confirms saving a scenario that was left.
- */
+/** After a conflict with another tab, continues under the copy's ID. Confirms saving a scenario that was left. */
 function onSaved(run: Run, record: SavedScenario, { id, problem }: DocumentSaveResult): void {
   const saveState = getSaveState(run)
   const wasSavedAsCopy = id !== record.id

@@ -32,10 +32,7 @@ function loadProgress(): CourseProgress {
   }
 }
 
-/**
- * Merges in the course progress that other tabs have saved. Progress only grows, so the union is always
- * correct.
- */
+/** Merges in the course progress that other tabs have saved. Progress only grows, so the union is always correct. */
 export function syncCourseProgress(): void {
   const stored = loadProgress()
   const { done, isWelcomed } = courseProgressStore.getState()

@@ -117,10 +117,7 @@ export class DocumentRepository<T extends StoredRecord> {
     return this.commit(record, copyId)
   }
 
-  /**
-   * Lists all records. If the database is slow, resolves to a partial list and passes the full one to
-   * `onLate`.
-   */
+  /** Lists all records. If the database is slow, resolves to a partial list and passes the full one to `onLate`. */
   all(onLate?: (contents: StoredDocumentListing<T>) => void): Promise<StoredDocumentListing<T>> {
     this.replayLog()
     const complete = this.database

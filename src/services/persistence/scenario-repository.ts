@@ -50,9 +50,7 @@ export class ScenarioRepository extends DocumentRepository<SavedScenario> {
     super('whitewater', { isValid: isSavedScenario, supersedes })
   }
 
-  /**
-   * Returns the most recently saved scenario, or `null` if there is none or the user switched away from it.
-   */
+  /** Returns the most recently saved scenario, or `null` if there is none or the user switched away from it. */
   async inProgress(): Promise<SavedScenario | null> {
     const saved = await this.latest()
     return saved?.left === false ? saved : null

@@ -22,9 +22,7 @@ type NavigationListener = (navigation: BrowserNavigation, hasFragmentChanged: bo
 
 const listeners = new Set<NavigationListener>()
 let navigationAbortController = new AbortController()
-/**
- * The fragment after the latest navigation or update, for detecting whether the next navigation changes it.
- */
+/** The fragment after the latest navigation or update, for detecting whether the next navigation changes it. */
 let lastFragment = ''
 
 /**
@@ -110,10 +108,7 @@ export function navigate(fragment: string, { replace = false } = {}): void {
 /** Does what the browser's Back button does. */
 export const navigateBack = (): void => history.back()
 
-/**
- * Updates the URL to match what is already shown, such as a lesson step, without notifying navigation
- * listeners.
- */
+/** Updates the URL to match what is already shown, such as a lesson step, without notifying navigation listeners. */
 export function replaceUrlFragment(fragment: string): void {
   if (readAddressBar() !== shortenPageFragment(fragment))
     history.replaceState(history.state, '', withFragment(fragment))

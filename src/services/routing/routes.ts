@@ -58,10 +58,7 @@ export type Route =
    * an encoded link; null resumes the user's work.
    */
   | { readonly kind: 'build'; readonly source: string | null }
-  /**
-   * The editor in which a teacher creates an assignment. `lesson` is the ID of a saved lesson to start it
-   * with.
-   */
+  /** The editor in which a teacher creates an assignment. `lesson` is the ID of a saved lesson to start it with. */
   | { readonly kind: 'homework'; readonly lesson: string | null }
   /** A student's view of the encoded assignment `source`. `item` is a lesson's ID or a kind of practice. */
   | {
@@ -150,9 +147,7 @@ const ROUTES: readonly RouteRule[] = [
   ],
 ]
 
-/**
- * Parses a URL fragment, including its `#`. Ignores what chat apps append to a link (see `cleanUrlFragment`).
- */
+/** Parses a URL fragment, including its `#`. Ignores what chat apps append to a link (see `cleanUrlFragment`). */
 export function parseRoute(fragment: string): Route {
   const cleaned = upgradeAddress(cleanUrlFragment(fragment))
   for (const [pattern, toRoute] of ROUTES) {
@@ -173,9 +168,7 @@ export const getScenarioLink = (route: Route): ScenarioLink | null =>
 export const COMPARISON_LINK_SEPARATOR = '~'
 const LIBRARY_PREFIX = '#/scenario/'
 
-/**
- * Parses a fragment that is known to be a scenario link. A malformed one is only rejected when it is loaded.
- */
+/** Parses a fragment that is known to be a scenario link. A malformed one is only rejected when it is loaded. */
 export function parseScenarioLink(fragment: string): ScenarioLink {
   const [first = '', second] = fragment.split(COMPARISON_LINK_SEPARATOR)
   return {
@@ -215,10 +208,7 @@ export const EXERCISES_URL_FRAGMENT = '#/learn/exercises'
 export const PRACTICE_URL_FRAGMENT = '#/learn/practice'
 /** The URL fragment of Build Raft, with the user's own program. */
 export const BUILD_URL_FRAGMENT = '#/build'
-/**
- * The URL fragment of Build Raft, with a copy of the working solution that is saved apart from the user's
- * program.
- */
+/** The URL fragment of Build Raft, with a copy of the working solution that is saved apart from the user's program. */
 export const BUILD_SOLUTION_URL_FRAGMENT = '#/build/solution'
 /** The URL fragment of the page for teachers. */
 export const TEACH_URL_FRAGMENT = '#/teach'
@@ -310,10 +300,7 @@ export function lessonUrlFragment(id: string, step: string | number = 1): string
   return typeof step === 'string' ? `${fragment}/${step}` : withStepNumber(fragment, step)
 }
 
-/**
- * Returns the URL fragment of the lesson editor with a saved lesson or a copy of another, or with a new
- * lesson.
- */
+/** Returns the URL fragment of the lesson editor with a saved lesson or a copy of another, or with a new lesson. */
 export const lessonEditorUrlFragment = (source?: string, stepNumber?: number): string =>
   ['#/write', source, stepNumber].filter((part) => part !== undefined).join('/')
 

@@ -117,10 +117,7 @@ export function applyRingToolToServer(run: Run, id: number): void {
   }
 }
 
-/**
- * Handles a click on a site: the crash tool crashes or restarts it, and any other tool selects or deselects
- * it.
- */
+/** Handles a click on a site: the crash tool crashes or restarts it, and any other tool selects or deselects it. */
 export function applyRingToolToSite(run: Run, name: string): void {
   const { tool, frame, selection, selectedSite } = run.state.getState()
   const site = frame?.topology.sites.find((candidate) => candidate.name === name)
@@ -166,9 +163,7 @@ export function applyDraftPartition(run: Run): void {
   resetRingTool(run)
 }
 
-/**
- * Returns a run's holder of the callback for picked highlights, which is `null` unless an author is picking.
- */
+/** Returns a run's holder of the callback for picked highlights, which is `null` unless an author is picking. */
 const getHighlightPicker = memoizePerRun((): { onPick: ((target: HighlightTarget) => void) | null } => ({
   onPick: null,
 }))

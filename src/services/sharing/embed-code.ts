@@ -3,9 +3,7 @@
 
 import { buildPublicUrl, getLinkReach } from './public-address.ts'
 
-/**
- * The iframe's height. It fits the window of a laptop or a phone, with space for the servers' logs on both.
- */
+/** The iframe's height. It fits the window of a laptop or a phone, with space for the servers' logs on both. */
 const EMBED_HEIGHT_PX = 600
 
 /**

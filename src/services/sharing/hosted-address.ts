@@ -15,10 +15,7 @@ export type ParsedHostedAddress =
    * - `fileHost`: The site previews or downloads an HTML file instead of running it.
    */
   | { readonly ok: false; readonly problem: 'invalid' | 'local' | 'app' | 'fileHost' }
-  /**
-   * The address shows source files. `suggestion` is where GitHub Pages would serve them, if they are on
-   * GitHub.
-   */
+  /** The address shows source files. `suggestion` is where GitHub Pages would serve them, if they are on GitHub. */
   | { readonly ok: false; readonly problem: 'repository'; readonly suggestion: string | null }
 
 /** Matches a leading scheme such as `https:`, but not a host with a port, such as `example.com:8080`. */
@@ -37,10 +34,7 @@ const PAGE_FILE = /\.(html?|php|aspx?)$/i
 const GITHUB_HOST = /^((www\.)?github|raw\.githubusercontent)\.com$/
 const OTHER_REPOSITORY_HOST =
   /^(www\.)?(gist\.github\.com|gitlab\.com|gitee\.com|bitbucket\.org|codeberg\.org)$/
-/**
- * The domains of file-sharing services and of Canvas, which preview or download an HTML file instead of
- * running it.
- */
+/** The domains of file-sharing services and of Canvas, which preview or download an HTML file instead of running it. */
 const FILE_HOST_DOMAINS = [
   'drive.google.com',
   'docs.google.com',
@@ -115,10 +109,7 @@ export function parsePageAddress(text: string, appAddress = ''): ParsedHostedAdd
 
 const toFolder = (address: string): string => address.replace(/\/(index\.html)?$/, '')
 
-/**
- * Whether an absolute address looks like that of a file in a course site or a file store, which may not run a
- * page.
- */
+/** Whether an absolute address looks like that of a file in a course site or a file store, which may not run a page. */
 export function mayNotRunPage(address: string): boolean {
   const url = parseTypedUrl(address)
   return url !== null && (isOnFileHost(url) || UPLOADED_FILE_PATH.test(url.pathname))
@@ -144,9 +135,7 @@ function parseAddress(text: string, getPath: (url: URL) => string): ParsedHosted
   return { ok: true, address: url.origin + getPath(url) }
 }
 
-/**
- * Returns where GitHub Pages would serve a repository or a file in it, or `null` if the URL names neither.
- */
+/** Returns where GitHub Pages would serve a repository or a file in it, or `null` if the URL names neither. */
 function toGitHubPages({ pathname }: URL): string | null {
   const [, owner, repository = '', path = ''] = GITHUB_PATH.exec(pathname) ?? []
   if (owner === undefined) return null

@@ -23,9 +23,7 @@ import { findPageScenario } from './page-scenario.ts'
 
 /** The destination of the QR code that an audience scans to follow along. */
 export interface QrCodeTarget {
-  /**
-   * The URL fragment of a lesson's step or of a scenario, or `null` for a lesson that is too long for a link.
-   */
+  /** The URL fragment of a lesson's step or of a scenario, or `null` for a lesson that is too long for a link. */
   readonly to: string | null
   /** What to offer if `to` makes a dense QR code, or `null` if there is nothing shorter. */
   readonly fallback: QrCodeFallback | null
@@ -60,9 +58,7 @@ export interface QrCodeFallback {
   readonly kind: 'original scenario' | 'original step' | 'picture'
 }
 
-/**
- * Returns the QR code destination for the current page. Prefers short fragments, which are easier to scan.
- */
+/** Returns the QR code destination for the current page. Prefers short fragments, which are easier to scan. */
 export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
   const route = currentRoute()
   if (route.kind === 'lesson') return getQrCodeTargetForLesson(run)

@@ -40,10 +40,7 @@ export async function encodeRunLink(run: Run, { title, note, hasLeadIn } = NO_IN
   return encodeScenarioLink(scenario, stateHash, options)
 }
 
-/**
- * Copies text to the clipboard and resolves to whether that worked. Call it synchronously from a user
- * gesture.
- */
+/** Copies text to the clipboard and resolves to whether that worked. Call it synchronously from a user gesture. */
 export async function copyTextToClipboard(text: Promise<string>): Promise<boolean> {
   try {
     // Safari requires the write to start during the click, so pass it the promise.

@@ -37,9 +37,7 @@ const WINDOW_TITLE = /(<title[^>]*>)[^<]*/
 const PLACEHOLDER_TITLE = /(<p class="placeholder-title">)[^<]*/
 const NO_SCRIPT_NOTICE = /(<noscript data-single-file[^>]*><p[^>]*>).*?(?=<\/p>)/
 
-/**
- * Returns the HTML of a saved web page. `singleFile` is that of the single-file build, without a document.
- */
+/** Returns the HTML of a saved web page. `singleFile` is that of the single-file build, without a document. */
 export function buildWebPage(singleFile: string, saved: WebPageDocument): string {
   // Without `<`, no text can end the element or start a comment in it.
   const json = JSON.stringify({ whitewaterPage: FORMAT_VERSION, ...saved }).replaceAll('<', '\\u003c')
@@ -63,10 +61,7 @@ export function buildWebPage(singleFile: string, saved: WebPageDocument): string
 
 const escapeText = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
 
-/**
- * Resolves to the document in a saved web page, or to an error message. The HTML is not parsed, let alone
- * run.
- */
+/** Resolves to the document in a saved web page, or to an error message. The HTML is not parsed, let alone run. */
 export async function readWebPageFile(file: Blob): Promise<WebPageDocument | string> {
   const html = await file.text().catch(() => null)
   if (html === null) return t('This file could not be read.')

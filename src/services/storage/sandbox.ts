@@ -16,9 +16,7 @@ export function isSandboxed(): boolean {
   }
 }
 
-/**
- * Whether another page shows this one. Its frame may block forms and downloads even if the page has storage.
- */
+/** Whether another page shows this one. Its frame may block forms and downloads even if the page has storage. */
 export const isInFrame = (): boolean => self !== top
 
 /** The warning to show if `isSandboxed` returns true. */

@@ -9,17 +9,13 @@ import { notifyChunkLoadError, showToast } from './ui-store.ts'
 export const getErrorMessage = (error: unknown): string =>
   error instanceof Error ? error.message : String(error)
 
-/**
- * Recognizes a failed `import()` by its message in Chromium, Firefox, Safari, or Vite's style sheet loader.
- */
+/** Recognizes a failed `import()` by its message in Chromium, Firefox, Safari, or Vite's style sheet loader. */
 export const isChunkLoadError = (error: unknown): boolean =>
   /dynamically imported module|importing a module script|valid JavaScript MIME type|unable to preload css/i.test(
     String(error),
   )
 
-/**
- * Shows an error toast that offers to restart the run, or to reload the page if a code chunk failed to load.
- */
+/** Shows an error toast that offers to restart the run, or to reload the page if a code chunk failed to load. */
 export function notifyUnexpectedError(run: Run, error: unknown): void {
   if (isChunkLoadError(error)) return notifyChunkLoadError()
   const restart = () => run.restart()
@@ -35,9 +31,7 @@ export function notifyUnexpectedError(run: Run, error: unknown): void {
   )
 }
 
-/**
- * Shows a toast for uncaught exceptions and unhandled rejections, which React error boundaries do not see.
- */
+/** Shows a toast for uncaught exceptions and unhandled rejections, which React error boundaries do not see. */
 export function installGlobalErrorHandlers(run: Run): void {
   addEventListener('error', ({ error }) => notifyIfOwnError(run, error))
   addEventListener('unhandledrejection', ({ reason }) => notifyIfOwnError(run, reason))

@@ -11,9 +11,7 @@ import { showToast } from './ui-store.ts'
  */
 type VolatileWork = 'program' | 'answers' | 'grades' | 'trace'
 
-/**
- * The warning for each kind of work. Only the first that applies is shown, so the most serious comes first.
- */
+/** The warning for each kind of work. Only the first that applies is shown, so the most serious comes first. */
 const WARNINGS: readonly (readonly [kind: VolatileWork, warning: string])[] = [
   ['program', t('Switching languages reloads the page and discards your code. Save it to a file first.')],
   [

@@ -19,9 +19,7 @@ export function getPreferredLanguage(): Language {
   return matchLanguage([...chosenTags.filter((tag) => tag !== null), ...navigator.languages])
 }
 
-/**
- * The further catalog files that each chunk needs in the active language. Unset if the catalog is not split.
- */
+/** The further catalog files that each chunk needs in the active language. Unset if the catalog is not split. */
 let filesByChunk: CatalogFile['filesByChunk']
 
 /**

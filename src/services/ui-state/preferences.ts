@@ -72,9 +72,7 @@ function setTheme(theme: Theme): void {
   preferencesStore.setState({ theme })
 }
 
-/**
- * Switches between light and dark. If the result matches the system theme, the app follows the system again.
- */
+/** Switches between light and dark. If the result matches the system theme, the app follows the system again. */
 export function toggleTheme(): void {
   const nextTheme = preferencesStore.getState().dark ? 'light' : 'dark'
   const systemTheme = darkSchemeQuery().matches ? 'dark' : 'light'

@@ -12,10 +12,7 @@ export function reloadPage(): void {
   activateUpdate().then(reload, reload)
 }
 
-/**
- * Like `reloadPage`, but only if the host answers. Otherwise the browser's error page might replace a working
- * tab.
- */
+/** Like `reloadPage`, but only if the host answers. Otherwise the browser's error page might replace a working tab. */
 export function reloadPageIfOnline(): void {
   // A HEAD request really reaches the host, because the service worker answers only GET requests.
   fetch(location.href, { method: 'HEAD', cache: 'no-store' }).then(reloadPage, () => undefined)

@@ -28,10 +28,7 @@ interface SvgTextOptions extends FontStyle {
 /** For each text alignment, the fraction of the width that lies left of the anchor point. */
 const ANCHOR_OFFSETS: Readonly<Record<string, number>> = { middle: 0.5, end: 1 }
 
-/**
- * Returns SVG markup for a line of text: outline paths if all glyphs are available, or else a `<text>`
- * element.
- */
+/** Returns SVG markup for a line of text: outline paths if all glyphs are available, or else a `<text>` element. */
 export function renderTextAsSvg(options: SvgTextOptions): string {
   const { text, fill, alpha = 1, halo } = options
   const outline = getTextOutline(text, options)

@@ -13,7 +13,7 @@ import { afterEventsAt, beforeEventsAt, type StoredPosition } from '#core/simula
 import { buildDecisionQuestion } from '../../decisions/decision-step.ts'
 import { describeDuration } from '../../narration/sentence.ts'
 import type { LessonStep, LessonStepAssertions } from '../lesson.ts'
-import { claimsSyntax } from './claims.ts'
+import { assertionsSyntax } from './conditions.ts'
 import type { StepFields } from './fields.ts'
 import { GOAL_FIELD_SYNTAXES } from './goal.ts'
 import { interventionSyntax } from './interventions.ts'
@@ -115,7 +115,7 @@ const describeFalseAssertions = (unmet: UnmetConditions, parentField?: string): 
 
 /** Formats one assertion as a line of YAML, such as `leaders: [S1]` or `afterWhatIf: {committed: 2}`. */
 function formatAssertion(name: string, value: unknown, parentField: string | undefined): string {
-  const data: YamlData = Object(claimsSyntax.write({ [name]: value }))[name]
+  const data: YamlData = Object(assertionsSyntax.write({ [name]: value }))[name]
   const [line = ''] = formatYamlFields(parentField ? { [parentField]: { [name]: data } } : { [name]: data })
   return line
 }

@@ -20,7 +20,7 @@ import {
   OMITTABLE_DETAILS,
   type StepDetails,
 } from '../lesson.ts'
-import { claimsSyntax, conditionsSyntax } from './claims.ts'
+import { assertionsSyntax, conditionsSyntax } from './conditions.ts'
 import { MarkdownError } from './error.ts'
 import { QUESTION_FIELD_SYNTAXES, type QuestionFields } from './questions.ts'
 import {
@@ -152,7 +152,7 @@ const STEP_FIELD_SYNTAXES: FieldSyntaxes<StepFields> = {
   predict: booleanSyntax,
   ...QUESTION_FIELD_SYNTAXES,
   deadEnd: conditionsSyntax,
-  expect: claimsSyntax,
+  expect: assertionsSyntax,
   review: booleanSyntax,
 }
 

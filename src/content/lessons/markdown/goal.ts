@@ -16,7 +16,7 @@ import {
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
-import { conditionsSyntax } from './claims.ts'
+import { conditionsSyntax } from './conditions.ts'
 import { interventionSyntax } from './interventions.ts'
 import {
   booleanSyntax,

@@ -133,10 +133,7 @@ export function explainVoteRefusal({
   }
 }
 
-/**
- * Explains why the candidate's log is less up-to-date than the voter's: by last term, or else by length
- * (§5.4.1).
- */
+/** Explains why the candidate's log is less up-to-date than the voter's: by last term, or else by length (§5.4.1). */
 function explainLogBehind(
   { mine: voterLast, theirs: candidateLast }: VoteRefusalReason & { kind: 'LogBehind' },
   server: ServerId,

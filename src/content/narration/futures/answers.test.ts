@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '#analysis/ask/ask.ts'
-import type { CommitRecoveryStep } from '#analysis/ask/commit-recovery.ts'
+import type { CommitRecoveryAction } from '#analysis/ask/commit-recovery.ts'
 import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
 import { analyzeEntryLoss, type EntryLossAnalysis } from '#analysis/ask/loss.ts'
 import { logIndex, type Micros, serverId, term } from '#core/base/ids.ts'
@@ -109,7 +109,7 @@ test('states what must happen before explaining why', () => {
   )
 })
 
-const back = (id: number): CommitRecoveryStep => ({ kind: 'Restart', server: serverId(id) })
+const back = (id: number): CommitRecoveryAction => ({ kind: 'Restart', server: serverId(id) })
 
 test('counts the running and required servers when there is no majority', () => {
   const progress: ClusterProgressAnalysis = {

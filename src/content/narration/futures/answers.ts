@@ -6,7 +6,7 @@
 // then cannot rely on Raft's guarantees.
 
 import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '#analysis/ask/ask.ts'
-import type { CommitRecoveryPlan, CommitRecoveryStep } from '#analysis/ask/commit-recovery.ts'
+import type { CommitRecoveryAction, CommitRecoveryPlan } from '#analysis/ask/commit-recovery.ts'
 import type { EntryLossAnalysis } from '#analysis/ask/loss.ts'
 import type { CommitObstacle } from '#analysis/queries/cluster.ts'
 import type { CommandConflict } from '#analysis/queries/world.ts'
@@ -418,7 +418,7 @@ function describeAlternatives({ alternatives }: CommitRecoveryPlan): readonly st
  * Lists the actions that would let a stalled cluster commit, as in
  * `heal the network, then have S2 win an election`. `remedy` must not be empty.
  */
-function describeRemedy(remedy: readonly CommitRecoveryStep[]): string {
+function describeRemedy(remedy: readonly CommitRecoveryAction[]): string {
   const repairs = remedy.filter(({ kind }) => kind !== 'Elect' && kind !== 'Command')
   const elections = remedy.filter(({ kind }) => kind === 'Elect')
   const commands = remedy.filter(({ kind }) => kind === 'Command')
@@ -428,7 +428,7 @@ function describeRemedy(remedy: readonly CommitRecoveryStep[]): string {
     .reduce((steps, nextSteps) => t(/* id: remedyPhases */ '{steps}, then {nextSteps}', { steps, nextSteps }))
 }
 
-function describeAction(action: CommitRecoveryStep): string {
+function describeAction(action: CommitRecoveryAction): string {
   switch (action.kind) {
     case 'Heal':
       return t(/* id: healNetwork */ 'heal the network')

@@ -117,10 +117,7 @@ const isWrite = (operation: ObservedClientOperation): boolean =>
 /** Returns the place of an operation's response, or `Infinity` if it has none. */
 const answeredAt = ({ answered }: ObservedClientOperation): number => answered?.place ?? Infinity
 
-/**
- * Keeps the writes whose values the required operations read, directly or through a chain of
- * compare-and-sets.
- */
+/** Keeps the writes whose values the required operations read, directly or through a chain of compare-and-sets. */
 function relevantWrites(
   required: readonly ObservedClientOperation[],
   writes: readonly ObservedClientOperation[],

@@ -155,9 +155,7 @@ export class PerKeyLinearizationSet {
     return new PerKeyLinearizationSet({ kind: 'no', possible }, [], [], [])
   }
 
-  /**
-   * Handles the response to an operation that overlaps no other. Returns `null` if a full search is needed.
-   */
+  /** Handles the response to an operation that overlaps no other. Returns `null` if a full search is needed. */
   private answerWithoutConcurrency(
     { invoked }: PendingOperation,
     { valueRead, valueWritten }: KeyValueAccess,

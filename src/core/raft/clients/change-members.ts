@@ -39,19 +39,13 @@ import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
 import { appendConfiguration, finishConfigurationChange } from '../replication/membership.ts'
 import * as report from '../reports/commitment.ts'
 
-/**
- * How many replication rounds new servers get to catch up before the leader gives up adding them (Thesis
- * §4.2.1).
- */
+/** How many replication rounds new servers get to catch up before the leader gives up adding them (Thesis §4.2.1). */
 const MAX_CATCH_UP_ROUNDS = 10
 
 /** The share of the committed entries that a learner must have before it can be promoted. etcd uses the same. */
 const MIN_PROMOTION_PROGRESS = 0.9
 
-/**
- * Handles a client's request to add, promote or remove servers (§6, Thesis §4.1). The server must be the
- * leader.
- */
+/** Handles a client's request to add, promote or remove servers (§6, Thesis §4.1). The server must be the leader. */
 export function onMembershipChangeRequest(
   server: Server,
   request: ClientRequest,
@@ -309,9 +303,7 @@ function isCaughtUp(server: Server, id: ServerId, upTo: number): boolean {
   return peer !== undefined && peer.ackedRpc > 0 && peer.matchIndex >= upTo
 }
 
-/**
- * Aborts a membership change whose new servers failed to catch up, and notifies the client (Thesis §4.2.1).
- */
+/** Aborts a membership change whose new servers failed to catch up, and notifies the client (Thesis §4.2.1). */
 export function abandonMembershipChange(server: Server, context: RaftContext): void {
   const { change } = server
   if (change === null) return

@@ -73,9 +73,7 @@ function onExtensionRequest(server: Server, request: ClientRequest, context: Raf
   else onMembershipChangeRequest(server, request, command, context)
 }
 
-/**
- * Tells a client to retry, because a new command would delay the ongoing leadership transfer (Thesis §3.10).
- */
+/** Tells a client to retry, because a new command would delay the ongoing leadership transfer (Thesis §3.10). */
 function rejectDuringTransfer(
   server: Server,
   request: ClientRequest,

@@ -160,10 +160,7 @@ export function leaseExpiryTime(
   return leaseStart > 0 ? ((leaseStart + settings.electionTimeoutMin) as Micros) : now
 }
 
-/**
- * Discards the read lease after a settings change. Only replies to new RPCs can establish another
- * (Thesis §6.4.1).
- */
+/** Discards the read lease after a settings change. Only replies to new RPCs can establish another (Thesis §6.4.1). */
 export function invalidateLease(server: Server, { now }: RaftContext): void {
   // A non-leader acts as if it had just heard from a leader, so it refuses to vote for the length of a lease.
   if (server.role !== 'leader') server.heardAt = now

@@ -16,10 +16,7 @@ export function scheduleQuorumCheck(server: Server, context: RaftContext): void 
   if (isLeaderStickinessEnabled(settings)) server.quorumDue = (now + settings.electionTimeoutMin) as Micros
 }
 
-/**
- * Makes the leader step down unless a majority of voters replied within the minimum election timeout (Thesis
- * §6.2).
- */
+/** Makes the leader step down unless a majority of voters replied within the minimum election timeout (Thesis §6.2). */
 export function checkQuorum(server: Server, context: RaftContext): void {
   server.quorumDue = NEVER
   if (!isLeaderStickinessEnabled(context.settings)) return

@@ -9,9 +9,7 @@ import type { RuleValues } from '../model/rules.ts'
 import { isVotingMember, type Server } from '../model/server.ts'
 import * as report from '../reports/elections.ts'
 
-/**
- * Restarts the election timer with a random timeout (§5.2), or stops it for a leader or an ineligible server.
- */
+/** Restarts the election timer with a random timeout (§5.2), or stops it for a leader or an ineligible server. */
 export function resetElectionTimer(server: Server, context: RaftContext): void {
   server.electionSetAt = context.now
   const needsTimer = server.role !== 'leader' && findReasonNotToStartElection(server) === null

@@ -46,10 +46,7 @@ function appendNoOp(server: Server, context: RaftContext): void {
   report.noOpAppended(server, index, context)
 }
 
-/**
- * Appends an entry in the leader's current term, persists it and returns it (§5.3). The caller queues
- * replication.
- */
+/** Appends an entry in the leader's current term, persists it and returns it (§5.3). The caller queues replication. */
 export function appendLeaderEntry(
   server: Server,
   command: EntryPayload,

@@ -44,10 +44,7 @@ export interface RequestId {
   readonly client: ClientId
   /** The client's sequence number for this request, starting at 1. */
   readonly serial: number
-  /**
-   * The session ID, which is the index of the entry that opened the session (Thesis §6.3), or `null` without
-   * one.
-   */
+  /** The session ID, which is the index of the entry that opened the session (Thesis §6.3), or `null` without one. */
   readonly session: LogIndex | null
   /**
    * The serial number of the client's oldest unanswered request. Servers may discard the results of older
@@ -68,10 +65,7 @@ export type EntryPayload =
   | { readonly kind: 'OpenSession'; readonly most: number }
   /** The cluster's configuration from this entry on (§6). */
   | { readonly kind: 'Configuration'; readonly configuration: Configuration }
-  /**
-   * A log entry imported from a recorded trace. `text` is its label, or empty if the trace records only
-   * terms.
-   */
+  /** A log entry imported from a recorded trace. `text` is its label, or empty if the trace records only terms. */
   | { readonly kind: 'Recorded'; readonly text: string }
 
 /** The result that is returned to the client. `value` is `null` if the key does not exist. */
@@ -81,9 +75,7 @@ export type CommandResult =
   /** A CompareAndSet changed nothing, because the key's `value` was not the expected one. */
   | { readonly kind: 'Mismatch'; readonly value: string | null }
   | { readonly kind: 'SessionOpened'; readonly session: LogIndex }
-  /**
-   * The client's session has expired, so it is unknown whether an earlier attempt took effect (Thesis §6.3).
-   */
+  /** The client's session has expired, so it is unknown whether an earlier attempt took effect (Thesis §6.3). */
   | { readonly kind: 'SessionExpired' }
   | { readonly kind: 'ChangeRefused'; readonly why: MembershipRefusalReason | 'NotCaughtUp' }
 

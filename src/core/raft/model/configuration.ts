@@ -5,9 +5,7 @@ import type { LogIndex, ServerId } from '../../base/ids.ts'
 
 /** The servers that may vote (§6). During joint consensus, it holds both the old and the new voters. */
 export interface Configuration {
-  /**
-   * The voting servers (C-old during joint consensus), sorted by ID. Empty if the members are not known yet.
-   */
+  /** The voting servers (C-old during joint consensus), sorted by ID. Empty if the members are not known yet. */
   readonly voters: readonly ServerId[]
   /** The new voters (C-new) during joint consensus, otherwise `null`. */
   readonly next: readonly ServerId[] | null

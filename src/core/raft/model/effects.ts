@@ -13,10 +13,7 @@ import type { RaftSettings } from './settings.ts'
 export interface RaftEffects {
   /** Hands a message to the network, which may lose, delay, duplicate or reorder it. */
   send(message: Message): void
-  /**
-   * Writes currentTerm, votedFor, log and snapshot to disk. Messages that depend on the write wait for it
-   * (§5.1).
-   */
+  /** Writes currentTerm, votedFor, log and snapshot to disk. Messages that depend on the write wait for it (§5.1). */
   persist(server: Server): void
   /** Records what the server did and why. Captions and the event log are written from these facts. */
   fact(fact: RaftFact): void
@@ -44,10 +41,7 @@ export interface RaftContext {
   electionTimeout(): Micros
 }
 
-/**
- * Thrown when a server reaches a state that correct Raft rules out. The simulator catches it and halts the
- * run.
- */
+/** Thrown when a server reaches a state that correct Raft rules out. The simulator catches it and halts the run. */
 export class InvariantViolationError extends Error {
   readonly server: Server
   readonly what: InvariantViolation

@@ -103,10 +103,7 @@ export interface VoteTally {
   readonly joint: { readonly votes: number; readonly needed: number } | null
 }
 
-/**
- * What a server can report about the PreVote phase (Thesis §9.6). `term` is the proposed term of the
- * election.
- */
+/** What a server can report about the PreVote phase (Thesis §9.6). `term` is the proposed term of the election. */
 export type PreVoteFact =
   | {
       readonly kind: 'PreVoteStarted'

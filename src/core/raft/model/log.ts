@@ -174,10 +174,7 @@ export function firstIndexOfTerm(log: Log, index: LogIndex): LogIndex {
   return logIndex(first)
 }
 
-/**
- * Searches backward from an index for the last entry of a term. Returns its index, or `null` if there is
- * none.
- */
+/** Searches backward from an index for the last entry of a term. Returns its index, or `null` if there is none. */
 export function lastIndexOfTerm(log: Log, wantedTerm: Term, from: LogIndex): LogIndex | null {
   for (let i: number = Math.min(from, log.length); i >= Math.max(1, log.base); i--) {
     const entryTerm = termAt(log, logIndex(i))

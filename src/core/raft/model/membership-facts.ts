@@ -5,10 +5,7 @@ import type { LogIndex, Micros, ServerId } from '../../base/ids.ts'
 import type { MembershipRefusalReason } from './commands.ts'
 import type { Configuration } from './configuration.ts'
 
-/**
- * What a server can report about configuration changes and about new servers catching up (§6, Thesis chapter
- * 4).
- */
+/** What a server can report about configuration changes and about new servers catching up (§6, Thesis chapter 4). */
 export type MembershipFact =
   /** The leader appended a configuration entry at `index`. `was` is the configuration that it replaces. */
   | {

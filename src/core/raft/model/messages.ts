@@ -34,10 +34,7 @@ export interface RequestVote extends PeerEnvelope {
   readonly candidateId: ServerId
   readonly lastLogIndex: LogIndex
   readonly lastLogTerm: Term
-  /**
-   * Set during a leadership transfer, so that servers vote even though they have an active leader
-   * (Thesis §4.2.3).
-   */
+  /** Set during a leadership transfer, so that servers vote even though they have an active leader (Thesis §4.2.3). */
   readonly transfer: boolean
 }
 
@@ -64,9 +61,7 @@ export interface PreVoteReply extends PeerEnvelope {
   readonly requestTerm: Term
 }
 
-/**
- * A leader's request to replicate log entries, or a heartbeat if it has none (Figure 2, "AppendEntries RPC").
- */
+/** A leader's request to replicate log entries, or a heartbeat if it has none (Figure 2, "AppendEntries RPC"). */
 export interface AppendEntries extends PeerEnvelope {
   readonly kind: 'AppendEntries'
   readonly leaderId: ServerId
@@ -82,9 +77,7 @@ export interface AppendEntries extends PeerEnvelope {
 export const indexOfLastNewEntry = ({ prevLogIndex, entries }: AppendEntries): LogIndex =>
   logIndex(prevLogIndex + entries.length)
 
-/**
- * The response to AppendEntries. It echoes parts of the request so that the leader can detect stale replies.
- */
+/** The response to AppendEntries. It echoes parts of the request so that the leader can detect stale replies. */
 export interface AppendEntriesReply extends PeerEnvelope {
   readonly kind: 'AppendEntriesReply'
   readonly success: boolean
@@ -99,10 +92,7 @@ export interface AppendEntriesReply extends PeerEnvelope {
   readonly conflict: LogConflictHint | null
 }
 
-/**
- * Tells the leader where a consistency check failed, so that it can back up a whole term at a time (end of
- * §5.3).
- */
+/** Tells the leader where a consistency check failed, so that it can back up a whole term at a time (end of §5.3). */
 export interface LogConflictHint {
   /** The term of the conflicting entry; `null` if the log is too short to have one. */
   readonly conflictTerm: Term | null
@@ -121,10 +111,7 @@ export interface InstallSnapshot extends PeerEnvelope {
   /** The size of this chunk in bytes. */
   readonly bytes: number
   readonly done: boolean
-  /**
-   * The whole snapshot, carried instead of real chunk data. The receiver installs it only after the last
-   * chunk.
-   */
+  /** The whole snapshot, carried instead of real chunk data. The receiver installs it only after the last chunk. */
   readonly snapshot: Snapshot
   readonly rpcId: number
 }
@@ -180,18 +167,14 @@ export interface ClientRequest extends Envelope {
   readonly command: ClientCommand
 }
 
-/**
- * A server's response to a client. A `null` result tells the client to retry, at the leader if one is named.
- */
+/** A server's response to a client. A `null` result tells the client to retry, at the leader if one is named. */
 export interface ClientReply extends Envelope {
   readonly kind: 'ClientReply'
   readonly from: ServerId
   readonly to: ClientId
   readonly serial: number
   readonly result: CommandResult | null
-  /**
-   * The log index that the server had applied or committed when it answered, or 0 if the reply has no result.
-   */
+  /** The log index that the server had applied or committed when it answered, or 0 if the reply has no result. */
   readonly upTo: LogIndex
 }
 

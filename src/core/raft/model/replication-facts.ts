@@ -120,9 +120,7 @@ export type ReplicationOptimizationFact =
   /** The leader began collecting commands, to replicate them together at time `due` (Thesis §10.2.2). */
   | { readonly kind: 'BatchStarted'; readonly due: Micros }
   | { readonly kind: 'BatchSent'; readonly first: LogIndex; readonly last: LogIndex }
-  /**
-   * The leader postponed sending entries because follower `to` has too many unanswered RPCs (Thesis §10.2.2).
-   */
+  /** The leader postponed sending entries because follower `to` has too many unanswered RPCs (Thesis §10.2.2). */
   | { readonly kind: 'PipelineFull'; readonly to: ServerId; readonly inFlight: number }
   /** The leader started pipelining to a follower (`replicate`), or went back to one request at a time (`probe`). */
   | {
@@ -140,9 +138,7 @@ type AppendEntriesRefusalReason =
   | { readonly kind: 'LogTooShort'; readonly prevLogIndex: LogIndex; readonly lastLogIndex: LogIndex }
   | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
 
-/**
- * What a server can report about committing and applying entries (§5.3, §5.4.2). Index ranges are inclusive.
- */
+/** What a server can report about committing and applying entries (§5.3, §5.4.2). Index ranges are inclusive. */
 export type CommitFact =
   | {
       readonly kind: 'Committed'
@@ -170,10 +166,7 @@ export type CommitFact =
     }
   | { readonly kind: 'Applied'; readonly first: LogIndex; readonly last: LogIndex }
 
-/**
- * What a server can report about taking, sending and installing snapshots (§7). Sizes and offsets are in
- * bytes.
- */
+/** What a server can report about taking, sending and installing snapshots (§7). Sizes and offsets are in bytes. */
 export type SnapshotFact =
   | (RemovedEntries & {
       readonly kind: 'SnapshotTaken'

@@ -33,10 +33,7 @@ import { listStoredConfigurations, type Snapshot } from './state-machine.ts'
  */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
-/**
- * The state that survives a crash: Figure 2's "Persistent state on all servers", plus the latest snapshot
- * (§7).
- */
+/** The state that survives a crash: Figure 2's "Persistent state on all servers", plus the latest snapshot (§7). */
 export interface PersistentState {
   currentTerm: Term
   votedFor: ServerId | null
@@ -124,10 +121,7 @@ export interface RaftPeerState {
   matchIndex: LogIndex
   /** The peer's response to this server's current request for a vote or pre-vote. */
   vote: 'awaited' | 'granted' | 'refused'
-  /**
-   * Why an AppendEntries to this peer is queued, or `null` if none is. `handleInput` sends it before
-   * returning.
-   */
+  /** Why an AppendEntries to this peer is queued, or `null` if none is. `handleInput` sends it before returning. */
   sendReason: AppendEntriesReason | null
   /** The ID of the latest unanswered RPC that carried entries or a snapshot chunk, or 0 if there is none. */
   unackedRpcId: number
@@ -148,9 +142,7 @@ export interface RaftPeerState {
   ackedRpc: number
   /** When the latest RPC that the peer has answered was sent, or -1 if unknown. Read leases start from it. */
   ackedSentAt: Micros
-  /**
-   * The snapshot being sent to this peer and the number of bytes acknowledged, or `null` if there is none.
-   */
+  /** The snapshot being sent to this peer and the number of bytes acknowledged, or `null` if there is none. */
   sending: { readonly snapshot: Snapshot; readonly offset: number } | null
 }
 
@@ -191,10 +183,7 @@ export interface PendingRead {
   readonly client: ClientId
   readonly serial: number
   readonly key: string
-  /**
-   * The readIndex: commitIndex when the read started. `null` until the leader has committed an entry in its
-   * term.
-   */
+  /** The readIndex: commitIndex when the read started. `null` until the leader has committed an entry in its term. */
   readonly index: LogIndex | null
   /** The ID of the last RPC sent before the read started. Only replies to later RPCs confirm leadership. */
   readonly after: number

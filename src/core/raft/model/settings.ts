@@ -64,9 +64,7 @@ export interface RaftSettings {
   readonly followerReads: 'off' | 'readIndex' | 'stale'
   /** How long a leader collects commands to send them together (Thesis §10.2.2); 0 sends each at once. */
   readonly batchDelay: Micros
-  /**
-   * Maximum number of non-empty AppendEntries in flight per follower (Thesis §10.2.2). 0 disables pipelining.
-   */
+  /** Maximum number of non-empty AppendEntries in flight per follower (Thesis §10.2.2). 0 disables pipelining. */
   readonly pipeline: number
   /** Whether a leader sends entries while it is still writing them to its own disk (Thesis §10.2.1). */
   readonly parallelWrite: boolean

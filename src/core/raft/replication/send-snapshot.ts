@@ -68,10 +68,7 @@ export function sendSnapshot(
   })
 }
 
-/**
- * Handles the reply to a snapshot chunk: sends the next chunk, or resumes log replication after the last one
- * (§7).
- */
+/** Handles the reply to a snapshot chunk: sends the next chunk, or resumes log replication after the last one (§7). */
 export function onInstallSnapshotReply(
   server: Server,
   reply: InstallSnapshotReply,

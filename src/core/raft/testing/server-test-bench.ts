@@ -45,9 +45,7 @@ export type RecordedServerEffect =
   | { readonly kind: 'emitted'; readonly fact: ServerFact }
   | { readonly kind: 'stored'; readonly term: number; readonly votedFor: number | null; readonly log: string }
 
-/**
- * The initial state of a server under test. `log` has one digit per entry, giving its term, such as `'1123'`.
- */
+/** The initial state of a server under test. `log` has one digit per entry, giving its term, such as `'1123'`. */
 export interface TestServerOptions {
   readonly id?: number
   readonly servers?: number

@@ -90,10 +90,7 @@ export function lastMessageSentToServer2<Kind extends Message['kind']>(
   return found
 }
 
-/**
- * Makes server S2 refuse an AppendEntries because its log is empty. A leader that has a snapshot then sends
- * it.
- */
+/** Makes server S2 refuse an AppendEntries because its log is empty. A leader that has a snapshot then sends it. */
 export function deliverEmptyLogRefusal(
   bench: ServerTestBench,
   request: AppendEntries = lastMessageSentToServer2(bench, 'AppendEntries'),

@@ -12,10 +12,7 @@ export class DecodeError extends Error {
   }
 }
 
-/**
- * Builds the binary data of a share URL. Varints are unsigned LEB128, and fixed-size integers are
- * little-endian.
- */
+/** Builds the binary data of a share URL. Varints are unsigned LEB128, and fixed-size integers are little-endian. */
 export class ByteWriter {
   private readonly bytes: number[] = []
 

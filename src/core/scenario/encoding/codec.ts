@@ -94,9 +94,7 @@ export const visibleTextCodec = (maxLength: number): Codec<string> =>
       }),
   )
 
-/**
- * Creates a codec for one of a fixed list of strings. Share URLs store the index, so never reorder `options`.
- */
+/** Creates a codec for one of a fixed list of strings. Share URLs store the index, so never reorder `options`. */
 export const enumCodec = <T extends string>(options: readonly T[]): Codec<T> => ({
   validate: (value) =>
     options.some((option) => option === value)
@@ -160,10 +158,7 @@ export const arrayCodec = <T>(item: Codec<T>, maxLength: number): Codec<readonly
 /** A codec for each field of the object type `T`. */
 export type FieldCodecs<T> = { readonly [Name in keyof T]: Codec<T[Name]> }
 
-/**
- * Creates a codec for objects with exactly these fields. Share URLs store them in order, so never reorder
- * `fields`.
- */
+/** Creates a codec for objects with exactly these fields. Share URLs store them in order, so never reorder `fields`. */
 export function objectCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> {
   const namedCodecs = Object.entries(fields) as [keyof T & string, Codec<T[keyof T]>][]
   return {

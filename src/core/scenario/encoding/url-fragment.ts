@@ -151,10 +151,7 @@ export function toBase64url(bytes: Uint8Array): string {
   return pendingBitCount === 0 ? text : text + ALPHABET[(pending << (6 - pendingBitCount)) & 63]
 }
 
-/**
- * Decodes unpadded base64url, or returns `null` on an invalid character. `whole` is false if it ends
- * mid-byte.
- */
+/** Decodes unpadded base64url, or returns `null` on an invalid character. `whole` is false if it ends mid-byte. */
 export function fromBase64url(text: string): { bytes: Uint8Array<ArrayBuffer>; whole: boolean } | null {
   const bytes = new Uint8Array(Math.floor((text.length * 6) / 8))
   // Each character adds 6 bits to `pending`, and every 8 of them become a byte.
@@ -186,10 +183,7 @@ export function crc32(bytes: Uint8Array, previousCrc = 0): number {
   return ~crc >>> 0
 }
 
-/**
- * The subset of `TransformStream` used here. It is declared locally so that this module needs no DOM or Node
- * types.
- */
+/** The subset of `TransformStream` used here. It is declared locally so that this module needs no DOM or Node types. */
 interface Transform {
   readonly writable: {
     getWriter(): { write(chunk: Uint8Array): Promise<void>; close(): Promise<void> }

@@ -32,9 +32,7 @@ interface BaseDefinition {
   readonly group: SettingGroup
   /** A one-line description for the user. */
   readonly about: string
-  /**
-   * The section of the paper or thesis that covers the setting, or `null` if it is not part of the protocol.
-   */
+  /** The section of the paper or thesis that covers the setting, or `null` if it is not part of the protocol. */
   readonly rule: PaperSection | null
 }
 

@@ -161,10 +161,7 @@ function* rangeWarnings(settings: Settings): Generator<SettingsWarning> {
   }
 }
 
-/**
- * Returns warnings about timings that prevent a stable leader, which needs broadcastTime ≪ electionTimeout
- * (§5.6).
- */
+/** Returns warnings about timings that prevent a stable leader, which needs broadcastTime ≪ electionTimeout (§5.6). */
 function* electionWarnings(settings: Settings): Generator<SettingsWarning> {
   const { electionTimeoutMin: shortestTimeout, heartbeatInterval: heartbeat } = settings
   const longestTimeout = Math.max(shortestTimeout, settings.electionTimeoutMax)

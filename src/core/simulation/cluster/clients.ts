@@ -61,10 +61,7 @@ export interface ClientOperation {
   readonly sentAt: Micros
   /** The recipient of the latest attempt. */
   readonly server: ServerId
-  /**
-   * The servers to which the client has sent this command, one per attempt. Cleared once it has tried them
-   * all.
-   */
+  /** The servers to which the client has sent this command, one per attempt. Cleared once it has tried them all. */
   readonly tried: readonly ServerId[]
   /**
    * The command's status. A `waiting` or `backing off` command is retried at time `dueAt`, and a `no session`

@@ -14,10 +14,7 @@ import type { Client, ClientContext } from './clients.ts'
 import type { Host } from './host.ts'
 import type { InFlightMessage, Network } from './network.ts'
 
-/**
- * The part of the simulation (`World`) that event handlers may use. It offers no way to advance or rewind
- * time.
- */
+/** The part of the simulation (`World`) that event handlers may use. It offers no way to advance or rewind time. */
 export interface SimulationEventContext {
   readonly setup: SimulationConfig
   readonly now: Micros

@@ -31,10 +31,7 @@ interface CachedLog {
   readonly cause: number
 }
 
-/**
- * The state of a simulated disk. It performs one write at a time and coalesces later requests into the next
- * write.
- */
+/** The state of a simulated disk. It performs one write at a time and coalesces later requests into the next write. */
 interface DiskWriteState {
   /**
    * The data being written, or `null` when the disk is idle. `logVersion` and `cache` are as of the
@@ -51,10 +48,7 @@ interface DiskWriteState {
   requestedWriteCount: number
   /** The number of write requests that will be durable once the current write finishes. */
   lastRequestInWrite: number
-  /**
-   * The outgoing messages that are waiting for the disk, each with the number of the write that must finish
-   * first.
-   */
+  /** The outgoing messages that are waiting for the disk, each with the number of the write that must finish first. */
   heldMessages: { readonly message: Message; readonly needs: number }[]
   /** How long a write to this disk takes, or `null` to use the cluster's `diskLatency` setting. */
   latency: Micros | null
@@ -82,10 +76,7 @@ const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
 /** The simulated machine that a server runs on, with its process state, disk and clock. */
 export interface Host {
   readonly id: ServerId
-  /**
-   * The Raft server's in-memory state. While the host is down, this is the state that the server will restart
-   * with.
-   */
+  /** The Raft server's in-memory state. While the host is down, this is the state that the server will restart with. */
   server: Server
   /** The bootstrap configuration, used until the log or a snapshot contains one. */
   readonly bootstrapConfiguration: ConfigurationWithLogIndex
@@ -386,10 +377,7 @@ export function holdMessageForDiskWrite(
   return true
 }
 
-/**
- * Whether the sender's state must be on disk before it sends this message (Figure 2: "before responding to
- * RPCs").
- */
+/** Whether the sender's state must be on disk before it sends this message (Figure 2: "before responding to RPCs"). */
 function requiresPersistence(message: Message): boolean {
   switch (message.kind) {
     case 'RequestVote':

@@ -50,10 +50,7 @@ export interface NetworkSendResult {
   readonly duplicate: InFlightMessage | null
 }
 
-/**
- * The simulated network. It holds the in-flight messages and applies latency, loss, duplication and cuts per
- * link.
- */
+/** The simulated network. It holds the in-flight messages and applies latency, loss, duplication and cuts per link. */
 export class Network {
   /** The messages in flight, ordered by the time at which each arrives or is lost. */
   readonly inFlight: MinHeap<InFlightMessage>
@@ -319,9 +316,7 @@ export class Network {
   }
 }
 
-/**
- * An immutable message in transit. Its trip consists of *legs*, each at a constant speed: a delay starts a new leg.
- */
+/** An immutable message in transit. Its trip consists of *legs*, each at a constant speed: a delay starts a new leg. */
 export interface InFlightMessage extends ScheduledHeapItem {
   /** When the message arrives or is lost. */
   readonly at: Micros
@@ -350,9 +345,7 @@ export interface InFlightMessage extends ScheduledHeapItem {
 const getStartOfNewLeg = (flight: InFlightMessage, now: Micros): number =>
   Math.min(messageProgressAt(flight, now), MESSAGE_PROGRESS_AT_ARRIVAL - 1)
 
-/**
- * Returns when a message will reach a point ahead of it. `progress` is in millionths of the whole distance.
- */
+/** Returns when a message will reach a point ahead of it. `progress` is in millionths of the whole distance. */
 export function timeWhenMessageReachesProgress(flight: InFlightMessage, progress: number): Micros {
   const { legAt, legFrom, arrivesAt } = flight
   if (progress >= MESSAGE_PROGRESS_AT_ARRIVAL) return arrivesAt

@@ -26,10 +26,7 @@ export function hashWorldState(world: WorldState): number {
   }
 }
 
-/**
- * A generator version of `hashWorldState` that yields periodically. The state must not change until it
- * returns.
- */
+/** A generator version of `hashWorldState` that yields periodically. The state must not change until it returns. */
 export function* hashWorldStateIncrementally(world: WorldState): Generator<void, number> {
   const hash = new Hasher()
     .number(world.now)
@@ -162,9 +159,7 @@ const DERIVED_FIELDS = new Set([
   'tried',
   'duplicateEntries',
 ])
-/**
- * Fields left out of the state hash while they have these default values, to keep hashes in older URLs valid.
- */
+/** Fields left out of the state hash while they have these default values, to keep hashes in older URLs valid. */
 const UNHASHED_DEFAULTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['mode', 'probe'],
   ['sending', null],

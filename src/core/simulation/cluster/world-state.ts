@@ -56,10 +56,7 @@ export interface RunLimits {
   readonly terms: number
 }
 
-/**
- * The default limits on a run's size. They let an idle cluster run the longest scenario (about 180 million
- * events).
- */
+/** The default limits on a run's size. They let an idle cluster run the longest scenario (about 180 million events). */
 export const DEFAULT_RUN_LIMITS: RunLimits = {
   events: 250_000_000,
   entries: 300_000,

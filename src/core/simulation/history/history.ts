@@ -86,9 +86,7 @@ export interface SimulationChecker<Verdict, Note extends NonFatalFindingBase = N
   restore(checkpoint: unknown, world: World): void
 }
 
-/**
- * When and why a run ended. `fact` is set if the simulation halted, and `verdict` if a safety check failed.
- */
+/** When and why a run ended. `fact` is set if the simulation halted, and `verdict` if a safety check failed. */
 export interface SimulationEndInfo<Verdict> {
   /** The index of the last event, or `NO_EVENT` if the initial state was already unsafe. */
   readonly event: number

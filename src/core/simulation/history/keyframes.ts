@@ -9,9 +9,7 @@ import type { LastEventsByKind } from './notable-events.ts'
 import { hasRunAnyEventAfter, type RunPosition } from './position.ts'
 
 const MIN_EVENTS_BETWEEN_KEYFRAMES = 256
-/**
- * Limits the cost of saving keyframes: the average number of in-flight messages that they may copy per event.
- */
+/** Limits the cost of saving keyframes: the average number of in-flight messages that they may copy per event. */
 const MAX_COPIED_MESSAGES_PER_EVENT = 16
 /** The approximate memory limit for the keyframes that are saved on the first pass through a run. */
 export const KEYFRAME_BUDGET_BYTES = 5_000_000

@@ -16,9 +16,7 @@ import type { ServerVariables } from './variables.ts'
  */
 export type FactImportance = 'notable' | 'minor' | 'quiet'
 
-/**
- * The kinds of `Fact` that appear in the event log but are skipped when stepping to the next notable event.
- */
+/** The kinds of `Fact` that appear in the event log but are skipped when stepping to the next notable event. */
 const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteCounted',
   'OwnVoteWritten',
@@ -159,10 +157,7 @@ export interface HandledInput {
   readonly evaluations: readonly RuleEvaluation[]
 }
 
-/**
- * Tracks a run's most recent event, as well as its most recent election, commit, intervention and notable
- * event.
- */
+/** Tracks a run's most recent event, as well as its most recent election, commit, intervention and notable event. */
 export interface LastEventsByKind {
   /** The last event; `null` at the start. */
   lastEvent: ExecutedEvent | null

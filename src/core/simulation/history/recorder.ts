@@ -31,14 +31,10 @@ export class RunRecorder extends RunRecords {
   private latestStatuses: (ServerStatusChange | undefined)[] = []
   /** The groups into which the network was partitioned after the last recorded event. */
   private sides: Sides
-  /**
-   * Serial numbers of messages whose outcome changed after they were recorded. The consumer clears this set.
-   */
+  /** Serial numbers of messages whose outcome changed after they were recorded. The consumer clears this set. */
   readonly changed = new Set<number>()
 
-  /**
-   * Starts recording at the world's current event. `initialFacts` carries over facts from before that event.
-   */
+  /** Starts recording at the world's current event. `initialFacts` carries over facts from before that event. */
   constructor(world: World, initialFacts: readonly FactRecord[], minRetained: number) {
     super(minRetained)
     this.completeFromEvent = world.eventCount

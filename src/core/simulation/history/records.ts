@@ -27,10 +27,7 @@ export class RunRecords {
   facts: FactRecord[] = []
   /** The initial status of every server, followed by each change. */
   readonly statusChanges: ServerStatusChange[] = []
-  /**
-   * The index of the first event for which all records are present. Earlier ones were evicted or never
-   * recorded.
-   */
+  /** The index of the first event for which all records are present. Earlier ones were evicted or never recorded. */
   completeFromEvent = 0
   /** The number of records that have been evicted. */
   readonly evicted = { messages: 0, facts: 0 }
@@ -130,17 +127,11 @@ export interface MessageRecord extends MessageOutcome {
   readonly sentAt: Micros
   /** The index of the event that sent the message. */
   readonly event: number
-  /**
-   * Whether an imported trace lacks this message's sending or its arrival. The timeline draws only the known
-   * half.
-   */
+  /** Whether an imported trace lacks this message's sending or its arrival. The timeline draws only the known half. */
   readonly unseen?: 'sending' | 'arrival'
 }
 
-/**
- * When and where a message arrives or is lost. An intervention can change this while the message is in
- * flight.
- */
+/** When and where a message arrives or is lost. An intervention can change this while the message is in flight. */
 export interface MessageOutcome {
   /** When the message arrives or is lost. */
   readonly endsAt: Micros

@@ -14,14 +14,9 @@ import type { EditFact, EditNoEffectReason } from './edit-facts.ts'
 import type { NetworkLinkSettings, Settings } from './settings.ts'
 import type { ClientPlace, Site } from './topology.ts'
 
-/**
- * What the simulator itself, as opposed to a Raft server, can report: faults, network events and client
- * activity.
- */
+/** What the simulator itself, as opposed to a Raft server, can report: faults, network events and client activity. */
 export type SimulatorFact =
-  /**
-   * A server crashed. `unwritten` counts the log entries lost from memory; it is `null` in imported traces.
-   */
+  /** A server crashed. `unwritten` counts the log entries lost from memory; it is `null` in imported traces. */
   | (RemovedEntries & {
       readonly kind: 'ServerCrashed'
       readonly server: ServerId
@@ -300,9 +295,7 @@ type ClientCommandFact =
 export interface FactAnnotations {
   /** The recipients whose messages are held until the sender's disk write finishes. Never empty. */
   readonly heldFor?: readonly ServerId[]
-  /**
-   * The leader's matchIndex for the follower. Set only if it covers entries that the follower has since lost.
-   */
+  /** The leader's matchIndex for the follower. Set only if it covers entries that the follower has since lost. */
   readonly staleMatchIndex?: LogIndex
   /**
    * Set if the run has had an edit that Raft does not tolerate, so the usual explanation of this fact may not apply.

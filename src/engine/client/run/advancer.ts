@@ -63,9 +63,7 @@ export class PlaybackAdvancer {
     return this.clock.schedule.viewingTimeOf(end) - this.currentMs
   }
 
-  /**
-   * Returns the viewing time that is left until `end`, in this run or the compared one, whichever is longer.
-   */
+  /** Returns the viewing time that is left until `end`, in this run or the compared one, whichever is longer. */
   measureLongerTimeUntil(end: PlaybackPosition): number {
     return Math.max(this.measureTimeUntil(end), this.compared?.measureLongerTimeUntil({ at: end.at }) ?? 0)
   }
@@ -90,7 +88,7 @@ export class PlaybackAdvancer {
     // A position has no event count while simulated time is passing. Heartbeats are then shown without
     // hurrying.
     if (stepping === 'heartbeats' && schedule.positionAt(viewingMs).eventCount === undefined) return elapsedMs
-    const advanceMs = schedule.measureStepAdvance(viewingMs, elapsedMs * autoRate) / autoRate
+    const advanceMs = schedule.measureSteppingAdvance(viewingMs, elapsedMs * autoRate) / autoRate
     return Math.min(advanceMs, this.compared?.measureSteppingAdvance(elapsedMs) ?? Infinity)
   }
 
@@ -133,18 +131,13 @@ export class PlaybackAdvancer {
     return toMs
   }
 
-  /**
-   * Returns the most simulated time that an advance may cover. It is unlimited unless the user points at a
-   * message.
-   */
+  /** Returns the most simulated time that an advance may cover. It is unlimited unless the user points at a message. */
   private measureMaxAdvanceMicros(advanceMs: number): number {
     const pointed = this.pointedMessage ?? this.compared?.pointedMessage ?? null
     return pointed === null ? Infinity : (advanceMs * measureCrossingMicros(pointed)) / POINTED_CROSSING_MS
   }
 
-  /**
-   * Whether records up to the displayed position are still to come. A worker that has failed will send none.
-   */
+  /** Whether records up to the displayed position are still to come. A worker that has failed will send none. */
   private lacksRecords(): boolean {
     const { frame, status } = this.state.getState()
     return status.kind !== 'failed' && (frame === null || this.records.lacksFactsUpTo(frame.eventCount))

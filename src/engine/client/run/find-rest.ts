@@ -127,10 +127,7 @@ async function fetchEarlierRecords(run: Run): Promise<Frame | null> {
     : null
 }
 
-/**
- * Returns the first candidate that really is a rest. A quiet position is one only if the cluster is newly
- * stuck.
- */
+/** Returns the first candidate that really is a rest. A quiet position is one only if the cluster is newly stuck. */
 async function findFirstRest(
   run: Run,
   candidates: readonly Rest[],
@@ -198,10 +195,7 @@ function listPossibleRests(run: Run, frame: Frame): Rest[] {
     .sort(comparePositions)
 }
 
-/**
- * Returns the last instant of the next round of heartbeats after `from`, in µs. The run must be simulated
- * that far.
- */
+/** Returns the last instant of the next round of heartbeats after `from`, in µs. The run must be simulated that far. */
 export function findEndOfHeartbeatRound({ records, state }: Run, from: PlaybackPosition): number {
   const { frame, scenario } = state.getState()
   const heartbeat = records.messages.find(

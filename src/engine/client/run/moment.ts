@@ -31,9 +31,7 @@ export interface PlaybackMoment {
    * a hold. Pictures use it to blend the states before and after that event.
    */
   readonly transition: number
-  /**
-   * The recorded facts, in event order. Those from `factCount` on lie in the future and must not be drawn.
-   */
+  /** The recorded facts, in event order. Those from `factCount` on lie in the future and must not be drawn. */
   readonly facts: readonly FactRecord[]
   readonly factCount: number
   /** The recorded messages, in sending order. Those with `event >= frame.eventCount` lie in the future. */
@@ -43,9 +41,7 @@ export interface PlaybackMoment {
    * the future.
    */
   readonly statusChanges: readonly ServerStatusChange[]
-  /**
-   * Returns how long ago playback at Auto speed reached an earlier event, in milliseconds of viewing time.
-   */
+  /** Returns how long ago playback at Auto speed reached an earlier event, in milliseconds of viewing time. */
   ageOf(record: { readonly event: number; readonly at: number }): number
   /** The stages of the latest two captions, latest first. A caption that is not about a stage is left out. */
   readonly stages: readonly ShownStage[]
@@ -97,10 +93,7 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
   }
 }
 
-/**
- * Counts the recorded facts of the first `eventCount` events, except those that come after `stage` in the
- * last.
- */
+/** Counts the recorded facts of the first `eventCount` events, except those that come after `stage` in the last. */
 function countShownFacts(
   records: RunRecordsCache,
   eventCount: number,

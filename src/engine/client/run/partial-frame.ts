@@ -72,10 +72,7 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
   }
 }
 
-/**
- * A command is lost when its last copy is deleted. This undoes the losses that happened in the frame's last
- * event.
- */
+/** A command is lost when its last copy is deleted. This undoes the losses that happened in the frame's last event. */
 function undoLosses({ clients, eventCount }: Frame): Frame['clients'] {
   const undo = (operation: ClientOperation): ClientOperation => {
     const { lostIn, ...before } = operation
@@ -119,10 +116,7 @@ function removeEntriesFrom(server: ServerViewModel, first: number): ServerViewMo
   return { ...server, entries, tail, lastTerm, lastIndex: logIndex(first - 1) }
 }
 
-/**
- * Puts deleted entries back. The fact lists only the first few dozen, so a longer suffix is drawn only that
- * far.
- */
+/** Puts deleted entries back. The fact lists only the first few dozen, so a longer suffix is drawn only that far. */
 function restoreEntries(
   server: ServerViewModel,
   { removed = [], last, mine: firstRemovedTerm }: FactOfKind<'EntriesErased'>,

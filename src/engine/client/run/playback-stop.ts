@@ -19,9 +19,7 @@ interface Approach {
   readonly stopsAtViolations: boolean
 }
 
-/**
- * Finds the first safety violation or breakpoint on the way to `frame`. Returns `null` if playback goes on.
- */
+/** Finds the first safety violation or breakpoint on the way to `frame`. Returns `null` if playback goes on. */
 export function findPlaybackStop(frame: Frame, approach: Approach): PlaybackStop | null {
   const { eventCount, breakpoint, safety } = frame
   const violationEvent = approach.stopsAtViolations

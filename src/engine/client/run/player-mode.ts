@@ -5,14 +5,9 @@ import type { Frame } from '../../protocol/protocol.ts'
 import type { PlaybackPosition } from '../schedule/playback-position.ts'
 import type { SharedClockFollower } from './shared-clock.ts'
 
-/**
- * A player starts in `ordinary` mode. `Player.playTo` takes it through `planning` and `approaching`, and
- * back.
- */
+/** A player starts in `ordinary` mode. `Player.playTo` takes it through `planning` and `approaching`, and back. */
 export type PlayerMode =
-  /**
-   * Playback has no destination. It pauses at breakpoints, at safety violations and at the end of the run.
-   */
+  /** Playback has no destination. It pauses at breakpoints, at safety violations and at the end of the run. */
   | { readonly kind: 'ordinary' }
   /** Playback waits until the worker has simulated the run up to the destination. */
   | { readonly kind: 'planning'; readonly destination: Destination }

@@ -170,9 +170,7 @@ export class Player {
     this.now = clock.getTime().now
   }
 
-  /**
-   * Whether an external clock sets the time. The displayed frame then lags behind a seek that has resolved.
-   */
+  /** Whether an external clock sets the time. The displayed frame then lags behind a seek that has resolved. */
   isFollowing(): boolean {
     return this.mode.kind === 'following'
   }
@@ -203,10 +201,7 @@ export class Player {
     return this.clock.getSchedule('auto')
   }
 
-  /**
-   * The schedule that the picture and the caption use now. It differs from `schedule` while stepping, for
-   * example.
-   */
+  /** The schedule that the picture and the caption use now. It differs from `schedule` while stepping, for example. */
   get currentSchedule(): PlaybackSchedule {
     return this.clock.schedule
   }
@@ -218,10 +213,7 @@ export class Player {
     return this.clock.getSchedule('stepping')
   }
 
-  /**
-   * Makes playback show whole events instead of their stages while a condition holds, unless the user is
-   * stepping.
-   */
+  /** Makes playback show whole events instead of their stages while a condition holds, unless the user is stepping. */
   skipStagesWhile(condition: () => boolean): void {
     this.skipStagesConditions.push(condition)
   }
@@ -250,10 +242,7 @@ export class Player {
     requestRedraw()
   }
 
-  /**
-   * Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is
-   * displayed.
-   */
+  /** Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is displayed. */
   seek(position: RunPosition): Promise<void> {
     return this.queueSeek(() => this.requestPosition(position))
   }
@@ -521,9 +510,7 @@ export class Player {
     return transition === 1 && position.stage === undefined
   }
 
-  /**
-   * Shows the time of the external clock, and requests another frame if the displayed one does not cover it.
-   */
+  /** Shows the time of the external clock, and requests another frame if the displayed one does not cover it. */
   private syncToClock(frame: Frame, follower: SharedClockFollower): void {
     const { playhead } = this
     const update = follower.sync(

@@ -64,10 +64,7 @@ interface PlayheadOptions {
   readonly playback: PlaybackPolicy
 }
 
-/**
- * The displayed position of a run. At most one frame request is in flight, and a newer seek replaces an older
- * one.
- */
+/** The displayed position of a run. At most one frame request is in flight, and a newer seek replaces an older one. */
 export class Playhead {
   /** The displayed time in µs. It advances continuously between events. */
   now = 0
@@ -77,10 +74,7 @@ export class Playhead {
   /** The revision number of the scenario whose frames are displayed. */
   epoch = 0
   private isFetching = false
-  /**
-   * Whether the displayed frame must be fetched again, to get other log entries or missing messages and
-   * facts.
-   */
+  /** Whether the displayed frame must be fetched again, to get other log entries or missing messages and facts. */
   private needsRefresh = false
   /** The range of log entries that frames include. */
   window: LogWindow = { first: 'head', columns: 10 }
@@ -233,9 +227,7 @@ export class Playhead {
     return position?.eventCount === frame.eventCount ? position.stage : undefined
   }
 
-  /**
-   * Displays a viewing time. Simulated time stops at the run's end, unless a compared run is still playing.
-   */
+  /** Displays a viewing time. Simulated time stops at the run's end, unless a compared run is still playing. */
   private setTime({ end }: Frame, time: ViewingTime): void {
     const isStoppedAtEnd = end !== null && !this.playback.canPlayPastEnd()
     this.now = isStoppedAtEnd ? end.at : time.schedule.positionAt(time.ms).at
@@ -261,9 +253,7 @@ export class Playhead {
     return this.needsRefresh && frame !== null ? toRunPosition(this.currentPosition(frame)) : null
   }
 
-  /**
-   * Requests and displays the frame that is wanted now, which may have changed during the wait for the lock.
-   */
+  /** Requests and displays the frame that is wanted now, which may have changed during the wait for the lock. */
   private async fetchFrame(client: SimulationWorkerClient): Promise<void> {
     const { pending, window } = this
     const { frame, breakpoints: rules } = this.state.getState()
@@ -363,10 +353,7 @@ export class Playhead {
     return { time: { schedule, ms }, point: schedule.positionAt(ms) }
   }
 
-  /**
-   * Returns the position to fetch instead, if the records that came with `frame` show that it is the wrong
-   * one.
-   */
+  /** Returns the position to fetch instead, if the records that came with `frame` show that it is the wrong one. */
   private findCorrectedPosition(
     frame: Frame,
     request: PositionRequest,
@@ -463,10 +450,7 @@ export class Playhead {
     } else if (!this.playback.isFollowing() || kind === 'load') this.clock.displayed = null
   }
 
-  /**
-   * Returns the time to display for a frame, in µs. It can lie past the run's end while a compared run still
-   * plays.
-   */
+  /** Returns the time to display for a frame, in µs. It can lie past the run's end while a compared run still plays. */
   private timeAt({ time, end }: Frame, requested: RunPosition): number {
     return end !== null && requested.kind === 'time' && this.playback.canPlayPastEnd()
       ? Math.max(time, requested.at)

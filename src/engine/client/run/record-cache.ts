@@ -12,9 +12,7 @@ export class RunRecordsCache extends RunRecords {
   knownTo = 0
   /** Incremented on every update. */
   version = 0
-  /**
-   * Incremented when existing records are changed or removed, which invalidates anything cached from them.
-   */
+  /** Incremented when existing records are changed or removed, which invalidates anything cached from them. */
   rewriteCount = 0
   /** Incremented when records are removed from the end, or all replaced. */
   truncationCount = 0
@@ -23,17 +21,12 @@ export class RunRecordsCache extends RunRecords {
   /** The index of the first event whose records may not have arrived from the worker yet. */
   private firstMissingEvent = 0
 
-  /**
-   * Returns the number to send with the next request, so that the worker knows which records the page has.
-   */
+  /** Returns the number to send with the next request, so that the worker knows which records the page has. */
   lastDeltaNumber(): number {
     return this.deltaNumber
   }
 
-  /**
-   * Replaces the records from the event `delta.from` on, updates changed messages, and evicts the oldest
-   * records.
-   */
+  /** Replaces the records from the event `delta.from` on, updates changed messages, and evicts the oldest records. */
   applyDelta(delta: RunRecordsDelta): void {
     const { from, changed } = delta
     const isTruncating = from < this.firstMissingEvent
@@ -58,10 +51,7 @@ export class RunRecordsCache extends RunRecords {
     this.version++
   }
 
-  /**
-   * Switches to copies of the lists before records are removed, because pictures may still be drawing from
-   * them.
-   */
+  /** Switches to copies of the lists before records are removed, because pictures may still be drawing from them. */
   private copyLists(): void {
     this.messages = this.messages.slice()
     this.facts = this.facts.slice()

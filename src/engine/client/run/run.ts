@@ -45,10 +45,7 @@ export class Run {
   keepsLaterInterventions = false
   /** Whether this is a read-only trace recorded by another program. */
   readonly isRecorded: boolean
-  /**
-   * Whether the servers run a learner's program, which implements only Figure 2 and whose state cannot be
-   * edited.
-   */
+  /** Whether the servers run a learner's program, which implements only Figure 2 and whose state cannot be edited. */
   readonly hasProgram: boolean
   private client: SimulationWorkerClient | null = null
   private makePort: (() => FrameSourcePort) | null = null
@@ -209,10 +206,7 @@ export class Run {
     })
   }
 
-  /**
-   * Extends the records up to the time `at` (µs) without moving the playhead. `isCancelled` is as in
-   * `frameAt`.
-   */
+  /** Extends the records up to the time `at` (µs) without moving the playhead. `isCancelled` is as in `frameAt`. */
   async simulateTo(at: Micros, isCancelled: () => boolean): Promise<void> {
     if (at <= this.records.knownTo) return
     await trackWork(this.frameAt({ kind: 'time', at }, SMALLEST_LOG_WINDOW, isCancelled))

@@ -26,10 +26,7 @@ export type ClusterDiagramTool = 'select' | 'crash' | 'timeout' | 'partition' | 
 /** The two ends of a network link. */
 export type ServerPair = readonly [ServerId, ServerId]
 
-/**
- * The observable state of a `Run`: its scenario and edit history, the displayed frame, playback and
- * selection.
- */
+/** The observable state of a `Run`: its scenario and edit history, the displayed frame, playback and selection. */
 export interface RunState extends EditHistory {
   readonly status: RunStatus
   /** The number of restarts after a failure. Views remount when it changes. */
@@ -43,9 +40,7 @@ export interface RunState extends EditHistory {
    * been shown only up to and including this stage.
    */
   readonly stage: InnerStage | undefined
-  /**
-   * How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress.
-   */
+  /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
   readonly seekProgress: Pick<Frame, 'time' | 'eventCount'> | null
   readonly playing: boolean
   /** What the ‹ or › button leads to, while playback heads there or is paused there. Otherwise `null`. */

@@ -17,9 +17,7 @@ const SEEK_THROTTLE_MS = 2000
 const MAX_READABLE_FACTS_PER_SECOND = 8
 /** The rate of reported facts, per second of real time, above which graphics are updated less often. */
 const MAX_LIVE_FACTS_PER_SECOND = 120
-/**
- * With more messages in flight than this, nobody can follow a single one, so graphics are updated less often.
- */
+/** With more messages in flight than this, nobody can follow a single one, so graphics are updated less often. */
 const MAX_FOLLOWED_MESSAGES = 100
 
 /**

@@ -30,9 +30,7 @@ export function getScenarioForExport(run: Run): Scenario {
   }
 }
 
-/**
- * Waits for any pending seek to finish, then returns the run's scenario, set to open at the displayed time.
- */
+/** Waits for any pending seek to finish, then returns the run's scenario, set to open at the displayed time. */
 export async function waitForScenarioToExport(run: Run): Promise<Scenario> {
   await run.player.settled()
   return getScenarioForExport(run)

@@ -77,10 +77,7 @@ export class ViewingClock {
     return entry.schedule
   }
 
-  /**
-   * Chooses the server whose stages are shown while stepping. `null` chooses the one whose log needs most
-   * repair.
-   */
+  /** Chooses the server whose stages are shown while stepping. `null` chooses the one whose log needs most repair. */
   followServer(server: number | null): void {
     if (server !== this.followedServer) this.schedules.delete('stepping')
     this.followedServer = server

@@ -12,9 +12,9 @@ import type { FactRecord, MessageRecord } from '#core/simulation/history/records
 import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import {
-  findKeyEventSubject,
+  findKeyEventCategory,
   isFaultTopic,
-  type KeyEventSubject,
+  type KeyEventCategory,
   type KeyEventTopic,
 } from './key-event-topics.ts'
 import { type RepairEvent, RepairTracker } from './repair-tracker.ts'
@@ -23,12 +23,10 @@ import { INNER_STAGES, type InnerStage, type Stage } from './stages.ts'
 /** What playback shows of an event under one caption. */
 export interface EventPart {
   /** Decides which other parts can share the caption, and how long playback pauses. */
-  readonly category: KeyEventSubject
+  readonly category: KeyEventCategory
   /** The facts that the caption describes. Never empty. */
   readonly facts: readonly FactRecord[]
-  /**
-   * The stage after which playback stops inside the event. Absent if nothing of the event is left to show.
-   */
+  /** The stage after which playback stops inside the event. Absent if nothing of the event is left to show. */
   readonly endsAfter?: InnerStage | undefined
 }
 
@@ -66,10 +64,7 @@ export class EventSplitter {
   private readonly script: readonly ScriptItem[]
   private readonly options: Options
   private commands: TrackedCommand[] = []
-  /**
-   * By leader, the index of the first entry of its term. From there on, its log holds no other leader's
-   * commands.
-   */
+  /** By leader, the index of the first entry of its term. From there on, its log holds no other leader's commands. */
   private readonly firstIndexOfOwnTerm = new Map<number, number>()
   private hasSeenCommand = false
   /**
@@ -95,7 +90,7 @@ export class EventSplitter {
    */
   split(facts: readonly FactRecord[], messages: readonly MessageRecord[]): EventPart[] {
     if (facts.length === 0) return this.listSending(facts, messages)
-    const category = findKeyEventSubject(facts)
+    const category = findKeyEventCategory(facts)
     const repair = this.repairs.readEvent(facts)
     // Of several repairs at once, only one is featured. The rejections of the others would interrupt it, so
     // all that is shown of such an event is a change of role.
@@ -113,9 +108,7 @@ export class EventSplitter {
     return this.coverWholeEvent([...listRoleChange(facts), ...stages], facts)
   }
 
-  /**
-   * Extends the last of an event's parts to the end of the event, with all the facts that no other part has.
-   */
+  /** Extends the last of an event's parts to the end of the event, with all the facts that no other part has. */
   private coverWholeEvent(parts: readonly EventPart[], facts: readonly FactRecord[]): EventPart[] {
     const earlier = parts.slice(0, -1)
     const last = parts.at(-1) as EventPart
@@ -252,10 +245,7 @@ export class EventSplitter {
     )
   }
 
-  /**
-   * Marks the commands that some messages carry as sent. Returns a message that is the first to carry one,
-   * if any.
-   */
+  /** Marks the commands that some messages carry as sent. Returns a message that is the first to carry one, if any. */
   private noteFirstSending(messages: readonly MessageRecord[]): MessageRecord | undefined {
     let first: MessageRecord | undefined
     for (const command of this.commands.filter(({ isSent }) => !isSent)) {
@@ -296,7 +286,7 @@ const toEntriesKey = ({ server, first, last }: EntryRange & { readonly server: n
 /** Whether an event can have stages. One that is a fault, triggers a bug or stops the run is shown whole. */
 export const isDivisibleEvent = (facts: readonly FactRecord[]): boolean =>
   facts.every((record) => {
-    const topic = findKeyEventSubject([record])?.topic
+    const topic = findKeyEventCategory([record])?.topic
     return topic === undefined || !(isFaultTopic(topic) || topic === 'bug' || topic === 'violation')
   })
 
@@ -326,7 +316,7 @@ function listRepairStages(facts: readonly FactRecord[], { isFirstBatch }: Repair
  */
 function sumUpRepair(facts: readonly FactRecord[]): EventPart[] {
   const changes = facts.filter(({ fact }) => fact.kind === 'EntriesErased' || fact.kind === 'EntriesAppended')
-  const category = findKeyEventSubject(changes)
+  const category = findKeyEventCategory(changes)
   return category === null ? [] : [{ category: { ...category, stage: 'otherRepair' }, facts: changes }]
 }
 
@@ -335,7 +325,7 @@ function listRoleChange(facts: readonly FactRecord[]): EventPart[] {
   const changes = facts.filter(({ fact }) =>
     ['TermAdopted', 'YieldedToLeader', 'BecameCandidate'].includes(fact.kind),
   )
-  const category = findKeyEventSubject(changes)
+  const category = findKeyEventCategory(changes)
   return category === null ? [] : [{ category, facts: changes, endsAfter: 'roleChange' }]
 }
 
@@ -354,12 +344,12 @@ function listVoteAfterRoleChange(facts: readonly FactRecord[], staged: StagedEve
   const showsCandidacyFirst = staged === 'all' && findRecord(facts, 'BecameCandidate') !== undefined
   if (!stepsDown && !showsCandidacyFirst) return []
   const outcomeFacts = facts.slice(facts.indexOf(outcome))
-  const category = findKeyEventSubject(outcomeFacts) as KeyEventSubject
+  const category = findKeyEventCategory(outcomeFacts) as KeyEventCategory
   return [{ category: { ...category, joins: 'never' }, facts: outcomeFacts }]
 }
 
 /** Returns the part that shows one fact as a stage. */
-const toPart = (stage: Stage, record: FactRecord, category: Partial<KeyEventSubject>): EventPart => ({
+const toPart = (stage: Stage, record: FactRecord, category: Partial<KeyEventCategory>): EventPart => ({
   category: { topic: 'stage', kind: record.fact.kind, stage, ...category },
   facts: [record],
   endsAfter: INNER_STAGES.find((inner) => inner === stage),

@@ -7,21 +7,18 @@
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import {
-  findKeyEventSubject,
+  findKeyEventCategory,
   getKeyEventTraits,
   isFaultTopic,
   isUserCommandMilestone,
-  type KeyEventSubject,
+  type KeyEventCategory,
   type KeyEventTopic,
   needsCaption,
 } from './key-event-topics.ts'
 import type { PlaybackPosition } from './playback-position.ts'
 
-/**
- * Similar key events of one round, such as four voters granting their votes. They share a caption and a
- * hold.
- */
-export interface KeyEventGroup extends KeyEventSubject {
+/** Similar key events of one round, such as four voters granting their votes. They share a caption and a hold. */
+export interface KeyEventGroup extends KeyEventCategory {
   /** The index of the group's first event, which identifies it. */
   readonly event: number
   /** The simulated time of that event, in µs. */
@@ -44,9 +41,7 @@ export interface KeyEventGroup extends KeyEventSubject {
   readonly quietAt: number | null
 }
 
-/**
- * Events within this many milliseconds of travel are one "round". It is shorter than the fastest round trip.
- */
+/** Events within this many milliseconds of travel are one "round". It is shorter than the fastest round trip. */
 export const ROUND_MS = 1400
 
 /** The ways in which an election ends for a candidate. */
@@ -54,7 +49,7 @@ const ELECTION_ENDINGS: readonly KeyEventTopic[] = ['newLeader', 'splitVote', 'c
 
 /** A group that further events can join. */
 interface OpenGroup {
-  readonly category: KeyEventSubject
+  readonly category: KeyEventCategory
   readonly facts: FactRecord[]
   /** The travel time at which the group started. */
   readonly travelMs: number
@@ -79,7 +74,7 @@ export class KeyEventGrouper {
    * Adds a key event to the group of its round. Returns false if there is no such group.
    * @param travelMs The viewing time so far, not counting holds.
    */
-  join(category: KeyEventSubject, facts: readonly FactRecord[], travelMs: number): boolean {
+  join(category: KeyEventCategory, facts: readonly FactRecord[], travelMs: number): boolean {
     const group = this.listJoinable(category, facts).findLast((group) =>
       this.belongsToRound(category, group, travelMs),
     )
@@ -94,7 +89,7 @@ export class KeyEventGrouper {
    * Starts a group. Returns false, and starts none, if the topic is over its repetition limit.
    * @param facts The first event's facts. `join` appends those of later events to this same array.
    */
-  start(category: KeyEventSubject, facts: FactRecord[], travelMs: number): boolean {
+  start(category: KeyEventCategory, facts: FactRecord[], travelMs: number): boolean {
     // After a crash, partition or other fault, everything is worth watching again.
     if (isFaultTopic(category.topic)) {
       this.repetitions.clear()
@@ -122,10 +117,8 @@ export class KeyEventGrouper {
       if (idleMs >= getKeyEventTraits(topic).resetAfterIdleMs) this.repetitions.delete(topic)
   }
 
-  /**
-   * Whether an event is another candidacy or vote in an election that is being shown, and so no repetition.
-   */
-  private continuesElection(category: KeyEventSubject): boolean {
+  /** Whether an event is another candidacy or vote in an election that is being shown, and so no repetition. */
+  private continuesElection(category: KeyEventCategory): boolean {
     const { term } = category
     if (term === undefined) return false
     return this.openGroups.some(
@@ -134,7 +127,7 @@ export class KeyEventGrouper {
   }
 
   /** Lists the groups that an event may join, before checking that they are similar and recent. */
-  private listJoinable(category: KeyEventSubject, facts: readonly FactRecord[]): readonly OpenGroup[] {
+  private listJoinable(category: KeyEventCategory, facts: readonly FactRecord[]): readonly OpenGroup[] {
     const { openGroups } = this
     if (category.joins === 'never') return []
     // An event that must be mentioned can join only the group whose caption is showing.
@@ -144,7 +137,7 @@ export class KeyEventGrouper {
     return openGroups.slice(lastInterruption + 1)
   }
 
-  private belongsToRound(category: KeyEventSubject, group: OpenGroup, travelMs: number): boolean {
+  private belongsToRound(category: KeyEventCategory, group: OpenGroup, travelMs: number): boolean {
     if (category.term !== group.category.term) return false
     // Once a vote is split, the remaining refusals need no caption of their own.
     if (category.topic === 'voteRefused' && group.category.topic === 'splitVote') return true
@@ -159,7 +152,7 @@ export class KeyEventGrouper {
    * Counts one more group of a topic. An election timeout counts only if its term is higher than those
    * counted so far, so that the elections of a minority do not use up the limit for those of the majority.
    */
-  private countRepetition({ topic, term }: KeyEventSubject): void {
+  private countRepetition({ topic, term }: KeyEventCategory): void {
     const previous = this.repetitions.get(topic) ?? { count: 0, term: null }
     const isTermCounted = term !== undefined && previous.term !== null && term <= previous.term
     if (topic === 'timeout' && isTermCounted) return
@@ -174,10 +167,10 @@ export class KeyEventGrouper {
   /** The user's commands are always shown, and an election whose start has been shown is shown to its end. */
   private isExemptFromLimit(record: FactRecord): boolean {
     if (isUserCommandMilestone(record.fact)) return true
-    const category = findKeyEventSubject([record])
+    const category = findKeyEventCategory([record])
     return category !== null && ELECTION_ENDINGS.includes(category.topic) && !this.isOverLimit('timeout')
   }
 }
 
-const isSimilar = (a: KeyEventSubject, b: KeyEventSubject): boolean =>
+const isSimilar = (a: KeyEventCategory, b: KeyEventCategory): boolean =>
   a.topic === b.topic && a.kind === b.kind && a.reason === b.reason && a.stage === b.stage

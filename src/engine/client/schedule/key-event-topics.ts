@@ -12,23 +12,15 @@ import type { Stage } from './stages.ts'
 interface KeyEventTraits {
   /** After this many groups of the topic, Auto speed stops holding for it, until the count is reset. */
   readonly repetitionLimit: number
-  /**
-   * The count is reset once the cluster has been idle for this long, in milliseconds of playback at Auto
-   * speed.
-   */
+  /** The count is reset once the cluster has been idle for this long, in milliseconds of playback at Auto speed. */
   readonly resetAfterIdleMs: number
   /** Whether every event of a group gets time to animate its change, and not only the first. */
   readonly showsEveryTransition?: true
   /** Whether the hold ends as soon as the change is animated, because what follows matters more. */
   readonly isBrief?: true
-  /**
-   * Whether the event is skipped while another caption is still being read, so that a busy run keeps moving.
-   */
+  /** Whether the event is skipped while another caption is still being read, so that a busy run keeps moving. */
   readonly isMinor?: true
-  /**
-   * Whether a caption must mention the event even if something more important happens too. See
-   * `isEssentialFact`.
-   */
+  /** Whether a caption must mention the event even if something more important happens too. See `isEssentialFact`. */
   readonly isEssential?: true
   /**
    * Where stepping with the ‹ and › buttons stops, if not right after the events: once their messages are
@@ -37,10 +29,7 @@ interface KeyEventTraits {
   readonly restsWhen?: 'underWay' | 'delivered'
 }
 
-/**
- * An isolated candidate is idle for up to two seconds between elections, which must be too short for a
- * reset.
- */
+/** An isolated candidate is idle for up to two seconds between elections, which must be too short for a reset. */
 const REPEATABLE = { repetitionLimit: 3, resetAfterIdleMs: 2500 } as const
 /**
  * Elections get a higher limit, because one that a fault interrupts counts too. Every election must be shown
@@ -113,18 +102,12 @@ export const ELECTION_TOPICS: readonly KeyEventTopic[] = [
   'splitVote',
 ]
 
-/**
- * Whether the events of a topic are done to the cluster from outside, such as a crash, a partition or its
- * healing.
- */
+/** Whether the events of a topic are done to the cluster from outside, such as a crash, a partition or its healing. */
 export const isFaultTopic = (topic: KeyEventTopic): boolean =>
   topic === 'serverFault' || topic === 'environment'
 
-/**
- * How a key event is classified. Events of the same category that happen at about the same time form a
- * group.
- */
-export interface KeyEventSubject {
+/** How a key event is classified. Events of the same category that happen at about the same time form a group. */
+export interface KeyEventCategory {
   readonly topic: KeyEventTopic
   /** The kind of fact that makes it a key event. */
   readonly kind: Fact['kind']
@@ -210,7 +193,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
 }
 
 /** Returns `null` if the fact is routine. */
-function findCategoryOfFact(fact: Fact): KeyEventSubject | null {
+function findCategoryOfFact(fact: Fact): KeyEventCategory | null {
   const { kind } = fact
   // A retry is a key event only if it makes up for a dropped message.
   if ('afterDrop' in fact) return { topic: 'resend', kind }
@@ -273,7 +256,7 @@ export function isEssentialFact(fact: Fact): boolean {
 
 /** Whether the caption must mention a key event: it is a fault, or one of its facts is essential. */
 export const needsCaption = (
-  { topic }: KeyEventSubject,
+  { topic }: KeyEventCategory,
   facts: readonly { readonly fact: Fact }[],
 ): boolean => isFaultTopic(topic) || facts.some(({ fact }) => isEssentialFact(fact))
 
@@ -300,11 +283,11 @@ export function isUserCommandMilestone(fact: Fact): boolean {
 
 const TOPICS_BY_IMPORTANCE = Object.keys(KEY_EVENT_TOPICS)
 /** Lower ranks are more important. */
-const rank = ({ topic }: KeyEventSubject): number => TOPICS_BY_IMPORTANCE.indexOf(topic)
+const rank = ({ topic }: KeyEventCategory): number => TOPICS_BY_IMPORTANCE.indexOf(topic)
 
 /** Returns the most important category among the facts of one event, or `null` if it is not a key event. */
-export function findKeyEventSubject(records: readonly { readonly fact: Fact }[]): KeyEventSubject | null {
-  let best: KeyEventSubject | null = null
+export function findKeyEventCategory(records: readonly { readonly fact: Fact }[]): KeyEventCategory | null {
+  let best: KeyEventCategory | null = null
   for (const { fact } of records) {
     const category = findCategoryOfFact(fact)
     if (category !== null && (best === null || rank(category) < rank(best))) best = category

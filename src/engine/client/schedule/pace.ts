@@ -10,18 +10,13 @@ export type PaceSettings = Pick<Settings, 'latencyMin' | 'latencyMax' | 'electio
 
 /** The viewing time in which a significant message crosses a link of average latency. */
 const CROSSING_MS = 1200
-/**
- * The viewing time in which the shortest election timeout passes while no significant message is in flight.
- */
+/** The viewing time in which the shortest election timeout passes while no significant message is in flight. */
 const IDLE_TIMEOUT_MS = 1000
 /** The same after a leader has crashed, when the race between the timers decides who takes over. */
 const RACE_TIMEOUT_MS = 2800
 /** The same at the start of a run, so that the opening caption can be read before the first election. */
 const OPENING_TIMEOUT_MS = 2300
-/**
- * Latencies are rounded to the average times a power of this, so that ordinary jitter leaves the rate
- * steady.
- */
+/** Latencies are rounded to the average times a power of this, so that ordinary jitter leaves the rate steady. */
 const LATENCY_CLASS_RATIO = 2.5
 /** The rate rises by `factor` every `intervalMs` of viewing time. When it has to fall, it falls at once. */
 const ACCELERATION = { factor: 1.25, intervalMs: 40 } as const
@@ -34,10 +29,7 @@ const MAX_SPEEDUP = 4
 /** The speedup is rounded down to a multiple of one over this number. */
 const SPEEDUP_DIVISIONS = 4
 
-/**
- * A stretch of simulated time that passes at a constant rate, from `at` until the next stretch. Times are in
- * µs.
- */
+/** A stretch of simulated time that passes at a constant rate, from `at` until the next stretch. Times are in µs. */
 export interface Stretch {
   readonly at: number
   readonly rate: number
@@ -51,9 +43,7 @@ export interface Stretch {
  */
 export class Pace {
   private settings: PaceSettings
-  /**
-   * Maps each upper limit on the rate to the simulated time at which it expires, as when a message arrives.
-   */
+  /** Maps each upper limit on the rate to the simulated time at which it expires, as when a message arrives. */
   private readonly rateLimits = new Map<number, number>()
   /**
    * The simulated time at which the slow opening of the run ends: at the first hold, or after the shortest

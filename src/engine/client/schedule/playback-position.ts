@@ -7,9 +7,7 @@ import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { INNER_STAGES, type InnerStage } from './stages.ts'
 
-/**
- * A position of playback. Unlike a `RunPosition`, it can lie inside an event, and be compared with another.
- */
+/** A position of playback. Unlike a `RunPosition`, it can lie inside an event, and be compared with another. */
 export interface PlaybackPosition {
   /** The simulated time in µs. It may be fractional. */
   readonly at: number
@@ -18,9 +16,7 @@ export interface PlaybackPosition {
    * where playback stands still among the events of one instant.
    */
   readonly eventCount?: number | undefined
-  /**
-   * Set inside an event that is shown in stages, such as "delete, then append": the last stage shown so far.
-   */
+  /** Set inside an event that is shown in stages, such as "delete, then append": the last stage shown so far. */
   readonly stage?: InnerStage | undefined
 }
 

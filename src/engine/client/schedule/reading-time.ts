@@ -5,11 +5,11 @@
 import { sum } from 'd3-array'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import { isEssentialFact, type KeyEventSubject, type KeyEventTopic } from './key-event-topics.ts'
+import { isEssentialFact, type KeyEventCategory, type KeyEventTopic } from './key-event-topics.ts'
 import type { Stage } from './stages.ts'
 
 /** The least time from the start of one caption to the start of the next. */
-export const MIN_SUBJECT_MS = 2000
+export const MIN_CAPTION_MS = 2000
 /** The time for one short sentence, or for one item of a list of settings. */
 const SENTENCE_MS = 1800
 /** No caption keeps the next one waiting for longer. */
@@ -17,7 +17,7 @@ export const MAX_READING_MS = 6000
 
 /**
  * The time that the usual caption of a topic takes to read, at 20 English characters a second. Any other
- * topic gets `MIN_SUBJECT_MS`. `reading-times.test.ts` checks the captions of common runs against that
+ * topic gets `MIN_CAPTION_MS`. `reading-times.test.ts` checks the captions of common runs against that
  * speed.
  */
 const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
@@ -60,7 +60,7 @@ const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
 }
 
 /** Returns the milliseconds that the caption of an event needs, given all the facts of the event. */
-export function estimateReadingMs({ topic, stage }: KeyEventSubject, facts: readonly FactRecord[]): number {
+export function estimateReadingMs({ topic, stage }: KeyEventCategory, facts: readonly FactRecord[]): number {
   const stageMs = stage && STAGE_READING_MS[stage]
   if (stageMs !== undefined) {
     const hasLongCaption = facts.some(({ fact }) => fact.kind === 'CommandLost' || erasesMajorityEntry(fact))
@@ -70,7 +70,7 @@ export function estimateReadingMs({ topic, stage }: KeyEventSubject, facts: read
   const byKind = new Map(facts.map(({ fact }) => [fact.kind, fact]))
   if (byKind.has('EntriesErased')) byKind.delete('EntriesAppended')
   const sentencesMs = SENTENCE_MS * sum(byKind.values(), countSentences)
-  const usualMs = READING_MS[topic] ?? MIN_SUBJECT_MS
+  const usualMs = READING_MS[topic] ?? MIN_CAPTION_MS
   const neededMs = Math.max(usualMs, sentencesMs)
   return Math.min(MAX_READING_MS, neededMs)
 }

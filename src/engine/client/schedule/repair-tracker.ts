@@ -40,10 +40,7 @@ export class RepairTracker {
   private readonly needsByFollower = new Map<number, { readonly size: number; isReachable: boolean }>()
   /** The followers that have rejected a request, and accepted no entries since. */
   private readonly rejectingFollowers = new Set<number>()
-  /**
-   * The longest pause within a repair, in µs. A working leader reaches each follower within an election
-   * timeout.
-   */
+  /** The longest pause within a repair, in µs. A working leader reaches each follower within an election timeout. */
   private maxPauseMicros: number
   private readonly selected: number | null
 

@@ -11,7 +11,7 @@ import { DEFAULT_SCENARIO, FRESH_SCENARIO, type Scenario } from '#core/scenario/
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
-import { MIN_SUBJECT_MS } from './reading-time.ts'
+import { MIN_CAPTION_MS } from './reading-time.ts'
 import { HOLD_MS, type Pacing, PlaybackSchedule, TRANSITION_MS } from './schedule.ts'
 import { HeadlessPlayback, playMoments } from './testing/play-moments.ts'
 
@@ -56,7 +56,7 @@ describe.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('in $id', { tags: 'sized' }, ({ 
     const { schedule, records } = simulate(scenario, until)
     const starts = schedule.keyEventGroups.map(({ viewingMs }) => viewingMs)
     const gaps = starts.slice(1).map((ms, i) => ms - (starts[i] ?? 0))
-    expect(Math.min(...gaps)).toBeGreaterThan(MIN_SUBJECT_MS - ROUNDING_MS)
+    expect(Math.min(...gaps)).toBeGreaterThan(MIN_CAPTION_MS - ROUNDING_MS)
     for (const record of records.facts.filter(({ fact }) => isLoss(fact))) {
       const point = schedule.positionAt(schedule.viewingTimeOfEvent(record) + TRANSITION_MS / 2)
       expect(point).toMatchObject({

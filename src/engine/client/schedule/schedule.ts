@@ -14,7 +14,7 @@ import type { FactRecord, MessageRecord, RunRecords } from '#core/simulation/his
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { type EventPart, EventSplitter, type StagedEvents } from './event-parts.ts'
 import { type KeyEventGroup, KeyEventGrouper, ROUND_MS } from './key-event-groups.ts'
-import { getKeyEventTraits, type KeyEventSubject, needsCaption } from './key-event-topics.ts'
+import { getKeyEventTraits, type KeyEventCategory, needsCaption } from './key-event-topics.ts'
 import { Pace, type Stretch } from './pace.ts'
 import { comparePositions, type PlaybackPosition } from './playback-position.ts'
 import { estimateReadingMs } from './reading-time.ts'
@@ -26,20 +26,12 @@ export const TRANSITION_MS = 600
 export const HOLD_MS = 1200
 /** The number of segments that a long run keeps. Older ones are merged into one. */
 const MIN_RETAINED_SEGMENTS = 30_000
-/**
- * Travel stops this many µs before the next segment, so that rounding cannot run that segment's events
- * early.
- */
+/** Travel stops this many µs before the next segment, so that rounding cannot run that segment's events early. */
 const EPSILON_MICROS = 1e-3
 
-/**
- * How many times faster than Auto speed stepping passes a hold after its transition, and (at least) idle
- * time.
- */
+/** How many times faster than Auto speed stepping passes a hold after its transition, and (at least) idle time. */
 const STEPPING_SPEEDUP = { still: 30, idle: 2 } as const
-/**
- * Stepping covers most of what is left of an idle stretch in this much real time, however long the stretch.
- */
+/** Stepping covers most of what is left of an idle stretch in this much real time, however long the stretch. */
 const IDLE_SKIP_MS = 200
 /** The end of the last segment, which never ends. It is finite because speedups are computed from it. */
 const END_OF_SCHEDULE_MS = Number.MAX_SAFE_INTEGER
@@ -60,10 +52,7 @@ export type Pacing = 'auto' | 'wholeEvents' | 'stepping'
 
 interface ScheduleOptions {
   readonly pacing?: Pacing
-  /**
-   * The server that the user has selected. If several logs are repaired at once, playback shows this one's
-   * repair.
-   */
+  /** The server that the user has selected. If several logs are repaired at once, playback shows this one's repair. */
   readonly selected?: number | null
   /** If false, no event is divided into stages, whatever the pacing. */
   readonly hasStages?: boolean
@@ -82,10 +71,7 @@ const STAGED_EVENTS: Readonly<Record<Pacing, StagedEvents>> = {
 interface Segment extends Stretch, PlaybackPosition {
   /** The viewing time at which the segment starts. */
   readonly startMs: number
-  /**
-   * Whether the segment animates an event that has just happened. False for travel, and for a wait before an
-   * event.
-   */
+  /** Whether the segment animates an event that has just happened. False for travel, and for a wait before an event. */
   readonly isHold: boolean
 }
 
@@ -137,9 +123,7 @@ export class PlaybackSchedule {
     this.addForecast()
   }
 
-  /**
-   * The groups of key events that playback holds at, in order. Some may lie ahead of the displayed position.
-   */
+  /** The groups of key events that playback holds at, in order. Some may lie ahead of the displayed position. */
   get keyEventGroups(): readonly KeyEventGroup[] {
     return this.groups
   }
@@ -173,7 +157,7 @@ export class PlaybackSchedule {
    * transitions take as long as at Auto speed. Idle time and the remainder of a hold are sped up, because the
    * user can read the caption once stepping has stopped.
    */
-  measureStepAdvance(fromMs: number, elapsedMs: number): number {
+  measureSteppingAdvance(fromMs: number, elapsedMs: number): number {
     const index = this.findSegmentIndex(fromMs)
     const { rate, isIdle } = this.segments[index] as Segment
     const remainingMs = (this.segments[index + 1]?.startMs ?? END_OF_SCHEDULE_MS) - fromMs
@@ -202,9 +186,7 @@ export class PlaybackSchedule {
     return countLeadingMatches(this.segments, ({ startMs }) => startMs <= viewingMs) - 1
   }
 
-  /**
-   * Returns the viewing time at which an event, or one of its facts, happens. Any hold for it starts then.
-   */
+  /** Returns the viewing time at which an event, or one of its facts, happens. Any hold for it starts then. */
   viewingTimeOfEvent({
     event,
     at,
@@ -293,10 +275,7 @@ export class PlaybackSchedule {
       group.rest = { at: this.significantMessagesArriveAt }
   }
 
-  /**
-   * If the latest group shows messages being sent, moves its rest to where the fastest of them is well under
-   * way.
-   */
+  /** If the latest group shows messages being sent, moves its rest to where the fastest of them is well under way. */
   private restWhileUnderWay({ event, sentAt, endsAt, significantTransitTime }: MessageRecord): void {
     const group = this.groups.at(-1)
     if (group?.event !== event || getKeyEventTraits(group.topic).restsWhen !== 'underWay') return
@@ -422,7 +401,7 @@ export class PlaybackSchedule {
    * caption, so the reader must finish them first. In a first election, the caption's reason only becomes
    * plural.
    */
-  private isFirstRival({ topic }: KeyEventSubject, event: number): boolean {
+  private isFirstRival({ topic }: KeyEventCategory, event: number): boolean {
     const group = this.groups.at(-1)
     if (topic !== 'timeout' || group === undefined) return false
     if (!group.facts.some(({ fact }) => fact.kind === 'BecameCandidate' && fact.again)) return false

@@ -25,8 +25,5 @@ export const isRepairStage = (stage: Stage): boolean =>
 /** The stages after which playback can stop inside an event, in the order in which they come there. */
 export const INNER_STAGES = ['roleChange', 'append', 'commit', 'match', 'delete', 'copy', 'store'] as const
 
-/**
- * A stage that can be followed by another in the same event. In `roleChange`, a leader steps down, for
- * example.
- */
+/** A stage that can be followed by another in the same event. In `roleChange`, a leader steps down, for example. */
 export type InnerStage = (typeof INNER_STAGES)[number]

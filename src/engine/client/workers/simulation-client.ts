@@ -17,10 +17,7 @@ type PendingRequest = { resolve: (response: never) => void; reject: (error: Erro
 /** How long the worker may take to respond. Only time during which the page is visible counts. */
 const RESPONSE_TIMEOUT_MS = 10_000
 
-/**
- * A promise-based request/response client for the simulation worker, with a watchdog that detects a hung
- * worker.
- */
+/** A promise-based request/response client for the simulation worker, with a watchdog that detects a hung worker. */
 export class SimulationWorkerClient {
   private readonly port: FrameSourcePort
   private readonly onFailure: (message: string | null) => void

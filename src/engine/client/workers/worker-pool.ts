@@ -31,10 +31,7 @@ const MAX_POOL_SIZE = 8
 export const workerPoolSize = (cores = navigator.hardwareConcurrency): number =>
   Math.min(MAX_POOL_SIZE, Math.max(1, (cores || 1) - 1))
 
-/**
- * Starts `size` workers and sends each its first job. A failed worker is not replaced, and the others
- * continue.
- */
+/** Starts `size` workers and sends each its first job. A failed worker is not replaced, and the others continue. */
 export function startWorkerPool<Job, Report>(options: WorkerPoolOptions<Job, Report>): WorkerPool<Job> {
   const { startWorker, size, job, onReport, onFail } = options
   const ports = new Map(Array.from({ length: size }, (_, index) => [index, startWorker()]))

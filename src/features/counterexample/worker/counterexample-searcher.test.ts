@@ -26,9 +26,7 @@ beforeEach(() => {
   reports = []
 })
 
-/**
- * Uses a fake clock that advances half a slice per reading, so that slices do the same work on every machine.
- */
+/** Uses a fake clock that advances half a slice per reading, so that slices do the same work on every machine. */
 function createSearcher(): CounterexampleSearcher {
   let readings = 0
   return new CounterexampleSearcher(

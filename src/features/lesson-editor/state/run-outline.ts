@@ -6,17 +6,17 @@ import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { type Fact, type FactKind, type FactOfKind, isNewCommit } from '#core/simulation/model/facts.ts'
 import {
-  findKeyEventSubject,
+  findKeyEventCategory,
   isFaultTopic,
   isUserCommandMilestone,
-  type KeyEventSubject,
+  type KeyEventCategory,
   type KeyEventTopic,
 } from '#engine/client/schedule/key-event-topics.ts'
 import { combineSimultaneousFacts } from '#ui/cluster/caption/combine-facts.ts'
 import { canShareSentence } from '#ui/cluster/caption/similar-facts.ts'
 
 /** One key event, or several in a row that share a sentence. */
-export interface OutlineItem extends KeyEventSubject {
+export interface OutlineItem extends KeyEventCategory {
   /** The fact that makes the last of them a key event. */
   readonly record: FactRecord
   /** The facts to tell about them, in order. */
@@ -67,7 +67,7 @@ export function outlineRun(facts: readonly FactRecord[]): OutlineItem[][] {
 export function canAffectOutline(record: FactRecord): boolean {
   const { fact } = record
   if ('client' in fact && fact.client === WORKLOAD_CLIENT_ID) return false
-  const subject = findKeyEventSubject([record])
+  const subject = findKeyEventCategory([record])
   return subject === null ? fact.kind === 'NoOpAppended' : !OMITTED_TOPICS.includes(subject.topic)
 }
 
@@ -79,7 +79,7 @@ type FactQuery = <Kind extends FactKind>(
 
 function listKeyEvents(records: readonly FactRecord[]): OutlineItem[] {
   return groups(records, ({ event }) => event).flatMap(([, facts]) => {
-    const subject = findKeyEventSubject(facts)
+    const subject = findKeyEventCategory(facts)
     const record = facts.find(({ fact }) => fact.kind === subject?.kind)
     if (!subject || !record) return []
     // A timeout that completes a split vote would take its place in the title.

@@ -15,15 +15,15 @@ import {
   type LogBoardState,
   predictElectionsFromLogs,
 } from '#analysis/logs/board.ts'
+import { buildExampleRun, type ExampleRun } from './example-run.ts'
+import { findLeaderHistoryProducingLogs, MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS } from './history.ts'
+import { findLargerCluster, type LargerCluster } from './larger-cluster.ts'
 import {
   findHistoryReachingCommitIndex,
   findMajorityPrefix,
   listCommittedTerms,
   type MajorityPrefix,
-} from './claims.ts'
-import { buildExampleRun, type ExampleRun } from './example-run.ts'
-import { findLeaderHistoryProducingLogs, MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS } from './history.ts'
-import { findLargerCluster, type LargerCluster } from './larger-cluster.ts'
+} from './leader-and-commit.ts'
 import {
   findUnreachableLogsReason,
   holdsForAnyClusterSize,

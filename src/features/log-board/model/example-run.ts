@@ -5,8 +5,8 @@
 // 3. Remove the scripted actions that turn out to make no difference.
 
 import { findLogBoardCommit, type LogBoardState } from '#analysis/logs/board.ts'
-import { findHistoryReachingCommitIndex } from './claims.ts'
 import type { LeaderTermHistory } from './history.ts'
+import { findHistoryReachingCommitIndex } from './leader-and-commit.ts'
 import { minimizeReplayScript } from './minimize-replay.ts'
 import { type LeaderHistoryReplay, replayLeaderHistory } from './replay.ts'
 import { simplifyLeaderHistory } from './simplify-history.ts'

@@ -12,8 +12,8 @@ import {
   type LogBoardState,
 } from '#analysis/logs/board.ts'
 import { MAX_SERVERS, type Term } from '#core/base/ids.ts'
-import { findHistoryReachingCommitIndex, listCommittedTerms } from './claims.ts'
 import { buildExampleRun, type ExampleRun } from './example-run.ts'
+import { findHistoryReachingCommitIndex, listCommittedTerms } from './leader-and-commit.ts'
 
 /** A cluster that includes the user's servers, and a run that leaves them in exactly the state that was entered. */
 export interface LargerCluster extends ExampleRun {

@@ -88,9 +88,7 @@ interface EarlyRequest {
   readonly term: Term
 }
 
-/**
- * Thrown when the replay needs a server to learn a term from a reply, but the server has no request pending.
- */
+/** Thrown when the replay needs a server to learn a term from a reply, but the server has no request pending. */
 class MissingRequestError extends ScriptDivergedError {
   readonly server: ServerId
   readonly to: ServerId
@@ -238,9 +236,7 @@ class ReplayBuilder {
     cluster.runUntil(() => nonVoters.every((server) => cluster.server(server).currentTerm === term))
   }
 
-  /**
-   * Appends the leader's entries, and disconnects each follower as soon as its log reaches the target length.
-   */
+  /** Appends the leader's entries, and disconnects each follower as soon as its log reaches the target length. */
   private replicate(
     { leader, to: finalLength, recipients }: ReconstructedLeaderTerm,
     lateVoters: readonly ServerId[],
@@ -441,9 +437,7 @@ export function listVotersByTerm({ setup, end }: LeaderHistoryReplay): Map<Term,
   return votersByTerm
 }
 
-/**
- * Returns each server's persistent state in a form that a new run can start from. Keeps only client commands.
- */
+/** Returns each server's persistent state in a form that a new run can start from. Keeps only client commands. */
 export const captureDiskStates = (world: World): InitialServerState[] =>
   world.hosts.map(({ disk: { currentTerm, votedFor, log } }) => ({
     currentTerm,

@@ -14,16 +14,16 @@ import {
 } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import {
-  type LeaderOrCommitContradiction,
-  listLeaderAndCommitContradictions,
-  toServerCell,
-} from './claims.ts'
-import {
   findLeaderHistoryProducingLogs,
   findUnwinnableElection,
   MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS,
   type UnwinnableElection,
 } from './history.ts'
+import {
+  type LeaderOrCommitContradiction,
+  listLeaderAndCommitContradictions,
+  toServerCell,
+} from './leader-and-commit.ts'
 import { couldHaveBeenCandidate } from './votes.ts'
 
 /** Why the board's servers cannot reach its state on their own. `cells` are the entries or servers in conflict. */
@@ -54,10 +54,7 @@ type LogsConflict =
       /** Whether the server has entries, which could have made it reject a candidate. */
       readonly hasEntries: boolean
     }
-  /**
-   * An entry's leader could not have been elected. The cells mark that entry and a server whose vote it
-   * lacked.
-   */
+  /** An entry's leader could not have been elected. The cells mark that entry and a server whose vote it lacked. */
   | ({ readonly kind: 'NoMajority' } & UnwinnableElection)
 
 /** Whether each reason rests on counting servers, or on a search among them, so that more servers may remove it. */
@@ -131,9 +128,7 @@ function checkEachLog(board: LogBoardState): UnreachableLogsReason | null {
   return null
 }
 
-/**
- * Looks for two logs that disagree on what precedes a term's entries. One leader cannot have written both.
- */
+/** Looks for two logs that disagree on what precedes a term's entries. One leader cannot have written both. */
 function checkLogPairs(board: LogBoardState): UnreachableLogsReason | null {
   for (let second = 2; second <= board.length; second++)
     for (let first = 1; first < second; first++) {

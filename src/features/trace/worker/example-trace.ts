@@ -15,10 +15,7 @@ import {
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '../model/writing/trace-writer.ts'
 
-/**
- * The scenario behind the example trace: S3 lacks an entry but is elected, because voters do not compare
- * logs.
- */
+/** The scenario behind the example trace: S3 lacks an entry but is elected, because voters do not compare logs. */
 const FAULTY_SCENARIO = buildScenario({
   name: 'Votes without comparing logs',
   seed: 3,

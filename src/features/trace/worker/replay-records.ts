@@ -118,9 +118,7 @@ const BLOCK_SIZE = 64
 /** Looks up which messages of a replayed trace are in flight at a given position. */
 export class InFlightMessageIndex {
   private readonly replay: TraceReplay
-  /**
-   * The time (µs) at which each block of messages has left the network. Lookups skip blocks that have ended.
-   */
+  /** The time (µs) at which each block of messages has left the network. Lookups skip blocks that have ended. */
   private readonly blockEndTimes: number[] = []
   /** The messages that the last lookup returned, so that the next one can reuse the same objects. */
   private cache = new Map<number, InFlightMessage>()
@@ -176,10 +174,7 @@ function findNextChangeTime(message: ReplayMessage, time: number): number {
   return isArrivalLogged(message) ? Infinity : message.endsAt
 }
 
-/**
- * Converts trace message number `serial` to the simulator's format. Returns `null` if its type is
- * unsupported.
- */
+/** Converts trace message number `serial` to the simulator's format. Returns `null` if its type is unsupported. */
 function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
   const traced = replay.messages[serial] as ReplayMessage
   const { from, to, said, request, sentAt, endsAt, after } = traced

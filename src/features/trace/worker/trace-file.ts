@@ -51,9 +51,7 @@ export async function parseTraceFiles(
   return { trace, lines }
 }
 
-/**
- * Finds a trace's problems, yielding to the event loop regularly so that playback requests are still served.
- */
+/** Finds a trace's problems, yielding to the event loop regularly so that playback requests are still served. */
 export async function checkTraceAsync(trace: ParsedTrace): Promise<TraceVerdict> {
   const checker = checkTraceIncrementally(trace)
   let deadline = performance.now() + TIME_SLICE_MS

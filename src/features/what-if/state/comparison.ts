@@ -168,9 +168,7 @@ const SHARED_KEYS = [
   'selection',
 ] as const satisfies readonly (keyof RunState)[]
 
-/**
- * Copies changes of playback state and selection from one run to the other. Returns an unsubscribe function.
- */
+/** Copies changes of playback state and selection from one run to the other. Returns an unsubscribe function. */
 function syncState(from: Run, to: Run): () => void {
   return from.state.subscribe((state, before) => {
     const target = to.state.getState()

@@ -161,9 +161,7 @@ function largestDifference(
   return largest === undefined || distance(largest) === 0 ? null : largest
 }
 
-/**
- * Returns the crash, pause or step-down that ended `server`'s leadership between two times (µs), or `null`.
- */
+/** Returns the crash, pause or step-down that ended `server`'s leadership between two times (µs), or `null`. */
 function findLeadershipLoss({ records }: Run, server: number, from: number, to: number): Fact | null {
   const record = records.facts.find(({ at, fact }) => {
     if (at < from || at > to || !('server' in fact) || fact.server !== server) return false

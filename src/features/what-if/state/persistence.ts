@@ -35,10 +35,7 @@ interface SavedComparison {
 /** Identifies the open scenario and route. A saved comparison is restored only if this key matches. */
 const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
 
-/**
- * Saves the comparison and its undo history in session storage, to survive a reload. Returns a cleanup
- * function.
- */
+/** Saves the comparison and its undo history in session storage, to survive a reload. Returns a cleanup function. */
 export function autosaveRunComparison(
   { variant, serializedInitialScenario, initialView }: RunComparison,
   { title }: ComparisonOptions,
@@ -77,9 +74,7 @@ function clearSavedComparison(): void {
   if (variantLink !== undefined) replaceUrlFragment(originalLink)
 }
 
-/**
- * Reopens the what-if comparison saved for the current scenario and route. Returns false if there is none.
- */
+/** Reopens the what-if comparison saved for the current scenario and route. Returns false if there is none. */
 export function restoreSavedRunComparison(): boolean {
   const saved = readSavedComparison()
   if (saved === null) return false

@@ -6,7 +6,7 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { ServerLabelSource } from '../../cluster/ring/scene/server-labels.ts'
 import {
   describeDisc,
-  listServerStandings,
+  listServerLabelSources,
   listTimers,
   type SceneCrown,
 } from '../../cluster/ring/scene/servers.ts'
@@ -49,7 +49,7 @@ export function serverShape(
   const { moment, omitted, minFontSize } = options
   const { frame, now } = moment
   const { radius } = spot
-  const standing = listServerStandings(frame)[server.id - 1] as ServerLabelSource
+  const standing = listServerLabelSources(frame)[server.id - 1] as ServerLabelSource
   const disc = describeDisc(standing, frame, {
     radius: 0.9 * radius,
     minFontSize: Math.max(minFontSize, 0.38 * radius),

@@ -146,9 +146,7 @@ function InputPicker({ inputs, handled, onPick }: InputPickerProps) {
   )
 }
 
-/**
- * The footer: how many breakpoints are set, or how to set one, and whether the panel has stopped updating.
- */
+/** The footer: how many breakpoints are set, or how to set one, and whether the panel has stopped updating. */
 function BreakpointSummary({ count, isFrozen }: { count: number; isFrozen: boolean }) {
   const run = useRun()
   const playing = useRunState((state) => state.playing)

@@ -28,16 +28,12 @@ interface RuleRowProps {
   readonly brokenBy: string
   /** Whether the current lesson step highlights this rule. */
   readonly isMarked: boolean
-  /**
-   * Whether this is the *deciding* rule: the one that best explains what the server did in the current event.
-   */
+  /** Whether this is the *deciding* rule: the one that best explains what the server did in the current event. */
   readonly isDeciding: boolean
   readonly isAtBreakpoint: boolean
   /** Whether the rule's links are shown. The deciding rule always shows them. */
   readonly isExpanded: boolean
-  /**
-   * Expands a rule, or collapses the expanded one if given `null`. It is `null` for a read-only row.
-   */
+  /** Expands a rule, or collapses the expanded one if given `null`. It is `null` for a read-only row. */
   readonly onExpand: ((id: RuleId | null) => void) | null
 }
 

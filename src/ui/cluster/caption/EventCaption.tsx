@@ -32,10 +32,7 @@ const LONG_CAPTION_EM = 52
 interface Props {
   /** Replaces the button that lists the causes in a popup. */
   readonly whyButton?: ReactNode
-  /**
-   * Whether to add the line that has the event's time and Raft terms. By default, only if the debugger is
-   * open.
-   */
+  /** Whether to add the line that has the event's time and Raft terms. By default, only if the debugger is open. */
   readonly isDetailed?: boolean
   /**
    * Whether the view has controls for acting on the cluster. If so, the caption of an idle cluster suggests

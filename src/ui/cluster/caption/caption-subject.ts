@@ -29,9 +29,7 @@ export type DisplayedEvent = NonNullable<Frame['lastEvent']>
 
 /** What a caption is about. */
 export interface CaptionSubject {
-  /**
-   * The index of the first of the events that share the caption. It stays the same as more of them happen.
-   */
+  /** The index of the first of the events that share the caption. It stays the same as more of them happen. */
   readonly firstEvent: number
   /** The fact in the headline, or else an event whose facts are not recorded, such as a heartbeat. */
   readonly record: FactRecord | DisplayedEvent
@@ -44,10 +42,7 @@ export interface CaptionSubject {
    * events, and not replace them with the state of the cluster.
    */
   readonly isPausedHere?: true
-  /**
-   * Set if the user pressed › and only heartbeats lie ahead, so that the cluster's state is all there is to
-   * report.
-   */
+  /** Set if the user pressed › and only heartbeats lie ahead, so that the cluster's state is all there is to report. */
   readonly hasNothingAhead?: true
   /** Set if stepping has stopped after these events at a problem that will not go away by itself. */
   readonly isStuck?: true

@@ -8,7 +8,7 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { createPlaybackMoment } from '#engine/client/run/moment.ts'
-import { MIN_SUBJECT_MS } from '#engine/client/schedule/reading-time.ts'
+import { MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
@@ -81,7 +81,7 @@ test.for(SCENARIO_IDS)(
     const changes = shown.filter((caption, i) => caption.id !== shown[i - 1]?.id && caption.id !== undefined)
     expect(changes.length).toBeGreaterThan(1)
     for (const [i, { viewingMs }] of changes.slice(1).entries())
-      expect(viewingMs - (changes[i]?.viewingMs ?? 0)).toBeGreaterThan(MIN_SUBJECT_MS - STEP_MS)
+      expect(viewingMs - (changes[i]?.viewingMs ?? 0)).toBeGreaterThan(MIN_CAPTION_MS - STEP_MS)
     // Pausing exactly at an event that playback passes over or sums up counts as a step to it.
     for (const { viewingMs, text, event, frame, isAtEvent } of shown
       .filter((_, i) => i % 5 === 1)
@@ -145,5 +145,5 @@ test('at Auto speed, the caption samples a steady workload slowly enough to read
   }
   const changes = [...shownSince.values()].slice(1)
   expect(changes.length).toBeGreaterThan(4)
-  for (const [i, ms] of changes.entries()) expect(ms - (changes[i - 1] ?? 0)).toBeGreaterThan(MIN_SUBJECT_MS)
+  for (const [i, ms] of changes.entries()) expect(ms - (changes[i - 1] ?? 0)).toBeGreaterThan(MIN_CAPTION_MS)
 })

@@ -22,7 +22,7 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import {
   ELECTION_TOPICS,
-  findKeyEventSubject,
+  findKeyEventCategory,
   isUserCommandMilestone,
   type KeyEventTopic,
 } from '#engine/client/schedule/key-event-topics.ts'
@@ -42,9 +42,7 @@ export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
   readonly headline: string
   /** What else happened with the headline's event, or a sentence that elaborates on it. May be empty. */
   readonly detail: string
-  /**
-   * Set for an idle cluster, whose `detail` is empty: a suggestion to act, for views that have the controls.
-   */
+  /** Set for an idle cluster, whose `detail` is empty: a suggestion to act, for views that have the controls. */
   readonly invitation?: string
   /** The technical line: the event's time and its description in Raft terminology. */
   readonly event: string
@@ -65,13 +63,9 @@ interface RunSource {
    * status.
    */
   readonly isTrace?: boolean
-  /**
-   * Whether the servers run the user's own program. As for a trace, Raft's guarantees are then not promised.
-   */
+  /** Whether the servers run the user's own program. As for a trace, Raft's guarantees are then not promised. */
   readonly hasProgram?: boolean
-  /**
-   * Whether the subject has a timeout that a lesson scripted. The caption does not call that timeout forced.
-   */
+  /** Whether the subject has a timeout that a lesson scripted. The caption does not call that timeout forced. */
   readonly isScripted?: boolean
 }
 
@@ -86,9 +80,7 @@ const LIFETIME_BEFORE_ELECTION_MS = 12_000
 const STATUS_TURN_MS = 7000
 /** How many facts back to look for the latest commit, or for the first candidate of a term. */
 const MAX_LOOKBACK = 100
-/**
- * When events on these topics keep repeating, as under load or without a majority, the status replaces them.
- */
+/** When events on these topics keep repeating, as under load or without a majority, the status replaces them. */
 const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
   ...ELECTION_TOPICS,
   'append',
@@ -164,10 +156,7 @@ function describeStuckState(
   return describeClusterStatus(frame).find((status) => status.claims[0]?.id !== 'workload')
 }
 
-/**
- * Returns the server that may be the leader in a stage: the sender of appended entries, or else the fact's
- * server.
- */
+/** Returns the server that may be the leader in a stage: the sender of appended entries, or else the fact's server. */
 function findLeaderOfStage(fact: Fact): ServerId | null {
   if (fact.kind === 'EntriesAppended') return fact.leader
   return 'server' in fact ? fact.server : null
@@ -195,7 +184,7 @@ function chooseStatus(
 
 const isShownAmidElections = (record: FactRecord): boolean =>
   isUserCommandMilestone(record.fact) ||
-  TOPICS_SHOWN_AMID_ELECTIONS.includes(findKeyEventSubject([record])?.topic)
+  TOPICS_SHOWN_AMID_ELECTIONS.includes(findKeyEventCategory([record])?.topic)
 
 /**
  * Lists the captions that take turns once the subject has expired. If one of the user's commands was
@@ -211,15 +200,13 @@ function listStatusCaptions(moment: PlaybackMoment, source: RunSource): Caption[
   return [describeEvents(latest, [latest], moment, source), ...statuses.filter(({ isIdle }) => !isIdle)]
 }
 
-/**
- * Returns how many milliseconds ago the subject's caption expired, or at most 0 if it has not expired yet.
- */
+/** Returns how many milliseconds ago the subject's caption expired, or at most 0 if it has not expired yet. */
 function measureTimeSinceExpiry(
   record: FactRecord,
   { neighbors, routineMs, hasNothingAhead }: CaptionSubject,
   moment: PlaybackMoment,
 ): number {
-  if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventSubject([record])?.topic))
+  if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventCategory([record])?.topic))
     return routineMs
   const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
   if (hasNothingAhead) return ageMs
@@ -291,9 +278,7 @@ const formatTechnicalLine = (
   rule,
 })
 
-/**
- * Describes an event that gets a caption only if playback is paused at it, such as a heartbeat or its reply.
- */
+/** Describes an event that gets a caption only if playback is paused at it, such as a heartbeat or its reply. */
 function describeRoutineEvent({ what, facts: [fact] }: DisplayedEvent) {
   // An event without facts is described by its trigger, `what`. A trace lacks triggers, but each of its
   // events has a fact.

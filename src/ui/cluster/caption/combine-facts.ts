@@ -116,9 +116,7 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
   }
 }
 
-/**
- * Sums up cuts and restorations: as the state of one link if only two servers are involved, or else as lists.
- */
+/** Sums up cuts and restorations: as the state of one link if only two servers are involved, or else as lists. */
 function combineCuts(first: CutOrRestoration, facts: readonly CutOrRestoration[]): CombinedFact {
   const listLinks = (kind: FactKind) =>
     facts

@@ -55,10 +55,7 @@ function isBeingCopied(id: ServerId, progress: Claim, frame: Frame): boolean {
   return !isInJointConsensus && leader.members.voters.length > 1 && canServerReachQuorum(frame, leader)
 }
 
-/**
- * Returns an updated second sentence for the caption of a past event, or `null` if the original still fits
- * `frame`.
- */
+/** Returns an updated second sentence for the caption of a past event, or `null` if the original still fits `frame`. */
 function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
   switch (fact.kind) {
     case 'CommandAppended':
@@ -96,10 +93,7 @@ function describeEntryLeftBehind(id: ServerId, { servers, inFlightMessages }: Fr
   return isElsewhere || isInFlight ? null : describeOnlyCopy(command)
 }
 
-/**
- * Promises that the committed entries are safe (§5.4), or says which of Raft's assumptions the run has
- * broken.
- */
+/** Promises that the committed entries are safe (§5.4), or says which of Raft's assumptions the run has broken. */
 function describeGuarantee(
   { first, last, committedBefore = logIndex(first - 1) }: FactOfKind<'Committed'>,
   { safety, settings, servers }: Frame,

@@ -66,10 +66,7 @@ export function describeStage(
   }
 }
 
-/**
- * Says why the last entry of a leader without a majority stays uncommitted. Returns `null` for any other
- * server.
- */
+/** Says why the last entry of a leader without a majority stays uncommitted. Returns `null` for any other server. */
 export function describeStuckWrite(id: ServerId, frame: Frame): Claim[] | null {
   const leader = runningLeaders(frame.servers).find((server) => server.id === id)
   if (leader === undefined || !hasStuckWrite(frame, leader)) return null
@@ -235,10 +232,7 @@ function describeMatch({ server, leader, first }: FactOfKind<'EntriesAppended'>,
   return [evidence, stageClaim('logsAgree', values)]
 }
 
-/**
- * Says that a follower deletes conflicting entries, that they were never committed, and which commands are
- * lost.
- */
+/** Says that a follower deletes conflicting entries, that they were never committed, and which commands are lost. */
 function describeDeletion(
   record: FactRecord & { readonly fact: FactOfKind<'EntriesErased'> },
   frame: Frame,

@@ -84,9 +84,7 @@ interface EntryQuery {
   readonly leader?: ServerId
 }
 
-/**
- * Identifies the entry of a fact that erases or newly commits exactly one. Returns `null` for any other fact.
- */
+/** Identifies the entry of a fact that erases or newly commits exactly one. Returns `null` for any other fact. */
 function identifyOnlyEntry(fact: Fact): EntryQuery | null {
   if (!('first' in fact && 'last' in fact) || fact.first !== fact.last) return null
   const index = fact.last

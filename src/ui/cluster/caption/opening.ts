@@ -23,9 +23,7 @@ export function chooseOpening(serverCount: number, leader?: ServerId): OpeningCl
   return openingClaim(serverCount === 5 ? 'fiveSurviveCrashes' : 'serversSurviveCrashes')
 }
 
-/**
- * Translates an opening. The general `formatClaim` would bring every value's formatter into the main script.
- */
+/** Translates an opening. The general `formatClaim` would bring every value's formatter into the main script. */
 export const formatOpening = ({ message, values }: OpeningClaim): string =>
   t(message, { ...values, ...(values.server && { server: formatNodeName(values.server) }) })
 

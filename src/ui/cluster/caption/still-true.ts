@@ -268,9 +268,7 @@ function voteRefusalHolds(
   }
 }
 
-/**
- * Whether a leader still has an earlier term's entry on a majority without being able to commit it (§5.4.2).
- */
+/** Whether a leader still has an earlier term's entry on a majority without being able to commit it (§5.4.2). */
 function isCommitStillHeld(
   { index, alreadyCommitted }: FactOfKind<'CommitHeld'>,
   leader: ServerViewModel,

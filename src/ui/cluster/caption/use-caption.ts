@@ -15,15 +15,11 @@ import { useRun } from '../../hooks/run-context.ts'
 import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
 import type { CaptionText } from './caption-text.ts'
 
-/**
- * What the caption describes, and its text. The fields are `null` until something worth a caption happens.
- */
+/** What the caption describes, and its text. The fields are `null` until something worth a caption happens. */
 interface Caption {
   /** The fact or event in the headline. A fact is a record of one thing that happened during an event. */
   readonly record: CaptionSubject['record'] | null
-  /**
-   * The index of the first of the events that share the caption. It stays the same as more of them happen.
-   */
+  /** The index of the first of the events that share the caption. It stays the same as more of them happen. */
   readonly firstEvent: number | null
   /** An event that is shown one Raft rule at a time has a caption for each of these stages. */
   readonly stage?: Stage | undefined

@@ -115,10 +115,7 @@ const buildResultingLog = ({ server, after }: Decision): StaticLog => ({
   notes: [t('afterward')],
 })
 
-/**
- * Leaves out the logs if they do not matter to the decision, and their commands if those do not matter or
- * fit.
- */
+/** Leaves out the logs if they do not matter to the decision, and their commands if those do not matter or fit. */
 function omitNeedlessDetail({ kind, server, message }: Decision, logs: StaticLog[]): StaticLog[] {
   const needsLogs = kind !== 'reply' || (message.kind === 'AppendEntriesReply' && server.log.length > 0)
   if (!needsLogs) return []
@@ -192,9 +189,7 @@ const changesLog = ({ kind, server, after, answer }: Decision): boolean =>
   kind === 'snapshot' ||
   (kind === 'append' && (after.log.length !== server.log.length || getFirstErasedIndex(answer) !== null))
 
-/**
- * Lists a log's entries for drawing. A snapshot appears as one committed entry at its last index, `log.base`.
- */
+/** Lists a log's entries for drawing. A snapshot appears as one committed entry at its last index, `log.base`. */
 const listEntries = (log: Log, commitIndex: number): StaticEntry[] =>
   range(Math.max(1, log.base), log.length + 1).map((index) => ({
     index,

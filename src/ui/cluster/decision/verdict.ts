@@ -81,10 +81,7 @@ function findStaleTerm(decision: Decision): Verdict | null {
   return { checks: [check], reason: t('The request is from an earlier term'), isPassed: false }
 }
 
-/**
- * A vote needs a voter that has not voted for a rival (§5.2), and a log that is at least as up-to-date
- * (§5.4.1).
- */
+/** A vote needs a voter that has not voted for a rival (§5.2), and a log that is at least as up-to-date (§5.4.1). */
 function explainVote(decision: Decision): Verdict {
   const { term, candidateId, rival } = getRuleValues(decision, 'requestVote.votedFor')
   if (rival !== null)
@@ -112,9 +109,7 @@ function explainVote(decision: Decision): Verdict {
   }
 }
 
-/**
- * Compares the last terms and, only if those are equal, the lengths (§5.4.1). An empty log has no last term.
- */
+/** Compares the last terms and, only if those are equal, the lengths (§5.4.1). An empty log has no last term. */
 function compareLogs(decision: Decision): Verdict['checks'] {
   const { own, candidate } = getRuleValues(decision, 'requestVote.upToDate')
   if (own.index === 0 || candidate.index === 0) {

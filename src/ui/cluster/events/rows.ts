@@ -192,10 +192,7 @@ function getFactServer(fact: Fact): ServerId | null {
   return id !== null && isServer(id) ? id : null
 }
 
-/**
- * Returns the term in which `server` was leader just after event number `event`, or `null` if it was not a
- * leader.
- */
+/** Returns the term in which `server` was leader just after event number `event`, or `null` if it was not a leader. */
 export function findServerLeadershipTermAtEvent(
   changes: readonly ServerStatusChange[],
   server: ServerId,

@@ -10,10 +10,7 @@ const SPACE_BELOW_PX = 104
 const MIN_ROW_HEIGHT_PX = 29
 /** The tolerance for comparing scroll positions, which browsers round. */
 const SCROLL_TOLERANCE_PX = 6
-/**
- * A scroll this soon after an input event is attributed to the user, rather than to rows being added or
- * removed.
- */
+/** A scroll this soon after an input event is attributed to the user, rather than to rows being added or removed. */
 const USER_SCROLL_WINDOW_MS = 1000
 const INPUT_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const
 

@@ -32,10 +32,7 @@ import { MessageIcon } from './MessageIcon.tsx'
 import { MessageList } from './MessageList.tsx'
 import './inspector.css'
 
-/**
- * Side panel with the selected message's times and fields. Without a selection, it lists the
- * in-flight messages.
- */
+/** Side panel with the selected message's times and fields. Without a selection, it lists the in-flight messages. */
 export function MessagePanel() {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)

@@ -85,10 +85,7 @@ export function PersistentStateSection({ frame, server }: SectionProps) {
   )
 }
 
-/**
- * Shows the "Volatile state on all servers" from Figure 2 of the Raft paper, plus the role, timer and clock
- * rate.
- */
+/** Shows the "Volatile state on all servers" from Figure 2 of the Raft paper, plus the role, timer and clock rate. */
 export function VolatileStateSection({ frame, server }: SectionProps) {
   const { role, leaderId, commitIndex, lastApplied, clockRate, state } = server
   const note =
@@ -401,9 +398,7 @@ const describeReadQuorum = ({ members }: ServerViewModel, reader: string): strin
 const Deadline = ({ at, server: { state } }: { at: Micros; server: ServerViewModel }) =>
   state === 'up' ? <Countdown at={at} /> : t('stopped')
 
-/**
- * Shows the time since the server last heard from a leader, if that affects its voting (Thesis §4.2.3, §9.6).
- */
+/** Shows the time since the server last heard from a leader, if that affects its voting (Thesis §4.2.3, §9.6). */
 function LeaderHeardField({ frame, server }: SectionProps) {
   const { preVote, checkQuorum, reads } = frame.settings
   const { heardAt, role, state } = server

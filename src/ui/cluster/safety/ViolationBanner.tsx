@@ -88,10 +88,7 @@ export function ViolationBanner() {
   )
 }
 
-/**
- * Returns the sentences of the violation banner: what happened, and then either its cause or why it
- * matters.
- */
+/** Returns the sentences of the violation banner: what happened, and then either its cause or why it matters. */
 function listBannerSentences(run: Run, frame: Frame): readonly string[] {
   const { violation, end } = frame
   const violationCause = findCauseOfFrameViolation(run, frame)

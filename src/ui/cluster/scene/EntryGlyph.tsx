@@ -54,10 +54,7 @@ const SOLID_CORNER_SHARE = 0.45
 /** The strike through a low entry is thin, so that the text under it can be read. */
 const STRIKE = { insetPx: 3, maxWidthPx: 2, widthOfHeight: 0.07 } as const
 
-/**
- * Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an
- * export.
- */
+/** Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an export. */
 export const EntryGlyph = memo(function EntryGlyph(props: Props) {
   const { look, term, width, height } = props
   if (width < 0 || height < 0) return null
@@ -147,10 +144,7 @@ function drawTermAlone(props: Props) {
   return <CenteredText {...props} text={formatEntryTerm(term)} share={share} />
 }
 
-/**
- * Draws the command below the term or, in a low entry, beside it. Returns `null` without a command or space
- * for it.
- */
+/** Draws the command below the term or, in a low entry, beside it. Returns `null` without a command or space for it. */
 function drawTermAndLabel(props: Props) {
   const { term, label, width, height, minFontSize } = props
   if (label === '' || height < minFontSize + VERTICAL_PADDING_PX.oneLine) return null
@@ -180,10 +174,7 @@ function drawTermAndLabel(props: Props) {
   )
 }
 
-/**
- * The part of an entry that its term leaves for the command. Lengths are in CSS pixels unless they say
- * otherwise.
- */
+/** The part of an entry that its term leaves for the command. Lengths are in CSS pixels unless they say otherwise. */
 interface LabelArea {
   readonly isBelowTerm: boolean
   readonly left: number
@@ -214,10 +205,7 @@ function findLabelArea({ term, width, height, minFontSize }: Props, termSize: nu
   }
 }
 
-/**
- * Wraps and shortens the command until it fits at the smallest font size, and then enlarges it to fill its
- * area.
- */
+/** Wraps and shortens the command until it fits at the smallest font size, and then enlarges it to fill its area. */
 function fitLabel({ label, height, minFontSize }: Props, area: LabelArea, termSize: number) {
   const maxTwoLineSize =
     (LOWER_BASELINE_SHARE * height - termSize - TERM_SPACING.topPx) / (2 * LINE_HEIGHT_EM)
@@ -229,10 +217,7 @@ function fitLabel({ label, height, minFontSize }: Props, area: LabelArea, termSi
   return { firstLine, secondLine, fontSize }
 }
 
-/**
- * Breaks a write that is wider than `maxWidth` pixels at its arrow, which stays with the value if it fits
- * there.
- */
+/** Breaks a write that is wider than `maxWidth` pixels at its arrow, which stays with the value if it fits there. */
 function wrapLabel(label: string, fontSize: number, maxWidth: number): string[] {
   const fits = (text: string) => estimateLabelWidth(text, fontSize) <= maxWidth
   const [, key, value] = /^(.+?)←(.+)$/.exec(label) ?? []

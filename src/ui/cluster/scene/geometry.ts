@@ -122,9 +122,7 @@ const BASELINE_OFFSET_EM = 0.36
 export const centeredBaseline = (y: number, fontSize: number): number => y + BASELINE_OFFSET_EM * fontSize
 
 const AVERAGE_LETTER_WIDTH_EM = 0.6
-/**
- * How much the width of some letters differs from the average, in ems. Each key lists letters of one width.
- */
+/** How much the width of some letters differs from the average, in ems. Each key lists letters of one width. */
 const CORRECTIONS_BY_GROUP_EM = { ' ijl.,:’': -0.28, 'frt-': -0.16, mwMW: 0.28 }
 const LETTER_CORRECTIONS_EM = new Map(
   Object.entries(CORRECTIONS_BY_GROUP_EM).flatMap(([letters, correction]) =>

@@ -59,9 +59,7 @@ export function findSubjectPane(
   return null
 }
 
-/**
- * Returns the pane that shows a group of key events, or `null` if either will do, as for a client's reply.
- */
+/** Returns the pane that shows a group of key events, or `null` if either will do, as for a client's reply. */
 function findNeededPane(group: KeyEventGroup): { pane: PicturePane; isRoutine?: boolean } | null {
   const { topic, kind, stage } = group
   // Only the group's first event counts, because the others depend on how far the run has been simulated.

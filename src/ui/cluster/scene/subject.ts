@@ -53,10 +53,7 @@ export interface RestCaption {
   readonly before: readonly FactRecord[]
 }
 
-/**
- * Finds the group that a caption's facts belong to, and the group before it. Returns `null` without any
- * facts.
- */
+/** Finds the group that a caption's facts belong to, and the group before it. Returns `null` without any facts. */
 export function toRestCaption(facts: readonly FactRecord[], schedule: PlaybackSchedule): RestCaption | null {
   const [first] = facts
   if (first === undefined) return null

@@ -111,9 +111,7 @@ const formatMajority = (set: readonly ServerId[]): string =>
 export const formatServerIdRanges = (set: readonly number[]): string =>
   collapseRanges(set, formatServerName).join(', ')
 
-/**
- * Formats a configuration briefly: `S1–5`, or `1–5+3–7` in joint consensus. Learners follow in parentheses.
- */
+/** Formats a configuration briefly: `S1–5`, or `1–5+3–7` in joint consensus. Learners follow in parentheses. */
 export function formatCompactConfiguration({ voters, next, learners }: Configuration): string {
   if (voters.length === 0) return t('none')
   const short = (set: readonly number[]) => collapseRanges(set, String).join()
@@ -134,9 +132,7 @@ export const formatEntryInFull = (payload: EntryPayload): string =>
     ? formatCompactConfiguration(payload.configuration)
     : formatEntryPayload(payload)
 
-/**
- * Formats sorted IDs, with three or more consecutive ones as a range: 1, 2, 3, 5, 6 gives `1–3`, `5`, `6`.
- */
+/** Formats sorted IDs, with three or more consecutive ones as a range: 1, 2, 3, 5, 6 gives `1–3`, `5`, `6`. */
 function collapseRanges(ids: readonly number[], format: (id: number) => string): string[] {
   const runs: number[][] = []
   for (const id of ids) {

@@ -26,9 +26,7 @@ export const isStaleRead = (
     (fact) => fact.kind === 'ClientAnswered' && fact.client === client && fact.stale,
   )
 
-/**
- * Whether a client gave up an operation because a server replied that its session had expired (Thesis §6.3).
- */
+/** Whether a client gave up an operation because a server replied that its session had expired (Thesis §6.3). */
 export const wasSessionExpired = (facts: readonly FactRecord[], operation: ClientOperation): boolean =>
   operation.state === 'given up' &&
   listCauseFacts(facts, operation).some(({ kind }) => kind === 'ClientLostSession')

@@ -3,9 +3,7 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 
 const FAULT_RATE_KEYS = ['loss', 'duplicate', 'reorder'] as const
 
-/**
- * The settings that make a network unreliable: the rates at which it loses, duplicates or reorders messages.
- */
+/** The settings that make a network unreliable: the rates at which it loses, duplicates or reorders messages. */
 export interface NetworkFaults {
   readonly settings: NetworkLinkSettings
   /** The names of the rates in `settings` that are above zero. There is at least one. */
@@ -14,10 +12,7 @@ export interface NetworkFaults {
   readonly link: Frame['links'][number] | null
 }
 
-/**
- * Returns the cluster's fault rates, or else those of the first link that has any, or `null` if there are
- * none.
- */
+/** Returns the cluster's fault rates, or else those of the first link that has any, or `null` if there are none. */
 export function findNetworkFaults(frame: Frame | null): NetworkFaults | null {
   if (frame === null) return null
   const candidates = [

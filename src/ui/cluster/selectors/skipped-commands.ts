@@ -5,10 +5,7 @@ import type { LogEntry } from '#core/raft/model/log.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 
-/**
- * Whether a server's state machine has passed over an entry, as a duplicate or because its session had
- * expired.
- */
+/** Whether a server's state machine has passed over an entry, as a duplicate or because its session had expired. */
 export type SkipTest = (server: ServerViewModel, entry: LogEntry) => boolean
 
 /**

@@ -50,10 +50,7 @@ const TOOLTIP_GAP_PX = { right: 14, left: 10 }
 const TOOLTIP_HEIGHT_PX = 26
 const MIN_TOOLTIP_TOP_PX = 2
 
-/**
- * Sets the tooltip's text and positions it next to the pointer, within a plot of the given size in CSS
- * pixels.
- */
+/** Sets the tooltip's text and positions it next to the pointer, within a plot of the given size in CSS pixels. */
 export function showTimelineTooltip(
   tooltip: HTMLElement,
   { x, y }: { readonly x: number; readonly y: number },

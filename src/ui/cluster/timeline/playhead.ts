@@ -11,9 +11,7 @@ const OFFSCREEN_MARGIN_PX = 14
 /** During playback, the time that the slider reports to screen readers changes at most this often. */
 const ARIA_UPDATE_INTERVAL_MS = 500
 
-/**
- * Returns the playhead's x coordinate at a simulated time (µs). If out of view, it is put just past the edge.
- */
+/** Returns the playhead's x coordinate at a simulated time (µs). If out of view, it is put just past the edge. */
 export function getPlayheadX(now: number): number {
   // Snap to a device pixel, which keeps the line sharp.
   const x = Math.round(timelineCamera.xOf(now) * devicePixelRatio) / devicePixelRatio

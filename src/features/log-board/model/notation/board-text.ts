@@ -20,7 +20,7 @@ import {
 import { MAX_SERVERS, type ServerId, serverId, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { chooseCommitIndexOwner, suggestLeaderTerm } from '../claims.ts'
+import { chooseCommitIndexOwner, suggestLeaderTerm } from '../leader-and-commit.ts'
 import { assumeOneTerm } from './assumed-term.ts'
 import {
   type BoardTextChoice,

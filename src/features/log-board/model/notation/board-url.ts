@@ -57,10 +57,7 @@ export function encodeClusterLogsForUrl(board: LogBoardState): string {
   return [...(firstIndex === 1 ? [] : [`i${firstIndex}`]), ...servers].join('.')
 }
 
-/**
- * Parses server logs from their URL form, such as `1124.112.0`. Returns a user-facing error message if
- * invalid.
- */
+/** Parses server logs from their URL form, such as `1124.112.0`. Returns a user-facing error message if invalid. */
 export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResult {
   if (encoded.length > MAX_BOARD_TEXT_LENGTH)
     return { ok: false, sentence: t('The link to these logs is too long.') }

@@ -134,9 +134,7 @@ export const describeCommitInTerm = ({ commitIndex, loseRepliesAfter }: TermComm
       : t('The replies for the entries after index {index} are lost.', { index: loseRepliesAfter }),
   )
 
-/**
- * Describes a server's election result given the user-entered logs, as in `S1 wins.` and `S2 votes for it.`
- */
+/** Describes a server's election result given the user-entered logs, as in `S1 wins.` and `S2 votes for it.` */
 export const describeElectionResultFromLogs = (
   result: LogBasedElectionResult,
   board: LogBoardState,
@@ -248,9 +246,7 @@ function describeEntryLoss({
       )
 }
 
-/**
- * Summarizes a run that produces the user-entered logs: its leaders, and the number of elections and entries.
- */
+/** Summarizes a run that produces the user-entered logs: its leaders, and the number of elections and entries. */
 export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis): string {
   if (history.length === 0) return describeLeaderHistory(history)
   const elections = history.length

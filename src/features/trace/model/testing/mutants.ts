@@ -1,6 +1,4 @@
-/**
- * A deliberate bug in the Raft core, given as a text replacement, for mutation testing of the trace checker.
- */
+/** A deliberate bug in the Raft core, given as a text replacement, for mutation testing of the trace checker. */
 export interface RaftMutant {
   readonly name: string
   /** The file in `src/core/raft`. */

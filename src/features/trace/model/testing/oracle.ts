@@ -118,9 +118,7 @@ export class MutationTestOracle extends InMemoryTraceWriter {
     return isHeld || this.committed[commitIndex] === entry.term ? 'commits' : null
   }
 
-  /**
-   * Runs the step on the correct implementation. Returns `null` if it throws because of an earlier violation.
-   */
+  /** Runs the step on the correct implementation. Returns `null` if it throws because of an earlier violation. */
   private stepRightly(host: Host, input: ServerInput, sent: Message[]): Right | null {
     const right = this.right[host.id] ?? rightOf(host.server, null)
     const server = copyServer(host.server)

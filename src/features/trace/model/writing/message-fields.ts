@@ -5,10 +5,7 @@ import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 
-/**
- * Returns a message's fields for a trace line, under the paper's names in PascalCase. Client messages give
- * `{}`.
- */
+/** Returns a message's fields for a trace line, under the paper's names in PascalCase. Client messages give `{}`. */
 export function serializeMessageFields(message: Message): object {
   if (message.kind === 'ClientRequest' || message.kind === 'ClientReply') return {}
   const { term: Term } = message

@@ -64,9 +64,7 @@ function explainLackOfMajority(frame: Frame): Claim[] {
   return [stateClaim('tooFewUp', { members, count, total, needed })]
 }
 
-/**
- * Returns a sentence for the peers that a server reaches but does not hear, and one for the reverse, if any.
- */
+/** Returns a sentence for the peers that a server reaches but does not hear, and one for the reverse, if any. */
 export const describeOneWayLinks = ({ server, ...peers }: OneWayLinks): Claim[] =>
   (['onlyReaches', 'onlyHears'] as const)
     .filter((direction) => peers[direction].length > 0)

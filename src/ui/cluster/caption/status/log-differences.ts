@@ -41,9 +41,7 @@ export function describeLogs(
   }
 }
 
-/**
- * Here and below, `set.entries` is empty if the commands cannot be named. The sentence then says "entries".
- */
+/** Here and below, `set.entries` is empty if the commands cannot be named. The sentence then says "entries". */
 const describeUncommitted = (set: EntrySet, frame: Frame): Claim =>
   stateClaim(
     set.entries.length === 0 ? 'uncommittedEntries' : 'uncommittedCommands',

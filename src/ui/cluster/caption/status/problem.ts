@@ -13,9 +13,7 @@ import type { EntrySet } from './unsettled.ts'
 /** Something that is wrong with the cluster, its consequences, and what would fix it. */
 export interface Problem {
   readonly headline: Claim
-  /**
-   * Whether a leader or a candidate lacks a quorum. The "Why?" button then explains that instead of an event.
-   */
+  /** Whether a leader or a candidate lacks a quorum. The "Why?" button then explains that instead of an event. */
   readonly isCutOff?: boolean
   /** The sentences that give causes and consequences, most important first. */
   readonly findings?: readonly Claim[]

@@ -137,9 +137,7 @@ function hasRemovedCandidate({ servers }: Frame): boolean {
   )
 }
 
-/**
- * Whether a client is still asking to remove a running server, which will happen once the cluster can commit.
- */
+/** Whether a client is still asking to remove a running server, which will happen once the cluster can commit. */
 const isRemovalPending = ({ clients, servers }: Frame): boolean =>
   clients
     .flatMap(({ open }) => open)

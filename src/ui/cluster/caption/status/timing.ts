@@ -12,10 +12,7 @@ const TIMEOUT_MARGIN = 3
 /** Suggested timeouts are rounded up to a multiple of this. */
 const TIMEOUT_ROUNDING = millis(50)
 
-/**
- * Whether a timer can run out before a heartbeat or a vote arrives, or the timeouts vary too little to break
- * a tie.
- */
+/** Whether a timer can run out before a heartbeat or a vote arrives, or the timeouts vary too little to break a tie. */
 export function areTimeoutsTooTight(frame: Frame): boolean {
   const { electionTimeoutMin, electionTimeoutMax, heartbeatInterval } = frame.settings
   const delay = getLongestDelay(frame)

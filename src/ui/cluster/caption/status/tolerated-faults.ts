@@ -15,10 +15,7 @@ const NOTABLE_DELAY = 3 * DEFAULT_SETTINGS.latencyMax
 /** The rate of an accurate clock, in thousandths. */
 export const NORMAL_CLOCK_RATE = 1000
 
-/**
- * Lists the lasting faults of a cluster whose leader reaches every running member, in one or two sentences
- * each.
- */
+/** Lists the lasting faults of a cluster whose leader reaches every running member, in one or two sentences each. */
 export function listToleratedFaults(cluster: Cluster): Claim[][] {
   const { frame } = cluster
   return [
@@ -69,10 +66,7 @@ function describeClock({ members }: Cluster): Claim[] {
   ]
 }
 
-/**
- * Names the slowest disk if it is slower than the cluster's setting. Otherwise, says so if all disks are
- * slow.
- */
+/** Names the slowest disk if it is slower than the cluster's setting. Otherwise, says so if all disks are slow. */
 function describeDisk({ frame, members }: Cluster): Claim[] {
   const slowest = greatest(members, ({ diskLatency }) => diskLatency ?? 0)
   const delay = slowest?.diskLatency ?? 0

@@ -46,10 +46,7 @@ export const listMissingEntries = (
     listEntriesToName(reference, countMatchingEntries(server, reference), length),
   )
 
-/**
- * Groups the servers for which `findEntries` gives equal results, and leaves out those for which it gives
- * `null`.
- */
+/** Groups the servers for which `findEntries` gives equal results, and leaves out those for which it gives `null`. */
 function collectEntries(
   servers: readonly ServerViewModel[],
   findEntries: (server: ServerViewModel) => EntrySet['entries'] | null,
@@ -104,9 +101,7 @@ export const listVotersWithoutLeader = (frame: Frame): ServerViewModel[] =>
       !runningLeaders(frame.servers).some((leader) => canSendMessage(frame, leader.id, id)),
   )
 
-/**
- * Whether a voter without a leader will time out within one election timeout. A slow clock can take longer.
- */
+/** Whether a voter without a leader will time out within one election timeout. A slow clock can take longer. */
 export const isElectionDue = (frame: Frame): boolean =>
   listVotersWithoutLeader(frame).some(
     ({ electionDue }) => electionDue <= frame.at + frame.settings.electionTimeoutMax,

@@ -21,9 +21,7 @@ export const isLeaderAppend = (fact: FactRecord['fact']) =>
   fact.kind === 'ConfigurationAppended' ||
   fact.kind === 'EntryAdded'
 
-/**
- * Tracks each follower's backlog. Pass it a run's facts (records of what happened) in order, through `note`.
- */
+/** Tracks each follower's backlog. Pass it a run's facts (records of what happened) in order, through `note`. */
 export class Backlogs {
   private readonly frame: Frame
   /**

@@ -40,14 +40,10 @@ const CELL_GAP = { ratio: 0.12, minPx: 3 } as const
 const MAX_OVERHANG = 0.25
 /** The fewest columns that any pane is considered to fit. */
 const MIN_CAPACITY = 2
-/**
- * A pane with this many columns can afford one more empty column at the end, and one more before a repair.
- */
+/** A pane with this many columns can afford one more empty column at the end, and one more before a repair. */
 const MANY_COLUMNS = 8
 
-/**
- * The margin of the picture, and the space after a name for the leader's crown, in a wide and a narrow pane.
- */
+/** The margin of the picture, and the space after a name for the leader's crown, in a wide and a narrow pane. */
 const SPACING_EM = { wide: { margin: 1.4, afterName: 3.2 }, narrow: { margin: 0.6, afterName: 2.4 } } as const
 const MAX_NARROW_PANE_EM = 40
 /** What a picture that is enlarged to fill its width leaves free beyond each margin, in ems. */

@@ -28,9 +28,7 @@ export interface CopyCount {
   readonly index: number
   /** One for each majority that the entry needs, which is two in joint consensus (§6). */
   readonly tallies: readonly Tally[]
-  /**
-   * `held` means that a majority has the entry, but its earlier term keeps it from being committed (§5.4.2).
-   */
+  /** `held` means that a majority has the entry, but its earlier term keeps it from being committed (§5.4.2). */
   readonly status: 'waiting' | 'held' | 'committed'
   /** Set if committing the entry also committed earlier ones (§5.3). */
   readonly commitsEarlier?: boolean
@@ -252,9 +250,7 @@ function recedeDuringRepair(layout: LogsLayout, count: CopyCount): CopyCount {
   return { ...count, opacity: count.opacity * (1 - hiddenFraction) }
 }
 
-/**
- * Returns the entry at an index if some running server knows it to be committed, and the frame includes it.
- */
+/** Returns the entry at an index if some running server knows it to be committed, and the frame includes it. */
 export const findCommittedEntry = ({ servers }: Frame, index: number): LogEntry | undefined =>
   servers
     .find(({ state, commitIndex }) => state !== 'down' && commitIndex >= index)

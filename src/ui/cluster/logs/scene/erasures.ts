@@ -97,9 +97,7 @@ export function findRemoval({ fact }: FactRecord): (Topic & Pick<Erasure, 'entri
 export const leavesUpward = ({ server, leader }: Pick<Erasure, 'server' | 'leader'>): boolean =>
   leader !== null && leader > server
 
-/**
- * Returns the opacity of erased entries. A later repair shortens their stay, unless a lesson is about them.
- */
+/** Returns the opacity of erased entries. A later repair shortens their stay, unless a lesson is about them. */
 function measureOpacity(timing: SceneTiming, record: FactRecord, topic: Topic): number {
   const opacity = timing.evidenceOpacityOf(record, ERASED_LIFETIME_MS, topic)
   if (opacity === 0 || timing.isSubject(topic)) return opacity

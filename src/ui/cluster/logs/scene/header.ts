@@ -71,9 +71,7 @@ export function buildTitles(layout: LogsLayout, rows: readonly LogRow[]): Shape[
   return [title, ...buildLegend(layout, rows, { x, y }), ...buildHeadings(layout)]
 }
 
-/**
- * Builds the names of the columns and the counts of hidden entries. A count replaces a name that it overlaps.
- */
+/** Builds the names of the columns and the counts of hidden entries. A count replaces a name that it overlaps. */
 function buildHeadings(layout: LogsLayout): TextShape[] {
   const names = buildColumnNames(layout)
   const machinesHeading = names.find(({ box }) => box.x >= layout.columns.right)
@@ -108,9 +106,7 @@ function buildLaterCount(layout: LogsLayout, maxX: number): TextShape[] {
 const fitCount = ({ minFontSize }: LogsLayout, texts: readonly string[], anchor: Anchor, maxWidth: number) =>
   fitText(texts, anchor, { fontSize: minFontSize, minFontSize, maxWidth, style: 'title' })
 
-/**
- * Returns how far a count of hidden entries may reach into the outermost column without crowding its index.
- */
+/** Returns how far a count of hidden entries may reach into the outermost column without crowding its index. */
 function measureIndexInset({ columns, fontSize }: LogsLayout): number {
   const indexWidth = estimateLabelWidth(String(displayIndex(columns.last)), fontSize)
   return (columns.cellWidth - indexWidth) / 2 - COUNT_GAP_EM * fontSize
@@ -149,9 +145,7 @@ function buildColumnNames(layout: LogsLayout): TextShape[] {
 /** A label of the legend, and how to build its symbol around a point. */
 type LegendItem = readonly [label: string, buildSymbol: (center: Point) => Shape]
 
-/**
- * Builds the legend from left to right, starting at a point, and stops at the first group that does not fit.
- */
+/** Builds the legend from left to right, starting at a point, and stops at the first group that does not fit. */
 function buildLegend(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }: Point): Shape[] {
   const { frame, columns, options } = layout
   if (omits(options, 'commitment') || frame.servers.every(({ lastIndex }) => lastIndex === 0)) return []

@@ -50,9 +50,7 @@ export interface LogsLayout {
   readonly tallyY: number | null
 }
 
-/**
- * The limits of the font size. `minSmall` is for small text, and `maxEnlarged` for logs that will stay short.
- */
+/** The limits of the font size. `minSmall` is for small text, and `maxEnlarged` for logs that will stay short. */
 const FONT_SIZE_PX = { min: 11, max: 20, minSmall: 10, maxEnlarged: 28 } as const
 /** The size of the smallest text, relative to ordinary text. */
 const SMALL_TEXT_RATIO = 0.8
@@ -81,9 +79,7 @@ const SLIDE = {
 } as const
 /** The padding of a row that writes a command below its term. */
 const TWO_LINE_PADDING_PX = { comfortable: 11, min: 8 } as const
-/**
- * The most that the gaps between rows take, each and in total, in row heights. Gutters use this space first.
- */
+/** The most that the gaps between rows take, each and in total, in row heights. Gutters use this space first. */
 const GAPS = { each: 0.7, total: 2.2 } as const
 /** How much of the space beside a row a request fills. */
 export const LANE_FILL = 0.72
@@ -194,9 +190,7 @@ export function prefixBox({ columns }: LogsLayout, { y, height }: Band, last: nu
   return right - x < MIN_PREFIX_WIDTH_PX ? null : { x, y, width: right - x, height }
 }
 
-/**
- * Returns the lane: the strip beside a follower's row, on the leader's side, that shows a repair's requests.
- */
+/** Returns the lane: the strip beside a follower's row, on the leader's side, that shows a repair's requests. */
 export function laneOf(layout: LogsLayout, { server, leader }: Pick<Repair, 'server' | 'leader'>): Band {
   const row = rowOf(layout, server)
   const space = leader < server ? row.above : row.below

@@ -114,9 +114,7 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
   return { ...scene, steadyMs: timing.steadyMs }
 }
 
-/**
- * Returns a memoized `buildLogsScene`, which returns the same object as long as the picture does not change.
- */
+/** Returns a memoized `buildLogsScene`, which returns the same object as long as the picture does not change. */
 export function createLogsSceneBuilder(): typeof buildLogsScene {
   let cached: CachedScene | undefined
   return (moment, options) => {
@@ -154,9 +152,7 @@ function canReuse(
   return isLater && ageMs - cached.ageMs < cached.scene.steadyMs
 }
 
-/**
- * Lists a scene's shapes in drawing order, in groups whose keys stay the same from one moment to the next.
- */
+/** Lists a scene's shapes in drawing order, in groups whose keys stay the same from one moment to the next. */
 export function listShapeGroups(scene: LogsScene): { key: string; shapes: readonly Shape[] }[] {
   return [
     { key: 'titles', shapes: scene.titles },

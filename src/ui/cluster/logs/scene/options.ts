@@ -33,10 +33,7 @@ export interface LogsSceneOptions {
   /** False for a recorded trace, which does not show the state machines. */
   readonly hasStateMachines?: boolean
   readonly reducedMotion?: boolean
-  /**
-   * Whether a lesson is asking a question. What no server knows yet is then left out, as it may be the
-   * answer.
-   */
+  /** Whether a lesson is asking a question. What no server knows yet is then left out, as it may be the answer. */
   readonly hasOpenQuestion?: boolean
   /** The details to leave out, for instance because a lesson has not explained them yet. */
   readonly omitted?: readonly OmittableDetail[]

@@ -33,15 +33,11 @@ export interface Repair {
   readonly facts: readonly FactRecord[]
   /** The repair's requests that are in flight from the leader to the follower. */
   readonly requests: readonly InFlightMessage[]
-  /**
-   * When the latest of `facts` happened, or when the follower's reply to it arrives. `null` without facts.
-   */
+  /** When the latest of `facts` happened, or when the follower's reply to it arrives. `null` without facts. */
   readonly end: EventTime | null
   /** The repair's share of the focus. The shares of all repairs add up to at most 1. */
   readonly focus: number
-  /**
-   * The log index that the repair has reached. It is fractional while gliding to that of the next request.
-   */
+  /** The log index that the repair has reached. It is fractional while gliding to that of the next request. */
   readonly index: number
 }
 
@@ -243,9 +239,7 @@ function isRepairProgress(
 const isRealGap = ({ settings }: Frame, backlogs: Backlogs, server: number, lastIndex: number): boolean =>
   settings.pipeline === 0 || backlogs.hasMissed(server, lastIndex + 1)
 
-/**
- * Returns the repair of a server's log, or `null` if it has neither facts nor requests from a known leader.
- */
+/** Returns the repair of a server's log, or `null` if it has neither facts nor requests from a known leader. */
 function findRepair(
   { frame, timing, backlogs }: { frame: Frame; timing: SceneTiming; backlogs: Backlogs },
   server: ServerViewModel,
@@ -280,9 +274,7 @@ export function easeInRequest(timing: SceneTiming, flight: InFlightMessage): num
   return timing.easeDuring(flight) * (reconnection === undefined ? 1 : timing.easeAfter(reconnection))
 }
 
-/**
- * Whether a message will reach `server` and reveal a conflict or a gap, or bring it a backlog or a snapshot.
- */
+/** Whether a message will reach `server` and reveal a conflict or a gap, or bring it a backlog or a snapshot. */
 function isRepairRequest(
   frame: Frame,
   backlogs: Backlogs,

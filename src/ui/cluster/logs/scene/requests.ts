@@ -159,9 +159,7 @@ export function outlineOf({ columns }: LogsLayout, ...cells: readonly Box[]): Bo
   return inflate(enclose(cells), clamp(ratio * columns.pitch, minPx, maxPx))
 }
 
-/**
- * Builds the probe: the term that a request expects the follower to have at `index`. Term 0 gets no label.
- */
+/** Builds the probe: the term that a request expects the follower to have at `index`. Term 0 gets no label. */
 export const buildProbe = (
   layout: LogsLayout,
   band: Band,

@@ -99,9 +99,7 @@ export function stackRows(
   })
 }
 
-/**
- * A candidate set of heights: for the rows involved in a repair, for the others, and for the gap after each.
- */
+/** A candidate set of heights: for the rows involved in a repair, for the others, and for the gap after each. */
 interface Plan {
   readonly involved: number
   readonly uninvolved: number

@@ -151,9 +151,7 @@ export const trianglePath = (x: number, y: number, size: number): string =>
 export const nextIndexMarker = ({ x, y }: Point, height: number, style: 'next' | 'probing' = 'next'): Shape =>
   pathShape(style, trianglePath(x, y - height / 2, height))
 
-/**
- * Builds the dot that marks a matchIndex, as two half circles. SVG scales their radius up to fit `height`.
- */
+/** Builds the dot that marks a matchIndex, as two half circles. SVG scales their radius up to fit `height`. */
 export const matchIndexMarker = ({ x, y }: Point, height: number): Shape =>
   pathShape('matched', `M${x} ${y - height / 2}a1 1 0 0 0 0 ${height}a1 1 0 0 0 0 ${-height}`)
 

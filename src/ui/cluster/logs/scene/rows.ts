@@ -105,9 +105,7 @@ export interface LogRow {
   readonly machine: StateMachineBox | null
 }
 
-/**
- * Builds the row of every server. `isSkipped` says which entries a state machine skipped instead of applying.
- */
+/** Builds the row of every server. `isSkipped` says which entries a state machine skipped instead of applying. */
 export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
   const { frame, options, columns, timing, minFontSize } = layout
   const leaders = listLeaders(frame.servers)
@@ -255,17 +253,13 @@ function findPreviousLook({ timing, frame }: LogsLayout, index: number, changes:
   return null
 }
 
-/**
- * Returns the commitIndex that a server had before it crashed in the last event, or 0 if that did not change.
- */
+/** Returns the commitIndex that a server had before it crashed in the last event, or 0 if that did not change. */
 function findForgottenCommitIndex({ changes }: Frame, id: number): number {
   const change = changes.find(({ server, name }) => server === id && name === 'commitIndex')
   return typeof change?.before === 'number' ? change.before : 0
 }
 
-/**
- * Returns the outline of a cell or snapshot in a server's row. `covers` says which log indexes it stands for.
- */
+/** Returns the outline of a cell or snapshot in a server's row. `covers` says which log indexes it stands for. */
 function findOutline(
   { frame, options, timing: { subject } }: LogsLayout,
   id: number,

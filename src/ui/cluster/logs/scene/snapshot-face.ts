@@ -31,9 +31,7 @@ const TITLE_SHARE = { height: 0.44, width: 0.4 } as const
 /** The space between a block's edge and its contents. */
 const PADDING_PX = 4
 
-/**
- * Lays out a block of the given size. If the title and the state do not both fit, the title is shown alone.
- */
+/** Lays out a block of the given size. If the title and the state do not both fit, the title is shown alone. */
 export function layOutSnapshotFace(
   { lastIncludedIndex: index, store }: Contents,
   { width, height }: Size,

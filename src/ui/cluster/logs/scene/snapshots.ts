@@ -40,9 +40,7 @@ import type { Phase } from './timing.ts'
 export const FOLD_PHASE: Phase = [0, 0.7]
 /** The part of that transition in which the copy of the state appears. */
 const STATE_APPEAR_PHASE: Phase = [0, 0.2]
-/**
- * The parts of its flight in which a snapshot's copy appears over the leader's row, and moves to the lane.
- */
+/** The parts of its flight in which a snapshot's copy appears over the leader's row, and moves to the lane. */
 const COPY_PHASES = { appear: [0, 0.1], move: [0, 0.85] } as const satisfies Record<string, Phase>
 /** The height of the progress bar for a transfer to a follower that is not in focus, and so has no lane. */
 const THIN_BAR_PX = 3
@@ -110,9 +108,7 @@ function buildSavedState(
   return [rectShape('changed', box, { opacity }), ...(label.box.width <= box.width ? [label] : [])]
 }
 
-/**
- * Builds a copy of the leader's snapshot, or one chunk of it, as it moves from the leader's row to the lane.
- */
+/** Builds a copy of the leader's snapshot, or one chunk of it, as it moves from the leader's row to the lane. */
 export function buildSnapshotCopy(
   layout: LogsLayout,
   repair: Repair,
@@ -152,10 +148,7 @@ interface Transfer {
   readonly opacity: number
 }
 
-/**
- * Returns the transfer that a server is receiving in chunks, or else the one whose first message is in
- * flight.
- */
+/** Returns the transfer that a server is receiving in chunks, or else the one whose first message is in flight. */
 function findTransfer(
   { timing }: LogsLayout,
   { incoming }: ServerViewModel,
@@ -204,9 +197,7 @@ export function buildSnapshotTransfer(
   return [...(isChunked ? chunks : []), ...notes]
 }
 
-/**
- * Says beside the lane why the leader sends a snapshot and how much has arrived, as far as there is space.
- */
+/** Says beside the lane why the leader sends a snapshot and how much has arrived, as far as there is space. */
 function describeTransfer(
   layout: LogsLayout,
   repair: Repair,

@@ -106,9 +106,7 @@ function buildMismatch(layout: LogsLayout, stage: RepairStageInView): StageMark 
   return { shapes, texts: describeCheck(check), tone: 'refused' }
 }
 
-/**
- * Outlines both logs up to the entry that matched. By the Log Matching Property, they are identical so far.
- */
+/** Outlines both logs up to the entry that matched. By the Log Matching Property, they are identical so far. */
 function buildCommonPrefix(layout: LogsLayout, stage: RepairStageInView): StageMark {
   const { leader, follower, index, opacity } = stage
   const prefixes = [leader, follower].flatMap(
@@ -151,9 +149,7 @@ function buildBackingUp(
   return { shapes, texts: [t('nextIndex back from {from} to {to}', { from, to })] }
 }
 
-/**
- * Builds the entries that a fact deletes, struck through in their old places. Their former look fades on top.
- */
+/** Builds the entries that a fact deletes, struck through in their old places. Their former look fades on top. */
 function buildStruckEntries(layout: LogsLayout, record: FactRecord, opacity: number): EntryShape[] {
   const { columns, timing } = layout
   const strikeProgress = timing.transitionOf(record)

@@ -22,9 +22,7 @@ export interface RepairStageInView extends StageInView {
   readonly index: number
 }
 
-/**
- * Adds the leader, the follower and the log index to a repair's stage. Returns `null` for any other stage.
- */
+/** Adds the leader, the follower and the log index to a repair's stage. Returns `null` for any other stage. */
 export function toRepairStage(stage: StageInView): RepairStageInView | null {
   const [record] = stage.facts
   if (record === undefined || !isRepairStage(stage.kind)) return null

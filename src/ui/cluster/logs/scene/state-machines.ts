@@ -17,9 +17,7 @@ import type { Phase } from './timing.ts'
 
 /** How long a state machine stays highlighted after a change, in milliseconds of playback. */
 export const CHANGE_LIFETIME_MS = 1800
-/**
- * The parts of an event's animation in which the arrow appears and grows, and the state machine lights up.
- */
+/** The parts of an event's animation in which the arrow appears and grows, and the state machine lights up. */
 const PHASES = {
   appear: [0.3, 0.45],
   /** The value changes when the arrow arrives. */
@@ -68,9 +66,7 @@ export function buildStateMachine(layout: LogsLayout, server: ServerViewModel): 
   return { box, store, texts: placeValues(layout, box, sortByLastWrite(store, server)), highlight }
 }
 
-/**
- * Builds the arrow from the entry being applied to the state machine, unless later entries are in its path.
- */
+/** Builds the arrow from the entry being applied to the state machine, unless later entries are in its path. */
 export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Shape[] {
   const { columns, timing, fontSize, minFontSize } = layout
   const change = findLastChange(layout, server)

@@ -49,9 +49,7 @@ export function buildTallies(layout: LogsLayout): PlacedCopyCount[] {
 const measureTotalWidth = ({ fontSize }: LogsLayout, groups: readonly TallyGroup[]): number =>
   groups.reduce((total, { width }) => total + width, (groups.length - 1) * GROUP_GAP_EM * fontSize)
 
-/**
- * Names an entry at the start of a sentence: by its command if the cells show commands, or else by its index.
- */
+/** Names an entry at the start of a sentence: by its command if the cells show commands, or else by its index. */
 export function nameEntry(
   { columns, fontSize }: LogsLayout,
   index: number,
@@ -72,9 +70,7 @@ function pointToHiddenColumn({ columns }: LogsLayout, index: number): string | n
   return index > columns.last ? `${nameByIndex(index)} »` : null
 }
 
-/**
- * Returns the wordings of a tally's label, longest first. Each says where the entry is if it is out of view.
- */
+/** Returns the wordings of a tally's label, longest first. Each says where the entry is if it is out of view. */
 function listLabels(
   layout: LogsLayout,
   { leader, index, status, tallies, commitsEarlier }: CopyCount,
@@ -162,10 +158,7 @@ const DOT_PITCH_EM = { single: 1.3, pair: 1 } as const
 /** How far the shading of a column reaches above the middle of its index, in ems. */
 const BAND_HEADROOM_EM = 0.7
 
-/**
- * Chooses the texts of a count in one `WORDING`, and measures the group. It has no label if none is that
- * short.
- */
+/** Chooses the texts of a count in one `WORDING`, and measures the group. It has no label if none is that short. */
 function measureGroup(layout: LogsLayout, count: CopyCount, wording: number): TallyGroup {
   const { fontSize } = layout
   const label = listLabels(layout, count)[wording] ?? ''

@@ -195,9 +195,7 @@ export class SceneTiming {
     return this.subject.isExclusive && !this.isSubject(topic)
   }
 
-  /**
-   * Whether stepping has stopped with a message barely out of its sender. Callers leave such a message out.
-   */
+  /** Whether stepping has stopped with a message barely out of its sender. Callers leave such a message out. */
   hasJustLeftAtRest(flight: InFlightMessage): boolean {
     return this.isAtRest && this.ease(messageProgressFraction(flight, this.moment.now), [0, JUST_LEFT]) < 1
   }

@@ -21,9 +21,7 @@ import type { RingLayout } from '../layout/ring-layout.ts'
 import { type Label, type LabelPart, layOutLabel, pill, words } from './label.ts'
 import { formatCommand, formatResult, isSuccess, shorten } from './message-labels.ts'
 
-/**
- * A client on the ring. It is drawn if it has sent a command or has a *place*, a set location in the network.
- */
+/** A client on the ring. It is drawn if it has sent a command or has a *place*, a set location in the network. */
 export interface SceneClient {
   readonly id: ClientId
   readonly box: Box
@@ -91,9 +89,7 @@ function chooseActivity({ id, open, done }: ClientViewModel, facts: readonly Fac
 /** Whether an operation is a command in its own right. An OpenSession only prepares for another command. */
 export const isOwnCommand = ({ command }: ClientOperation): boolean => command.kind !== 'OpenSession'
 
-/**
- * If a client gave up because its session had expired, restores that result, which the client does not keep.
- */
+/** If a client gave up because its session had expired, restores that result, which the client does not keep. */
 const markIfExpired = (operation: ClientOperation, facts: readonly FactRecord[]): ClientOperation =>
   wasSessionExpired(facts, operation) ? { ...operation, result: { kind: 'SessionExpired' } } : operation
 
@@ -146,10 +142,7 @@ function describeActivity(activity: ClientActivity, frame: Frame): ClientWording
 
 const formatTitle = (client: string): string => t('Client {client}', { client })
 
-/**
- * Returns the two-line labels for a client's box, longest first. Each also mentions `others`, if there are
- * any.
- */
+/** Returns the two-line labels for a client's box, longest first. Each also mentions `others`, if there are any. */
 function listBoxLabels(
   name: string,
   status: StatusLine,
@@ -312,9 +305,7 @@ function findTetheredServer(
   return firstServer !== undefined && frame.servers.length === 1 ? firstServer.id : null
 }
 
-/**
- * Returns the line from a client's edge to a server's edge. It follows the path of the messages between them.
- */
+/** Returns the line from a client's edge to a server's edge. It follows the path of the messages between them. */
 function placeTether(client: ClientId, server: number | null, layout: RingLayout): MessagePath | null {
   if (server === null) return null
   const track = getTrack(layout, { from: client, to: server, crowned: [] }, { width: 0, height: 0 })
@@ -324,9 +315,7 @@ function placeTether(client: ClientId, server: number | null, layout: RingLayout
 /** A new client is opaque after two thirds of its event's animation. */
 const FADE_IN_SPEED = 1.5
 
-/**
- * Fades a client in during the event that gives it its first command. A client with a place is always there.
- */
+/** Fades a client in during the event that gives it its first command. A client with a place is always there. */
 export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMoment): number {
   if (transition === 1 || frame.topology.clients[id] !== undefined) return 1
   const { open = [], done = [] } = frame.clients.find((client) => client.id === id) ?? {}

@@ -12,10 +12,7 @@ import { memoizeByObject } from '../../scene/memoize.ts'
 import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
 import type { VoteRefusal } from './recent-facts.ts'
 
-/**
- * Returns the card for a fact, from its longest form to its shortest. Returns none if the fact is no
- * decision.
- */
+/** Returns the card for a fact, from its longest form to its shortest. Returns none if the fact is no decision. */
 export const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
   const decision = describeDecision(fact)
   return decision === null ? [] : listVariants(decision)

@@ -30,9 +30,7 @@ export interface SceneDecision extends PlacedLabel {
 
 /** How long the cards of an election stay after a server has won it. */
 const AFTER_VICTORY_MS = 1500
-/**
- * A card fades in from this opacity and out to it. A fainter one would be a smudge if playback paused on it.
- */
+/** A card fades in from this opacity and out to it. A fainter one would be a smudge if playback paused on it. */
 const MIN_OPACITY = 0.3
 /** How fast a new card fades in, as opacity gained per whole animation of its event. */
 const FADE_IN_SPEED = 2
@@ -148,9 +146,7 @@ function listCaptionDecisions(recent: readonly RecentFact[], caption: RestCaptio
 
 const fadeIn = (transition: number): number => Math.min(1, MIN_OPACITY + FADE_IN_SPEED * transition)
 
-/**
- * For each kind of decision that a lesson says has happened (its `evidence`), finds the latest one so far.
- */
+/** For each kind of decision that a lesson says has happened (its `evidence`), finds the latest one so far. */
 export const findEvidence = (
   { facts, factCount }: PlaybackMoment,
   { evidence }: PictureSubject,
@@ -184,10 +180,7 @@ function listLatestDecisions(
   return decisions
 }
 
-/**
- * Lists facts with the opacity of their cards, newest first, up to one that has faded or clears earlier
- * cards.
- */
+/** Lists facts with the opacity of their cards, newest first, up to one that has faded or clears earlier cards. */
 function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: PictureSubject) {
   const current: { item: RecentFact; opacity: number }[] = []
   // Facts from before an election victory fade with the age of that victory. The age stays 0, which fades
@@ -207,9 +200,7 @@ function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: Pictur
   return current
 }
 
-/**
- * Whether a fact is a forced timeout whose election has had answers since. The timeout then needs no card.
- */
+/** Whether a fact is a forced timeout whose election has had answers since. The timeout then needs no card. */
 const isAnsweredTimeout = (fact: Fact & ServerFact, later: readonly ShownDecision[]): boolean =>
   isForcedTimeout(fact) && later.some((decision) => getRequester(decision.fact) === fact.server)
 

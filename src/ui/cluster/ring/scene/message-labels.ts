@@ -173,9 +173,7 @@ const MAX_LABELED_ENTRIES = 2
 /** The most entries that are drawn as tiles. With more entries, the last tile's place goes to a count. */
 const MAX_TILES = 4
 
-/**
- * Shows entries with their commands or, in the shorter forms, as tiles that have only their terms' colors.
- */
+/** Shows entries with their commands or, in the shorter forms, as tiles that have only their terms' colors. */
 function describeEntries(entries: readonly LogEntry[]): Label[] {
   const labeled = ({ term, command }: LogEntry): LabelPart => ({
     kind: 'entry',

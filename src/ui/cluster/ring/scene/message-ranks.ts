@@ -96,9 +96,7 @@ function distractsFromCaption(
 export const wasJustSent = ({ cause }: InFlightMessage, frame: Frame): boolean =>
   cause === frame.eventCount - 1
 
-/**
- * Whether the subject names this message, or is a server's decision to which this message is the new reply.
- */
+/** Whether the subject names this message, or is a server's decision to which this message is the new reply. */
 function isNamedBy({ messages, exchange }: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
   const { name } = flight
   const isReply = name.from === exchange?.server && name.to === exchange.sender && wasJustSent(flight, frame)

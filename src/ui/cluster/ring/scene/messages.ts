@@ -59,13 +59,9 @@ export interface SceneMessage {
   readonly isRoutine: boolean
   /** Below 1 while it emerges from the event that sent it. */
   readonly opacity: number
-  /**
-   * The opacity of its plain shape alone, without its trail. Below 1 while it passes under something else.
-   */
+  /** The opacity of its plain shape alone, without its trail. Below 1 while it passes under something else. */
   readonly prominence: number
-  /**
-   * The parts of its path that lie behind and ahead of it, up to a cut that will stop it. `null` for a dot.
-   */
+  /** The parts of its path that lie behind and ahead of it, up to a cut that will stop it. `null` for a dot. */
   readonly trail: { readonly behind: MessagePath; readonly ahead: MessagePath } | null
 }
 
@@ -92,9 +88,7 @@ const STILL_PROGRESS = 0.35
 const HEAD_START = 0.22
 const BROADCAST_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVote', 'PreVote', 'AppendEntries'])
 const VOTE_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVoteReply', 'PreVoteReply'])
-/**
- * On a cut link, the trail ahead ends this fraction of the link before the wall or bar that marks the cut.
- */
+/** On a cut link, the trail ahead ends this fraction of the link before the wall or bar that marks the cut. */
 const CUT_SETBACK = 0.02
 /**
  * A flight is divided into this many stretches. A label must fit along its whole current stretch, so that it

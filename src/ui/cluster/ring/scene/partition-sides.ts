@@ -29,9 +29,7 @@ const SHARE_STYLES: Record<PartitionSide['share'], Pick<Label, 'color'>> = {
   disputed: {},
 }
 
-/**
- * Labels the sides of a partition, in the order of `RingLayout.sides`, and takes the space for those labels.
- */
+/** Labels the sides of a partition, in the order of `RingLayout.sides`, and takes the space for those labels. */
 export function placePartitionSides(frame: Frame, space: LabelSpace, hidesMajority: boolean): SceneSide[] {
   return space.layout.sides.map((region) => {
     const { variants, ...side } = labelSide(frame, region.servers, hidesMajority)
@@ -57,10 +55,7 @@ export function labelSide(frame: Frame, servers: readonly ServerId[], hidesMajor
   return { share: side.share, accessibleName, variants }
 }
 
-/**
- * Returns what a screen reader says about a side, and the text of its label from the longest form to the
- * shortest.
- */
+/** Returns what a screen reader says about a side, and the text of its label from the longest form to the shortest. */
 function describeSide({ servers, share, voters }: PartitionSide, frame: Frame) {
   const names = servers.map(formatServerName).join(', ')
   if (share === 'disputed')

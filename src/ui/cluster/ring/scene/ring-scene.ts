@@ -32,7 +32,7 @@ import { listLosses } from './losses.ts'
 import { placeMessages } from './messages.ts'
 import { placePartitionSides } from './partition-sides.ts'
 import { listMarkedFacts, type RecentFact } from './recent-facts.ts'
-import { describeDisc, findCrown, listServerStandings, listTimers } from './servers.ts'
+import { describeDisc, findCrown, listServerLabelSources, listTimers } from './servers.ts'
 import type { RingScene } from './shapes.ts'
 import { getShownCount } from './shown-count.ts'
 import { findOpenVote, listStatusLabels } from './statuses.ts'
@@ -57,10 +57,7 @@ export interface RingOptions extends Size {
   readonly hidesMajority?: boolean
   /** The selected server. If its log is being repaired, that repair's messages keep their labels. */
   readonly selected?: number | null
-  /**
-   * The size of the status chips, which lie over the top right corner. Servers and labels keep out from under
-   * them.
-   */
+  /** The size of the status chips, which lie over the top right corner. Servers and labels keep out from under them. */
   readonly chips?: Size | null
 }
 
@@ -239,7 +236,7 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
   const sides = placePartitionSides(frame, space, inputs.hidesMajority)
   const spaceOverStatuses = space.copy()
   const shared = { showsLog: inputs.showsLogs, isCrowded: frame.servers.length > MAX_UNCROWDED_SERVERS }
-  const servers = listServerStandings(frame)
+  const servers = listServerLabelSources(frame)
     .map((source, i) => ({
       ...source,
       ...shared,
@@ -270,10 +267,7 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
   return { servers, clients: placedClients, sides, linkLabels, space, spaceOverStatuses }
 })
 
-/**
- * When servers are added, the others move apart in this first part of the transition. Then the new ones fade
- * in.
- */
+/** When servers are added, the others move apart in this first part of the transition. Then the new ones fade in. */
 const MOVE_APART_SHARE = 0.65
 
 function getServerOpacity(id: number, { frame, transition }: PlaybackMoment): number {

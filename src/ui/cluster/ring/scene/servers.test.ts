@@ -7,7 +7,7 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
 import { stepThrough } from '../testing/ring-runs.ts'
 import { buildRingScene } from './ring-scene.ts'
-import { listServerStandings, listTimers } from './servers.ts'
+import { listServerLabelSources, listTimers } from './servers.ts'
 
 const leaderState = { ...IDLE_LEADER_STATE, leaseUntil: micros(375_000), quorumDue: micros(450_000) }
 const writing = {
@@ -64,7 +64,7 @@ test.for([
   const settings = { ...DEFAULT_SCENARIO.settings, latencyMin: micros(10_000), latencyMax: micros(10_000) }
   const script = [scriptItemAtMs(1, expireElectionTimer(1)), scriptItemAtMs(15, act)]
   const standings = [...stepThrough({ ...DEFAULT_SCENARIO, settings, script }, 60)].map(({ frame }) =>
-    listServerStandings(frame).slice(1),
+    listServerLabelSources(frame).slice(1),
   )
   const bound = standings.flat().filter(({ server }) => server.currentTerm === 1)
   expect(new Set(bound.map(({ vote }) => vote))).toEqual(new Set([1]))

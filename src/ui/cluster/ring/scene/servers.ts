@@ -30,10 +30,8 @@ export interface ServerDisc {
   readonly lines: readonly { readonly text: string; readonly y: number; readonly fontSize: number }[]
 }
 
-/**
- * Returns each server with what its labels need from the rest of the cluster, such as whether it is a member.
- */
-export const listServerStandings = ({ servers }: Frame): ServerLabelSource[] =>
+/** Returns each server with what its labels need from the rest of the cluster, such as whether it is a member. */
+export const listServerLabelSources = ({ servers }: Frame): ServerLabelSource[] =>
   servers.map((server) => ({
     server,
     ...getMembershipStatus(servers, server),
@@ -114,10 +112,7 @@ export interface SceneTimer {
 
 const MICROS_PER_MS = 1000
 
-/**
- * Lists a server's running timers at a simulated time in µs: election timeout, lease, CheckQuorum and disk
- * write.
- */
+/** Lists a server's running timers at a simulated time in µs: election timeout, lease, CheckQuorum and disk write. */
 export function listTimers(server: ServerViewModel, settings: Settings, now: number): SceneTimer[] {
   const { electionSetAt, electionDue, clockRate, leaderState, writing } = server
   if (server.state === 'down') return []
@@ -190,9 +185,7 @@ function findFallenCrown({ id }: ServerViewModel, recent: readonly RecentFact[])
   return null
 }
 
-/**
- * If a fact ends a server's leadership, returns the term whose color the fallen crown has. Otherwise, `null`.
- */
+/** If a fact ends a server's leadership, returns the term whose color the fallen crown has. Otherwise, `null`. */
 function getFallenCrownTerm(fact: Fact): number | null {
   switch (fact.kind) {
     case 'TermAdopted':

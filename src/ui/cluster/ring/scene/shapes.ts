@@ -17,10 +17,7 @@ export interface SceneServer {
   readonly disc: ServerDisc
   readonly timers: readonly SceneTimer[]
   readonly crown: SceneCrown | null
-  /**
-   * The label beside it, with its role, its vote or its tally of votes. `null` if there is none or it does
-   * not fit.
-   */
+  /** The label beside it, with its role, its vote or its tally of votes. `null` if there is none or it does not fit. */
   readonly status: PlacedLabel | null
   readonly statusOpacity: number
   /** Below 1 while it is being added. */

@@ -65,9 +65,7 @@ function showCandidateCount(candidate: ServerViewModel, facts: readonly RecentFa
   return { answers: collectVotes(candidate), opacity }
 }
 
-/**
- * A leader shows the confirmations of its oldest pending read or, without one, the count that it last won.
- */
+/** A leader shows the confirmations of its oldest pending read or, without one, the count that it last won. */
 function showLeaderCount({ id, leaderState }: ServerViewModel, facts: readonly RecentFact[]): ShownAnswers {
   // A read collects confirmations only once it has a readIndex.
   const reads = leaderState?.reads.filter(({ index }) => index !== null) ?? []
@@ -86,9 +84,7 @@ function showLeaderCount({ id, leaderState }: ServerViewModel, facts: readonly R
   return fadeBetween(previous, current, change)
 }
 
-/**
- * Shows the count that a leader last won, until it expires. It then fades out, and the plain status fades in.
- */
+/** Shows the count that a leader last won, until it expires. It then fades out, and the plain status fades in. */
 function showWonCount(facts: readonly RecentFact[]): ShownAnswers {
   const won = findWonCount(facts)
   if (won === null) return NO_ANSWERS
@@ -98,9 +94,7 @@ function showWonCount(facts: readonly RecentFact[]): ShownAnswers {
   return { answers: null, opacity: smoothstep(expiredForMs / EXPIRY_FADE_MS) }
 }
 
-/**
- * Fades `previous` out in the first half of a change's transition, and `current` in during the second half.
- */
+/** Fades `previous` out in the first half of a change's transition, and `current` in during the second half. */
 function fadeBetween(previous: ShownAnswers, current: ShownAnswers, change: RecentFact): ShownAnswers {
   if (previous.answers === null && current.answers === null) return current
   const { fact, transition } = change

@@ -106,10 +106,7 @@ function listUprightTally({ tallies: [tally, secondTally] }: ServerCount): Rows[
   return [[[{ kind: 'tally', tally, pitchEm: PITCH_EM.upright, isUpright: true }]]]
 }
 
-/**
- * Says what a leader's tally counts. Returns `null` to show the role instead, which explains a candidate's
- * tally.
- */
+/** Says what a leader's tally counts. Returns `null` to show the role instead, which explains a candidate's tally. */
 function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount): Rows | null {
   const [tally] = tallies
   if (of === 'confirmations') {
@@ -124,9 +121,7 @@ function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount):
   return [[strong(t('{count, plural, one {# vote wins} other {# votes win}}', { count: tally.needed }))]]
 }
 
-/**
- * Returns the heading of a running server's status, unless it is an obvious "Follower", and then its notes.
- */
+/** Returns the heading of a running server's status, unless it is an obvious "Follower", and then its notes. */
 function describeRunning(source: StatusSource): LabelPart[] {
   const { server, membership, hasLease } = source
   const { role, writing } = server
@@ -148,10 +143,7 @@ function describeRunning(source: StatusSource): LabelPart[] {
   ]
 }
 
-/**
- * Shows what a crashed server will restart with (Figure 2, "Persistent state"). A trace does not show its
- * disk.
- */
+/** Shows what a crashed server will restart with (Figure 2, "Persistent state"). A trace does not show its disk. */
 function describeCrashed({ currentTerm: term, votedFor, unknown }: ServerViewModel): LabelPart[] {
   if (unknown !== undefined) return []
   return [

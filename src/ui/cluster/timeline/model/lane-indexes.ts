@@ -36,9 +36,7 @@ export class ServerStatusHistory {
     return this.changesByServer[server] ?? []
   }
 
-  /**
-   * Returns the servers' status changes during a period (µs), plus the nearest change on either side of it.
-   */
+  /** Returns the servers' status changes during a period (µs), plus the nearest change on either side of it. */
   within(from: number, to: number, servers: number): TimelineLaneData {
     const sliceToPeriod = <T extends { readonly at: number }>(list: readonly T[]) => {
       const inEffectAtStart = findLastIndexAtOrBeforeTime(list, from)

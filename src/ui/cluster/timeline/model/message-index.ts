@@ -8,10 +8,7 @@ import type { MessageRecord } from '#core/simulation/history/records.ts'
 
 const BLOCK_SIZE = 64
 
-/**
- * A run's recorded messages in sending order, with counters that change when old records are replaced or
- * discarded.
- */
+/** A run's recorded messages in sending order, with counters that change when old records are replaced or discarded. */
 export interface MessageRecordSource {
   readonly messages: readonly MessageRecord[]
   /** Grows whenever existing records are replaced, or removed from the end. */

@@ -100,9 +100,7 @@ export function placeMessageLine(
   return { record, x1: timeToViewportX(view, t1), y1, x2: timeToViewportX(view, t2), y2 }
 }
 
-/**
- * A message's line on the timeline, from (t1, y1) to (t2, y2). Times are in µs, y coordinates in CSS pixels.
- */
+/** A message's line on the timeline, from (t1, y1) to (t2, y2). Times are in µs, y coordinates in CSS pixels. */
 interface TimelineMessageLine {
   readonly t1: number
   readonly y1: number

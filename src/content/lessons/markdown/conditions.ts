@@ -183,13 +183,13 @@ export const conditionsSyntax: Syntax<ClusterConditions> = acceptFormerCondition
 )
 
 /** A step's `expect` field, which has two more kinds of assertion. */
-export const claimsSyntax: Syntax<LessonStepAssertions> = acceptFormerConditions(
+export const assertionsSyntax: Syntax<LessonStepAssertions> = acceptFormerConditions(
   objectSyntax<LessonStepAssertions>({
     ...CONDITION_SYNTAXES,
     winners: servers,
     afterWhatIf: {
-      read: (node) => claimsSyntax.read(node),
-      write: (assertions) => claimsSyntax.write(assertions),
+      read: (node) => assertionsSyntax.read(node),
+      write: (assertions) => assertionsSyntax.write(assertions),
     },
   }),
   { nested, property },
