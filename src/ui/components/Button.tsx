@@ -1,4 +1,4 @@
-import type { ComponentProps, ReactNode } from 'react'
+import type { ComponentProps, MouseEvent, ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { isSingleKeyShortcut } from '#services/commands/keys.ts'
@@ -34,47 +34,40 @@ export function Button({
   onClick,
   children,
   className,
-  ...rest
+  ...nativeProps
 }: ButtonProps) {
-  const classes = [
-    'button',
-    variant,
-    small ? 'small' : '',
-    label === undefined ? '' : 'icon',
-    className ?? '',
-  ]
-  const singleKeys = useStore(preferencesStore, (state) => state.singleKeys)
-  const isOff = !singleKeys && isSingleKeyShortcut(hotkey ?? '')
-  const hint = isOff ? undefined : hotkey
-  const title =
-    label === undefined
-      ? rest.title
-      : hint === undefined
-        ? label
-        : t('{label} ({hotkey})', { label, hotkey: hint })
+  const isIconOnly = label !== undefined
+  const classes = ['button', variant, small && 'small', isIconOnly && 'icon', className]
+  // The user can turn off the shortcuts that consist of a single character. The button then hides its hint.
+  const allowsSingleKeys = useStore(preferencesStore, (state) => state.singleKeys)
+  const isHotkeyOff = !allowsSingleKeys && isSingleKeyShortcut(hotkey ?? '')
+  const hint = isHotkeyOff ? undefined : hotkey
+  const title = isIconOnly ? formatIconTooltip(label, hint) : nativeProps.title
   const showDisabledReason = disabledReason === null ? undefined : () => showToast(disabledReason)
+  const handleClick = (event: MouseEvent<HTMLButtonElement>) => {
+    const isRepeatedClick = event.detail > 1
+    if (singleClick && isRepeatedClick) return
+    onClick?.(event)
+  }
   return (
     <button
       type="button"
-      {...rest}
+      {...nativeProps}
       className={classes.filter(Boolean).join(' ')}
-      aria-label={label ?? rest['aria-label']}
+      aria-label={label ?? nativeProps['aria-label']}
       title={disabledReason ?? title}
-      // A natively disabled button would lose the focus and could not show its reason on click.
+      // Not `disabled`: a natively disabled button would lose the focus and could not show its reason on click.
       aria-disabled={disabled || undefined}
-      onClick={
-        disabled
-          ? showDisabledReason
-          : (event) => {
-              if (!singleClick || event.detail <= 1) onClick?.(event)
-            }
-      }
+      onClick={disabled ? showDisabledReason : handleClick}
     >
       {children}
-      {hint !== undefined && label === undefined && <KeyHint>{hint}</KeyHint>}
+      {hint !== undefined && !isIconOnly && <KeyHint>{hint}</KeyHint>}
     </button>
   )
 }
+
+const formatIconTooltip = (label: string, hotkey: string | undefined): string =>
+  hotkey === undefined ? label : t('{label} ({hotkey})', { label, hotkey })
 
 /** A shortcut hint, excluded from the button's accessible name. */
 export function KeyHint({ children }: { children: ReactNode }) {

@@ -10,17 +10,20 @@ interface Props extends Omit<ButtonProps, 'onClick' | 'hotkey'> {
   readonly hideShortcut?: boolean
 }
 
-/** A button that runs a UI command and shows its shortcut. Renders nothing for an unregistered command. */
+/**
+ * A button that runs a UI command, which is a named user action such as "play" or "undo". It shows the command's
+ * shortcut, and is disabled whenever the command is. Renders nothing for an unregistered command.
+ */
 export function CommandButton({ command: id, iconOnly, hideShortcut, ...props }: Props) {
   const run = useRun()
   const command = findUiCommand(id)
-  const disabled = useRunState(() => command?.enabled?.(run) === false)
+  const isCommandDisabled = useRunState(() => command?.enabled?.(run) === false)
   if (command === undefined) return null
   return (
     <Button
       {...(iconOnly && { label: command.label })}
       {...props}
-      {...(disabled && { disabled })}
+      {...(isCommandDisabled && { disabled: true })}
       hotkey={hideShortcut ? undefined : getShortcutHint(id)}
       onClick={() => executeUiCommand(run, id)}
     />

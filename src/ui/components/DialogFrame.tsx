@@ -27,30 +27,24 @@ const SIDE_CONTAINER_SELECTOR = '[data-side-dialog-container]'
  * The shared dialog shell: title, close button, scrolling body and optional footer. It is open while mounted.
  */
 export function DialogFrame({ title, description, shape, footer, initialFocus, children }: Props) {
-  const side = shape === 'side'
-  // The scroll container gets the initial focus, so that the keyboard scrolls it.
+  const isDrawer = shape === 'side'
+  const drawerContainer = useDrawerContainer()
+  // The popup is the element that scrolls. It gets the initial focus by default, so that the keyboard scrolls it.
   const popup = useRef<HTMLDivElement>(null)
-  // The container mounts together with the dialog if the page's layout changes while the dialog is open.
-  const [container, setContainer] = useState<HTMLElement | null>(null)
-  const isSmallScreen = useIsSmallScreen()
-  useLayoutEffect(() => {
-    const pane = isSmallScreen ? null : document.querySelector<HTMLElement>(SIDE_CONTAINER_SELECTOR)
-    setContainer(pane ?? document.body)
-  }, [isSmallScreen])
   return (
     <Dialog.Root
       open
       onOpenChange={(open) => !open && closeDialog()}
-      modal={!side}
-      disablePointerDismissal={side}
+      modal={!isDrawer}
+      disablePointerDismissal={isDrawer}
     >
-      <Dialog.Portal container={side ? container : undefined}>
-        {!side && <Dialog.Backdrop className="dialog-backdrop" />}
+      <Dialog.Portal container={isDrawer ? drawerContainer : undefined}>
+        {!isDrawer && <Dialog.Backdrop className="dialog-backdrop" />}
         <Dialog.Popup
           className={`dialog ${shape}`}
           ref={popup}
           initialFocus={() => initialFocus?.() ?? popup.current}
-          // `useFocusRecovery` restores the focus.
+          // The page restores the focus by itself when the dialog closes (see `useFocusRecovery`).
           finalFocus={false}
         >
           <div className="dialog-header">
@@ -66,6 +60,22 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
       </Dialog.Portal>
     </Dialog.Root>
   )
+}
+
+/**
+ * Returns the element to render a drawer into: the pane that the page reserves for drawers or, on a small screen or a
+ * page without such a pane, the body. Returns `null` during the first render.
+ */
+function useDrawerContainer(): HTMLElement | null {
+  const [container, setContainer] = useState<HTMLElement | null>(null)
+  const isSmallScreen = useIsSmallScreen()
+  // Look for the pane after rendering. If the page's layout changes while a dialog is open, the pane mounts together
+  // with the dialog, and so does not exist any earlier.
+  useLayoutEffect(() => {
+    const pane = isSmallScreen ? null : document.querySelector<HTMLElement>(SIDE_CONTAINER_SELECTOR)
+    setContainer(pane ?? document.body)
+  }, [isSmallScreen])
+  return container
 }
 
 /** The button in the corner of every dialog. */

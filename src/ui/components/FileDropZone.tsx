@@ -11,9 +11,10 @@ interface Props {
 /** Accepts files dropped anywhere on the page, and shows an overlay during the drag. */
 export function FileDropZone({ text, onFile }: Props) {
   const [isDragging, setDragging] = useState(false)
-  const open = useRef(onFile)
-  open.current = onFile
-  useEffect(() => listenForFileDrops((...files) => open.current(...files), setDragging), [])
+  // The listeners are added only once, so they reach the current callback through a ref.
+  const latestOnFile = useRef(onFile)
+  latestOnFile.current = onFile
+  useEffect(() => listenForFileDrops((...files) => latestOnFile.current(...files), setDragging), [])
   if (!isDragging) return null
   return (
     <div className="drop-zone">

@@ -1,3 +1,5 @@
+// Turns the Raft terms in a text, such as "leader" or "log", into buttons that show a card with the term's definition.
+
 import { createContext, type ReactNode, use, useEffect, useId, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '#content/narration/glossary.ts'
@@ -8,7 +10,9 @@ import './glossary.css'
 /** The terms that the reader has already met. They still show their definitions, but are not underlined. */
 export const FamiliarTermsContext = createContext<ReadonlySet<GlossaryEntry>>(new Set())
 
+/** The word ending and punctuation at the start of a text, such as the `’s` that follows `leader`. */
 const SUFFIX_PATTERN = new RegExp(`^${ATTACHED_SUFFIX}`, 'u')
+/** The opening quotation marks and parentheses at the end of a text. */
 const PREFIX_PATTERN = /[“‘(（]*$/u
 
 /** Renders text in which the first occurrence of each glossary term shows its definition on click. */
@@ -20,32 +24,36 @@ export function GlossaryText({ text }: { text: string }) {
  * Turns the glossary terms in `text` into definition buttons. Skips terms in `seen` and adds new ones to it.
  */
 export function linkGlossaryTerms(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
+  // The parts alternate between plain text, which may be empty, and terms.
   const parts = splitAtGlossaryTerms(text)
   const isLinked = parts.map(({ entry }) => {
     if (entry === undefined || seen.has(entry)) return false
     seen.add(entry)
     return true
   })
-  let [head, tail] = ['', '']
-  return parts.map(({ text: whole, entry }, i) => {
-    const part = whole.slice(tail.length)
-    tail = ''
-    // Browsers may wrap on either side of a button, so keep suffixes and punctuation attached: `“log.”`, `leader’s`.
+  // Browsers may break a line on either side of a button, even within `“log.”` or `leader’s`. So the characters that
+  // touch a term move out of the neighboring parts and into the term's wrapper, in which lines do not break.
+  let prefixOfNextTerm = ''
+  let suffixOfLastTerm = ''
+  return parts.map(({ text: part, entry }, i) => {
     if (entry === undefined || !isLinked[i]) {
-      head = isLinked[i + 1] ? (PREFIX_PATTERN.exec(part)?.[0] ?? '') : ''
-      return part.slice(0, part.length - head.length)
+      const remainder = part.slice(suffixOfLastTerm.length)
+      suffixOfLastTerm = ''
+      prefixOfNextTerm = isLinked[i + 1] ? matchOrEmpty(PREFIX_PATTERN, remainder) : ''
+      return remainder.slice(0, remainder.length - prefixOfNextTerm.length)
     }
-    tail = SUFFIX_PATTERN.exec(parts[i + 1]?.text ?? '')?.[0] ?? ''
-    const prefix = isLinked[i - 1] ? '' : head
+    suffixOfLastTerm = matchOrEmpty(SUFFIX_PATTERN, parts[i + 1]?.text ?? '')
     return (
       <span key={i} className="glossary-term-wrapper">
-        {prefix}
+        {prefixOfNextTerm}
         <GlossaryButton entry={entry}>{part}</GlossaryButton>
-        {tail}
+        {suffixOfLastTerm}
       </span>
     )
   })
 }
+
+const matchOrEmpty = (pattern: RegExp, text: string): string => pattern.exec(text)?.[0] ?? ''
 
 /** A glossary term that shows its definition on click. Avoids the Popover API, which needs Safari 17. */
 function GlossaryButton({ entry, children }: { entry: GlossaryEntry; children: string }) {
@@ -60,7 +68,8 @@ function GlossaryButton({ entry, children }: { entry: GlossaryEntry; children: s
       if (!isInside) setOpen(false)
     }
     const closeOnKey = (event: KeyboardEvent) => {
-      // Space and Enter toggle the card through its button. Any other key may open something beneath it.
+      // Space and Enter toggle the card through its button. Any other key closes the card, because the key may be a
+      // shortcut that opens something the card would cover. Escape is consumed, so that it closes only the card.
       if (event.key === ' ' || event.key === 'Enter') return
       if (event.key === 'Escape') event.stopPropagation()
       setOpen(false)

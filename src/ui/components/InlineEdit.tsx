@@ -1,3 +1,6 @@
+// Lets the user edit a displayed value in place, such as a server's term or the simulated time. The value is a button,
+// and a text field covers that button during the edit.
+
 import {
   type CSSProperties,
   type KeyboardEvent,
@@ -33,7 +36,7 @@ export interface EditableValue {
 
 interface Props {
   readonly value: EditableValue
-  /** Lets `requestFieldEdit` open this field. */
+  /** A name by which a command can open this field, through `requestFieldEdit`. */
   readonly field?: RequestableField | undefined
   /** Whether Tab stops at the value. Defaults to true. */
   readonly isTabStop?: boolean
@@ -42,13 +45,16 @@ interface Props {
 }
 
 /**
- * A displayed value that turns into a text field on a click or Enter, and pauses the run. Enter or leaving the field
- * commits it, and Escape or playing cancels it. A text that is refused stays in the field, with the reason beside it.
+ * A displayed value that turns into a text field on a click or Enter, which also pauses the simulation. Enter or
+ * leaving the field commits the edit. Escape or resuming playback cancels it. A text that is refused stays in the
+ * field, with the reason beside it.
  */
 export function InlineEdit({ value, field, isTabStop = true, children }: Props) {
   const run = useRun()
   const button = useRef<HTMLButtonElement>(null)
+  /** What opened the text field, or `null` while it is closed. `other` is a key, a touch or a command. */
   const [openedBy, setOpenedBy] = useState<'mouse' | 'other' | null>(null)
+  const isEditing = openedBy !== null
   const isRequested = useStore(fieldRequestStore, (request) => request.field === field)
   useEffect(() => {
     if (!isRequested) return
@@ -56,63 +62,75 @@ export function InlineEdit({ value, field, isTabStop = true, children }: Props) 
     pausePlayback(run)
     setOpenedBy('other')
   }, [isRequested, run])
-  const close = (hadFocus: boolean) => {
+  const close = ({ hadFocus }: EditEnd) => {
     setOpenedBy(null)
     if (!hadFocus) return
     button.current?.focus()
-    // After a click, Space and the arrow keys go on controlling playback.
+    // For a mouse user, leave nothing focused, so that Space and the arrow keys go on controlling playback.
     if (openedBy === 'mouse') button.current?.blur()
   }
   return (
-    <span className="inline-edit" data-editing={openedBy === null ? undefined : ''}>
+    <span className="inline-edit" data-editing={isEditing ? '' : undefined}>
       <button
         ref={button}
         type="button"
-        tabIndex={openedBy === null && isTabStop ? undefined : -1}
+        tabIndex={!isEditing && isTabStop ? undefined : -1}
         title={t('Edit {label}', { label: value.label })}
         onClick={({ nativeEvent }) => {
           pausePlayback(run)
-          setOpenedBy('pointerType' in nativeEvent && nativeEvent.pointerType === 'mouse' ? 'mouse' : 'other')
+          const isMouse = 'pointerType' in nativeEvent && nativeEvent.pointerType === 'mouse'
+          setOpenedBy(isMouse ? 'mouse' : 'other')
         }}
       >
         {children}
       </button>
-      {openedBy !== null && <Editor value={value} onClose={close} />}
+      {isEditing && <Editor value={value} onClose={close} />}
     </span>
   )
 }
 
-function Editor({ value, onClose }: { value: EditableValue; onClose: (hadFocus: boolean) => void }) {
+/** How an edit ends. If the text field had the focus, the focus has to move elsewhere. */
+interface EditEnd {
+  readonly hadFocus: boolean
+}
+
+/** The text field, which is mounted for the duration of one edit. */
+function Editor({ value, onClose }: { value: EditableValue; onClose: (end: EditEnd) => void }) {
   const run = useRun()
   const input = useRef<HTMLInputElement>(null)
+  /** Closing moves the focus, and the resulting blur event must not commit the text. */
   const isClosed = useRef(false)
   const noteId = useId()
-  /** `null` until the user types, so that the field catches up with the moment at which the run paused. */
+  /**
+   * What the user has typed, or `null` before the first change. Until then the field follows the value, because the
+   * display may still be catching up with the position at which playback paused.
+   */
   const [draft, setDraft] = useState<string | null>(null)
   const [error, setError] = useState<string | null>(null)
-  const current = value.getText()
-  const text = draft ?? current
-  const close = (hadFocus: boolean) => {
+  const currentText = value.getText()
+  const text = draft ?? currentText
+  const close = (end: EditEnd) => {
     isClosed.current = true
-    onClose(hadFocus)
+    onClose(end)
   }
-  const commit = (hasFocus: boolean) => {
-    const refusal = text.trim() === current ? null : value.commit(text.trim())
-    if (refusal === null) close(hasFocus)
+  const commit = (end: EditEnd) => {
+    const refusal = text.trim() === currentText ? null : value.commit(text.trim())
+    if (refusal === null) close(end)
     else setError(refusal)
   }
   useLayoutEffect(() => input.current?.focus(), [])
+  // Keep the whole text selected until the user types, so that typing replaces it.
   useLayoutEffect(() => {
-    if (draft === null) input.current?.setSelectionRange(0, current.length)
-  }, [draft, current])
-  useEffect(() => run.state.subscribe(({ playing }) => playing && close(false)))
+    if (draft === null) input.current?.setSelectionRange(0, currentText.length)
+  }, [draft, currentText])
+  useEffect(() => run.state.subscribe(({ playing }) => playing && close({ hadFocus: false })))
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== 'Escape') return
-    // Otherwise the key would also press the button that gets the focus.
+    // Consume the key. Closing focuses the value's button, which Enter would otherwise press.
     event.preventDefault()
     event.stopPropagation()
-    if (event.key === 'Enter') commit(true)
-    else close(true)
+    if (event.key === 'Enter') commit({ hadFocus: true })
+    else close({ hadFocus: true })
   }
   return (
     <>
@@ -134,29 +152,44 @@ function Editor({ value, onClose }: { value: EditableValue; onClose: (hadFocus: 
           setError(null)
         }}
         onKeyDown={onKeyDown}
-        // A field stays the active element when only the window loses the focus.
-        onBlur={({ currentTarget }) =>
-          !isClosed.current && document.activeElement !== currentTarget && commit(false)
-        }
+        onBlur={({ currentTarget }) => {
+          // Switching to another window also fires a blur event, but the field then stays the active element.
+          const hasLeftField = document.activeElement !== currentTarget
+          if (!isClosed.current && hasLeftField) commit({ hadFocus: false })
+        }}
       />
-      {error !== null && <Note id={noteId} text={error} anchor={input} />}
+      {error !== null && <ErrorNote id={noteId} text={error} anchor={input} />}
     </>
   )
 }
 
+/** The distance of the error note from its field, and from the sides of the window. */
 const NOTE_GAP_PX = 6
 
-/** Floats above its field, or below it at the top of the window, so that no scrolling pane cuts it off. */
-function Note({ id, text, anchor }: { id: string; text: string; anchor: RefObject<HTMLElement | null> }) {
+/**
+ * Shows why a text was refused, above the field `anchor` or, if there is no space there, below it. The note is rendered
+ * into the body, so that no scrolling pane cuts it off.
+ */
+function ErrorNote({
+  id,
+  text,
+  anchor,
+}: {
+  id: string
+  text: string
+  anchor: RefObject<HTMLElement | null>
+}) {
   const element = useRef<HTMLParagraphElement>(null)
   useLayoutEffect(() => {
     const place = () => {
       if (anchor.current === null || element.current === null) return
       const { left, top, bottom } = anchor.current.getBoundingClientRect()
       const { offsetWidth, offsetHeight, style } = element.current
-      const above = top - offsetHeight - NOTE_GAP_PX
-      const x = Math.max(NOTE_GAP_PX, Math.min(left, innerWidth - offsetWidth - NOTE_GAP_PX))
-      style.translate = `${Math.round(x)}px ${Math.round(above < 0 ? bottom + NOTE_GAP_PX : above)}px`
+      const maxX = innerWidth - offsetWidth - NOTE_GAP_PX
+      const x = Math.max(NOTE_GAP_PX, Math.min(left, maxX))
+      const yIfAbove = top - offsetHeight - NOTE_GAP_PX
+      const y = yIfAbove < 0 ? bottom + NOTE_GAP_PX : yIfAbove
+      style.translate = `${Math.round(x)}px ${Math.round(y)}px`
     }
     place()
     const listeners = new AbortController()

@@ -15,16 +15,16 @@ export function Segments<Value>({
   disabled,
   onChange,
   className = '',
-  ...label
+  ...ariaProps
 }: Props<Value>) {
-  const name = useId()
+  const groupName = useId()
   return (
-    <div className={`segments ${className}`} role="radiogroup" {...label}>
+    <div className={`segments ${className}`} role="radiogroup" {...ariaProps}>
       {options.map((option) => (
         <label key={option.label}>
           <input
             type="radio"
-            name={name}
+            name={groupName}
             checked={option.value === value}
             disabled={disabled}
             onChange={() => onChange(option.value)}

@@ -6,18 +6,18 @@ import { setElementText } from './dom.ts'
 import { formatMillisWithoutUnit } from './format.ts'
 
 /**
- * Displays a run's simulated time in milliseconds. Updates the DOM directly on player ticks, without
- * re-rendering.
+ * Displays the simulated time that playback has reached, in milliseconds. The time changes ten times per second during
+ * playback, so it is written straight to the DOM, without a React render.
  */
 export function SimulationClock({ run }: { run: Run }) {
   const time = useRef<HTMLSpanElement>(null)
   useEffect(() => {
-    let shown = ''
-    return onThrottledTick(run, (now) => {
-      const text = formatMillisWithoutUnit(now)
-      if (time.current === null || shown === text) return
+    let displayedText = ''
+    return onThrottledTick(run, (nowMicros) => {
+      const text = formatMillisWithoutUnit(nowMicros)
+      if (time.current === null || displayedText === text) return
       setElementText(time.current, text)
-      shown = text
+      displayedText = text
     })
   }, [run])
   return (

@@ -11,8 +11,10 @@ export interface TabDefinition<Id extends string> {
 }
 
 interface TabsProps<Id extends string> {
+  /** The accessible name of the tab list. */
   readonly name: string
   readonly tabs: readonly TabDefinition<Id>[]
+  /** The ID of the selected tab. */
   readonly open: Id
   readonly onOpen: (id: Id) => void
   /** The content of the open tab. */
@@ -38,7 +40,7 @@ export function Tabs<Id extends string>({ name, tabs, open, onOpen, children }: 
           </BaseTabs.Tab>
         ))}
       </BaseTabs.List>
-      {/* Tab goes straight to the controls inside the panel. */}
+      {/* The panel has no `tabIndex`, so that the Tab key goes straight to the controls inside it. */}
       <BaseTabs.Panel key={open} value={open} className="tabs-panel" tabIndex={undefined}>
         {children}
       </BaseTabs.Panel>
@@ -48,11 +50,15 @@ export function Tabs<Id extends string>({ name, tabs, open, onOpen, children }: 
 
 const tabId = (id: string): string => `tab-${id}`
 
+/** How much of the list to show on each side of a tab that is scrolled into view. */
+const SCROLL_MARGIN_PX = 24
+
 /** Scrolls the tab list horizontally to reveal a tab. Unlike `scrollIntoView`, this never scrolls the page. */
 function reveal(list: HTMLElement | null, id: string): void {
   const tab = document.getElementById(id)
   if (list === null || tab === null) return
-  const [left, right] = [tab.offsetLeft - 24, tab.offsetLeft + tab.offsetWidth + 24]
+  const left = tab.offsetLeft - SCROLL_MARGIN_PX
+  const right = tab.offsetLeft + tab.offsetWidth + SCROLL_MARGIN_PX
   if (left < list.scrollLeft) list.scrollLeft = left
   else if (right > list.scrollLeft + list.clientWidth) list.scrollLeft = right - list.clientWidth
 }

@@ -14,7 +14,7 @@ const dismiss = () => setToast(null)
 /** Displays the current toast. It disappears after a few seconds unless it is an error, hovered or focused. */
 export function ToastRegion() {
   const toast = useUiState((state) => state.toast)
-  // Screen readers announce changes only in a live region that already exists.
+  // Render the container even without a toast: screen readers announce changes only in an existing live region.
   return (
     <div className="toast-container" role="status" aria-live="polite">
       {toast !== null && <ToastCard toast={toast} />}

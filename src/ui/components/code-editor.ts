@@ -1,9 +1,12 @@
 // What the page's CodeMirror editors have in common. Each lives in a shadow root, where the Content Security Policy
-// lets it add its styles. The page's style sheets do not reach in there, but its design tokens do.
+// lets it add its styles. The page's style sheets do not apply in a shadow root, but their CSS variables are inherited.
 
 import { EditorView, highlightSpecialChars } from '@codemirror/view'
 
-/** Chrome would carry the style of the replaced text over in an attribute, against the Content Security Policy. */
+/**
+ * Replaces the selection with the typed text, instead of letting the browser do so. Chrome would copy the replaced
+ * text's style into a `style` attribute, which the Content Security Policy forbids. Returns whether it took the input.
+ */
 function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
   if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false
   view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true })
@@ -14,7 +17,7 @@ function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): b
 export const CODE_EDITOR_SETUP = [
   EditorView.domEventHandlers({
     beforeinput: typeOverSelection,
-    // The page opens a dropped file as a whole, so its text must not also be inserted.
+    // Returning true stops CodeMirror from inserting the text of a dropped file. The page opens that file itself.
     drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0,
   }),
   highlightSpecialChars(),

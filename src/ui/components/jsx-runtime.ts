@@ -2,7 +2,11 @@
 //
 // A browser's page translator replaces text nodes. Where text has siblings, React holds on to its node, so it would
 // update a node that is no longer shown, and throw on removing it (https://github.com/facebook/react/issues/11538).
-// Text that is an element's only child is written through that element, whatever a translator has put there.
+// Text that is an element's only child is safe: React updates it through the element, whatever a translator has put
+// there. So this runtime joins children that are all text, and wraps any other text in an element of its own:
+//
+//   <p>Term {term}</p>          becomes   <p>{`Term ${term}`}</p>
+//   <p>Term <b>{term}</b></p>   becomes   <p><plain-text>Term </plain-text><b>{term}</b></p>
 
 import {
   type Attributes,
@@ -21,11 +25,11 @@ interface Props {
   readonly children?: ReactNode
 }
 
-/** A custom element, because it is inline and no style sheet selects it. */
+/** The element that wraps text. A custom element is inline like a `span`, but no existing CSS selector matches it. */
 const TEXT_ELEMENT = 'plain-text' as ElementType
 /**
- * Keeps a space between flex or grid items from becoming an item. Without `pre-line`, Chromium and Firefox can drop
- * such a space between words when one of the three is added later.
+ * The style of a wrapper that holds only white space. `display: contents` keeps it from becoming a flex or grid item.
+ * Without `pre-line`, Chromium and Firefox can drop such a space if it, or a word beside it, is added later.
  */
 const SPACE_STYLE = { display: 'contents', whiteSpace: 'pre-line', textWrap: 'inherit' }
 
@@ -44,8 +48,8 @@ export const jsxDEV = (
   type: ElementType,
   props: Props,
   key: Key | undefined,
-  hasSeveral: boolean,
-): ReactElement => (hasSeveral ? jsxs : jsx)(type, props, key)
+  hasSeveralChildren: boolean,
+): ReactElement => (hasSeveralChildren ? jsxs : jsx)(type, props, key)
 
 /** React's `createElement` with the same treatment of text. JSX also calls it where a `key` follows a spread. */
 export function createElement(
@@ -54,13 +58,14 @@ export function createElement(
   ...children: ReactNode[]
 ): ReactElement {
   if (children.length === 0) return createReactElement(type, isolateText(type, props ?? {}))
-  const { key, ...rest } = props ?? {}
-  return jsxs(type, { ...rest, children }, key ?? undefined)
+  const { key, ...otherProps } = props ?? {}
+  return jsxs(type, { ...otherProps, children }, key ?? undefined)
 }
 
+/** Returns `props` with its children rearranged so that no text has siblings. */
 function isolateText(type: ElementType, props: Props): Props {
   const { children } = props
-  // A fragment's children become siblings of whatever surrounds it.
+  // Wrap a fragment's text even if it is the only child, because it becomes a sibling of whatever surrounds it.
   if (type === Fragment && isText(children)) return { children: wrapText(`${children}`, 0) }
   if (!Array.isArray(children) || !hasText(children)) return props
   const isAllText = type !== Fragment && children.every((child) => isText(child) || isEmpty(child))
@@ -68,17 +73,19 @@ function isolateText(type: ElementType, props: Props): Props {
 }
 
 /**
- * Wraps each run of text in one element. Every other child keeps its position, which is its identity to React.
+ * Wraps each sequence of adjacent texts in one element: `['a', 'b', <br />]` becomes `[null, wrapped 'ab', <br />]`.
+ * The `null`s keep the other children at their indexes, by which React identifies them.
  * Call it in a component that returns a list with text in it, because that list passes through no JSX.
  */
 export function wrapTextRuns(children: readonly ReactNode[]): ReactNode[] {
-  let run = ''
+  let pendingText = ''
   return children.map((child, i) => {
     if (!isText(child)) return Array.isArray(child) && hasText(child) ? wrapTextRuns(child) : child
-    run += child
+    pendingText += child
+    // If the next child that renders anything is text too, it takes this text along.
     if (isText(children.find((next, j) => j > i && !isEmpty(next)))) return null
-    const text = run
-    run = ''
+    const text = pendingText
+    pendingText = ''
     return wrapText(text, i)
   })
 }

@@ -18,9 +18,11 @@ const HTML_TAGS = Object.fromEntries(
  * `tRich('Open the <link>course</link>.', { link: (text) => <a href="#/learn">{text}</a> })`.
  */
 export function tRich(message: string, values: Values = {}): ReactNode {
-  const withKeyedContent = Object.entries({ ...HTML_TAGS, ...values }).map(([name, value]) => [
+  // A tag's content is an array of parts. `Children.toArray` gives each the key that React requires in an array.
+  const keyedEntries = Object.entries({ ...HTML_TAGS, ...values }).map(([name, value]) => [
     name,
     typeof value === 'function' ? (content: ReactNode[]) => value(Children.toArray(content)) : value,
   ])
-  return createElement(Fragment, null, ...tParts<ReactNode>(message, Object.fromEntries(withKeyedContent)))
+  const parts = tParts<ReactNode>(message, Object.fromEntries(keyedEntries))
+  return createElement(Fragment, null, ...parts)
 }

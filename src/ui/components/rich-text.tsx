@@ -1,3 +1,5 @@
+// Inline pieces of the explanations that the app writes about a run: links to the Raft paper, and sentences with bold.
+
 import {
   formatCitation,
   formatPaperSectionTitle,

@@ -1,6 +1,6 @@
 /**
- * Names of the CSS color tokens for terms. There are eight because Figure 7 of the paper shows terms 1 to 8
- * at once.
+ * The names of the CSS variables, without their `--`, that hold the colors of Raft terms. There are eight because
+ * Figure 7 of the paper shows terms 1 to 8 at once.
  */
 export const TERM_COLOR_TOKENS = [
   'term-1',

@@ -6,6 +6,7 @@ const FULL_WIDTH = /[\u2e80-\u9fff\uac00-\ud7af\uf900-\ufaff\uff00-\uff60\u{2000
  * @param letterWidthEm The average width of a Latin letter or digit in the font.
  */
 export function estimateTextWidthEm(text: string, letterWidthEm: number): number {
-  const fullWidth = text.match(FULL_WIDTH)?.length ?? 0
-  return fullWidth + letterWidthEm * ([...text].length - fullWidth)
+  const fullWidthCount = text.match(FULL_WIDTH)?.length ?? 0
+  const otherCount = [...text].length - fullWidthCount
+  return fullWidthCount + letterWidthEm * otherCount
 }

@@ -6,7 +6,7 @@ import type { MenuItems } from './menu-item.ts'
 interface Props {
   /** The button that opens the menu and names it. Its `id`, `onClick` and `onKeyDown` are replaced. */
   readonly trigger: ReactElement<ComponentProps<'button'> & { 'data-popup-open'?: true | undefined }>
-  /** With `null`, the trigger is a plain button. It keeps the focus when it gains or loses its menu. */
+  /** With `null`, the trigger is a plain button. Switching to or from `null` does not take the focus from it. */
   readonly items: MenuItems | null
   /** The side of the button that the menu prefers. Defaults to `bottom`. */
   readonly side?: 'top' | 'bottom'
@@ -27,12 +27,12 @@ export function DropdownMenu({ trigger, items, side = 'bottom', onOpen }: Props)
   const isOpen = openMenu !== null
   const close = () => setOpenMenu(null)
   const open = (button: HTMLElement, initialFocus: InitialFocus) => {
-    // The menu returns the focus to where it was, and Safari does not focus a button on a click.
+    // Focus the button, so that the focus returns to it when the menu closes. Safari does not do this on a click.
     button.focus({ preventScroll: true })
     setOpenMenu({ anchor: button, initialFocus })
     onOpen?.()
   }
-  const button = cloneElement(trigger, {
+  const triggerWithMenu = cloneElement(trigger, {
     id: triggerId,
     'aria-haspopup': 'menu',
     'aria-expanded': isOpen,
@@ -50,7 +50,7 @@ export function DropdownMenu({ trigger, items, side = 'bottom', onOpen }: Props)
   })
   return (
     <>
-      {items === null ? trigger : button}
+      {items === null ? trigger : triggerWithMenu}
       {isOpen && items !== null && (
         <LazyMenuPopup
           {...openMenu}

@@ -3,8 +3,8 @@ import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import type { MenuPopupProps } from './MenuPopup.tsx'
 
 /**
- * Downloads `MenuPopup`, which is too large to load at startup, and shows it. Until it arrives, Escape closes it and
- * other keys are ignored. If the download fails, it closes with a toast.
+ * Shows an open menu, after downloading `MenuPopup`, which is too large to load at startup. During the download, Escape
+ * calls `onClose` and other keys are ignored. A failed download calls `onClose` too, and shows a toast.
  */
 export const LazyMenuPopup = (props: MenuPopupProps) => (
   <ToastErrorBoundary onError={props.onClose}>

@@ -1,3 +1,5 @@
+// Draws the items of a menu, which are described as data (see menu-item.ts), with one component for each kind of item.
+
 import { Menu } from '@base-ui/react/menu'
 import { ChevronRight } from 'lucide-react'
 import { useStore } from 'zustand'
@@ -54,17 +56,18 @@ function Action({ item }: { readonly item: ActionItem }) {
   )
 }
 
+/** An item that runs a UI command (a named user action, such as "undo"). It is disabled whenever the command is. */
 function Command({ item }: { readonly item: CommandItem }) {
   const run = useRun()
   const command = findUiCommand(item.command)
   const disabled = useRunState(() => command?.enabled?.(run) === false)
-  const hasSingleKeys = useStore(preferencesStore, (state) => state.singleKeys)
+  const allowsSingleKeys = useStore(preferencesStore, (state) => state.singleKeys)
   if (command === undefined) return null
   const action: ActionItem = {
     kind: 'action',
     label: item.label ?? command.label,
     detail: item.detail ?? null,
-    hotkey: item.showsShortcut && hasSingleKeys ? getShortcutHint(item.command) : item.hotkey,
+    hotkey: item.showsShortcut && allowsSingleKeys ? getShortcutHint(item.command) : item.hotkey,
     disabled,
     onSelect: () => executeUiCommand(run, item.command),
   }
@@ -97,6 +100,7 @@ function Checkbox({ item }: { readonly item: CheckboxItem }) {
   )
 }
 
+/** An option's value is its index. With no option checked, the group's value is -1, which matches none. */
 function RadioGroup({ item: { options } }: { readonly item: RadioGroupItem }) {
   return (
     <Menu.RadioGroup value={options.findIndex(({ checked }) => checked)}>
@@ -126,6 +130,9 @@ function Group({ item: { label, isWarning, items } }: { readonly item: GroupItem
   )
 }
 
+/** The padding of `.menu`. A submenu moves up by this much, which puts its first item beside the one that opens it. */
+const MENU_PADDING_PX = 5
+
 function Submenu({ item: { label, detail, disabled, items } }: { readonly item: SubmenuItem }) {
   return (
     <Menu.SubmenuRoot>
@@ -135,7 +142,7 @@ function Submenu({ item: { label, detail, disabled, items } }: { readonly item: 
         {detail && <small>{detail}</small>}
       </Menu.SubmenuTrigger>
       <Menu.Portal>
-        <Menu.Positioner className="menu-positioner" sideOffset={2} alignOffset={-5}>
+        <Menu.Positioner className="menu-positioner" sideOffset={2} alignOffset={-MENU_PADDING_PX}>
           <Menu.Popup className="menu">
             <MenuItemList items={items} />
           </Menu.Popup>

@@ -24,6 +24,7 @@ export interface MenuPopupProps {
 
 /** A menu that is open while mounted, and suspends keyboard shortcuts. Views render it through `LazyMenuPopup`. */
 export function MenuPopup({ items, anchor, side, align, labelledBy, initialFocus, onClose }: MenuPopupProps) {
+  // Base UI focuses the popup when it opens. On that first focus event, pass the focus on to the requested item.
   const hasHadFocus = useRef(false)
   const onFocus = ({ currentTarget }: FocusEvent<HTMLElement>) => {
     if (hasHadFocus.current) return
@@ -32,7 +33,7 @@ export function MenuPopup({ items, anchor, side, align, labelledBy, initialFocus
   }
   const onKeyDown = (event: KeyboardEvent) => {
     suppressShortcuts(event)
-    // The focus is back before the browser acts on the key, so Tab moves on from there.
+    // Closing returns the focus to where it was before the browser acts on the key, so Tab moves on from there.
     if (event.key === 'Tab') onClose()
   }
   return (
@@ -54,17 +55,21 @@ export function MenuPopup({ items, anchor, side, align, labelledBy, initialFocus
 
 /** Keeps a key press in a menu from running a global shortcut, so that Escape only closes the menu. */
 function suppressShortcuts(event: KeyboardEvent): void {
+  // Escape keeps propagating, but the shortcut handler skips any event whose default has been prevented.
   if (event.key === 'Escape') event.preventDefault()
   else event.stopPropagation()
 }
 
-/** A menu's button toggles it on a click. If the press had closed the menu already, that click would reopen it. */
+/**
+ * Keeps the menu open when the pointer goes down on the menu's own button, which Base UI counts as a press outside.
+ * The click that follows toggles the menu, so it would reopen a menu that the press had closed.
+ */
 function ignorePressOnAnchor(change: Menu.Root.ChangeEventDetails, anchor: MenuPopupProps['anchor']): void {
   const isOnAnchor = anchor instanceof Element && anchor.contains(change.event.target as Node | null)
   if (change.reason === 'outside-press' && isOnAnchor) change.cancel()
 }
 
-/** Base UI focuses the menu itself, and an item only if one of its own triggers has opened the menu. */
+/** Focuses the first or last enabled item. Base UI does so only for a menu that its own `Menu.Trigger` has opened. */
 function focusItem(popup: HTMLElement, initialFocus: InitialFocus): void {
   if (initialFocus === 'menu') return
   const enabledItems = [...popup.querySelectorAll<HTMLElement>('[role^=menuitem]:not([aria-disabled=true])')]

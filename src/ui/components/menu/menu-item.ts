@@ -17,7 +17,7 @@ export type MenuItem = (
   | SubmenuItem
   | { readonly kind: 'separator' }
 ) & {
-  /** Keeps the focus on this item if others come and go while the menu is open. Defaults to its position. */
+  /** The React key, which keeps the focus on this item if others come and go. Defaults to the item's index. */
   readonly key?: string
 }
 
@@ -36,13 +36,16 @@ export interface ActionItem extends ItemText {
   readonly onSelect: () => void
 }
 
-/** Runs a UI command, which supplies the default label and the disabled state. An unregistered one is skipped. */
+/**
+ * Runs a UI command (a named user action, such as "undo"), which supplies the default label and the disabled state.
+ * The item is left out if the command is not registered.
+ */
 export interface CommandItem extends Partial<ItemText> {
   readonly kind: 'command'
   readonly command: UiCommandId
   /** Shows the command's single-key shortcut, unless the user has turned those off. */
   readonly showsShortcut?: boolean
-  /** A key combination to show otherwise. */
+  /** A key combination to show when the single-key shortcut is not shown. This does not bind the key. */
   readonly hotkey?: string
 }
 
@@ -77,6 +80,7 @@ export interface RadioGroupItem {
 export interface GroupItem {
   readonly kind: 'group'
   readonly label: string
+  /** Shows the heading in the warning color. */
   readonly isWarning?: boolean
   readonly items: MenuItems
 }
