@@ -1,3 +1,7 @@
+// The debugger pane, and the controls that open it. Present mode, lessons and embedded players lack the simulator's
+// full debugger, and offer this one pane instead. Its three tabs show the rules of Figure 2, the servers' variables,
+// and the causes of the current event ("Why?").
+
 import { ListChecks } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
@@ -23,17 +27,14 @@ import type { DebuggerPaneProps } from './DebuggerTabs.tsx'
 import '../cluster/panels/panels.css'
 import './debugger.css'
 
-/**
- * The rules, variables and causes of the current event, for the views that have no workbench:
- * present mode, lessons and embeds. It fills its parent, and renders nothing while it is closed.
- */
+/** The pane fills its parent, and renders nothing while it is closed. Its content is downloaded on first use. */
 export function DebuggerPane(props: DebuggerPaneProps) {
-  const open = useDebuggerTab()
-  if (open === null) return null
+  const openTab = useDebuggerTab()
+  if (openTab === null) return null
   return (
     <section className="debugger" aria-label={DEBUGGER_LABEL}>
       <PanelErrorBoundary name={t('The panel')}>
-        <DebuggerTabs {...props} open={open} />
+        <DebuggerTabs {...props} open={openTab} />
       </PanelErrorBoundary>
     </section>
   )
@@ -75,18 +76,27 @@ export function useDebuggerMenuItem(): MenuItem {
   }
 }
 
-/** The caption of the latest event, with a "Why?" button that opens the debugger pane. */
+/**
+ * The caption of the latest event, with a "Why?" button that opens the debugger pane. A view that shows the caption's
+ * headline elsewhere turns off `hasHeadline`.
+ */
 export function DebuggerCaption({ hasHeadline = true }) {
   const run = useRun()
   const tab = useDebuggerTab()
-  const isOpen = tab === 'causes'
-  const hasBegun = useRunState(({ frame }) => frame !== null && frame.eventCount > 0)
+  const showsCauses = tab === 'causes'
+  const hasAnyEventRun = useRunState(({ frame }) => frame !== null && frame.eventCount > 0)
   const button = (
-    <Button className="why-button" aria-expanded={isOpen} onClick={() => toggleDebuggerTab(run, 'causes')}>
+    <Button
+      className="why-button"
+      aria-expanded={showsCauses}
+      onClick={() => toggleDebuggerTab(run, 'causes')}
+    >
       {t('Why?')}
     </Button>
   )
-  return <EventCaption whyButton={hasBegun && button} isDetailed={tab !== null} hasHeadline={hasHeadline} />
+  return (
+    <EventCaption whyButton={hasAnyEventRun && button} isDetailed={tab !== null} hasHeadline={hasHeadline} />
+  )
 }
 
 /** The command handlers of a view that has a debugger pane. */
@@ -94,6 +104,7 @@ export const DEBUGGER_BINDINGS: readonly ViewCommandHandler[] = [
   { id: 'debugger.algorithm', run: (run) => toggleDebuggerTab(run, 'algorithm') },
   { id: 'debugger.variables', run: (run) => toggleDebuggerTab(run, 'variables') },
   { id: 'time.why', run: (run) => toggleDebuggerTab(run, 'causes') },
+  // Escape first clears a selection or an active tool, and only then closes the pane.
   {
     id: 'page.cancel',
     enabled: (run) => getDebuggerTab(run) !== null && !hasActiveRingToolOrSelection(run),
@@ -104,6 +115,7 @@ export const DEBUGGER_BINDINGS: readonly ViewCommandHandler[] = [
 /** Returns the open tab of the debugger pane, or `null` if it is closed. */
 export function useDebuggerTab(): DebuggerTab | null {
   const run = useRun()
+  // Subscribe to every store that `getDebuggerTab` reads, so that a change in any of them re-renders the caller.
   useStore(getDebuggerStore(run))
   useStore(getCauseListStore(run))
   useLessonState((state) => state)

@@ -1,3 +1,6 @@
+// The lazily loaded content of the debugger pane, which explains the current event in present mode, lessons and
+// embedded players: three tabs, and buttons that move by one event or close the pane.
+
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import type { ComponentType } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -25,7 +28,7 @@ export interface DebuggerPaneProps {
   readonly hasControls?: boolean
 }
 
-/** The content of `DebuggerPane`, with the tab `open`. */
+/** Renders the pane's content. `open` is the ID of the tab to show. */
 export function DebuggerTabs({
   open,
   hasControls = true,

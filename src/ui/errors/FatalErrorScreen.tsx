@@ -15,10 +15,10 @@ import './failure.css'
  */
 export function FatalErrorScreen({ message }: { message: string }) {
   const run = useRun()
-  // A lesson's scenario cannot be replaced with a new cluster.
+  // A lesson's scenario cannot be replaced, so a lesson does not offer "Open a fresh cluster".
   const isLesson = currentRoute().kind === 'lesson'
   useEffect(() => pausePlayback(run), [run])
-  // Restarting cannot help, because the browser remembers a failed import.
+  // If code failed to download, offer only a reload. Restarting cannot help: the browser remembers a failed import.
   if (isChunkLoadError(message))
     return (
       <div className="failure" role="alert">

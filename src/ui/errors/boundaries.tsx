@@ -1,3 +1,6 @@
+// React error boundaries, which keep a crash in one part of the page from taking down the others. They all recover
+// when the user restartCount the run (the simulation that the page shows).
+
 import type { ReactNode } from 'react'
 import { ErrorBoundary } from 'react-error-boundary'
 import { t } from '#core/i18n/translate.ts'
@@ -16,10 +19,10 @@ interface RunErrorBoundaryProps {
 
 /** An error boundary that resets whenever the run in context is restarted. */
 export function RunErrorBoundary({ children, fallback, onError, resetKey }: RunErrorBoundaryProps) {
-  const restarts = useRunState((state) => state.restartCount)
+  const restartCount = useRunState((state) => state.restartCount)
   return (
     <ErrorBoundary
-      key={restarts}
+      key={restartCount}
       resetKeys={[resetKey]}
       fallbackRender={({ error }) => fallback(error)}
       onError={(error) => onError?.(error)}
@@ -30,7 +33,7 @@ export function RunErrorBoundary({ children, fallback, onError, resetKey }: RunE
 }
 
 interface PanelErrorBoundaryProps {
-  /** The panel's name, used as the subject of the error message, for example "The timeline". */
+  /** The panel's name as it begins the error message, for example "The timeline". */
   readonly name: string
   readonly children: ReactNode
 }
