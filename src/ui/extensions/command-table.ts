@@ -1,3 +1,7 @@
+// Looks up and runs UI commands: the named user actions, such as "play" or "undo", behind buttons, menu items, keyboard
+// shortcuts and the command palette. The view that is on screen, such as a lesson, can override them: its `bindings`
+// are handlers that take precedence over the defaults, and its `only` lists the other commands that it keeps.
+
 import { createStore, useStore } from 'zustand'
 import { LANGUAGES } from '#content/locales/languages.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -28,9 +32,12 @@ export function getShortcutHint(id: UiCommandId): string | undefined {
   return shortcut && formatShortcut(shortcut)
 }
 
-/** The current view's overrides and run. A view sets them in an effect, after its children have first rendered. */
-const activeViewStore = createStore<{ scope: ViewCommandOverrides; run: Run | null }>(() => ({
-  scope: {},
+/**
+ * The current view's overrides, and the run (simulation) that it controls. This is a store because a view sets them in
+ * an effect, after its children have first rendered, and those children may then have to render again.
+ */
+const activeViewStore = createStore<{ overrides: ViewCommandOverrides; run: Run | null }>(() => ({
+  overrides: {},
   run: null,
 }))
 
@@ -39,13 +46,13 @@ const activeViewStore = createStore<{ scope: ViewCommandOverrides; run: Run | nu
  * that restores the defaults.
  */
 export function activateViewCommandOverrides(
-  scope: ViewCommandOverrides,
+  overrides: ViewCommandOverrides,
   run: Run | null = null,
 ): () => void {
-  activeViewStore.setState({ scope, run })
+  activeViewStore.setState({ overrides, run })
   return () => {
-    if (activeViewStore.getState().scope === scope)
-      activeViewStore.setState(activeViewStore.getInitialState())
+    const isStillActive = activeViewStore.getState().overrides === overrides
+    if (isStillActive) activeViewStore.setState(activeViewStore.getInitialState())
   }
 }
 
@@ -68,20 +75,27 @@ export interface UiCommandState extends Pick<UiCommand, 'id' | 'label'> {
   readonly isEnabled: boolean
 }
 
-/** Lists the commands that the current view offers by name, once each, and whether they can run now. */
+/** Lists the commands that a menu or the command palette may show in the current view, and whether each can run now. */
 export function listUiCommandStates(run: Run): UiCommandState[] {
-  const { scope, run: viewRun } = activeViewStore.getState()
-  const { bindings = [], only } = viewRun === null ? { only: [] } : scope
-  const offered = only && [...GLOBAL_COMMANDS, ...only, ...bindings.map(({ id }) => id)]
-  const table = listUiCommands()
-  const resolved = resolveUiCommandsForView(table, scope)
-  return table.flatMap(({ id, label, keywords = [], keyboardOnly }) => {
-    const handlers = resolved.filter((command) => command.id === id)
-    if (handlers.length === 0 || keyboardOnly || offered?.includes(id) === false) return []
+  const commands = listUiCommands()
+  // A command can have several handlers: the view's own, followed by the default one.
+  const allHandlers = resolveUiCommandsForView(commands, activeViewStore.getState().overrides)
+  return commands.flatMap(({ id, label, keywords = [], keyboardOnly }) => {
+    const handlers = allHandlers.filter((handler) => handler.id === id)
+    if (handlers.length === 0 || keyboardOnly || !isAllowedInView(id)) return []
     const key = handlers[0]?.keys?.[0]
     const isEnabled = handlers.some(({ enabled }) => enabled?.(run) ?? true)
     return [{ id, label, keywords, shortcut: key && formatShortcut(key), isEnabled }]
   })
+}
+
+/** Whether the current view lets the user choose a command. A page without a run allows only the global commands. */
+function isAllowedInView(id: UiCommandId): boolean {
+  if (GLOBAL_COMMANDS.includes(id)) return true
+  const { overrides, run } = activeViewStore.getState()
+  if (run === null) return false
+  const { bindings = [], only } = overrides
+  return only === undefined || only.includes(id) || bindings.some((binding) => binding.id === id)
 }
 
 /** Whether the current view offers a command and it is enabled. Renders again when the view changes. */
@@ -101,10 +115,11 @@ export function executeShortcut(run: Run, shortcut: Shortcut): boolean {
   return runFirstEnabled(run, ({ keys = [] }) => keys.includes(shortcut), shortcut)
 }
 
+/** Runs the first enabled handler that `matches`. Returns whether any handler matches, even a disabled one. */
 function runFirstEnabled(run: Run, matches: (command: UiCommand) => boolean, shortcut?: Shortcut): boolean {
-  const candidates = resolveUiCommandsForView(listUiCommands(), activeViewStore.getState().scope).filter(
-    matches,
-  )
-  candidates.find(({ enabled }) => enabled?.(run) ?? true)?.run?.(run, shortcut)
+  const allHandlers = resolveUiCommandsForView(listUiCommands(), activeViewStore.getState().overrides)
+  const candidates = allHandlers.filter(matches)
+  const handler = candidates.find(({ enabled }) => enabled?.(run) ?? true)
+  handler?.run?.(run, shortcut)
   return candidates.length > 0
 }

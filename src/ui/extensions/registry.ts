@@ -22,7 +22,7 @@ export interface FeatureModule {
   /** Extra items for a server's More menu. */
   readonly serverActions?: (run: Run, server: ServerViewModel) => readonly ServerAction[]
   /** Extra actions for a message's toolbar and context menu. */
-  readonly messageActions?: (run: Run, flight: InFlightMessage) => readonly FeatureMessageAction[]
+  readonly messageActions?: (run: Run, inFlight: InFlightMessage) => readonly FeatureMessageAction[]
   /** Handles a click on a log entry. Returns true to prevent the default, which seeks to where it was appended. */
   readonly onLogEntryClick?: (run: Run, entry: LogEntryRef) => boolean
   /** Restores the feature's view after a page reload. Returns whether there was anything to restore. */
@@ -31,20 +31,19 @@ export interface FeatureModule {
 
 /** Maps each slot (a place in the UI where features can render) to its props. `object` means no props. */
 export interface FeatureSlotProps {
-  /**
-   * Slot for the full-page comparison of two runs. `onExplore` opens a scenario in the main simulator. In homework, it
-   * cannot be presented, shared, exported or opened there.
-   */
+  /** Slot for the full-page "What if" view, which compares a run with a variant of it. */
   comparisonView: {
     whatIf: ComparisonOptions
+    /** Opens a scenario in the main simulator, or `null` if the comparison is already shown there. */
     onExplore: ((scenario: Scenario) => void) | null
+    /** In homework, the comparison cannot be presented, shared, exported or opened in the simulator. */
     isHomework?: boolean
   }
   /** Slot for the full-page presentation view. `endAction` is the button shown after the last step. */
   presentationView: { endAction: { readonly label: string; readonly onSelect: () => void } | null }
   /** Slot for an experiment in a lesson. `source` is its ID or encoding, and `onWatch` gets a run to replay. */
   experimentView: { source: string; onWatch: (scenario: Scenario) => void }
-  /** Slot for a still image of an experiment's results.  */
+  /** Slot for a still image of an experiment's results. */
   experimentFigure: { source: string }
   /** Slot for the component that keeps experiments ready to run without a connection. It draws nothing. */
   experimentPreloader: object
@@ -52,8 +51,13 @@ export interface FeatureSlotProps {
   remoteControl: object
   /** Slot for the tab of the Share dialog that exports an image or a video. */
   imageExport: object
-  /** Slot for the buttons that export slides. `getSource` returns the URL fragment of their lesson or scenario. */
-  slideExport: { getSource: () => string; hasHostedPage?: boolean }
+  /** Slot for the buttons that export slides. */
+  slideExport: {
+    /** Returns the URL fragment of the lesson or scenario to export. */
+    getSource: () => string
+    /** Whether the lesson is published as a web page, which the slides can link to even if this app runs locally. */
+    hasHostedPage?: boolean
+  }
   /** Slot for overlays that work on every page. */
   pageOverlay: object
   /** Slot for Help, which works on every page and in an embedded comparison. */
@@ -62,7 +66,7 @@ export interface FeatureSlotProps {
   safetyActions: object
   /** Slot for buttons beside a statement that the cluster has lost its quorum. */
   quorumLossActions: object
-  /** Slot for the ways to break a rule, under its row in the Algorithm panel. */
+  /** Slot for the deliberate bugs that break one of Raft's rules, under that rule's row in the Algorithm panel. */
   ruleBugs: { rule: RuleId }
   /** Slot for the questions about the whole cluster in the Inspect tab. */
   clusterQuestions: object
@@ -70,7 +74,7 @@ export interface FeatureSlotProps {
   violationActions: { event: number }
 }
 
-/** An operation on one server, shown on the ring while that server is selected. */
+/** An operation on one server, offered while that server is selected in the cluster diagram. */
 export interface ServerAction {
   /** The action's identifier, unique among a server's actions. */
   readonly kind: string
@@ -93,10 +97,13 @@ export interface ServerActionChoice {
   readonly onSelect: () => void
 }
 
-/** An operation that a feature offers on a message in flight. */
+/** An operation that a feature offers on a message in inFlight. */
 export interface FeatureMessageAction {
   readonly label: string
-  /** If set, the action's button is in the message's details. A view without those has the icon in its toolbar. */
+  /**
+   * An action with an icon appears in the panel with the message's details or, in a view without that panel, as an icon
+   * button in the toolbar. An action without an icon is always in the toolbar, as text.
+   */
   readonly Icon?: ComponentType
   readonly onSelect: () => void
 }

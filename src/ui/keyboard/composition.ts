@@ -8,7 +8,7 @@ const IME_KEY_CODE = 229
  */
 export function ignoreKeysDuringComposition(): void {
   const onKeyDown = (event: KeyboardEvent) => {
-    // Safari ends the composition before it sends the final Enter, which only `keyCode` then gives away.
+    // Safari ends the composition before it sends the final Enter, so only `keyCode` identifies that key press.
     if (event.isComposing || event.keyCode === IME_KEY_CODE) event.stopImmediatePropagation()
   }
   addEventListener('keydown', onKeyDown, true)

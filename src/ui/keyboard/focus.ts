@@ -1,3 +1,7 @@
+// Keeps keyboard users from losing their place. When the focused element disappears, as when a dialog closes, browsers
+// drop the focus on the body. This file remembers which elements had the focus, and returns it to the latest one that
+// is still on the page. It also tracks whether the focus came from a pointer, which changes what Space and Enter do.
+
 import { useEffect } from 'react'
 import { isAnimating, onAnimationFrame, requestRedraw } from '#engine/client/run/frame-loop.ts'
 
@@ -5,29 +9,30 @@ interface FocusRecord {
   readonly element: Element
   /** The accessible name, used to find the control again after it is remounted. */
   readonly name: string
-  /** The dialog that it is in. Another dialog's *Close* is not the same control. */
+  /** The dialog that contains the element. It tells apart controls of the same name, such as two Close buttons. */
   readonly dialog: Element | null
 }
 
 /** The number of previously focused elements to remember. */
 const MAX_HISTORY_LENGTH = 50
 
+/** Selects the cluster diagram, which gets the focus if no previously focused element is available. */
 const FALLBACK_SELECTOR = '.ring-pane'
 
 /** Previously focused elements, most recent last. */
 const focusHistory: FocusRecord[] = []
-/** The focused element, or `null` after a click on the background. */
-let focused: Element | null = null
-let clicked = false
+/** The element that last received the focus, or `null` if there is no focus to recover, as after a background click. */
+let lastFocused: Element | null = null
+let isPointerFocus = false
 
 /** Whether the focused element got the focus from a click or tap rather than the keyboard. */
-export const wasFocusedByPointer = (): boolean => clicked
+export const wasFocusedByPointer = (): boolean => isPointerFocus
 
 /** Forgets which elements have had the focus, as loading the page does. For tests that open the app repeatedly. */
 export function resetFocusHistory(): void {
   focusHistory.length = 0
-  focused = null
-  clicked = false
+  lastFocused = null
+  isPointerFocus = false
 }
 
 /**
@@ -38,13 +43,9 @@ export function useFocusRecovery(): void {
   useEffect(() => {
     document.addEventListener('focusin', onFocus)
     document.addEventListener('focusout', requestRedraw)
-    // No event reliably reports that the focused element was removed, hidden or disabled, so every frame checks.
-    // While paused, a DOM change that has this effect requests a frame.
-    const observer = new MutationObserver(() => {
-      if (isAnimating() || focused === null || isAvailable(focused)) return
-      if (focused instanceof HTMLElement) focused.blur()
-      if (document.activeElement === document.body) requestRedraw()
-    })
+    // No event reliably reports that the focused element was removed, hidden or disabled, so `recoverFocus` checks in
+    // every animation frame. A paused page draws none, so `onDomChange` requests one when it is needed.
+    const observer = new MutationObserver(onDomChange)
     observer.observe(document.body, {
       subtree: true,
       childList: true,
@@ -60,57 +61,68 @@ export function useFocusRecovery(): void {
   }, [])
 }
 
+/** Requests an animation frame if playback is paused and the focused element has become unavailable. */
+function onDomChange(): void {
+  if (isAnimating() || lastFocused === null || isAvailable(lastFocused)) return
+  // A hidden or disabled element may still be the active one, and `recoverFocus` waits for the body to be.
+  if (lastFocused instanceof HTMLElement) lastFocused.blur()
+  if (document.activeElement === document.body) requestRedraw()
+}
+
 function onFocus({ target }: FocusEvent): void {
   if (!(target instanceof Element)) return
-  focused = target
-  clicked = !target.matches(':focus-visible')
+  lastFocused = target
+  isPointerFocus = !target.matches(':focus-visible')
   if (!target.matches(FALLBACK_SELECTOR))
     focusHistory.push({ element: target, name: accessibleName(target), dialog: findDialog(target) })
   if (focusHistory.length > MAX_HISTORY_LENGTH) focusHistory.shift()
 }
 
+/** Moves the focus off the body, if it fell there because the focused element became unavailable. */
 function recoverFocus(): void {
-  if (focused === null || document.activeElement !== document.body) return
-  const wasClicked = clicked
-  const isLost = !isAvailable(focused)
-  const next = isLost ? findFocusTarget() : null
-  // The view that replaces the focused element may still be loading.
-  if (isLost && next === null) return
-  focused = null
-  next?.focus({ preventScroll: true })
+  if (lastFocused === null || document.activeElement !== document.body) return
+  const wasPointerFocus = isPointerFocus
+  // If the element is still available, the user left it on purpose, and the focus stays on the body.
+  const isLost = !isAvailable(lastFocused)
+  const target = isLost ? findFocusTarget() : null
+  // Without a target, try again in a later animation frame. The view that replaces the element may still be loading.
+  if (isLost && target === null) return
+  lastFocused = null
+  target?.focus({ preventScroll: true })
   // Restoring the focus must not change whether it counts as pointer focus.
-  clicked = wasClicked
+  isPointerFocus = wasPointerFocus
 }
 
 /**
- * Returns the most recently focused element that is still available, else one with the same name, else the
- * ring.
+ * Returns the most recently focused element that is still available, else a remounted copy of such an element, else the
+ * cluster diagram. Returns `null` if the page has none of these.
  */
 function findFocusTarget(): HTMLElement | null {
-  const recent = focusHistory.toReversed()
-  const available = recent.find(({ element }) => isAvailable(element))?.element
-  return (available ??
-    findRemounted(recent) ??
-    document.querySelector(FALLBACK_SELECTOR)) as HTMLElement | null
+  const newestFirst = focusHistory.toReversed()
+  const survivor = newestFirst.find(({ element }) => isAvailable(element))?.element
+  const target = survivor ?? findRemounted(newestFirst) ?? document.querySelector(FALLBACK_SELECTOR)
+  return target as HTMLElement | null
 }
 
-function findRemounted(recent: readonly FocusRecord[]): Element | undefined {
-  for (const { element, name, dialog } of recent) {
-    // Focusing a tab would open it.
+/** Returns an available element with the same tag, name and dialog as a record. Earlier records take precedence. */
+function findRemounted(records: readonly FocusRecord[]): Element | undefined {
+  for (const { element, name, dialog } of records) {
+    // Skip unselected tabs, because focusing one would open it.
     const candidates = [
       ...document.querySelectorAll(`${element.tagName}:not([role=tab][aria-selected=false])`),
     ]
-    const found = candidates.find(
+    const match = candidates.find(
       (candidate) =>
         accessibleName(candidate) === name && findDialog(candidate) === dialog && isAvailable(candidate),
     )
-    if (found !== undefined) return found
+    if (match !== undefined) return match
   }
   return undefined
 }
 
 const findDialog = (element: Element): Element | null => element.closest('[role=dialog]')
 
+/** Whether an element is on the page, displayed and enabled. */
 const isAvailable = (element: Element): boolean =>
   element.isConnected && element.getClientRects().length > 0 && !element.matches(':disabled')
 

@@ -6,7 +6,7 @@ import '../errors/failure.css'
 /** Takes the place of a pane whose code could not be downloaded. */
 export function LoadFailure({ onRetry }: { readonly onRetry: () => void }) {
   useLayoutEffect(() => {
-    // Every failed import raises this toast, which would say the same again.
+    // Dismiss the toast that every failed import raises, because this notice already says the same.
     if (uiStore.getState().toast?.text === CHUNK_LOAD_ERROR_MESSAGE) setToast(null)
   }, [])
   return (

@@ -1,4 +1,4 @@
-/** The keys that type, activate or navigate. Others, such as F5, belong to the browser. */
+/** The keys that type (any single character), activate or navigate. Others, such as F5, belong to the browser. */
 const BLOCKED_KEYS = /^(.|Enter|Escape|Backspace|Home|End|Arrow.+|Page.+)$/u
 
 /**
@@ -8,7 +8,8 @@ const BLOCKED_KEYS = /^(.|Enter|Escape|Backspace|Home|End|Arrow.+|Page.+)$/u
  */
 export function blockKeyPresses(cancel: () => void): () => void {
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.ctrlKey || event.metaKey || event.altKey || !BLOCKED_KEYS.test(event.key)) return
+    const hasModifier = event.ctrlKey || event.metaKey || event.altKey
+    if (hasModifier || !BLOCKED_KEYS.test(event.key)) return
     event.preventDefault()
     event.stopImmediatePropagation()
     if (event.key === 'Escape') cancel()

@@ -1,3 +1,7 @@
+// Components whose code is downloaded when they are first shown, which keeps that code out of the startup bundle:
+//
+//   const Chart = lazyPane(() => import('./Chart.tsx').then((module) => module.Chart))
+
 import { type ComponentType, createElement, useEffectEvent, useLayoutEffect, useState } from 'react'
 import { reloadPageIfOnline } from '#services/ui-state/reload.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -7,8 +11,8 @@ import { LoadFailure } from './LoadFailure.tsx'
 
 interface LazyComponentOptions<Props> {
   /**
-   * Closes the component. Give it for one that takes over the keyboard: keys that are pressed while it loads are then
-   * ignored, and Escape calls this function with the component's props.
+   * Closes the component. Set this for a component that takes over the keyboard, such as a dialog. Keys that are
+   * pressed during the download are then ignored, and Escape calls this function with the component's props.
    */
   readonly onCancel?: (props: Props) => void
   /**
@@ -21,8 +25,8 @@ interface LazyComponentOptions<Props> {
 type Load<Props> = () => Promise<ComponentType<Props>>
 
 /**
- * Returns a component that downloads its code when it is first rendered, and renders nothing until then or if that
- * fails. Its `preload` downloads the code in advance, and never rejects.
+ * Returns a component that downloads its code when it is first rendered, and renders nothing until the code arrives.
+ * Its `preload` downloads the code in advance, and never rejects.
  *
  * Unlike `React.lazy` it does not suspend, because React keeps a fallback on screen for at least 300 ms.
  */
@@ -37,7 +41,7 @@ export function lazyComponent<Props extends object>(
   return Object.assign((props: Props) => createElement(LazyComponent<Props>, { source, props }), { preload })
 }
 
-/** Like `lazyComponent`, for a part of a page that has room to say that it failed, and to offer another try. */
+/** Like `lazyComponent`, for a part of a page that is large enough to show a failure notice with a retry button. */
 export const lazyPane = <Props extends object>(load: Load<Props>) =>
   lazyComponent(load, { onFailure: 'notice' })
 
@@ -50,10 +54,12 @@ export const lazyDialog = <Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): ComponentType<Props> => lazyComponent(load, { onCancel: closeDialog })
 
+/** What all instances of one lazy component share. */
 interface Source<Props> {
   readonly load: Load<Props>
   readonly onCancel: LazyComponentOptions<Props>['onCancel']
   readonly onFailure: LazyComponentOptions<Props>['onFailure']
+  /** The downloaded component, with which later instances render at once, or `null` before it has arrived. */
   loaded: ComponentType<Props> | null
 }
 
@@ -78,11 +84,13 @@ function LazyComponent<Props extends object>({ source, props }: { source: Source
       (error) => {
         setDownload({ kind: 'failed', error })
         if (source.onFailure === 'toast') notifyChunkLoadError()
-        // Some browsers remember a failed import, and a new deployment may have replaced the file.
+        // If even the retry fails, reload the page. Some browsers remember a failed import, and a new deployment may
+        // have replaced the file.
         if (download.isRetry) reloadPageIfOnline()
       },
     )
-    return source.onCancel && blockKeyPresses(cancel)
+    // The effect's cleanup unblocks the keys when the download ends or the component unmounts.
+    return source.onCancel ? blockKeyPresses(cancel) : undefined
   }, [download, source])
   if (download.kind === 'loaded') return createElement(download.Component, props)
   if (download.kind === 'loading' || source.onFailure === 'toast') return null
