@@ -1,3 +1,5 @@
+// What components need from the browser: element sizes, media queries, the platform and the document's title.
+
 import { useMediaQuery as useBaseMediaQuery } from '@base-ui/react/unstable-use-media-query'
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
 
@@ -37,13 +39,13 @@ export const IS_APPLE_DEVICE = /Mac|iP(hone|ad)/.test(globalThis.navigator?.plat
 /** The user's reduced-motion preference, for event handlers and canvas code. */
 export const reducedMotionQuery = (): MediaQueryList => matchMedia('(prefers-reduced-motion: reduce)')
 
-/** Sets the document title to "`title` — Whitewater" and restores the previous title on unmount. Use it once in a page. */
+/** Sets the document title to "`title` — Whitewater" until the component unmounts. Use it once in a page. */
 export function usePageTitle(title: string): void {
   useEffect(() => {
-    const before = document.title
+    const previousTitle = document.title
     document.title = `${title} — Whitewater`
     return () => {
-      document.title = before
+      document.title = previousTitle
     }
   }, [title])
 }

@@ -1,3 +1,7 @@
+// Which tab of the debugger pane is open. That pane explains the current event in present mode, lessons and embedded
+// players. Two stores decide: this file's holds the Algorithm or Variables tab, and the store of the cause list (the
+// answer to "Why?") takes precedence for as long as it holds a list.
+
 import { createStore } from 'zustand/vanilla'
 import { t } from '#core/i18n/translate.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
@@ -12,12 +16,12 @@ export const PERSISTENT_DEBUGGER_TABS = ['algorithm', 'variables'] as const
 /** One of `PERSISTENT_DEBUGGER_TABS`. */
 export type PersistentDebuggerTab = (typeof PERSISTENT_DEBUGGER_TABS)[number]
 
-/** A tab of the debugger pane, which stands in for the workbench in present mode, lessons and embeds. */
+/** A tab of the debugger pane. `causes` is the one labeled "Why?". */
 export type DebuggerTab = PersistentDebuggerTab | 'causes'
 
 /** Returns the store with the tab that a run's debugger pane shows while no list of causes is open. */
 export const getDebuggerStore = memoizePerRun((run) => {
-  // The causes of an event do not belong beside another step.
+  // Close the list of causes when the lesson moves to another step (page), because it explains an event of the old one.
   getLessonStore(run).subscribe(({ index }, before) => {
     if (index !== before.index) getCauseListStore(run).setState({ list: null })
   })
@@ -25,8 +29,8 @@ export const getDebuggerStore = memoizePerRun((run) => {
 })
 
 /**
- * Returns why the debugger pane is unavailable, or `null` if it is available. It closes while the lesson is at, or
- * on its way to, an open question, and comes back with the answer.
+ * Returns why the debugger pane is unavailable, or `null` if it is available. The pane is hidden while a lesson is at,
+ * or moving to, a step with an unanswered question. It reappears when the answer is revealed.
  */
 export function whyCannotShowDebugger(run: Run): string | null {
   const state = getLessonStore(run).getState()
@@ -42,7 +46,8 @@ export function whyCannotShowDebugger(run: Run): string | null {
 /** Returns the open tab of a run's debugger pane, or `null` if the pane is closed. */
 export function getDebuggerTab(run: Run): DebuggerTab | null {
   if (whyCannotShowDebugger(run) !== null) return null
-  return getCauseListStore(run).getState().list === null ? getDebuggerStore(run).getState().tab : 'causes'
+  const hasCauseList = getCauseListStore(run).getState().list !== null
+  return hasCauseList ? 'causes' : getDebuggerStore(run).getState().tab
 }
 
 /** Opens a tab of the debugger pane in place of any dialog. `null` closes the pane. */

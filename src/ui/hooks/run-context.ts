@@ -1,3 +1,6 @@
+// How components reach the *run*: the simulation that they display, with its playback state and edit history. The
+// run's *frame* is the state of the cluster at the displayed position.
+
 import { createContext, useContext, useRef } from 'react'
 import { useStore } from 'zustand'
 import type { Run } from '#engine/client/run/run.ts'
@@ -31,14 +34,16 @@ export function useThrottledRunState<T>(selector: Select<T>): T {
 }
 
 /**
- * Returns the first frame that was shown after the latest edit or intervention, or `null` while the run loads.
- * Controls that are arranged by it do not move under the pointer as time passes.
+ * Returns the first frame that was shown after the latest edit or intervention (an outside action, such as a crash), or
+ * `null` while the run loads. Arrange controls by this frame, so that they do not move under the pointer in playback.
  */
 export function useFrameAtLastIntervention(): Frame | null {
-  const kept = useRef<Frame | null>(null)
+  const heldFrame = useRef<Frame | null>(null)
   return useRunState(({ frame }) => {
-    if (frame?.epoch !== kept.current?.epoch || frame?.scriptDone !== kept.current?.scriptDone)
-      kept.current = frame
-    return kept.current
+    // `epoch` is the scenario's revision number, and `scriptDone` counts the interventions applied so far.
+    const isOtherRevision = frame?.epoch !== heldFrame.current?.epoch
+    const hasCrossedIntervention = frame?.scriptDone !== heldFrame.current?.scriptDone
+    if (isOtherRevision || hasCrossedIntervention) heldFrame.current = frame
+    return heldFrame.current
   })
 }

@@ -3,7 +3,10 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 
-/** Returns the course's lessons once they have loaded. They are large, so the simulator starts without them. */
+/**
+ * Downloads the lessons of the built-in course, which are too large to load at startup. Returns an empty list until
+ * they arrive. If the download fails, shows a toast.
+ */
 export function useCourseLessons(): readonly Lesson[] {
   const [lessons, setLessons] = useState<readonly Lesson[]>([])
   useEffect(() => {

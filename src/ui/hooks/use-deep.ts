@@ -12,4 +12,7 @@ export function useDeep<State, Result>(selector: (state: State) => Result): (sta
 }
 
 /** Returns the same object for as long as `value` stays deeply equal, for use as a hook's dependency. */
-export const useDeepValue = <Value>(value: Value): Value => useDeep((same: Value) => same)(value)
+export function useDeepValue<Value>(value: Value): Value {
+  const stabilize = useDeep((latest: Value) => latest)
+  return stabilize(value)
+}

@@ -5,15 +5,19 @@ import type { ScenarioStep } from '#core/scenario/step.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { useRun, useRunState } from './run-context.ts'
 
-/** Simulates each server's election at a step's moment of the current run. Returns `null` until that is done. */
+/**
+ * Answers a lesson's "Who can win?" question. For each server, the worker simulates an election that starts at the
+ * position of a step (a page of the lesson). Returns `null` until there is an answer for the current scenario.
+ */
 export function useElectionForecasts({ at, skip }: ScenarioStep): readonly ElectionForecast[] | null {
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)
-  const [found, setFound] = useState<{ scenario: Scenario; forecasts: readonly ElectionForecast[] }>()
+  // The forecasts are stored with their scenario, so that an edit invalidates them at once.
+  const [result, setResult] = useState<{ scenario: Scenario; forecasts: readonly ElectionForecast[] }>()
   useEffect(() => {
     void run.request({ kind: 'winners', position: toRunPosition({ at, skip }) }).then((answer) => {
-      if (answer !== null) setFound({ scenario, forecasts: answer.electionForecasts })
+      if (answer !== null) setResult({ scenario, forecasts: answer.electionForecasts })
     })
   }, [run, scenario, at, skip])
-  return found?.scenario === scenario ? found.forecasts : null
+  return result?.scenario === scenario ? result.forecasts : null
 }

@@ -2,7 +2,10 @@ import { createContext, useContext } from 'react'
 import type { Run } from '#engine/client/run/run.ts'
 import { useRun } from './run-context.ts'
 
-/** Opens a file of any supported type and resolves to whether that succeeded. Provided by the application root. */
+/**
+ * Holds the function that opens a file of any supported type, such as a scenario or a trace, and resolves to whether
+ * that succeeded. The application's root provides it.
+ */
 export const FileOpenerContext = createContext<
   ((run: Run, file: File, ...others: File[]) => Promise<boolean>) | null
 >(null)

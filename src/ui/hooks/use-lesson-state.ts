@@ -1,3 +1,6 @@
+// Hooks that read the state of the lesson being played. A lesson is a list of *steps* (pages), most of which show a
+// position in a simulation. The *playhead* is the position on screen, which the user can move away from the step's.
+
 import { useStore } from 'zustand'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -21,7 +24,7 @@ export function useLessonState<T>(selector: (state: LessonState) => T): T {
 /** Returns the step that is shown or that playback is moving toward, if there is one. */
 export const useCurrentStep = (): LessonStep | undefined => useLessonState(getCurrentStep)
 
-/** Whether other steps are shown in place of the lesson's own. See `startDetour`. */
+/** Whether the lesson is on a detour: it shows another scenario's steps, and then returns to the step that it left. */
 export const useIsDetour = (): boolean => useLessonState((state) => state.detourFrom !== null)
 
 /** Like `useLessonState`, for a value that also depends on the run, such as on where its playhead is. */
@@ -40,7 +43,10 @@ export function useShowsStep(): boolean {
   return useIsAtStep() || isAnimating
 }
 
-/** Whether the current step asks the user to decide for a server. Its board stays once the answer is revealed. */
+/**
+ * Whether to show the decision board, on which the user decides how a server should act. That is so while the playhead
+ * is at a step with such a question, even after the answer is revealed.
+ */
 export function useShowsDecisionBoard(): boolean {
   const isDecision = useLessonState((state) => getCurrentStep(state)?.question?.kind === 'decide')
   return useIsAtStep() && isDecision
@@ -52,13 +58,14 @@ export const useIsLessonSuspended = (): boolean => useLessonPlayback(isLessonSus
 /** Returns the 0-based index of the step that the playhead has reached, or -1 before the first. */
 export const useStepIndex = (): number => useLessonPlayback(getReachedStepIndex)
 
+/** One shared empty list, because a selector that returned a new one each time would cause endless renders. */
 const NO_RULES: readonly RuleId[] = []
 
-/** Returns the rules that the current lesson step teaches, even if they would give away the answer to its question. */
+/** Returns the Raft rules that the current step teaches, even if they would give away the answer to its question. */
 export const useAllStepRules = (): readonly RuleId[] =>
   useLessonState((state) => (state.isFinished ? NO_RULES : (getCurrentStep(state)?.rules ?? NO_RULES)))
 
-/** Returns the rules that the current lesson step teaches. They are withheld until its question is answered. */
+/** Returns the Raft rules that the current step teaches, or none while the answer to its question is still hidden. */
 export function useStepRules(): readonly RuleId[] {
   const rules = useAllStepRules()
   return useLessonState(hasUnrevealedAnswer) ? NO_RULES : rules

@@ -8,12 +8,13 @@ import { trackWork } from '#engine/client/pending-work.ts'
 const searchableLocales = new Set([DEFAULT_LANGUAGE.locale, activeCatalog().locale])
 
 /**
- * Downloads the course's translation once a query is in another language than the page. Returns `null` if the course
- * can be searched for `query`. Otherwise, returns a sentence to show in place of "no results", which says that
- * the download is under way or has failed. A failed one is tried again when the query changes.
+ * Lets the user search the course in a language other than the page's, by downloading that translation on demand.
+ * Returns `null` if the course can be searched for `query`. Otherwise, returns a sentence to show in place of "no
+ * results", which says that the download is under way or has failed. A change of the query retries a failed download.
  */
 export function useQueryLanguage(query: string): string | null {
   const locale = getQueryLocale(query)
+  // `loaded` is never read. Setting it causes a render, which then finds the locale in `searchableLocales`.
   const [outcome, setOutcome] = useState<'loaded' | 'failed' | null>(null)
   const pendingQuery = searchableLocales.has(locale) ? null : query
   useEffect(() => {

@@ -2,11 +2,12 @@ import { type RefObject, useLayoutEffect } from 'react'
 
 /** The smallest text scale that is still legible on a projector. */
 const MIN_TEXT_SCALE = 0.8
-const TEXT_SCALE_STEP = 0.05
+const SCALE_DECREMENT = 0.05
 
 /**
  * Lowers an element's `--fit` CSS variable (from 1, but not below `minScale`) until its text fits, and sets
- * `data-overflowing` if it still does not. Runs again when the content or size changes.
+ * `data-overflowing` if it still does not. Runs again when the content or size changes. The element's style sheet must
+ * multiply its font size by `--fit`.
  */
 export function useShrinkTextToFit(box: RefObject<HTMLElement | null>, minScale = MIN_TEXT_SCALE): void {
   useLayoutEffect(() => {
@@ -14,8 +15,10 @@ export function useShrinkTextToFit(box: RefObject<HTMLElement | null>, minScale 
     if (element === null) return
     const shrink = () => {
       element.removeAttribute('data-overflowing')
-      for (let size = 1; size >= minScale - TEXT_SCALE_STEP / 2; size -= TEXT_SCALE_STEP) {
-        element.style.setProperty('--fit', size.toFixed(2))
+      // The tolerance ensures that rounding errors do not make the loop skip `minScale` itself.
+      const tolerance = SCALE_DECREMENT / 2
+      for (let scale = 1; scale >= minScale - tolerance; scale -= SCALE_DECREMENT) {
+        element.style.setProperty('--fit', scale.toFixed(2))
         if (element.scrollHeight <= element.clientHeight) return
       }
       element.setAttribute('data-overflowing', '')
@@ -23,12 +26,13 @@ export function useShrinkTextToFit(box: RefObject<HTMLElement | null>, minScale 
     shrink()
     const contentObserver = new MutationObserver(shrink)
     contentObserver.observe(element, { childList: true, subtree: true, characterData: true })
-    // Deferred, because an element may grow when it overflows, which an observer's callback must not cause.
-    const observer = new ResizeObserver(() => requestAnimationFrame(shrink))
-    observer.observe(element)
+    // Wait for the next animation frame. `data-overflowing` may make the element grow, and a ResizeObserver's callback
+    // must not resize the element that it observes.
+    const sizeObserver = new ResizeObserver(() => requestAnimationFrame(shrink))
+    sizeObserver.observe(element)
     return () => {
       contentObserver.disconnect()
-      observer.disconnect()
+      sizeObserver.disconnect()
     }
   }, [box, minScale])
 }
