@@ -9,11 +9,11 @@ import { DropdownMenu } from '../components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '../components/menu/menu-item.ts'
 
 /**
- * A menu of the theme and the languages. Its icons and each language's own name need no English. Choosing a language
- * reloads the page.
+ * The header's menu for choosing the language and the theme. The button has icons and each language is listed under its
+ * own name, so that the menu works for someone who cannot read the page. Choosing a language reloads the page.
  */
 export function AppearanceMenu() {
-  const { locale: current } = activeCatalog()
+  const { locale: currentLocale } = activeCatalog()
   const isDark = useStore(preferencesStore, ({ dark }) => dark)
   const label = t('Language and theme')
   const trigger = (
@@ -26,10 +26,10 @@ export function AppearanceMenu() {
   const languages = LANGUAGES.map(({ locale, name }) => ({
     label: <span lang={locale}>{name}</span>,
     detail:
-      locale === current && locale !== DEFAULT_LANGUAGE.locale
+      locale === currentLocale && locale !== DEFAULT_LANGUAGE.locale
         ? t('Not yet reviewed by native speakers. The README explains how to send a correction.')
         : null,
-    checked: locale === current,
+    checked: locale === currentLocale,
     onSelect: () => requestLanguageSwitch(locale),
   }))
   const items: MenuItems = [

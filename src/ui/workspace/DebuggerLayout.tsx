@@ -1,4 +1,9 @@
-// The entry point of the debugger's code, which the workbench downloads when the debugger is first opened.
+// The layouts of the simulator and the trace viewer while their debugger is open. This module is downloaded when the
+// debugger is first opened. On a large screen, the panes are resizable and arranged like this:
+//
+//   ring (cluster diagram) | logs, variables | side
+//   caption, playback bar                    | panel
+//   timeline                                 |
 
 import { type ReactNode, useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -40,6 +45,7 @@ const TIMELINE_PANE: PaneDefinition = {
 }
 
 interface Props {
+  /** The views to arrange, which are the same ones that the page shows without the debugger. */
   readonly parts: WorkbenchParts
   readonly sideTabs: SidePanelTabs | undefined
 }
@@ -48,8 +54,8 @@ interface Props {
 export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS }: Props) {
   const run = useRun()
   const { ring, logs, actions, caption, playback, timeline } = parts
-  // A short window has no room for the logs, the variables and the timeline above each other.
-  const hasVariablesAside = useMediaQuery('(max-height: 820px)') && Boolean(timeline)
+  // A short window cannot stack the logs, the variables and the timeline, so the variables move below the side panel.
+  const areVariablesInSidePane = useMediaQuery('(max-height: 820px)') && Boolean(timeline)
   const center = (
     <div className="workbench-center">
       <SplitPane
@@ -65,7 +71,7 @@ export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS }: Props) {
         <div className="state-pane">
           {logs}
           {actions}
-          {!hasVariablesAside && <StateTabs />}
+          {!areVariablesInSidePane && <StateTabs />}
         </div>
       </SplitPane>
       {caption}
@@ -85,7 +91,7 @@ export function DebuggerPanes({ parts, sideTabs = SIMULATION_TABS }: Props) {
     >
       <div className="side-pane">
         <SidePanel tabs={sideTabs} />
-        {hasVariablesAside && logs && <StateTabs />}
+        {areVariablesInSidePane && logs && <StateTabs />}
       </div>
     </SplitPane>
   )
@@ -98,10 +104,11 @@ export function DebuggerColumn({
   note,
 }: Props & { readonly note: ReactNode }) {
   const hasTimeline = Boolean(parts.timeline)
-  // Its button stays in view, so the timeline can open out of sight.
+  // Scroll to the timeline when it opens. Its button is in the pinned bar, so it could otherwise open out of sight.
   useEffect(() => {
     if (hasTimeline) smoothScrollIntoView(document.querySelector('.workbench-timeline'), 'nearest')
   }, [hasTimeline])
+  // The button that opened the debugger may have asked for a panel, which did not exist to scroll to until now.
   useEffect(scrollToRequestedPanel, [])
   return (
     <main className="debugger-column">

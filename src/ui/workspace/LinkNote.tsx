@@ -11,11 +11,16 @@ import { useIsSmallScreen } from '../hooks/browser.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './link-note.css'
 
-/** The title and note that the sender of the open link wrote, as plain text in a strip of their own. */
+/**
+ * A strip with the title and note that the sender of a shared link wrote, as plain text. Renders nothing if the link
+ * has neither. A link may also have a *lead-in*, which plays the last moments before the shared position. The strip
+ * then offers to replay it.
+ */
 export function LinkNote({ hasButtons = true }: { readonly hasButtons?: boolean }) {
   const run = useRun()
   const introduction = useStore(getLinkIntroductionStore(run), (state) => state.introduction)
   const isEdited = useRunState(({ undoable }) => undoable.length > 0)
+  // On a small screen a long note scrolls, so it must be focusable for the keyboard to scroll it.
   const canScroll = useIsSmallScreen()
   if (introduction === null) return null
   const { title, note, leadIn } = introduction

@@ -1,3 +1,6 @@
+// The tabbed column at the side of the simulator's debugger. The UI store names the *panel* to show, which is either a
+// whole tab or a section of one, such as the safety properties in the Inspect tab.
+
 import { type ComponentType, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -11,7 +14,7 @@ interface SidePanelTab {
   readonly id: SidePanelId
   readonly label: string
   readonly Body: ComponentType
-  /** The other panels that are parts of this tab. */
+  /** The panels that are sections of this tab. Selecting any of them opens the tab. */
   readonly parts?: readonly SidePanelId[]
 }
 
@@ -30,15 +33,17 @@ export const SidePanel = ({ tabs }: { tabs: SidePanelTabs }) => (
 
 function SideTabs({ tabs }: { tabs: SidePanelTabs }) {
   const findTab = (panel: SidePanelId) => tabs.find(({ id, parts }) => id === panel || parts?.includes(panel))
-  const { id: open, Body } = findTab(useUiState((state) => state.panel)) ?? tabs[0]
+  const selectedPanel = useUiState((state) => state.panel)
+  const { id: openTabId, Body } = findTab(selectedPanel) ?? tabs[0]
+  // A safety warning appears as a badge on the tab with the safety properties. Opening that tab then goes to them.
   const warning = useThrottledRunState(({ frame }) => frame && getSafetyWarning(frame))
-  const warnedTab = warning === null ? undefined : findTab('safety')
+  const tabWithWarning = warning === null ? undefined : findTab('safety')
   return (
     <Tabs
       name={t('Panels')}
-      tabs={tabs.map((tab) => (tab === warnedTab ? { ...tab, warning: warning ?? undefined } : tab))}
-      open={open}
-      onOpen={(id) => selectSidePanelTab(id === warnedTab?.id ? 'safety' : id)}
+      tabs={tabs.map((tab) => (tab === tabWithWarning ? { ...tab, warning: warning ?? undefined } : tab))}
+      open={openTabId}
+      onOpen={(id) => selectSidePanelTab(id === tabWithWarning?.id ? 'safety' : id)}
     >
       <ToastErrorBoundary>
         <Body />
@@ -47,20 +52,25 @@ function SideTabs({ tabs }: { tabs: SidePanelTabs }) {
   )
 }
 
+/** Returns the warning for the displayed state of the cluster, or `null` if it needs none. */
 function getSafetyWarning({ end, safety, eventCount }: Frame): string | null {
   if (end !== null) return t('The run ends here')
-  return safety.pauseEvents.includes(eventCount - 1) ? t('A safety property is violated here') : null
+  const lastEventIndex = eventCount - 1
+  // Playback pauses after each event that violates a safety property.
+  return safety.pauseEvents.includes(lastEventIndex) ? t('A safety property is violated here') : null
 }
 
-/** One scrolling page with `children` above the safety properties. It scrolls to those when they are requested. */
+/** A scrolling page with `children` above `safety`. It scrolls to `safety` when that panel is selected. */
 export function PageWithSafety({ safety, children }: { safety: ReactNode; children: ReactNode }) {
   const page = useRef<HTMLDivElement>(null)
   const firstPart = useRef<HTMLDivElement>(null)
   const showsSafety = useUiState((state) => state.panel === 'safety')
-  // The first part may have to load.
+  // `children` may load lazily. Wait until they have a height, which is the distance to scroll.
   const hasLoaded = useElementSize(firstPart, {}).height > 0
   useLayoutEffect(() => {
-    if (hasLoaded) page.current?.scrollTo({ top: showsSafety ? (firstPart.current?.offsetHeight ?? 0) : 0 })
+    if (!hasLoaded) return
+    const safetyTopPx = firstPart.current?.offsetHeight ?? 0
+    page.current?.scrollTo({ top: showsSafety ? safetyTopPx : 0 })
   }, [showsSafety, hasLoaded])
   return (
     <div className="side-page" ref={page}>

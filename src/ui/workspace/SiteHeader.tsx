@@ -19,9 +19,12 @@ const SEARCH_HOTKEY = IS_APPLE_DEVICE ? '⌘K' : 'Ctrl+K'
 interface Props {
   /** The page's main actions, such as Share, shown at the end of the header. */
   readonly children?: ReactNode
-  /** What a workbench has open, in the middle of the header. On a phone, it displaces the logo. */
+  /**
+   * Names the scenario or trace that is open, in the middle of the header. On a phone, it displaces the logo. A header
+   * with a subject also gets the Debugger button.
+   */
   readonly subject?: ReactNode
-  /** An action that precedes `children`, and moves into the menu when a phone needs the room for `subject`. */
+  /** An action that precedes `children`, and moves into the menu when a phone needs the space for `subject`. */
   readonly secondaryAction?: ReactNode
   /** The page's title and controls. They get a second row, except on a phone, where they replace the logo. */
   readonly toolbar?: ReactNode
@@ -29,64 +32,17 @@ interface Props {
 
 /** The header of every page: the logo, links to the sections of the site, Search, Help and toasts. */
 export function SiteHeader({ children, subject, secondaryAction, toolbar }: Props) {
-  const navigationId = useId()
-  const [isMenuOpen, setMenuOpen] = useState(false)
   const isSmallScreen = useIsSmallScreen()
   const hasSubject = subject !== undefined
+  const hasToolbar = toolbar !== undefined
   const isCrowded = useMediaQuery('(max-width: 560px)') && hasSubject
-  const kind = hasSubject ? ' with-subject' : toolbar !== undefined ? ' with-toolbar' : ''
-  const linkTo = (section: SiteSection) => ({
-    href: section.fragment,
-    'aria-current': section === getSiteSection(currentRoute()) ? ('page' as const) : undefined,
-    onClick(event: MouseEvent) {
-      setMenuOpen(false)
-      if (!tryLeaveComparison()) event.preventDefault()
-    },
-  })
-  const toolLinks: MenuItems = SITE_SECTIONS.filter(({ isTool }) => isTool).map((section) => ({
-    kind: 'link',
-    label: section.label,
-    ...linkTo(section),
-  }))
+  const classWithoutSubject = hasToolbar ? 'header with-toolbar' : 'header'
   return (
-    <header className={`header${kind}`}>
+    <header className={hasSubject ? 'header with-subject' : classWithoutSubject}>
       <div className="header-site">
         <div className="header-start">
           <Logo />
-          <Button
-            variant="quiet"
-            className="header-menu-button"
-            label={t('Menu')}
-            aria-expanded={isMenuOpen}
-            aria-controls={navigationId}
-            onClick={() => setMenuOpen(!isMenuOpen)}
-          >
-            <MenuIcon aria-hidden="true" />
-          </Button>
-          <nav
-            id={navigationId}
-            className="header-nav"
-            aria-label={tInContext('website', 'Site')}
-            data-open={isMenuOpen || undefined}
-          >
-            {SITE_SECTIONS.filter(({ isTool }) => isSmallScreen || !isTool).map((section) => (
-              <a key={section.fragment} {...linkTo(section)}>
-                {section.label}
-              </a>
-            ))}
-            {isSmallScreen ? <AppearanceMenu /> : <ToolsMenu links={toolLinks} />}
-            {isSmallScreen && (
-              <div onClickCapture={() => setMenuOpen(false)}>
-                {isCrowded && secondaryAction}
-                <CommandButton command="dialog.palette" hideShortcut>
-                  <Search aria-hidden="true" /> {t('Search')}
-                </CommandButton>
-                <CommandButton command="dialog.help">
-                  <CircleHelp aria-hidden="true" /> {t('Help')}
-                </CommandButton>
-              </div>
-            )}
-          </nav>
+          <SiteNavigation extraAction={isCrowded && secondaryAction} />
         </div>
         <ToastRegion />
         {hasSubject && <div className="header-subject">{subject}</div>}
@@ -97,8 +53,70 @@ export function SiteHeader({ children, subject, secondaryAction, toolbar }: Prop
           {children}
         </div>
       </div>
-      {toolbar !== undefined && <div className="header-toolbar">{toolbar}</div>}
+      {hasToolbar && <div className="header-toolbar">{toolbar}</div>}
     </header>
+  )
+}
+
+/**
+ * The links to the sections of the site. A large screen shows them in a row, with the tools in a dropdown. A small
+ * screen puts all of them behind a menu button, together with `extraAction`, the appearance menu, Search and Help.
+ */
+function SiteNavigation({ extraAction }: { readonly extraAction: ReactNode }) {
+  const navigationId = useId()
+  const [isMenuOpen, setMenuOpen] = useState(false)
+  const isSmallScreen = useIsSmallScreen()
+  const getLinkProps = (section: SiteSection) => ({
+    href: section.fragment,
+    'aria-current': section === getSiteSection(currentRoute()) ? ('page' as const) : undefined,
+    onClick(event: MouseEvent) {
+      setMenuOpen(false)
+      // Stay on the page if leaving would discard the edits made in a side-by-side comparison.
+      if (!tryLeaveComparison()) event.preventDefault()
+    },
+  })
+  const toolLinks: MenuItems = SITE_SECTIONS.filter(({ isTool }) => isTool).map((section) => ({
+    kind: 'link',
+    label: section.label,
+    ...getLinkProps(section),
+  }))
+  return (
+    <>
+      <Button
+        variant="quiet"
+        className="header-menu-button"
+        label={t('Menu')}
+        aria-expanded={isMenuOpen}
+        aria-controls={navigationId}
+        onClick={() => setMenuOpen(!isMenuOpen)}
+      >
+        <MenuIcon aria-hidden="true" />
+      </Button>
+      <nav
+        id={navigationId}
+        className="header-nav"
+        aria-label={tInContext('website', 'Site')}
+        data-open={isMenuOpen || undefined}
+      >
+        {SITE_SECTIONS.filter(({ isTool }) => isSmallScreen || !isTool).map((section) => (
+          <a key={section.fragment} {...getLinkProps(section)}>
+            {section.label}
+          </a>
+        ))}
+        {isSmallScreen ? <AppearanceMenu /> : <ToolsMenu links={toolLinks} />}
+        {isSmallScreen && (
+          <div onClickCapture={() => setMenuOpen(false)}>
+            {extraAction}
+            <CommandButton command="dialog.palette" hideShortcut>
+              <Search aria-hidden="true" /> {t('Search')}
+            </CommandButton>
+            <CommandButton command="dialog.help">
+              <CircleHelp aria-hidden="true" /> {t('Help')}
+            </CommandButton>
+          </div>
+        )}
+      </nav>
+    </>
   )
 }
 

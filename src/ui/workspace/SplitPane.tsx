@@ -30,7 +30,10 @@ interface Props {
   readonly children: ReactNode
 }
 
-/** The width of the strip that reopens a collapsed column. The timeline has a button in the playback bar. */
+/**
+ * The width of the button that a collapsed column leaves behind, to reopen it. A collapsed row leaves nothing, because
+ * the only one is the timeline, which has a button in the playback bar.
+ */
 const COLLAPSED_WIDTH_PX = 24
 
 /** Lays out a pane and its neighbor with a draggable separator, and saves the user's changes in `paneStore`. */
@@ -39,24 +42,31 @@ export function SplitPane({ pane, isOpen, onCollapse, neighbor, children }: Prop
   const isColumn = orientation === 'horizontal'
   const collapsedSize = isColumn ? COLLAPSED_WIDTH_PX : 0
   const percent = useStore(paneStore, (panes) => panes[id].percent)
-  const size = isOpen ? (percent === undefined ? defaultSize : `${percent}%`) : collapsedSize
+  const openSize = percent === undefined ? defaultSize : `${percent}%`
+  const size = isOpen ? openSize : collapsedSize
+  const collapsedContent = isColumn && <ExpandButton pane={pane} />
+
+  // The panel manages its own size. It starts at `initialSize`, and later changes are applied through `resize`.
   const [initialSize] = useState(size)
   const panel = usePanelRef()
-  const [applied, setApplied] = useState(size)
+  const [appliedSize, setAppliedSize] = useState(size)
   useLayoutEffect(() => {
-    if (size === applied) return
-    setApplied(size)
+    if (size === appliedSize) return
+    setAppliedSize(size)
     panel.current?.resize(size)
-  }, [panel, size, applied])
+  }, [panel, size, appliedSize])
+
+  const saveUserResize = (newPercent: number) => {
+    if (!panel.current?.isCollapsed()) updatePane(id, { isOpen: true, percent: newPercent })
+    else if (onCollapse) onCollapse()
+    else updatePane(id, { isOpen: false })
+  }
   return (
     <Group
       orientation={orientation}
-      onLayoutChanged={(layout, { isUserInteraction }) => {
-        const dragged = layout[`pane-${id}`]
-        if (!isUserInteraction || dragged === undefined) return
-        if (!panel.current?.isCollapsed()) updatePane(id, { isOpen: true, percent: dragged })
-        else if (onCollapse) onCollapse()
-        else updatePane(id, { isOpen: false })
+      onLayoutChanged={(percentById, { isUserInteraction }) => {
+        const newPercent = percentById[`pane-${id}`]
+        if (isUserInteraction && newPercent !== undefined) saveUserResize(newPercent)
       }}
     >
       <Panel id={`beside-${id}`} className="pane" minSize={neighborMinSizePx} style={CLIP}>
@@ -79,13 +89,13 @@ export function SplitPane({ pane, isOpen, onCollapse, neighbor, children }: Prop
         groupResizeBehavior={isColumn ? 'preserve-relative-size' : 'preserve-pixel-size'}
         style={CLIP}
       >
-        {isOpen ? children : isColumn && <ExpandButton pane={pane} />}
+        {isOpen ? children : collapsedContent}
       </Panel>
     </Group>
   )
 }
 
-/** Panels scroll by default, but each view inside them has its own scroll container. */
+/** Turns off a panel's default scrolling, because each view inside it has its own scroll container. */
 const CLIP = { overflow: 'clip' } as const
 
 function ExpandButton({ pane: { id, name } }: Pick<Props, 'pane'>) {

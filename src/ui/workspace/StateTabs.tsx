@@ -15,7 +15,10 @@ const BODIES: Readonly<Record<StateTabId, ComponentType>> = {
   clients: ClientsPanel,
 }
 
-/** Tabs with every server's variables, the roles and the clients. A trace records only the variables. */
+/**
+ * The debugger's tabs for the state of the cluster: every server's variables, the roles and the clients. A run that was
+ * recorded elsewhere and imported as a trace has only the variables.
+ */
 export function StateTabs() {
   const { isRecorded } = useRun()
   const open = useUiState((state) => (isRecorded ? 'variables' : state.stateTab))

@@ -2,7 +2,10 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { retryLinkInNewerVersion } from '#services/offline/outdated-page.ts'
 import { SiteHeader } from './SiteHeader.tsx'
 
-/** Holds back a page that says why a link cannot be opened, until it is clear that no update will open it. */
+/**
+ * Wraps the error page of a link that cannot be opened. The link may come from a newer version of the app, so this
+ * first checks for an update and shows only the header. An update reloads the page. Otherwise, `children` appear.
+ */
 export function UnlessOutdated({ children }: { readonly children: ReactNode }) {
   const [isChecking, setChecking] = useState(true)
   useEffect(() => void retryLinkInNewerVersion().then(() => setChecking(false)), [])

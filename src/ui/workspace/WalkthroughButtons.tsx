@@ -11,17 +11,20 @@ import { Button } from '../components/Button.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './walkthrough-buttons.css'
 
-/** Offers to play or step through what happened before a link's moment, for as long as the run is unedited. */
+/**
+ * The buttons for a shared link's *walkthrough*, which replays the run from its start to the position that was shared.
+ * One button plays it, and the other advances it piece by piece. They disappear once the user edits the run.
+ */
 export function WalkthroughButtons() {
   const run = useRun()
   const isOffered = useRunState(() => findWalkthroughEnd(run) !== null)
-  const { isFollowing, hasArrived } = useStore(getWalkthroughStore(run))
-  // On a phone, the picture would otherwise grow into the buttons' row.
+  const { isFollowing: isInProgress, hasArrived } = useStore(getWalkthroughStore(run))
+  // Keep an empty row in place of the buttons. On a phone, the picture would otherwise grow into that space.
   if (!isOffered) return <div className="walkthrough-buttons" />
   return (
     <div className="walkthrough-buttons">
       <Button
-        variant={isFollowing ? 'plain' : 'primary'}
+        variant={isInProgress ? 'plain' : 'primary'}
         title={t('Play from the start to the shared moment')}
         onClick={() => playWalkthrough(run)}
       >
@@ -32,7 +35,7 @@ export function WalkthroughButtons() {
         disabledReason={hasArrived ? t('You have reached the shared moment.') : null}
         onClick={() => advanceWalkthrough(run)}
       >
-        {isFollowing ? t('Next step') : t('Step through')}
+        {isInProgress ? t('Next step') : t('Step through')}
       </Button>
     </div>
   )

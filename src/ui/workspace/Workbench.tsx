@@ -1,3 +1,7 @@
+// The page layout of the simulator and the trace viewer. It builds the views (the *parts*) once, and then chooses how
+// to arrange them: in panes or, on a small screen, in one column, and with or without the debugger. The *debugger* is
+// a lazily loaded set of extra panels, and the *ring* is the diagram of the servers and their messages.
+
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useState } from 'react'
 import { useStore } from 'zustand'
@@ -42,15 +46,19 @@ interface Props {
   /** A strip of text between the header and the picture. */
   readonly note?: ReactNode
   readonly ring: ReactNode
-  /** The bar below the logs. */
+  /** The bar of actions below the logs. */
   readonly actions?: ReactNode
+  /** The text that explains the current event. */
   readonly caption: ReactNode
   readonly timeline: ReactNode
   /** The tabs of the debugger's side panel. Defaults to those of a simulation. */
   readonly sideTabs?: SidePanelTabs
   /** A dismissible prompt, shown beside the caption or, on a small screen, below the playback bar. */
   readonly prompt?: ReactNode
-  /** Replaces the default layout, except with the debugger, or while something needs the side of a large screen. */
+  /**
+   * Replaces the default arrangement. It is ignored while the debugger is open, and while a side dialog or the "Why?"
+   * list of causes occupies the side of a large screen.
+   */
   readonly layout?: WorkbenchLayout | undefined
 }
 
@@ -61,8 +69,8 @@ export interface WorkbenchLayout {
 }
 
 /**
- * The layout shared by the simulator and the trace viewer: the ring beside the logs, above the caption and the
- * playback bar. The debugger adds the variables and a side panel. It also installs the view's keyboard shortcuts.
+ * Shows the ring beside the logs, above the caption and the playback bar, and installs the page's keyboard shortcuts.
+ * The debugger adds the variables and a side panel.
  */
 export function Workbench(props: Props) {
   const { className = '', header, note, sideTabs, prompt } = props
@@ -74,9 +82,11 @@ export function Workbench(props: Props) {
   const isSideInUse = !isSmallScreen && (hasSideDialog || hasCauses)
   const layout = hasDebugger || isSideInUse ? undefined : props.layout
   const { hasLogs, hasTimeline } = useOpenPanes(hasDebugger, layout?.bindings)
+  useOpenDebuggerAtBreakpoint()
   const debuggerState = useDebuggerState(hasDebugger)
   const showsDebugger = debuggerState.kind === 'shown'
   const sizes = useSizeVariables()
+  const showsPromptBesideCaption = !isSmallScreen && !hasDebugger && !hasSideDialog
   const parts: WorkbenchParts = {
     ring: <div className="app-ring">{props.ring}</div>,
     logs: (hasLogs || isSmallScreen) && <Logs />,
@@ -84,10 +94,10 @@ export function Workbench(props: Props) {
     caption: (
       <div className="workbench-caption">
         {props.caption}
-        {!isSmallScreen && !hasDebugger && !hasSideDialog && prompt}
+        {showsPromptBesideCaption && prompt}
       </div>
     ),
-    // The bar is remounted when the debugger has loaded, which would close a clock that is being edited.
+    // Show the editable clock only once the debugger has loaded. That remounts the bar, which would cancel an edit.
     playback: (
       <Playback hasClock={showsDebugger}>
         {(hasDebugger || hasTimeline) && <TimelineToggle isOpen={hasTimeline} />}
@@ -152,6 +162,7 @@ function MainArea(props: MainAreaProps) {
   )
 }
 
+/** Chooses the arrangement for a large screen. */
 function renderPanes({ parts, layout, debuggerState, sideTabs }: MainAreaProps): ReactNode {
   if (debuggerState.kind === 'shown')
     return <debuggerState.module.DebuggerPanes parts={parts} sideTabs={sideTabs} />
@@ -171,6 +182,7 @@ function PictureLayout({ parts }: { parts: WorkbenchParts }) {
   const hasCauses = useHasCauses()
   const hasSideDialog = useHasSideDialog()
   const hasCausePane = hasCauses && !hasSideDialog
+  // The caption renders its "Why?" list of causes into this element, which it gets through a context.
   const [causePane, setCausePane] = useState<HTMLElement | null>(null)
   return (
     <div className="workbench-center" data-causes={hasCausePane || undefined}>
@@ -187,7 +199,7 @@ function PictureLayout({ parts }: { parts: WorkbenchParts }) {
   )
 }
 
-/** What a small screen shows without scrolling. */
+/** What a small screen shows without scrolling. `data-subject-pane` says whether to enlarge the ring or the logs. */
 function FirstScreen({ parts, prompt }: { parts: WorkbenchParts; prompt: ReactNode }) {
   return (
     <div className="workbench-first-screen" data-subject-pane={useSubjectPane() ?? 'ring'}>
@@ -232,24 +244,25 @@ const TimelineToggle = ({ isOpen }: { isOpen: boolean }) => (
 
 const useHasSideDialog = (): boolean => useUiState(({ dialog }) => isSideDialog(dialog))
 
+/** Whether the list of an event's causes, which the "Why?" button opens, is showing. */
 const useHasCauses = (): boolean => useStore(getCauseListStore(useRun()), ({ list }) => list !== null)
 
 /** Returns the CSS variables by which the style sheet sizes the panes. */
 function useSizeVariables(): CSSProperties {
   const sidePercent = useStore(paneStore, ({ side }) => side.percent ?? SIDE_PANE_SIZE.defaultPercent)
-  const servers = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
+  const serverCount = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   const { minPx, neighborMinPx } = SIDE_PANE_SIZE
   return {
-    '--servers': servers,
+    '--servers': serverCount,
     '--side-width': `clamp(${minPx}px, ${sidePercent}vw, 100vw - ${neighborMinPx}px)`,
   } as CSSProperties
 }
 
 /**
- * Returns which panes are open, and binds the commands that toggle them, after `bindings`. A pane opens by itself when
- * something is about to be shown in it.
+ * Returns which panes are open, and installs the page's keyboard shortcuts, including those that toggle the panes.
+ * @param layoutBindings The command handlers of a custom layout, which take precedence.
  */
-function useOpenPanes(hasDebugger: boolean, bindings: readonly ViewCommandHandler[] = []) {
+function useOpenPanes(hasDebugger: boolean, layoutBindings: readonly ViewCommandHandler[] = []) {
   const run = useRun()
   const isSmallScreen = useIsSmallScreen()
   const hasLogs = useStore(paneStore, ({ state }) => state.isOpen ?? true)
@@ -257,7 +270,7 @@ function useOpenPanes(hasDebugger: boolean, bindings: readonly ViewCommandHandle
   const toggleLogs = { id: 'pane.state', run: () => updatePane('state', { isOpen: !hasLogs }) } as const
   useKeyboardCommands({
     bindings: [
-      ...bindings,
+      ...layoutBindings,
       ...(hasDebugger ? SINGLE_EVENT_BINDINGS : []),
       ...(isSmallScreen ? [] : [toggleLogs]),
       { id: 'pane.side', run: () => (hasDebugger ? setDebuggerOpen(run, false) : openAndScrollToDebugger()) },
@@ -265,6 +278,7 @@ function useOpenPanes(hasDebugger: boolean, bindings: readonly ViewCommandHandle
       {
         id: 'time.goTo',
         run() {
+          // The time is typed into the playback bar's clock, which is shown only with the debugger.
           setDebuggerOpen(run, true)
           requestFieldEdit('time')
         },
@@ -272,13 +286,18 @@ function useOpenPanes(hasDebugger: boolean, bindings: readonly ViewCommandHandle
       { id: 'pane.reset', run: () => resetPanes() },
     ],
   })
+  return { hasLogs, hasTimeline }
+}
+
+/** Opens the debugger's Algorithm tab whenever playback stops at a breakpoint on one of Raft's rules. */
+function useOpenDebuggerAtBreakpoint(): void {
+  const run = useRun()
   const breakpointHit = useRunState(({ ruleStop }) => (ruleStop?.isBreakpoint ? ruleStop : null))
   useLayoutEffect(() => {
     if (breakpointHit === null) return
     selectSidePanelTab('algorithm')
     setDebuggerOpen(run, true)
   }, [run, breakpointHit])
-  return { hasLogs, hasTimeline }
 }
 
 type DebuggerModule = typeof import('./DebuggerLayout.tsx')
@@ -286,13 +305,14 @@ type DebuggerModule = typeof import('./DebuggerLayout.tsx')
 type DebuggerState =
   /** The debugger is closed, or the user has just opened it and it is still loading. */
   | { readonly kind: 'hidden' }
-  /** A page that starts with the debugger open is waiting for it. The other layout must not flash meanwhile. */
+  /** The page started with the debugger open, and it is loading. The panes stay empty, so no other layout flashes. */
   | { readonly kind: 'restoring' }
   | { readonly kind: 'shown'; readonly module: DebuggerModule }
 
+/** Keeps the downloaded module, so that a workbench that mounts later can show the debugger in its first render. */
 let loadedDebugger: DebuggerModule | null = null
 
-/** Downloads the debugger when it is first opened. If that fails, closes it and tells the user. */
+/** Downloads the debugger when it is first opened. If that fails, closes the debugger and shows a toast. */
 function useDebuggerState(isOpen: boolean): DebuggerState {
   const run = useRun()
   const [module, setModule] = useState(loadedDebugger)

@@ -1,8 +1,12 @@
-import { type PropsWithChildren, useContext } from 'react'
+// What surrounds a page's own content: the full-page views that can replace it, the open dialog, and the drop zone for
+// files. Feature modules supply those views and dialogs through the registry, so this file does not import them.
+
+import { type ComponentType, type PropsWithChildren, useContext } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import {
   activeComparison,
   closeDialog,
+  type DialogId,
   endComparison,
   isPresenting,
   stopPresenting,
@@ -17,17 +21,17 @@ import { FileOpenerContext } from '../hooks/use-file-picker.ts'
 type Props = FeatureSlotProps['presentationView'] & Omit<FeatureSlotProps['comparisonView'], 'whatIf'>
 
 /** Renders the comparison view or the presentation view if either is active, and `children` otherwise. */
-export function DisplayModeRouter({ endAction, children, ...options }: PropsWithChildren<Props>) {
+export function DisplayModeRouter({ endAction, children, ...comparisonProps }: PropsWithChildren<Props>) {
   const comparison = useUiState(activeComparison)
-  const presenting = useUiState(isPresenting)
+  const isInPresentMode = useUiState(isPresenting)
 
   if (comparison !== null)
     return (
       <ToastErrorBoundary key="comparison" onError={endComparison}>
-        <FeatureSlot name="comparisonView" whatIf={comparison} {...options} />
+        <FeatureSlot name="comparisonView" whatIf={comparison} {...comparisonProps} />
       </ToastErrorBoundary>
     )
-  if (!presenting) return children
+  if (!isInPresentMode) return children
   return (
     <ToastErrorBoundary key="presentation" onError={stopPresenting}>
       <FeatureSlot name="presentationView" endAction={endAction} />
@@ -56,10 +60,15 @@ export function DialogAndFileDropOverlays() {
  */
 export function ActiveDialog() {
   const dialog = useUiState((state) => state.dialog)
-  const Component = dialog && listFeatureModules().find(({ dialogs }) => dialogs?.[dialog])?.dialogs?.[dialog]
+  const Component = dialog && findDialogComponent(dialog)
   return (
     <ToastErrorBoundary key={dialog} onError={closeDialog}>
       {Component && <Component />}
     </ToastErrorBoundary>
   )
+}
+
+function findDialogComponent(id: NonNullable<DialogId>): ComponentType | undefined {
+  const owner = listFeatureModules().find(({ dialogs }) => dialogs?.[id])
+  return owner?.dialogs?.[id]
 }

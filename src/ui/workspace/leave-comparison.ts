@@ -2,10 +2,11 @@ import { activeComparison, endComparison, notifyComparisonOpen } from '#services
 import { getActiveViewRun } from '../extensions/command-table.ts'
 
 /**
- * Ends the side-by-side comparison, if any, before the user goes elsewhere. Returns false and shows a toast
- * instead if the second run has edits, which would be lost.
+ * Ends the "What if" comparison of a run with a variant of it, if one is open, before the user goes elsewhere. If the
+ * variant has edits, which would be lost, shows a toast instead. Returns whether the user may leave.
  */
 export function tryLeaveComparison(): boolean {
+  // During a comparison, the run that the view controls is the variant.
   if (activeComparison() !== null && getActiveViewRun()?.state.getState().edited) {
     notifyComparisonOpen()
     return false

@@ -1,4 +1,5 @@
-// The names of the debugger's panels, apart from their code, so that the command palette can list them.
+// The names of the debugger's panels. They are kept separate from the panels' lazily loaded code, so that the command
+// palette can list the panels without downloading them.
 
 import { t } from '#core/i18n/translate.ts'
 import type { SidePanelId, StateTabId } from '#services/ui-state/ui-store.ts'

@@ -20,27 +20,32 @@ export const SIMULATION_TABS: SidePanelTabs = [
   { id: 'details', label: t('Inspect'), Body: InspectTab, parts: ['messages', 'ask', 'safety'] },
 ]
 
-/** Shows the selected server or message, the messages in flight, or else questions about the whole cluster and its safety. */
+/**
+ * A row of buttons that choose what to inspect, above the details of that choice: one server, one message, all messages
+ * in flight or, by default, questions about the whole cluster and its safety.
+ */
 function InspectTab() {
   const run = useRun()
-  const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
+  const serverCount = useRunState(({ frame }) => frame?.servers.length ?? 0)
   const selection = useRunState((state) => state.selection)
+  // The section of this tab to show: `details` for the selection, `messages`, or `ask` or `safety` for the cluster.
   const panel = useUiState((state) => state.panel)
-  const isSelectionGone = selection?.kind === 'server' && selection.server > servers
-  const subject = panel === 'details' && !isSelectionGone ? selection : null
-  const showsCluster = subject === null && panel !== 'messages'
+  // The selected server may not exist at the displayed position, for example before it joins the cluster.
+  const isSelectionGone = selection?.kind === 'server' && selection.server > serverCount
+  const inspected = panel === 'details' && !isSelectionGone ? selection : null
+  const showsCluster = inspected === null && panel !== 'messages'
   return (
     <div className="inspect-tab">
       <fieldset className="inspect-subjects" aria-label={t('What to inspect')}>
         <Button small variant="quiet" aria-pressed={showsCluster} onClick={() => selectSidePanelTab('ask')}>
           {t('Cluster')}
         </Button>
-        {Array.from({ length: servers }, (_, i) => serverId(i + 1)).map((server) => (
+        {Array.from({ length: serverCount }, (_, i) => serverId(i + 1)).map((server) => (
           <Button
             key={server}
             small
             variant="quiet"
-            aria-pressed={subject?.kind === 'server' && subject.server === server}
+            aria-pressed={inspected?.kind === 'server' && inspected.server === server}
             onClick={() => selectAndOpenSidePanel(run, { kind: 'server', server })}
           >
             {formatNodeName(server)}
@@ -49,15 +54,15 @@ function InspectTab() {
         <Button
           small
           variant="quiet"
-          aria-pressed={panel === 'messages' || subject?.kind === 'message'}
+          aria-pressed={panel === 'messages' || inspected?.kind === 'message'}
           onClick={() => selectSidePanelTab('messages')}
         >
           {t('Messages')}
         </Button>
       </fieldset>
       {panel === 'messages' && <MessageList />}
-      {subject?.kind === 'server' && <ServerPanel />}
-      {subject?.kind === 'message' && <MessagePanel />}
+      {inspected?.kind === 'server' && <ServerPanel />}
+      {inspected?.kind === 'message' && <MessagePanel />}
       {showsCluster && (
         <PageWithSafety safety={<SafetyPanel />}>
           <FeatureSlot name="clusterQuestions" />

@@ -1,9 +1,23 @@
+// What the layouts of the workbench (the page of the simulator and the trace viewer) have in common.
+
 import type { ReactNode } from 'react'
 
 /** The views that every layout of the workbench arranges. A view that is closed or absent is falsy. */
-export type WorkbenchParts = Readonly<
-  Record<'ring' | 'logs' | 'actions' | 'caption' | 'playback' | 'timeline', ReactNode>
->
+export interface WorkbenchParts {
+  /** The diagram of the servers and the messages in flight. */
+  readonly ring: ReactNode
+  readonly logs: ReactNode
+  /** The bar of actions, such as crashing a server. */
+  readonly actions: ReactNode
+  /** The text that explains the current event. */
+  readonly caption: ReactNode
+  /** The bar with the playback controls. */
+  readonly playback: ReactNode
+  readonly timeline: ReactNode
+}
 
-/** The width of the side panel, which side dialogs share. The percentage is of the window's width. */
+/**
+ * The width of the side panel, which side dialogs share. `defaultPercent` is relative to the window's width, and
+ * `neighborMinPx` is the width that must remain for the rest of the page.
+ */
 export const SIDE_PANE_SIZE = { defaultPercent: 26.5, minPx: 316, neighborMinPx: 580 } as const
