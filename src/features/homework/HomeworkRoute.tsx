@@ -1,3 +1,7 @@
+// The entry point of the three homework pages: a teacher puts an assignment together, a student works on it, and the
+// teacher grades the files that students hand in. There is no server. A link holds the whole assignment, and the
+// route's `source` is that encoded text.
+
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { listStoredHomework } from '#services/compatibility/retired-storage.ts'
@@ -34,11 +38,8 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   const source = route.kind === 'homework' ? null : route.source
   const assignment = useAssignment(source)
   const item = route.kind === 'assignment' ? route.item : null
-  const isItemUnknown =
-    item !== null &&
-    assignment !== null &&
-    typeof assignment !== 'string' &&
-    !hasAssignedItem(assignment, item)
+  const isDecoded = assignment !== null && typeof assignment !== 'string'
+  const isItemUnknown = item !== null && isDecoded && !hasAssignedItem(assignment, item)
   useNotice(isItemUnknown ? t('This link names a lesson or topic that is not part of the assignment.') : '')
   if (route.kind === 'homework') return <AssignmentEditor lessonId={route.lesson} />
   if (source === null) return <AssignmentChooser />
@@ -56,6 +57,9 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   return <StudentAssignment assignment={assignment} route={route} />
 }
 
+/**
+ * Downloads all the homework that this browser stores, which includes the answers to assignments that no longer open.
+ */
 function DownloadHomeworkButton() {
   const stored = listStoredHomework()
   if (stored.length === 0) return null

@@ -1,3 +1,6 @@
+// Prepares a lesson for grading as homework. The lesson is either built into the course or written by the teacher (an
+// *own* lesson), and the teacher chooses which of its questions are worth a point.
+
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
 import { WatchedRun } from '#analysis/goals/watched-run.ts'
@@ -7,12 +10,13 @@ import { listGradedQuestions, listLessonPoints } from '#services/lessons/grading
 
 /** A lesson within an assignment. */
 export interface AssignedLesson extends Lesson {
-  /** What the assignment's definition has for it: the ID of a built-in lesson, or the Markdown of the teacher's own. */
+  /** How the assignment stores the lesson: the ID of a built-in lesson, or the Markdown of the teacher's own. */
   readonly source: string
+  /** The IDs of what is worth a point: questions, and possibly finishing the lesson. */
   readonly countedIds: readonly string[]
 }
 
-/** How many events finding the winners of all of a lesson's elections may simulate. One takes a few hundred. */
+/** The most simulator events to spend on a lesson's "who can win?" questions. One election takes a few hundred. */
 const MAX_ELECTION_EVENTS = 100_000
 
 const listQuestionIds = (lesson: Lesson) => listGradedQuestions(lesson).map(({ id }) => id)
@@ -28,8 +32,9 @@ export const assignBuiltInLesson = (
 })
 
 /**
- * Reads a teacher's lesson, and gives it an ID. Returns `null` if it has a mistake.
- * @param countedIds Defaults to the questions whose answers the text states, which is all that older links count.
+ * Parses the Markdown of a teacher's lesson, and gives the lesson an ID. Returns `null` if the text has a mistake.
+ * @param countedIds Older links have no such list. They count only the questions whose answers the text states, so the
+ * default leaves out those whose answers have to be simulated.
  */
 export function assignOwnLesson(
   text: string,
@@ -43,7 +48,10 @@ export function assignOwnLesson(
   return { ...lesson, steps, source: text, countedIds: countedIds ?? listQuestionIds(lesson) }
 }
 
-/** Simulates the answer to "who can win?", as the player does. If that takes too long, the step stays as written. */
+/**
+ * If a step (a page of the lesson) asks which servers can win an election, simulates the elections and records the
+ * winners as its correct answer. Returns any other step unchanged, and also one that exceeds the budget of events.
+ */
 function withWinners(step: LessonStep): LessonStep {
   const { scene, question, claims } = step
   if (scene === null || question?.kind !== 'winners') return step
@@ -57,6 +65,6 @@ function withWinners(step: LessonStep): LessonStep {
   }
 }
 
-/** Whether an update has changed or removed a question that the teacher chose. It then counts for nobody. */
+/** Whether an app update has changed or removed a question that the teacher chose. No student is graded on it then. */
 export const hasLostPoints = (lesson: AssignedLesson): boolean =>
   listLessonPoints(lesson).length < lesson.countedIds.length

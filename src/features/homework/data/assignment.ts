@@ -1,3 +1,13 @@
+// A homework assignment, and its encoding as a link. There is no server, so the link holds the whole assignment.
+//
+// An assignment has four kinds of *items*:
+// - Lessons, which are built into the course or written by the teacher (*own* lessons).
+// - Practice: generated questions on one of Raft's rules.
+// - Challenges, in which the student steers a cluster to a goal.
+// - Build Raft, in which the student programs Raft in numbered stages.
+//
+// Links outlive updates of the app, so decoding accepts older layouts and notes what has changed since.
+
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
@@ -64,22 +74,40 @@ export interface Assignment {
   readonly challenges: readonly CourseChallenge[]
   /** The assigned challenges that this version no longer has. They earn no points. */
   readonly removedChallengeIds: readonly string[]
+  /** How many stages of Build Raft are assigned, starting at the first. May be 0. */
   readonly lastStage: number
   /** Set if the link does not list its points, and the lessons' questions may have changed since it was made. */
   readonly isRevised?: boolean
-  /** Set if the link does not state its goals, and so may have been made when a challenge had a weaker one. */
+  /**
+   * Set if the link may be older than an update that made a challenge's goal stricter. Solutions are then checked
+   * against the earlier goal.
+   */
   readonly acceptsFormerGoals?: boolean
 }
 
-/** Why an assignment link cannot be opened. */
+/**
+ * Why an assignment link cannot be opened. `otherVersion` means that it needs another version of the app, usually a
+ * newer one. `retired` means that it was made for an earlier generator of practice questions, which no longer exists.
+ */
 export type AssignmentLinkProblem = 'truncated' | 'damaged' | 'otherVersion' | 'retired'
 
 const LINK_PREFIX = 'h'
 /** Starts the ID that one of the teacher's own lessons has within an assignment. */
 const OWN_LESSON_PREFIX = 'own-'
 const MAX_ITEMS = 200
-/** Which goals the challenges have. Since version 1.1, a link states this if one of its challenges had another goal. */
+/**
+ * The revision of the challenges' goals. A link states it only if it assigns a challenge whose goal has changed, which
+ * distinguishes the link from those made before the change.
+ */
 const GOALS_VERSION = 1
+/** The revision that is assumed for a link that states none. */
+const UNSTATED_GOALS_VERSION = 0
+/** The version of the practice generator that is assumed for a link that states none. */
+const FIRST_PRACTICE_VERSION = 1
+/** Up to `MAX_ITEMS` built-in lessons, and as many of the teacher's own. */
+const MAX_LESSONS = 2 * MAX_ITEMS
+/** A point for each step's question, and one for finishing the lesson. */
+const MAX_POINTS_PER_LESSON = MAX_LESSON_STEPS + 1
 
 /** Validates and encodes text of up to `MAX_NAME_LENGTH` characters. */
 export const shortTextCodec = textCodec(MAX_NAME_LENGTH)
@@ -89,9 +117,10 @@ export const stageCodec = integerCodec<number>(0, BUILD_RAFT_STAGES.length)
 
 const ownLessonsCodec = arrayCodec(textCodec(MAX_LESSON_FILE_LENGTH), MAX_ITEMS)
 const countedCodec = arrayCodec(
-  objectCodec({ lesson: shortTextCodec, ids: arrayCodec(shortTextCodec, MAX_LESSON_STEPS + 1) }),
-  2 * MAX_ITEMS,
+  objectCodec({ lesson: shortTextCodec, ids: arrayCodec(shortTextCodec, MAX_POINTS_PER_LESSON) }),
+  MAX_LESSONS,
 )
+/** The fields with which every link starts, whatever its age. */
 const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'ownLessons' | 'lastStage' | 'counted'>>({
   title: shortTextCodec,
   lessons: arrayCodec(shortTextCodec, MAX_ITEMS),
@@ -114,24 +143,32 @@ export function isAssignmentDefinition(value: unknown): value is AssignmentDefin
   )
 }
 
+/** The fields that a link has, but that are no part of the assignment's ID. */
+interface LinkOnlyFields {
+  /** The result of `hashLessonQuestions`, if the assignment has lessons. */
+  readonly questionsChecksum?: string | undefined
+  /** Whether to write `GOALS_VERSION`. */
+  readonly hasGoalsField?: boolean
+}
+
 /**
- * Encodes a definition. Later versions of the format added fields at the end, and leave them out where they can, so
- * that the IDs of existing assignments do not change.
- * @param link What a link has but an ID does not: the lessons' checksum, and whether to state `GOALS_VERSION`.
+ * Encodes a definition. Later versions of the format added fields at the end. Those are left out where possible, so
+ * that the IDs of existing assignments, which are checksums of these bytes, do not change.
  */
 function toBytes(
   { ownLessons = [], lastStage = 0, counted = [], ...choices }: AssignmentDefinition,
-  { questions, hasGoalsField = false }: { questions?: string | undefined; hasGoalsField?: boolean } = {},
+  { questionsChecksum, hasGoalsField = false }: LinkOnlyFields = {},
 ): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   choicesCodec.write(writer, { ...choices, title: sanitizeDisplayName(choices.title) })
+  // Fields are identified by their order, so an empty field must still be written if a later one is.
   const hasCountedField = counted.length > 0 || hasGoalsField
   const hasStageField = lastStage > 0 || hasCountedField
-  const hasQuestionsField = questions !== undefined || hasStageField
+  const hasQuestionsField = questionsChecksum !== undefined || hasStageField
   const hasOwnLessonsField = ownLessons.length > 0 || hasQuestionsField
   writer.varint(PRACTICE_GENERATOR_VERSION)
   if (hasOwnLessonsField) ownLessonsCodec.write(writer, ownLessons)
-  if (hasQuestionsField) shortTextCodec.write(writer, questions ?? '')
+  if (hasQuestionsField) shortTextCodec.write(writer, questionsChecksum ?? '')
   if (hasStageField) stageCodec.write(writer, lastStage)
   if (hasCountedField) countedCodec.write(writer, counted)
   if (hasGoalsField) writer.varint(GOALS_VERSION)
@@ -141,26 +178,27 @@ function toBytes(
 /** Looks up a definition's lessons and challenges, in course order. Unknown and repeated items are left out. */
 export function resolveAssignment(definition: AssignmentDefinition): Assignment {
   const { ownLessons = [], counted = [] } = definition
-  const findCounted = (id: string) =>
+  // `findLesson` also knows a built-in lesson by the IDs that it had in earlier versions.
+  const findCountedIds = (id: string) =>
     counted.find(({ lesson }) => (findLesson(lesson)?.id ?? lesson) === id)?.ids
-  const builtIn = COURSE_LESSONS.filter((lesson) =>
+  const builtInLessons = COURSE_LESSONS.filter((lesson) =>
     definition.lessons.some((id) => findLesson(id) === lesson),
   )
-  const own = withSharedLessonBudget(() =>
+  const parsedOwnLessons = withSharedLessonBudget(() =>
     ownLessons.map((text, i) => {
       const id = `${OWN_LESSON_PREFIX}${i + 1}`
-      return assignOwnLesson(text, id, findCounted(id))
+      return assignOwnLesson(text, id, findCountedIds(id))
     }),
   )
   return {
     id: crc32(toBytes({ ...definition, counted: [] })).toString(36),
     title: sanitizeDisplayName(definition.title),
     lessons: [
-      ...builtIn.map((lesson) => assignBuiltInLesson(lesson, findCounted(lesson.id))),
-      ...own.filter((lesson) => lesson !== null),
+      ...builtInLessons.map((lesson) => assignBuiltInLesson(lesson, findCountedIds(lesson.id))),
+      ...parsedOwnLessons.filter((lesson) => lesson !== null),
     ],
     unreadableTitles: ownLessons
-      .filter((_, i) => own[i] === null)
+      .filter((_, i) => parsedOwnLessons[i] === null)
       .map((text) => sanitizeDisplayName(peekLessonTitle(text).slice(0, MAX_NAME_LENGTH))),
     practice: PRACTICE_KINDS.flatMap((kind) => definition.practice.find((set) => set.kind === kind) ?? []),
     challenges: COURSE_CHALLENGES.filter(({ id }) => definition.challenges.includes(id)),
@@ -169,7 +207,7 @@ export function resolveAssignment(definition: AssignmentDefinition): Assignment 
   }
 }
 
-/** Whether an assignment has an item that has or once had this ID. The ID of practice is its kind. */
+/** Whether an assignment has an item that has or once had this ID. Practice is identified by its kind. */
 export const hasAssignedItem = (
   { lessons, practice, challenges, lastStage }: Assignment,
   item: string,
@@ -189,16 +227,19 @@ const hashLessonQuestions = (assignment: Assignment): string =>
 /** Encodes an assignment as URL-safe text such as `h1.…`. */
 export async function encodeAssignmentLink(definition: AssignmentDefinition): Promise<string> {
   const assignment = resolveAssignment(definition)
-  const questions = assignment.lessons.length > 0 ? hashLessonQuestions(assignment) : undefined
+  const questionsChecksum = assignment.lessons.length > 0 ? hashLessonQuestions(assignment) : undefined
   const hasGoalsField = definition.challenges.some(hasFormerGoal)
-  return (await encodeUrlFragment(LINK_PREFIX, toBytes(definition, { questions, hasGoalsField }))).slice(1)
+  const bytes = toBytes(definition, { questionsChecksum, hasGoalsField })
+  const fragment = await encodeUrlFragment(LINK_PREFIX, bytes)
+  return fragment.slice('#'.length)
 }
 
 /** Whether the result of `encodeAssignmentLink` exceeds the limits, as it is or once it is decompressed. */
-export const isLinkTooLong = async (
-  encoded: string,
-  limits: FragmentLimits = LINK_LIMITS,
-): Promise<boolean> => typeof (await decodeUrlFragment(LINK_PREFIX, encoded, limits)) === 'string'
+export async function isLinkTooLong(encoded: string, limits: FragmentLimits = LINK_LIMITS): Promise<boolean> {
+  // The decoder enforces the limits, and returns a string in place of the bytes if it rejects the text.
+  const payload = await decodeUrlFragment(LINK_PREFIX, encoded, limits)
+  return typeof payload === 'string'
+}
 
 /** Reverses `encodeAssignmentLink`. Problems are returned, not thrown. */
 export async function decodeAssignmentLink(encoded: string): Promise<Assignment | AssignmentLinkProblem> {
@@ -218,8 +259,8 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
 interface LinkContents {
   readonly definition: AssignmentDefinition
   /** The checksum of the lessons' points, or `null` if the link has none. */
-  readonly questions: unknown
-  /** 0 if the link does not state its goals. */
+  readonly questionsChecksum: unknown
+  /** The link's `GOALS_VERSION`, or `UNSTATED_GOALS_VERSION`. */
   readonly goalsVersion: number
 }
 
@@ -230,30 +271,38 @@ interface LinkContents {
 function fromBytes(payload: Uint8Array): LinkContents | AssignmentLinkProblem {
   const reader = new ByteReader(payload)
   const choices = choicesCodec.read(reader) as object
-  const practiceVersion = reader.atEnd ? 1 : reader.varint()
+  const practiceVersion = reader.atEnd ? FIRST_PRACTICE_VERSION : reader.varint()
   if (practiceVersion < PRACTICE_GENERATOR_VERSION) return 'retired'
   if (practiceVersion > PRACTICE_GENERATOR_VERSION) return 'otherVersion'
   const ownLessons = reader.atEnd ? [] : (ownLessonsCodec.read(reader) as string[])
-  const questions = reader.atEnd ? null : shortTextCodec.read(reader)
+  const questionsChecksum = reader.atEnd ? null : shortTextCodec.read(reader)
   const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
   if (lastStage > BUILD_RAFT_STAGES.length) return 'otherVersion'
   const counted = reader.atEnd ? [] : (countedCodec.read(reader) as unknown[])
-  const goalsVersion = reader.atEnd ? 0 : reader.varint()
+  const goalsVersion = reader.atEnd ? UNSTATED_GOALS_VERSION : reader.varint()
   if (goalsVersion > GOALS_VERSION) return 'otherVersion'
   const definition: unknown = { ...choices, ownLessons, lastStage, counted }
   if (!isAssignmentDefinition(definition)) return 'damaged'
-  return reader.atEnd ? { definition, questions, goalsVersion } : 'otherVersion'
+  return reader.atEnd ? { definition, questionsChecksum, goalsVersion } : 'otherVersion'
 }
 
 /** Looks up a link's items, and notes what may have changed since it was made. */
-function resolveLink({ definition, questions, goalsVersion }: LinkContents): Assignment | 'otherVersion' {
+function resolveLink({
+  definition,
+  questionsChecksum,
+  goalsVersion,
+}: LinkContents): Assignment | 'otherVersion' {
   const { lessons, challenges, counted = [] } = definition
   const assignment = resolveAssignment(definition)
   const knownChallengeCount = assignment.challenges.length + assignment.removedChallengeIds.length
-  if (!lessons.every(findLesson) || knownChallengeCount !== challenges.length) return 'otherVersion'
-  // A link without the checksum is older than the current lessons.
+  const hasUnknownItems = !lessons.every(findLesson) || knownChallengeCount !== challenges.length
+  if (hasUnknownItems) return 'otherVersion'
+  // If the link does not list its points, only the checksum can reveal that the questions have changed. A link without
+  // a checksum is older than the current lessons, so it counts as revised too.
   const isRevised =
-    counted.length === 0 && assignment.lessons.length > 0 && questions !== hashLessonQuestions(assignment)
-  const acceptsFormerGoals = goalsVersion === 0 && challenges.some(hasFormerGoal)
+    counted.length === 0 &&
+    assignment.lessons.length > 0 &&
+    questionsChecksum !== hashLessonQuestions(assignment)
+  const acceptsFormerGoals = goalsVersion === UNSTATED_GOALS_VERSION && challenges.some(hasFormerGoal)
   return { ...assignment, ...(isRevised && { isRevised }), ...(acceptsFormerGoals && { acceptsFormerGoals }) }
 }

@@ -1,3 +1,7 @@
+// Turns the graded homework files of a whole class into the report on the teacher's grading page: one result per
+// student, the files that do not count, and the questions that were missed most often. A student who worked on several
+// computers may hand in several files.
+
 import { activeCatalog } from '#core/i18n/translate.ts'
 import type { GradedFile, ItemGrade, RejectedFile } from './grading.ts'
 import { type MergedSubmission, mergeSubmissions } from './merge.ts'
@@ -45,44 +49,62 @@ export interface ClassReport {
  * stay apart, since they have different practice questions and may belong to different people.
  */
 export function buildClassReport(files: readonly (GradedFile | RejectedFile)[]): ClassReport {
-  // The fullest file supplies the spelling of the student's name. A file that was added again replaces its unchecked copy.
-  const graded = files
-    .filter((file) => 'grade' in file)
-    .sort((a, b) => b.grade.answered - a.grade.answered || Number(isUnchecked(a)) - Number(isUnchecked(b)))
-  const byStudent = new Map<string, [GradedFile, ...GradedFile[]]>()
-  const duplicates: DuplicateFile[] = []
-  const contents = ({ submission, statedScore }: GradedFile) =>
-    JSON.stringify([submission.answers, submission.scripts, submission.program?.source, statedScore])
-  for (const file of graded) {
-    const name = normalizeStudentName(file.submission.student)
-    const earlier = byStudent.get(name)
-    const counted = earlier?.find((other) => contents(other) === contents(file))
-    if (counted !== undefined) duplicates.push({ file, counted })
-    else if (earlier !== undefined) earlier.push(file)
-    else byStudent.set(name, [file])
-  }
-  const groups = [...byStudent.values()]
+  const { groups, duplicates } = groupByStudent(files.filter((file) => 'grade' in file))
   const findSimilarNames = createSimilarNameFinder(groups.map(([{ submission }]) => submission.student))
-  // In Chinese, this sorts by pinyin.
+  // Names are sorted by the rules of the page's language, such as by pinyin in Chinese.
   const { compare } = new Intl.Collator(activeCatalog().locale)
   const students = groups
-    .map((own) => ({
-      ...mergeSubmissions(...own),
-      files: own,
-      hasUncheckedCode: own.some(isUnchecked),
-      similarNames: findSimilarNames(own[0].submission.student),
+    .map((studentFiles) => ({
+      ...mergeSubmissions(...studentFiles),
+      files: studentFiles,
+      hasUncheckedCode: studentFiles.some(isUnchecked),
+      similarNames: findSimilarNames(studentFiles[0].submission.student),
     }))
     .sort((a, b) => compare(a.submission.student, b.submission.student))
   const rejected = files.filter((file) => 'problem' in file)
   return { students, duplicates, rejected, missed: listMissedQuestions(students) }
 }
 
+/**
+ * Groups files by their student's name, and sets aside those that repeat another file of that student. Each group
+ * starts with the file that has the most answers, which supplies the spelling of the name.
+ */
+function groupByStudent(files: readonly GradedFile[]) {
+  const byStudent = new Map<string, [GradedFile, ...GradedFile[]]>()
+  const duplicates: DuplicateFile[] = []
+  for (const file of [...files].sort(compareByCompleteness)) {
+    const name = normalizeStudentName(file.submission.student)
+    const group = byStudent.get(name)
+    const counted = group?.find((earlier) => serializeWork(earlier) === serializeWork(file))
+    if (counted !== undefined) duplicates.push({ file, counted })
+    else if (group !== undefined) group.push(file)
+    else byStudent.set(name, [file])
+  }
+  return { groups: [...byStudent.values()], duplicates }
+}
+
+/**
+ * Sorts files with more answers first, and then checked files before unchecked ones. So if the teacher adds a file
+ * again because the check of its code could not run, the checked copy is the one that counts.
+ */
+const compareByCompleteness = (a: GradedFile, b: GradedFile): number =>
+  b.grade.answered - a.grade.answered || Number(isUnchecked(a)) - Number(isUnchecked(b))
+
+/** Returns a string that is equal for two files if one is a duplicate of the other. */
+const serializeWork = ({ submission, statedScore }: GradedFile): string =>
+  JSON.stringify([submission.answers, submission.scripts, submission.program?.source, statedScore])
+
+/** Whether a file has code whose check could not run. */
 const isUnchecked = ({ check }: GradedFile): boolean => check?.verdict === null
 
-/** Leaves out stages, since one mistake also misses all later ones. */
+/**
+ * Lists the questions that anyone missed, most often missed first. The programming exercise is left out: its stages
+ * build on each other, so one mistake also fails all later stages.
+ */
 function listMissedQuestions(students: readonly StudentResult[]): MissedQuestion[] {
   const questions = new Map<string, MissedQuestion>()
-  for (const item of students.flatMap(({ grade }) => grade.items).filter(({ kind }) => kind !== 'program'))
+  const items = students.flatMap(({ grade }) => grade.items).filter(({ kind }) => kind !== 'program')
+  for (const item of items)
     for (const { id, text, isAnswered, isCorrect } of item.marks) {
       const { wrong = 0, unanswered = 0, asked = 0 } = questions.get(id) ?? {}
       questions.set(id, {
@@ -95,7 +117,8 @@ function listMissedQuestions(students: readonly StudentResult[]): MissedQuestion
       })
     }
   const missRate = ({ wrong, unanswered, asked }: MissedQuestion) => (wrong + unanswered) / asked
+  const wrongRate = ({ wrong, asked }: MissedQuestion) => wrong / asked
   return [...questions.values()]
     .filter((question) => missRate(question) > 0)
-    .sort((a, b) => missRate(b) - missRate(a) || b.wrong / b.asked - a.wrong / a.asked)
+    .sort((a, b) => missRate(b) - missRate(a) || wrongRate(b) - wrongRate(a))
 }

@@ -1,3 +1,8 @@
+// Grades one student's homework, both for the student's own progress page and from the file that they hand in.
+//
+// Each of these is worth one point: a lesson's question, a generated practice question, a *challenge* (steering a
+// cluster to a goal, handed in as a *script* of actions), and a *stage* of the programming exercise Build Raft.
+
 import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
 import { solvesChallenge } from '#content/challenges/replay.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
@@ -46,7 +51,7 @@ interface AssignmentGrade extends Tally {
   readonly items: readonly ItemGrade[]
 }
 
-/** Adds up marks. */
+/** Counts the marks that are correct, those that are answered, and all of them. */
 export const tallyMarks = (marks: readonly Mark[]): Tally => ({
   score: marks.filter(({ isCorrect }) => isCorrect).length,
   answered: marks.filter(({ isAnswered }) => isAnswered).length,
@@ -54,56 +59,65 @@ export const tallyMarks = (marks: readonly Mark[]): Tally => ({
 })
 
 /**
- * Grades a validated submission: regenerates the student's practice questions and replays the scripts. Code is not
- * run here, and earns its `passedStage`.
+ * Grades a validated submission: regenerates the student's practice questions and replays the scripts. The student's
+ * code is not run here. It gets a point for each stage up to its `passedStage`, which `gradeFile` verifies.
  */
-export function gradeSubmission(
-  assignment: Assignment,
-  { student, answers, scripts, program }: Submission,
-): AssignmentGrade {
-  const slots = getAssignmentVariant(assignment, student).practice
-  const item = (kind: ItemGrade['kind'], id: string, title: string, marks: readonly Mark[]): ItemGrade => ({
-    kind,
-    id,
-    title,
-    marks,
-    ...tallyMarks(marks),
+export function gradeSubmission(assignment: Assignment, submission: Submission): AssignmentGrade {
+  const items = [
+    ...gradeLessons(assignment, submission),
+    ...gradePractice(assignment, submission),
+    ...gradeChallenges(assignment, submission),
+  ]
+  if (assignment.lastStage > 0) items.push(gradeProgram(assignment, submission))
+  return { items, ...tallyMarks(items.flatMap(({ marks }) => marks)) }
+}
+
+function gradeLessons({ lessons }: Assignment, { answers }: Submission): ItemGrade[] {
+  return lessons.map((lesson) => {
+    const { questions } = gradeLesson(lesson, answers)
+    const marks = questions.map((question) => ({ ...question, answerId: question.id }))
+    return withTally({ kind: 'lesson', id: lesson.id, title: lesson.title, marks })
   })
-  const lessons = assignment.lessons.map((lesson) =>
-    item(
-      'lesson',
-      lesson.id,
-      lesson.title,
-      gradeLesson(lesson, answers).questions.map((question) => ({ ...question, answerId: question.id })),
-    ),
-  )
-  const practice = assignment.practice.map(({ kind }) => {
+}
+
+function gradePractice(assignment: Assignment, { student, answers }: Submission): ItemGrade[] {
+  // Each student has different questions, generated from seeds that depend on their name.
+  const slots = getAssignmentVariant(assignment, student).practice
+  return assignment.practice.map(({ kind }) => {
+    const title = PRACTICE_KIND_LABELS[kind]
     const marks = slots
       .filter((slot) => slot.kind === kind)
       .map(({ id, seed }) => {
         const answer = answers[id]
         const isAnswered = answer !== undefined
         const isCorrect = isAnswered && isCorrectAnswer(answer, generatePracticeQuestion(kind, seed).solution)
-        return { id: kind, answerId: id, text: PRACTICE_KIND_LABELS[kind], isAnswered, isCorrect }
+        return { id: kind, answerId: id, text: title, isAnswered, isCorrect }
       })
-    return item('practice', kind, PRACTICE_KIND_LABELS[kind], marks)
+    return withTally({ kind: 'practice', id: kind, title, marks })
   })
-  const challenges = assignment.challenges.map((challenge) => {
+}
+
+function gradeChallenges(assignment: Assignment, { scripts }: Submission): ItemGrade[] {
+  return assignment.challenges.map((challenge) => {
     const { id, title, question } = challenge
     const script = scripts[id]
-    const isCorrect = script !== undefined && solvesChallenge(challenge, script, assignment)
-    return item('challenge', id, title, [
-      { id, answerId: id, text: question.text, isAnswered: script !== undefined, isCorrect },
-    ])
+    const isAnswered = script !== undefined
+    const isCorrect = isAnswered && solvesChallenge(challenge, script, assignment)
+    const mark = { id, answerId: id, text: question.text, isAnswered, isCorrect }
+    return withTally({ kind: 'challenge', id, title, marks: [mark] })
   })
-  const stages = BUILD_RAFT_STAGES.slice(0, assignment.lastStage).map(({ title }, i) => {
-    const isCorrect = i < (program?.passedStage ?? 0)
-    return { id: `stage-${i + 1}`, answerId: PROGRAM_ITEM_ID, text: title, isAnswered: isCorrect, isCorrect }
-  })
-  const items = [...lessons, ...practice, ...challenges]
-  if (stages.length > 0) items.push(item('program', PROGRAM_ITEM_ID, t('Build Raft'), stages))
-  return { items, ...tallyMarks(items.flatMap(({ marks }) => marks)) }
 }
+
+function gradeProgram({ lastStage }: Assignment, { program }: Submission): ItemGrade {
+  const marks = BUILD_RAFT_STAGES.slice(0, lastStage).map(({ title }, i) => {
+    const stage = i + 1
+    const isCorrect = program !== undefined && stage <= program.passedStage
+    return { id: `stage-${stage}`, answerId: PROGRAM_ITEM_ID, text: title, isAnswered: isCorrect, isCorrect }
+  })
+  return withTally({ kind: 'program', id: PROGRAM_ITEM_ID, title: t('Build Raft'), marks })
+}
+
+const withTally = (item: Omit<ItemGrade, keyof Tally>): ItemGrade => ({ ...item, ...tallyMarks(item.marks) })
 
 /** A student's work together with its grade. */
 export interface GradedSubmission {
@@ -114,7 +128,10 @@ export interface GradedSubmission {
 /** A result file that was graded. */
 export interface GradedFile extends GradedSubmission, ParsedResult {
   readonly fileName: string
-  /** Present if the file has code. `verdict` is `null` if the check could not run. */
+  /**
+   * Present if the file has code. `verdict` is the result of running that code here, or `null` if the check could not
+   * run. `statedStage` is the last stage that the file says the code passes.
+   */
   readonly check?: { readonly verdict: ProgramVerdict | null; readonly statedStage: number }
 }
 
@@ -124,27 +141,32 @@ export interface RejectedFile {
   readonly problem: ResultFileProblem | 'tooLarge' | 'unreadable'
 }
 
-/** Reads and grades one untrusted file, such as a DOM `File`. Never rejects, and never reads an oversized file. */
+/**
+ * Reads and grades one untrusted file, such as a DOM `File`, and runs any code in it to see which stages it passes.
+ * Never rejects, and never reads an oversized file.
+ */
 export async function gradeFile(
   assignment: Assignment,
   file: Pick<File, 'name' | 'size' | 'text'>,
   checkProgram = createProgramChecker(assignment),
 ): Promise<GradedFile | RejectedFile> {
-  const stated = await readResultFile(assignment, file)
-  if ('problem' in stated || stated.submission.program === undefined) return stated
-  const { source, passedStage: statedStage } = stated.submission.program
+  const unverified = await readResultFile(assignment, file)
+  if ('problem' in unverified || unverified.submission.program === undefined) return unverified
+  const { source, passedStage: statedStage } = unverified.submission.program
   const verdict = await checkProgram(source)
   const passedStage = verdict === null ? 0 : getPassedStage(verdict)
-  const submission = { ...stated.submission, program: { source, passedStage } }
+  const submission = { ...unverified.submission, program: { source, passedStage } }
   return {
-    ...stated,
+    ...unverified,
     submission,
     grade: gradeSubmission(assignment, submission),
     check: { verdict, statedStage },
   }
 }
 
-/** Like `gradeFile`, but believes the stage that the file states. Use it only for a student's own progress. */
+/**
+ * Like `gradeFile`, but trusts the file about which stages its code passes. Use it only for a student's own progress.
+ */
 export async function readResultFile(
   assignment: Assignment,
   file: Pick<File, 'name' | 'size' | 'text'>,
@@ -158,7 +180,7 @@ export async function readResultFile(
     if (typeof parsed === 'string') return { fileName, problem: parsed }
     return { fileName, ...parsed, grade: gradeSubmission(assignment, parsed.submission) }
   } catch {
-    // A handwritten script that crashes the simulator must not stop the rest of the class.
+    // A handwritten script that crashes the simulator must not stop the grading of the other files.
     return { fileName, problem: 'damaged' }
   }
 }

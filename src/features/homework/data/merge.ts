@@ -1,5 +1,8 @@
-// Combines the work that one student did on several computers. The grader and the student's page share this rule,
-// so they show the same score.
+// Combines the homework that one student did on several computers. The teacher's grading page and the student's page
+// both use this rule, so they show the same score.
+//
+// A submission holds *answers* to questions, *scripts* (lists of actions that steer a cluster to a challenge's goal)
+// and a program. Its grade has one *mark* for each point that can be earned.
 
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { type GradedSubmission, type ItemGrade, type Mark, tallyMarks } from './grading.ts'
@@ -16,16 +19,16 @@ export interface MergedSubmission extends GradedSubmission {
  *
  * Only the first answer to a question counts, but nothing proves which came first. So a wrong or revealed answer
  * takes precedence over a correct one, and answering again elsewhere never gains a point. A challenge may be tried any
- * number of times, so any solution counts. So does the code that passes the most stages, or the last of several.
+ * number of times, so any solution counts. Of the programs, the one that passes the most test stages counts.
  */
 export function mergeSubmissions(first: GradedSubmission, ...others: GradedSubmission[]): MergedSubmission {
   const answers = new Map<string, readonly number[]>()
   const scripts = new Map<string, readonly ScriptItem[]>()
   let conflicts = 0
-  const stageOf = ({ submission }: GradedSubmission) => submission.program?.passedStage ?? -1
-  const furthest = others.reduce((best, other) => (stageOf(other) >= stageOf(best) ? other : best), first)
-  const { program } = furthest.submission
+  const withBestProgram = others.reduce(chooseBetterProgram, first)
+  const { program } = withBestProgram.submission
 
+  /** Adds the script that counts for a challenge to `scripts`. Returns its mark, or `undefined` if there is none. */
   function mergeScripts({ answerId }: Mark, versions: readonly MarkedSubmission[]): Mark | undefined {
     const attempts = versions.filter(({ mark }) => mark.isAnswered)
     const counted = attempts.find(({ mark }) => mark.isCorrect) ?? attempts[0]
@@ -34,25 +37,29 @@ export function mergeSubmissions(first: GradedSubmission, ...others: GradedSubmi
     return counted?.mark
   }
 
+  /** Adds the answer that counts for a question to `answers`. Returns its mark, or `undefined` if there is none. */
   function mergeAnswers({ answerId }: Mark, versions: readonly MarkedSubmission[]): Mark | undefined {
-    // A revealed answer is stored, although its question counts as unanswered.
+    // Asking to see the solution is an attempt too. It is stored as an answer, although its mark says unanswered.
     const attempts = versions.filter(({ submission }) => submission.answers[answerId] !== undefined)
     const missed = attempts.filter(({ mark }) => !mark.isCorrect)
-    if (missed.length > 0 && missed.length < attempts.length) conflicts++
-    const counted = missed.find(({ mark }) => mark.isAnswered) ?? missed[0] ?? attempts[0]
+    const hasCorrectAttempt = missed.length < attempts.length
+    if (missed.length > 0 && hasCorrectAttempt) conflicts++
+    const wrongAttempt = missed.find(({ mark }) => mark.isAnswered)
+    const counted = wrongAttempt ?? missed[0] ?? attempts[0]
     const answer = counted?.submission.answers[answerId]
     if (answer !== undefined) answers.set(answerId, answer)
     return counted?.mark
   }
 
-  // The marks are merged along with the answers, because grading again would replay every challenge.
-  const items = first.grade.items.map((item, i): ItemGrade => {
-    if (item.kind === 'program') return furthest.grade.items[i] as ItemGrade
+  // The marks are merged along with the answers, because grading again would replay every challenge. All grades of one
+  // assignment list the same items and marks in the same order, so they are matched by index.
+  const items = first.grade.items.map((item, itemIndex): ItemGrade => {
+    if (item.kind === 'program') return withBestProgram.grade.items[itemIndex] as ItemGrade
     const merge = item.kind === 'challenge' ? mergeScripts : mergeAnswers
-    const marks = item.marks.map((mark, j) => {
+    const marks = item.marks.map((mark, markIndex) => {
       const versions = [first, ...others].map(({ submission, grade }) => ({
         submission,
-        mark: grade.items[i]?.marks[j] as Mark,
+        mark: grade.items[itemIndex]?.marks[markIndex] as Mark,
       }))
       return merge(mark, versions) ?? mark
     })
@@ -68,6 +75,15 @@ export function mergeSubmissions(first: GradedSubmission, ...others: GradedSubmi
     grade: { items, ...tallyMarks(items.flatMap(({ marks }) => marks)) },
     conflicts,
   }
+}
+
+/** Returns the submission whose program passes more stages, or `later` in a tie. Any program is better than none. */
+function chooseBetterProgram(earlier: GradedSubmission, later: GradedSubmission): GradedSubmission {
+  const earlierProgram = earlier.submission.program
+  const laterProgram = later.submission.program
+  if (earlierProgram === undefined) return later
+  if (laterProgram === undefined) return earlier
+  return laterProgram.passedStage >= earlierProgram.passedStage ? later : earlier
 }
 
 /** A submission, and its mark for the question that is being merged. */

@@ -1,4 +1,5 @@
-// Build Raft as an item of an assignment. Its stages are cumulative, and each is worth one point.
+// The code that a student hands in for Build Raft, the exercise of programming Raft, and how it is checked. The
+// exercise has *stages*, numbered from 1. Each adds tests to the earlier ones, and is worth one point.
 
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { checkProgramInWorker, type ProgramVerdict } from '../../build-raft/index.ts'
@@ -8,7 +9,7 @@ import { type Assignment, stageCodec } from './assignment.ts'
 export interface SubmittedProgram {
   /** The version that is graded: the latest of those that passed the most stages. */
   readonly source: string
-  /** 0 means none. In a result file this is only a claim, which `gradeFile` replaces. */
+  /** The last stage that `source` passes, or 0. A result file may overstate it, so `gradeFile` runs the code again. */
   readonly passedStage: number
   /** The text in the editor, if it differs. It lets the student continue elsewhere, and is not graded. */
   readonly draft?: string
@@ -21,13 +22,16 @@ export function isSubmittedProgram(value: unknown): value is SubmittedProgram {
   return typeof source === 'string' && typeof draft === 'string' && stageCodec.validate(passedStage) === null
 }
 
-/** Returns the last stage that a check passed, or 0. */
+/** Returns the last stage that a check passed, or 0. The `stage` of a failed check is the first one that failed. */
 export const getPassedStage = ({ passed, stage }: ProgramVerdict): number => (passed ? stage : stage - 1)
 
 /** Checks untrusted code. Resolves to `null` if the check could not run, which says nothing about the code. */
 export type ProgramChecker = (source: string) => Promise<ProgramVerdict | null>
 
-/** Returns a checker that remembers its verdicts. It runs one program at a time, since checks have time limits. */
+/**
+ * Returns a checker that caches its verdicts by source. It runs one program at a time, because checks have time limits
+ * and would slow each other down.
+ */
 export function createProgramChecker(
   { lastStage }: Assignment,
   options: Pick<Parameters<typeof checkProgramInWorker>[1], 'signal' | 'onTestStarted'> = {},

@@ -1,3 +1,8 @@
+// The sentences and the CSV export of the teacher's homework report. Most of the sentences are notes on a student's
+// *result files* (the files that they hand in), such as that a file seems to have been edited.
+//
+// The functions that return `string[]` return one sentence or none, so that callers can spread them into a list.
+
 import { revealInvisibleChars } from '#core/base/visible.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -16,7 +21,7 @@ export const RESULT_FILE_PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], 
   otherVersion: t('This file was saved by a newer version of Whitewater. Reload this page and try again.'),
 }
 
-/** Lists every file that does not count, with a name that is safe to display and the reason. */
+/** Lists every file that does not count, with a React key, a name that is safe to display, and the reason. */
 export const listUncountedFiles = ({ rejected, duplicates }: ClassReport) =>
   [
     ...rejected.map(({ fileName, problem }) => ({ fileName, reason: RESULT_FILE_PROBLEM_TEXT[problem] })),
@@ -37,7 +42,7 @@ export function describeIrregularities({
   hasUncheckedCode,
 }: StudentResult): string {
   const notes = files.flatMap((file) =>
-    file.outdatedCount === undefined ? describeStatedScore(file) : describeOutdatedFile(file),
+    isOutdated(file) ? describeOutdatedFile(file) : describeScoreMismatch(file),
   )
   if (files.length > 1) notes.unshift(t('Combined from {count} files.', { count: files.length }))
   if (hasUncheckedCode)
@@ -46,8 +51,7 @@ export function describeIrregularities({
         /* id: codeNotChecked */ 'The check of the code could not run. Check your connection, and add the file again.',
       ),
     )
-  if (files.every(({ outdatedCount }) => outdatedCount !== undefined))
-    notes.push(...describeGaps(grade.items))
+  if (files.every(isOutdated)) notes.push(...describeGaps(grade.items))
   notes.push(...describeConflicts(conflicts))
   if (similarNames.length > 0)
     notes.push(
@@ -61,13 +65,20 @@ export function describeIrregularities({
   return joinSentences(...notes)
 }
 
-/** Names the items in which an update may have cost points: a question can be new, and a solution can stop working. */
+/** Whether a file was saved by a version of the app in which the assignment's questions were different. */
+const isOutdated = ({ outdatedCount }: GradedFile): boolean => outdatedCount !== undefined
+
+/** Whether an app update could explain an item's missing points. */
+function mayHaveLostPointsToUpdate({ kind, score, answered, total }: ItemGrade): boolean {
+  // A challenge's saved solution may have stopped working.
+  if (kind === 'challenge') return score < answered
+  // A lesson's unanswered question may be new.
+  return kind === 'lesson' && answered < total
+}
+
+/** Names the items in which an app update may have cost the student points. */
 function describeGaps(items: readonly ItemGrade[]): string[] {
-  const titles = items
-    .filter(({ kind, score, answered, total }) =>
-      kind === 'challenge' ? score < answered : kind === 'lesson' && answered < total,
-    )
-    .map(({ title }) => t('“{title}”', { title }))
+  const titles = items.filter(mayHaveLostPointsToUpdate).map(({ title }) => t('“{title}”', { title }))
   if (titles.length === 0) return []
   return [
     t(
@@ -77,7 +88,7 @@ function describeGaps(items: readonly ItemGrade[]): string[] {
   ]
 }
 
-/** Returns a sentence about the questions that lost their point in a merge, or nothing if there are none. */
+/** Says how many questions earn no point because a student's files disagree on them, unless `count` is 0. */
 export const describeConflicts = (count: number): string[] =>
   count === 0
     ? []
@@ -99,8 +110,10 @@ export function describeOutdatedFile({ outdatedCount = 0 }: GradedFile): string[
   ]
 }
 
-function describeStatedScore({ statedScore, grade, submission, check }: GradedFile): string[] {
-  // Honest code can pass more stages than it was run on, or fewer on a slower computer.
+/** Says so if the score or the stage that a file states differs from what grading has found. */
+function describeScoreMismatch({ statedScore, grade, submission, check }: GradedFile): string[] {
+  // The programming exercise gives a point per stage of tests. Even an honest file can be off in either direction: its
+  // code may pass more stages than the student ran, which makes this negative, or fewer on a slower computer.
   const unconfirmedStages = (check?.statedStage ?? 0) - (submission.program?.passedStage ?? 0)
   if (check?.verdict && unconfirmedStages > 0)
     return [
@@ -109,8 +122,10 @@ function describeStatedScore({ statedScore, grade, submission, check }: GradedFi
         { stage: check.statedStage },
       ),
     ]
-  const expected = grade.score + unconfirmedStages
-  if (statedScore === expected || statedScore === expected + (submission.ungradedCount ?? 0)) return []
+  const expectedScore = grade.score + unconfirmedStages
+  // The file may also have counted its solutions to challenges that have since been removed from the app.
+  const scoreWithRemovedChallenges = expectedScore + (submission.ungradedCount ?? 0)
+  if (statedScore === expectedScore || statedScore === scoreWithRemovedChallenges) return []
   return [
     statedScore === null
       ? t('The file contains no score, so it may have been edited.')
@@ -121,11 +136,15 @@ function describeStatedScore({ statedScore, grade, submission, check }: GradedFi
   ]
 }
 
-/** Returns the text that replaces a student's total score, or that of an item, if it is unknown. Otherwise `null`. */
+/**
+ * Returns the text to show in place of a score that is unknown because the student's code could not be checked, or
+ * `null` if the score is known.
+ * @param item The item whose score is meant. Without one, the total score is meant.
+ */
 export const describeUnknownScore = ({ hasUncheckedCode }: StudentResult, item?: ItemGrade): string | null =>
   hasUncheckedCode && (item === undefined || item.kind === 'program') ? t('Not graded') : null
 
-/** Says how the check of the code that counts ended. */
+/** Says whether a student's graded program passed all stages, or else where it first failed. */
 export function describeProgramCheck({ files, submission }: StudentResult): string {
   const verdict = files.find((file) => file.submission.program === submission.program)?.check?.verdict
   if (!verdict) return t('Not graded')

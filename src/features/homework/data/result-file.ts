@@ -1,4 +1,6 @@
-// The JSON file that a student hands in. It holds answers, scripts and code, but not the assignment itself.
+// Writes and reads the *result file*: the JSON file that a student hands in as homework. It holds answers to questions,
+// *scripts* (lists of actions that steer a cluster to a challenge's goal) and code, but not the assignment itself. A
+// student can edit the file, so reading validates everything.
 
 import { generatePracticeQuestion, PRACTICE_GENERATOR_VERSION } from '#analysis/practice/practice.ts'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
@@ -14,6 +16,7 @@ import { isSubmittedProgram, type SubmittedProgram } from './program.ts'
 import { getAssignmentVariant, normalizeStudentName } from './variant.ts'
 
 const FILE_VERSION = 1
+/** An answer is a list of numbers, such as an option's index or server IDs. This limits the length of the list. */
 const MAX_ANSWER_LENGTH = 64
 /** The size limit for result files, in bytes. A typical one has a few thousand. */
 export const MAX_RESULT_FILE_BYTES = 2_000_000
@@ -26,7 +29,10 @@ export interface Submission {
   /** The scripts that are claimed to solve challenges, by challenge ID. */
   readonly scripts: Readonly<Record<string, readonly ScriptItem[]>>
   readonly program?: SubmittedProgram
-  /** How many removed challenges a result file has a script for. Its stated score may include a point for each. */
+  /**
+   * How many of a result file's scripts are for challenges that the app no longer has. They earn no points, but the
+   * file's stated score may include one for each.
+   */
   readonly ungradedCount?: number
 }
 
@@ -35,11 +41,14 @@ export interface ParsedResult {
   readonly submission: Submission
   /** The score that the file claims, if it is a number. It is never used as a score. */
   readonly statedScore: number | null
-  /** Set if the file was saved for another version of the questions: how many of its answers fit none of these. */
+  /**
+   * Set only if the file was saved for another version of the questions. It counts the answers and scripts that do not
+   * fit the current version, and may be 0.
+   */
   readonly outdatedCount?: number
 }
 
-/** Why a file is not a result of the assignment that is being graded. */
+/** Why a file is not a result of the assignment that is being graded. `scenario` means a saved simulation. */
 export type ResultFileProblem = 'damaged' | 'scenario' | 'notResult' | 'otherAssignment' | 'otherVersion'
 
 /** Whether untrusted data has the shape of an answer. A wrong answer can be any number that was typed. */
@@ -59,8 +68,11 @@ export const isChallengeScript = (
 /** Lists the IDs of an assignment's lesson points and practice questions, which are the same for all students. */
 export const listQuestionIds = (assignment: Assignment): readonly string[] => [
   ...listLessonPointIds(assignment),
-  ...getAssignmentVariant(assignment, '').practice.map(({ id }) => id),
+  ...listAnyStudentsPractice(assignment).map(({ id }) => id),
 ]
+
+/** Lists the practice questions for a blank name. Only their seeds depend on the name, not their IDs or names. */
+const listAnyStudentsPractice = (assignment: Assignment) => getAssignmentVariant(assignment, '').practice
 
 /**
  * Collects a student's untrusted answers by question ID, converting any that have an earlier form.
@@ -75,18 +87,17 @@ export function readAnswers(
   const practice = getAssignmentVariant(assignment, student).practice.map(({ id, name, kind, seed }) => {
     const answer = read(id)
     if (answer !== undefined) return [id, answer] as const
-    const former = read(name)
-    return [
-      id,
-      isAnswer(former) ? upgradePracticeAnswer(generatePracticeQuestion(kind, seed), former) : former,
-    ] as const
+    // Earlier versions saved some answers in another form, under the question's name instead of its ID.
+    const formerAnswer = read(name)
+    if (!isAnswer(formerAnswer)) return [id, formerAnswer] as const
+    return [id, upgradePracticeAnswer(generatePracticeQuestion(kind, seed), formerAnswer)] as const
   })
   return [...lessons, ...practice].filter(([, answer]) => answer !== undefined)
 }
 
 /** Returns a checksum that changes when an update changes how the assignment is graded, but not with wording. */
 function getQuestionsVersion(assignment: Assignment): string {
-  const practice = getAssignmentVariant(assignment, '').practice.map(({ name }) => name)
+  const practice = listAnyStudentsPractice(assignment).map(({ name }) => name)
   const hasher = new Hasher().string([...listLessonPointIds(assignment), ...practice].join())
   if (assignment.practice.length > 0) hasher.number(PRACTICE_GENERATOR_VERSION)
   if (assignment.challenges.length + assignment.removedChallengeIds.length > 0)
@@ -141,7 +152,7 @@ function readResult(assignment: Assignment, json: Record<string, unknown>): Pars
   if (!assignedAnswers.every(isAnswerEntry)) return 'damaged'
   const unassignedCount = Object.keys(answers).length - assignedAnswers.length
 
-  // Only an update of the questions excuses a script that cannot run.
+  // A script that cannot run means that the file is damaged, unless the questions have changed since it was saved.
   const attempted = assignment.challenges.filter(({ id }) => Object.hasOwn(scripts, id))
   const isOutdated = questions !== getQuestionsVersion(assignment)
   const playable = attempted.filter((challenge) => isChallengeScript(challenge, scripts[challenge.id]))

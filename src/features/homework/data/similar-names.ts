@@ -1,3 +1,6 @@
+// Finds student names that may be two spellings of one person's name, so that homework pages can point them out.
+
+/** Compares text without regard to case, accents, punctuation or spaces. */
 const { compare } = new Intl.Collator('en', { sensitivity: 'base', ignorePunctuation: true })
 
 const sortWords = (name: string): string =>
@@ -10,7 +13,8 @@ const sortWords = (name: string): string =>
  * Returns a function that lists the other `names` that differ from a given name only in accents, case, punctuation,
  * spacing or the order of words, such as “López, Ana” for “Ana Lopez”.
  *
- * Use it only to ask. What identifies a student is `normalizeStudentName`, on which existing variants depend.
+ * Use the result only to warn the user, never to merge work. A student is identified by the stricter
+ * `normalizeStudentName`, from which the questions of existing assignments are generated.
  */
 export function createSimilarNameFinder(names: readonly string[]): (name: string) => string[] {
   const known = names.map((name) => ({ name, sorted: sortWords(name) }))

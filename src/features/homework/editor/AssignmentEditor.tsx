@@ -1,3 +1,6 @@
+// The Assign homework page. The assignment being edited is the *draft*. The browser stores one draft, which the page
+// normally continues. When opened from one of the teacher's lessons, the page starts a new draft with that lesson.
+
 import { useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { loadLessonText } from '#services/lessons/lesson-links.ts'
@@ -20,26 +23,33 @@ import { addOwnLesson, changeDraft, countItems } from './draft.ts'
 export function AssignmentEditor({ lessonId }: { lessonId: string | null }) {
   const [loaded, setLoaded] = useState<{ lessonText: string | null }>()
   useEffect(() => {
-    void (lessonId === null ? loadSavedLessons() : loadLessonText(lessonId)).then((found) => {
-      if (typeof found === 'string') showToast(found, 'bad')
-      setLoaded({ lessonText: typeof found === 'object' ? found.text : null })
+    void (lessonId === null ? loadSavedLessons() : loadLessonText(lessonId)).then((result) => {
+      // The result is an error message, the lesson, or nothing if only the list of saved lessons was loaded.
+      if (typeof result === 'string') showToast(result, 'bad')
+      setLoaded({ lessonText: typeof result === 'object' ? result.text : null })
     })
   }, [lessonId])
   return loaded === undefined ? <div aria-busy="true" /> : <DraftEditor {...loaded} />
 }
 
+/** @param props.lessonText The Markdown of the lesson that starts a new draft, or `null` to continue the stored one. */
 function DraftEditor({ lessonText }: { lessonText: string | null }) {
   // The earlier draft stays in storage until the new one is edited.
-  const [earlier] = useState(loadDraft)
-  const [draft, replace] = useSavedDraft(() =>
-    lessonText === null ? earlier : addOwnLesson(EMPTY_DRAFT, lessonText),
+  const [earlierDraft] = useState(loadDraft)
+  const [draft, replaceDraft] = useSavedDraft(() =>
+    lessonText === null ? earlierDraft : addOwnLesson(EMPTY_DRAFT, lessonText),
   )
-  const [combined] = useState(() => (lessonText === null ? null : addOwnLesson(earlier, lessonText)))
-  const [offersDraft, setOffersDraft] = useState(combined !== null && countItems(combined) > 1)
-  const edit = (change: Partial<AssignmentDefinition>) => replace(changeDraft(draft, change))
+  // The teacher can add the lesson to the earlier draft instead. That is offered if the draft has any other item.
+  const [combinedDraft] = useState(() =>
+    lessonText === null ? null : addOwnLesson(earlierDraft, lessonText),
+  )
+  const [offersToCombine, setOffersToCombine] = useState(
+    combinedDraft !== null && countItems(combinedDraft) > 1,
+  )
+  const edit = (change: Partial<AssignmentDefinition>) => replaceDraft(changeDraft(draft, change))
   const clear = () => {
-    replace(EMPTY_DRAFT)
-    showToast(t('Assignment cleared'), 'plain', { label: t('Undo'), run: () => replace(draft) })
+    replaceDraft(EMPTY_DRAFT)
+    showToast(t('Assignment cleared'), 'plain', { label: t('Undo'), run: () => replaceDraft(draft) })
   }
   return (
     <PageLayout title={t('Assign homework')}>
@@ -48,13 +58,13 @@ function DraftEditor({ lessonText }: { lessonText: string | null }) {
           'Choose lessons and exercises, then send the link to your students. Each student hands in a result file. The exercises that apply a rule differ from student to student. Nothing is uploaded.',
         )}
       </p>
-      {offersDraft && combined !== null && (
+      {offersToCombine && combinedDraft !== null && (
         <p className="notice homework-notice homework-row" role="note">
           {t('This is a new assignment. Editing it replaces your earlier draft.')}
           <Button
             onClick={() => {
-              replace(combined)
-              setOffersDraft(false)
+              replaceDraft(combinedDraft)
+              setOffersToCombine(false)
             }}
           >
             {t('Add the lesson to that draft instead')}
@@ -62,7 +72,7 @@ function DraftEditor({ lessonText }: { lessonText: string | null }) {
         </p>
       )}
       <div className="homework homework-editor">
-        <AssignmentFields draft={draft} initialDraft={combined ?? earlier} onChange={edit} />
+        <AssignmentFields draft={draft} initialDraft={combinedDraft ?? earlierDraft} onChange={edit} />
         <AssignmentPanel draft={draft} takesFocus={lessonText !== null} onChange={edit} onClear={clear} />
       </div>
     </PageLayout>
@@ -73,13 +83,14 @@ function DraftEditor({ lessonText }: { lessonText: string | null }) {
 function useSavedDraft(getInitial: () => AssignmentDefinition) {
   const [draft, setDraft] = useState(getInitial)
   const wasSaved = useRef(true)
-  const replace = (next: AssignmentDefinition) => {
+  const replaceDraft = (next: AssignmentDefinition) => {
     const isSaved = saveDraft(next)
     if (!isSaved && wasSaved.current)
       showToast(t('This browser cannot store the assignment. Copy its link before you leave.'), 'bad')
     wasSaved.current = isSaved
     setDraft(next)
+    // Remove any lesson from the URL, or a reload would start a new draft with it again.
     replaceUrlFragment(HOMEWORK_URL_FRAGMENT)
   }
-  return [draft, replace] as const
+  return [draft, replaceDraft] as const
 }

@@ -1,3 +1,7 @@
+// The form in which a teacher chooses what a homework assignment contains: their own lessons, built-in lessons,
+// *practice* (generated questions on a rule), *challenges* (steering a cluster to a goal) and stages of the programming
+// exercise Build Raft. The *draft* is the assignment being edited.
+
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
 import { PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
@@ -38,7 +42,7 @@ interface FieldProps {
 }
 
 interface Props extends FieldProps {
-  /** The teacher's own lessons in this draft stay among the choices, even if they are no longer saved. */
+  /** The draft at page load. The teacher's lessons in it stay among the choices, even if no longer saved. */
   readonly initialDraft: AssignmentDefinition
 }
 
@@ -137,22 +141,28 @@ function LastStageField({ draft, onChange }: FieldProps) {
   )
 }
 
-/** Lists the saved lessons, and any other versions that a draft has. A choice's ID is the lesson's text. */
+/**
+ * Lists the teacher's saved lessons, and any other versions of them that a draft holds. A draft stores a lesson as its
+ * Markdown without the speaker notes, so that text is also the choice's ID.
+ */
 function useOwnLessonChoices({ ownLessons }: AssignmentDefinition): ChecklistProps['choices'] {
-  const all = useStore(savedLessonStore, (state) => state.all)
+  const savedLessons = useStore(savedLessonStore, (state) => state.all)
   return useMemo(() => {
-    const saved = (all ?? []).map(({ text }) => removeSpeakerNotes(text))
-    return [...new Set([...(ownLessons ?? []), ...saved])].map((text) => {
-      const lesson = assignOwnLesson(text, '')
-      const detail =
-        lesson === null
-          ? t('This lesson has a mistake.')
-          : saved.includes(text)
-            ? describeLesson(lesson, estimatePresentationMinutes(lesson))
-            : t('An earlier version')
-      return { id: text, title: lesson?.title ?? peekLessonTitle(text), detail }
-    })
-  }, [all, ownLessons])
+    const savedTexts = (savedLessons ?? []).map(({ text }) => removeSpeakerNotes(text))
+    const texts = new Set([...(ownLessons ?? []), ...savedTexts])
+    return [...texts].map((text) => toOwnLessonChoice(text, savedTexts))
+  }, [savedLessons, ownLessons])
+}
+
+function toOwnLessonChoice(text: string, savedTexts: readonly string[]) {
+  // The lesson is only described here, so it needs no ID.
+  const lesson = assignOwnLesson(text, '')
+  if (lesson === null)
+    return { id: text, title: peekLessonTitle(text), detail: t('This lesson has a mistake.') }
+  const detail = savedTexts.includes(text)
+    ? describeLesson(lesson, estimatePresentationMinutes(lesson))
+    : t('An earlier version')
+  return { id: text, title: lesson.title, detail }
 }
 
 interface ChecklistProps {
@@ -164,8 +174,10 @@ interface ChecklistProps {
 }
 
 function Checklist({ legend, choices, chosen, onChange }: ChecklistProps) {
-  const toggle = (toggled: string) =>
-    onChange(choices.map(({ id }) => id).filter((id) => chosen.includes(id) !== (id === toggled)))
+  const toggle = (toggledId: string) => {
+    const willBeChosen = (id: string) => (id === toggledId ? !chosen.includes(id) : chosen.includes(id))
+    onChange(choices.map(({ id }) => id).filter(willBeChosen))
+  }
   return (
     <fieldset>
       <legend>{legend}</legend>

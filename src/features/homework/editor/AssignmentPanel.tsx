@@ -1,3 +1,7 @@
+// The side panel of the Assign homework page, from which the teacher hands out the *draft* (the assignment being
+// edited). A link holds the whole assignment, so its length is limited and it has no images. A saved web page holds
+// more, and is suggested when a link falls short.
+
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
@@ -30,7 +34,7 @@ import {
 
 interface Props {
   readonly draft: AssignmentDefinition
-  /** Whether to start at "Copy link", which on a phone is far down the page. */
+  /** Whether "Copy link" gets the initial focus. On a phone, that button is far down the page. */
   readonly takesFocus: boolean
   readonly onChange: (change: Partial<AssignmentDefinition>) => void
   readonly onClear: () => void
@@ -40,16 +44,18 @@ interface Props {
 export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props) {
   const assignment = useMemo(() => resolveAssignment(draft), [draft])
   const encoded = useEncodedDraft(draft)
+  // Renders again when the address that `buildPublicUrl` uses changes.
   useLinkReach()
   const { lessons } = assignment
   const points = countPoints(assignment)
-  const problem = describeProblem(draft, assignment, encoded?.exceeds === 'webPage')
-  const limit = problem === null ? describeLinkLimit(assignment, encoded?.exceeds === 'link') : null
-  const linkProblem = encoded?.exceeds === 'link' ? (problem ?? limit) : problem
-  const url =
-    linkProblem === null && encoded?.draft === draft
-      ? buildPublicUrl(assignmentUrlFragment(encoded.link))
-      : ''
+  const isTooLongForLink = encoded?.exceeds === 'link'
+  // A `problem` rules out both the link and the web page. A `linkNotice` says why the web page is better.
+  const problem = describeProblem(draft, assignment, encoded)
+  const linkNotice = problem === null ? describeLinkLimit(assignment, isTooLongForLink) : null
+  const linkProblem = isTooLongForLink ? (problem ?? linkNotice) : problem
+  // The field stays empty until the link of the latest draft is ready.
+  const hasUrl = linkProblem === null && encoded?.draft === draft
+  const url = hasUrl ? buildPublicUrl(assignmentUrlFragment(encoded.link)) : ''
   const setCounted = (changed: AssignedLesson, ids: readonly string[]) =>
     onChange({
       counted: lessons.map((lesson) => ({
@@ -68,10 +74,10 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
       <LinkField
         label={t('Assignment link')}
         url={url}
-        onCopy={() => url !== '' && void rememberAssignment(draft, assignment)}
+        onCopy={() => hasUrl && void rememberAssignment(draft, assignment)}
       >
         <Button
-          variant={limit === null ? 'primary' : 'plain'}
+          variant={linkNotice === null ? 'primary' : 'plain'}
           autoFocus={takesFocus}
           disabledReason={linkProblem}
           onClick={() => void copyAssignmentLink(draft, assignment)}
@@ -85,15 +91,16 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
           {t('Grade results')}
         </Button>
       </LinkField>
-      {limit !== null && <p className="notice">{limit}</p>}
+      {linkNotice !== null && <p className="notice">{linkNotice}</p>}
       <WebPageSection
-        // What was saved is no longer this assignment once the draft changes.
+        // Reset the section when the draft changes, because a page that it has saved is then out of date.
         key={encoded?.link}
         getDocument={() => encodeAssignmentLink(draft).then(createAssignmentPage)}
-        isPreferred={limit !== null}
+        isPreferred={linkNotice !== null}
         disabledReason={problem}
         onSaved={() => void rememberAssignment(draft, assignment)}
       />
+      {/* Unreadable lessons are already reported above, as the `problem`. */}
       <UpdateNotice assignment={{ ...assignment, unreadableTitles: [] }} />
       {lessons.length > 0 && (
         <div>
@@ -116,21 +123,18 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
 interface EncodedDraft {
   readonly draft: AssignmentDefinition
   readonly link: string
-  /** The larger of the forms that it is too long for, if any. */
+  /** The largest format that the draft is too long for, if any. A web page holds more than a link. */
   readonly exceeds: 'link' | 'webPage' | null
 }
 
-/** Returns the latest draft that has been encoded. */
+/** Encodes the draft as a link. That is asynchronous, so the result may belong to an earlier draft, or be missing. */
 function useEncodedDraft(draft: AssignmentDefinition): EncodedDraft | undefined {
   const [encoded, setEncoded] = useState<EncodedDraft>()
   useEffect(() => {
     let isCurrent = true
     void encodeAssignmentLink(draft).then(async (link) => {
-      const [forLink, forPage] = await Promise.all([
-        isLinkTooLong(link),
-        isLinkTooLong(link, WEB_PAGE_LIMITS),
-      ])
-      if (isCurrent) setEncoded({ draft, link, exceeds: forPage ? 'webPage' : forLink ? 'link' : null })
+      const exceeds = await findExceededFormat(link)
+      if (isCurrent) setEncoded({ draft, link, exceeds })
     })
     return () => {
       isCurrent = false
@@ -139,11 +143,20 @@ function useEncodedDraft(draft: AssignmentDefinition): EncodedDraft | undefined 
   return encoded
 }
 
+async function findExceededFormat(link: string): Promise<EncodedDraft['exceeds']> {
+  const [exceedsLink, exceedsWebPage] = await Promise.all([
+    isLinkTooLong(link),
+    isLinkTooLong(link, WEB_PAGE_LIMITS),
+  ])
+  if (exceedsWebPage) return 'webPage'
+  return exceedsLink ? 'link' : null
+}
+
 /** Says why a draft cannot be handed out, or returns `null` if it can. */
 function describeProblem(
   draft: AssignmentDefinition,
   { title, unreadableTitles: [unreadable] }: Assignment,
-  isTooLong: boolean,
+  encoded: EncodedDraft | undefined,
 ): string | null {
   if (unreadable !== undefined)
     return t(
@@ -152,10 +165,12 @@ function describeProblem(
     )
   if (title === '') return t('Enter a title to get a link.')
   if (countItems(draft) === 0) return t('Choose at least one item to get a link.')
-  return isTooLong ? t('This assignment is too long. Include fewer of your own lessons.') : null
+  return encoded?.exceeds === 'webPage'
+    ? t('This assignment is too long. Include fewer of your own lessons.')
+    : null
 }
 
-/** A lesson's title and points, which opens to a checkbox for each question and one for finishing it. */
+/** A lesson's title and total points. It expands to a checkbox for each question, and one for finishing the lesson. */
 function LessonPoints({
   lesson,
   onChange,
@@ -165,8 +180,10 @@ function LessonPoints({
 }) {
   const points = listAssignablePoints(lesson)
   const { title, notice, countedIds } = lesson
-  const toggle = (toggled: string) =>
-    onChange(points.map(({ id }) => id).filter((id) => countedIds.includes(id) !== (id === toggled)))
+  const toggle = (toggledId: string) => {
+    const willCount = (id: string) => (id === toggledId ? !countedIds.includes(id) : countedIds.includes(id))
+    onChange(points.map(({ id }) => id).filter(willCount))
+  }
   return (
     <details className="homework-points">
       <summary>

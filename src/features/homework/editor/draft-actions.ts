@@ -1,4 +1,5 @@
-// What a teacher can do with a draft. Each action encodes the link itself, since the one on screen may lag behind.
+// What the buttons do on the Assign homework page. The *draft* is the assignment being edited. Each action encodes the
+// draft's link itself, because encoding is asynchronous and the link on screen may be that of an earlier draft.
 
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
@@ -50,6 +51,6 @@ export async function openGradingPage(draft: AssignmentDefinition): Promise<void
   navigate(gradingUrlFragment(await encodeAssignmentLink(draft)))
 }
 
-/** Each graded question, challenge and stage of Build Raft is worth one point. */
+/** Returns the highest possible score: a point for each graded question, challenge and programming stage. */
 export const countPoints = (assignment: Assignment): number =>
   listQuestionIds(assignment).length + assignment.challenges.length + assignment.lastStage

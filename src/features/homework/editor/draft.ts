@@ -1,5 +1,5 @@
-// How the teacher's choices change the assignment being written. It holds the text of the teacher's own lessons, so
-// editing a lesson does not change a link that was sent.
+// Applies a teacher's choices to the *draft*, which is the homework assignment being edited. A draft holds a copy of
+// the text of the teacher's own lessons, so editing such a lesson later does not change a link that was sent.
 
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
@@ -10,11 +10,15 @@ import {
   listGradedQuestions,
 } from '#services/lessons/grading.ts'
 import { peekLessonTitle } from '#services/lessons/saved-lessons.ts'
+import type { AssignedLesson } from '../data/assigned-lesson.ts'
 import { type AssignmentDefinition, MAX_NAME_LENGTH, resolveAssignment } from '../data/assignment.ts'
 
 /**
- * Applies a change to a draft, and lists what counts in each of its lessons. A lesson that is new to it gets its default
- * points. What an update has removed is dropped only now, so that an untouched draft still gives the link that was sent.
+ * Applies a change to a draft, and updates `counted`, which lists what is worth a point in each lesson. A newly added
+ * lesson gets its default points.
+ *
+ * Challenges and questions that an app update has removed are dropped here rather than when the draft is loaded, so
+ * that an untouched draft still gives the link that was sent.
  */
 export function changeDraft(
   draft: AssignmentDefinition,
@@ -26,15 +30,19 @@ export function changeDraft(
   if (change.counted !== undefined) return next
   const counted = resolveAssignment(next).lessons.map((lesson) => {
     const earlier = before.lessons.find(({ source }) => source === lesson.source)
-    // The IDs in the teacher's own lesson depend on its place among the others, so go by position.
-    const wasCounted =
-      earlier && listAssignablePoints(earlier).map(({ id }) => earlier.countedIds.includes(id))
-    const points = wasCounted
-      ? listAssignablePoints(lesson).filter((_, i) => wasCounted[i])
-      : listDefaultPoints(lesson)
+    const points = earlier === undefined ? listDefaultPoints(lesson) : carryOverPoints(earlier, lesson)
     return { lesson: lesson.id, ids: points.map(({ id }) => id) }
   })
   return { ...next, counted }
+}
+
+/**
+ * Lists the points of `lesson` that counted in `earlier`, which is the same lesson before the change. They are matched
+ * by index, because the IDs in a teacher's own lesson change when that lesson moves within the draft.
+ */
+function carryOverPoints(earlier: AssignedLesson, lesson: AssignedLesson): readonly LessonPoint[] {
+  const wasCounted = listAssignablePoints(earlier).map(({ id }) => earlier.countedIds.includes(id))
+  return listAssignablePoints(lesson).filter((_, i) => wasCounted[i])
 }
 
 /** Lists what counts in a lesson until the teacher chooses: its graded questions or, if it has none, finishing it. */
@@ -43,20 +51,25 @@ function listDefaultPoints(lesson: Lesson): readonly LessonPoint[] {
   return questions.length > 0 ? questions : [getCompletionPoint(lesson)]
 }
 
-/** Adds a lesson's Markdown to a draft, in place of any with the same title, if it has one. A draft without a title takes the lesson's. */
+/**
+ * Adds a lesson's Markdown to a draft, without its speaker notes. It replaces any earlier version of that lesson, which
+ * is recognized by its title. A draft without a title takes the lesson's.
+ */
 export function addOwnLesson(draft: AssignmentDefinition, text: string): AssignmentDefinition {
   const title = peekLessonTitle(text)
-  const shared = removeSpeakerNotes(text)
-  const others = (draft.ownLessons ?? []).filter(
-    (other) => other !== shared && (title === peekLessonTitle('') || peekLessonTitle(other) !== title),
-  )
+  // A text without a title, such as the empty one, gets a placeholder, which identifies no lesson.
+  const hasTitle = title !== peekLessonTitle('')
+  const studentText = removeSpeakerNotes(text)
+  const isSameLesson = (otherText: string) =>
+    otherText === studentText || (hasTitle && peekLessonTitle(otherText) === title)
+  const otherLessons = (draft.ownLessons ?? []).filter((otherText) => !isSameLesson(otherText))
   return changeDraft(draft, {
     title: draft.title || title.slice(0, MAX_NAME_LENGTH),
-    ownLessons: [...others, shared],
+    ownLessons: [...otherLessons, studentText],
   })
 }
 
-/** Counts a draft's lessons, kinds of practice and challenges, and Build Raft. */
+/** Counts a draft's lessons, kinds of practice and challenges. The programming exercise is one more, if assigned. */
 export const countItems = ({
   lessons,
   ownLessons = [],
@@ -64,4 +77,4 @@ export const countItems = ({
   challenges,
   lastStage = 0,
 }: AssignmentDefinition): number =>
-  lessons.length + ownLessons.length + practice.length + challenges.length + Math.min(lastStage, 1)
+  lessons.length + ownLessons.length + practice.length + challenges.length + (lastStage > 0 ? 1 : 0)

@@ -1,3 +1,5 @@
+// The tables on the teacher's homework grading page, which summarize the files that a class has handed in.
+
 import { memo, type ReactNode } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
@@ -16,13 +18,14 @@ const MAX_MISSED_QUESTIONS = 10
 /** Shows a class's scores and code, the files that do not count, and the most-missed questions. */
 export const ClassReportView = memo(function ClassReportView({ report }: { report: ClassReport }) {
   const uncounted = listUncountedFiles(report)
-  const titles = report.students[0]?.grade.items.map(({ title }) => title) ?? []
+  // Every student is graded on the same items (lessons and exercises), and each item gets a column.
+  const itemTitles = report.students[0]?.grade.items.map(({ title }) => title) ?? []
   return (
     <>
       {report.students.length > 0 && (
         <ReportTable
           title={t('Scores')}
-          columns={[t('Student'), t('Score'), tInContext('questions', 'Answered'), t('Notes'), ...titles]}
+          columns={[t('Student'), t('Score'), tInContext('questions', 'Answered'), t('Notes'), ...itemTitles]}
         >
           {report.students.map((result) => (
             <tr key={result.submission.student}>
@@ -93,10 +96,11 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
   )
 })
 
+/** A student's result in Build Raft, the programming exercise. Renders nothing if they handed in no code. */
 function ProgramRow({ result }: { result: StudentResult }) {
   const { student, program } = result.submission
   if (program === undefined) return null
-  // Windows runs a .js file on a double-click, outside any sandbox.
+  // The name ends in .txt because Windows runs a .js file on a double-click, outside any sandbox.
   const save = () => downloadFile(`${toFileNameStem(student) ?? 'raft'}.js.txt`, program.source, 'text/plain')
   return (
     <tr>

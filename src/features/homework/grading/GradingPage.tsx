@@ -1,3 +1,6 @@
+// The teacher's two pages for grading homework. `AssignmentChooser` asks which assignment to grade. `GradingPage` then
+// takes the students' *result files* (the files that they hand in) and grades them in the browser.
+
 import { Download, FolderOpen } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -23,7 +26,10 @@ import { UpdateNotice } from '../sharing/UpdateNotice.tsx'
 import { listSavedAssignments } from '../state/saved-assignments.ts'
 import { ClassReportView } from './ClassReportView.tsx'
 
-/** Offers the saved assignments for grading, or takes a link. The questions come from the link, never from a student's file. */
+/**
+ * Lets the teacher choose a saved assignment, paste its link or open its web page. Grading takes the questions from
+ * there, never from a student's file.
+ */
 export function AssignmentChooser() {
   const [link, setLink] = useState('')
   const [saved] = useState(listSavedAssignments)
@@ -86,17 +92,17 @@ export function AssignmentChooser() {
   )
 }
 
-/** An assignment that was handed out as a web page may have no link to paste. */
+/** Opens the grading page for an assignment that was handed out as a saved web page, and so may have no link. */
 async function gradeWebPage(file: File): Promise<void> {
-  const saved = await readWebPageFile(file)
-  const route = typeof saved === 'string' ? null : parseRoute(saved.fragment)
+  const page = await readWebPageFile(file)
+  const route = typeof page === 'string' ? null : parseRoute(page.fragment)
   if (route?.kind === 'assignment') navigate(gradingUrlFragment(route.source))
   else showToast(t('Choose the assignment first, then drop the files.'))
 }
 
 /** Grades the result files that are dropped or picked, and shows the class's results. Nothing is stored. */
 export function GradingPage({ assignment }: { assignment: Assignment }) {
-  const { files, pending, stage, add, clear } = useGradedFiles(assignment)
+  const { files, pendingCount, checkedStage, add, clear } = useGradedFiles(assignment)
   const report = useMemo(() => buildClassReport(files), [files])
   const { input, choose } = useFileInput((...chosen) => void add(chosen), { multiple: true })
   const exportCsv = () =>
@@ -105,7 +111,7 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
       formatGradesAsCsv(report),
       'text/csv',
     )
-  const busy = pending > 0 ? t('Wait until all files are graded.') : null
+  const busyReason = pendingCount > 0 ? t('Wait until all files are graded.') : null
   const skipped = report.duplicates.length + report.rejected.length
   return (
     <PageLayout title={t('Grade “{title}”', { title: assignment.title })}>
@@ -125,30 +131,32 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
             <FolderOpen aria-hidden="true" /> {t('Add files…')}
           </Button>
           <Button
-            disabledReason={busy ?? (report.students.length === 0 ? t('Add result files first.') : null)}
+            disabledReason={
+              busyReason ?? (report.students.length === 0 ? t('Add result files first.') : null)
+            }
             onClick={exportCsv}
           >
             <Download aria-hidden="true" /> {t('Export CSV')}
           </Button>
           {files.length > 0 && (
-            <Button variant="quiet" disabledReason={busy} onClick={clear}>
+            <Button variant="quiet" disabledReason={busyReason} onClick={clear}>
               {t('Clear')}
             </Button>
           )}
           {input}
         </div>
         <p role="status">
-          {pending > 0
+          {pendingCount > 0
             ? t('Grading…')
             : t('Students graded: {count} · Files not counted: {skipped}', {
                 count: report.students.length,
                 skipped,
               })}
         </p>
-        {pending > 0 && (
+        {pendingCount > 0 && (
           <p>
-            {t('Files left: {count}', { count: pending })}
-            {stage !== null && ` · ${t('Checking stage {stage}…', { stage })}`}
+            {t('Files left: {count}', { count: pendingCount })}
+            {checkedStage !== null && ` · ${t('Checking stage {stage}…', { stage: checkedStage })}`}
           </p>
         )}
         <ClassReportView report={report} />
@@ -157,20 +165,28 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
   )
 }
 
-/** Grades files one at a time. Reading each one lets the page update. Grading stops when the page is left. */
+/**
+ * Grades the files that are passed to `add`, one at a time. Reading a file is asynchronous, so the page can update
+ * between files. Grading stops when the component unmounts.
+ */
 function useGradedFiles(assignment: Assignment) {
   const [files, setFiles] = useState<readonly (GradedFile | RejectedFile)[]>([])
-  const [pending, setPending] = useState(0)
-  const [stage, setStage] = useState<number | null>(null)
+  const [pendingCount, setPendingCount] = useState(0)
+  // The stage of tests that a student's program is going through, or `null` if no program is being checked.
+  const [checkedStage, setCheckedStage] = useState<number | null>(null)
   const grader = useRef<{ signal: AbortSignal; check: ProgramChecker }>(null)
   useEffect(() => {
-    const leaving = new AbortController()
-    const { signal } = leaving
-    const check = createProgramChecker(assignment, { signal, onTestStarted: (test) => setStage(test.stage) })
+    const controller = new AbortController()
+    const { signal } = controller
+    const check = createProgramChecker(assignment, {
+      signal,
+      onTestStarted: (test) => setCheckedStage(test.stage),
+    })
     grader.current = { signal, check }
-    return () => leaving.abort()
+    return () => controller.abort()
   }, [assignment])
-  const hasFiles = files.length + pending > 0
+  const hasFiles = files.length + pendingCount > 0
+  // The grades are not stored, so switching languages, which reloads the page, must ask first.
   useEffect(() => {
     setHasVolatileWork('grades', hasFiles)
     return () => setHasVolatileWork('grades', false)
@@ -178,20 +194,23 @@ function useGradedFiles(assignment: Assignment) {
   async function add(added: readonly File[]): Promise<void> {
     if (grader.current === null) return
     const { signal, check } = grader.current
-    setPending((count) => count + added.length)
+    setPendingCount((count) => count + added.length)
     const batch: (GradedFile | RejectedFile)[] = []
     for (const [i, file] of added.entries()) {
       const graded = await gradeFile(assignment, file, check)
       if (signal.aborted) return
       batch.push(graded)
-      setPending((count) => count - 1)
-      setStage(null)
-      // Rendering a large table costs more than grading a file, unless the file has code.
-      if ('check' in graded || i === added.length - 1) {
-        const shown = batch.splice(0)
-        setFiles((earlier) => [...earlier, ...shown])
+      setPendingCount((count) => count - 1)
+      setCheckedStage(null)
+      // Rendering a large table costs more than grading a file, so results are shown in batches. Checking code is slow
+      // enough that a file with code ends the batch.
+      const hasCode = 'check' in graded
+      const isLast = i === added.length - 1
+      if (hasCode || isLast) {
+        const readyFiles = batch.splice(0)
+        setFiles((earlier) => [...earlier, ...readyFiles])
       }
     }
   }
-  return { files, pending, stage, add, clear: () => setFiles([]) }
+  return { files, pendingCount, checkedStage, add, clear: () => setFiles([]) }
 }

@@ -15,10 +15,14 @@ import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
 import { decodeAssignmentLink, isLinkTooLong } from '../data/assignment.ts'
 import { createAssignmentPage, describeLinkLimit } from './assignment-page.ts'
 
-/** Offers an encoded assignment that has been handed out before as a link and as a web page. */
+/**
+ * The dialog in which a teacher hands out a saved homework assignment again, as a link or as a web page.
+ * @param props.link The encoded assignment, which becomes part of the URL.
+ */
 export function ShareAssignmentDialog({ link }: { readonly link: string }) {
-  // The next page does not have this dialog.
+  // Close on navigation. The next page does not render this dialog, so it would remain open in the store, unseen.
   useEffect(() => onNavigation(closeDialog), [])
+  // Renders again when the address that `buildPublicUrl` uses changes.
   useLinkReach()
   const [limits, setLimits] = useState<LinkLimits>()
   useEffect(() => void trackWork(checkLink(link)).then(setLimits), [link])
@@ -30,7 +34,7 @@ export function ShareAssignmentDialog({ link }: { readonly link: string }) {
       shape="small"
     >
       {limits?.isTooLong !== true && (
-        <LinkField url={limits && url}>
+        <LinkField url={limits === undefined ? undefined : url}>
           <Button variant={limits?.notice ? 'plain' : 'primary'} onClick={() => void copyLink(url)}>
             <Link aria-hidden="true" /> {t('Copy link')}
           </Button>
@@ -41,8 +45,10 @@ export function ShareAssignmentDialog({ link }: { readonly link: string }) {
   )
 }
 
+/** Whether a link can hold the assignment. The dialog shows the URL only once this is known. */
 interface LinkLimits {
   readonly isTooLong: boolean
+  /** Why a web page is the better way to send the assignment, or `null` if a link holds all of it. */
   readonly notice: string | null
 }
 

@@ -6,7 +6,10 @@ import type { Assignment } from '../data/assignment.ts'
 const formatTitles = (titles: readonly string[]) =>
   formatList(titles.map((title) => t('“{title}”', { title })))
 
-/** Tells students and teachers what an update to Whitewater has changed in an assignment, if anything. */
+/**
+ * A notice on the homework pages that says how updates to the app have changed an assignment since its link was made,
+ * and what that means for scores. Renders nothing if the assignment is unaffected.
+ */
 export function UpdateNotice({ assignment }: { assignment: Assignment }) {
   const { lessons, unreadableTitles, removedChallengeIds, isRevised } = assignment
   const changedTitles = lessons.filter(hasLostPoints).map(({ title }) => title)

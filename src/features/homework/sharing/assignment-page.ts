@@ -1,3 +1,6 @@
+// A teacher can hand out homework as a link or as a saved web page (one HTML file). The page also holds what a link
+// cannot: long lessons and their images. This file gathers the page's contents, and says when a link falls short.
+
 import { listImageIds } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import { toLessonFile } from '#services/lessons/images.ts'
@@ -16,6 +19,7 @@ export async function createAssignmentPage(link: string): Promise<WebPageDocumen
   }
 }
 
+/** Lists the Markdown of the teacher's lessons that have images. A built-in lesson's `source` is only its ID. */
 const listLessonsWithImages = ({ lessons }: Assignment): string[] =>
   lessons.map(({ source }) => source).filter((text) => listImageIds(text).length > 0)
 

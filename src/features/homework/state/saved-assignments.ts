@@ -1,4 +1,5 @@
-// The assignments that the teacher has copied a link to, or saved as a web page. The Teach page lists them, so this file imports no lessons.
+// Keeps a list in localStorage of the homework assignments that a teacher has handed out, by copying a link or saving a
+// web page. The Teach page shows the list. This file imports no lessons, so that page need not download them.
 
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
@@ -6,7 +7,7 @@ import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
 /** An assignment that the teacher has handed out. */
 export interface SavedAssignment {
-  /** The ID that its result files state. */
+  /** The assignment's checksum, which is also in the files that students hand in. */
   readonly id: string
   readonly title: string
   /** The encoded assignment, such as `h1.…`, for `assignmentUrlFragment` and `gradingUrlFragment`. */

@@ -1,3 +1,9 @@
+// Keeps homework in the browser: the assignment that a teacher is editing (the *draft*), and each student's work. That
+// work consists of answers to questions, *scripts* (lists of actions that solve a challenge in the simulator), and a
+// program for the exercise Build Raft, which is tested in numbered *stages*.
+//
+// A student's work is in localStorage, under keys of the form `whitewater.homework.<assignment>.<question>.<student>`.
+
 import { activeCatalog } from '#core/i18n/translate.ts'
 import { upgradeAssignmentDraft } from '#services/compatibility/assignment-draft.ts'
 import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
@@ -48,6 +54,7 @@ export const EMPTY_DRAFT: AssignmentDefinition = {
 export function loadDraft(): AssignmentDefinition {
   const draft = upgradeAssignmentDraft(safeLocalStorage.getJson(DRAFT_KEY))
   if (!isAssignmentDefinition(draft)) return EMPTY_DRAFT
+  // The teacher's own lessons are left out of the lookup, so that only built-in lessons come back.
   const { lessons } = resolveAssignment({ ...draft, ownLessons: [] })
   return {
     ...draft,
@@ -74,6 +81,7 @@ export function saveCurrentStudent(assignment: Assignment, student: string | nul
 
 /** Lists the names under which the assignment has been opened in this browser, in alphabetical order. */
 export function listSavedStudents(assignment: Assignment): string[] {
+  // The student's name comes last in a key, so a blank name gives the prefix that all students share.
   const prefix = getAnswerKey(assignment, '', NAME_ID)
   return safeLocalStorage
     .keys()
@@ -98,7 +106,8 @@ export function loadSubmission(assignment: Assignment, student: string): Submiss
     const script = read(challenge.id)
     return isChallengeScript(challenge, script) ? [[challenge.id, script] as const] : []
   })
-  // These are never replayed, but they are the student's work, so the result file keeps them.
+  // Scripts for challenges that the app no longer has are not graded. They are still the student's work, so the file
+  // that the student hands in keeps them.
   const ungradedScripts = assignment.removedChallengeIds.flatMap((id) => {
     const script = read(id)
     return Array.isArray(script) ? [[id, script] as const] : []
@@ -154,13 +163,16 @@ export function importSubmission(assignment: Assignment, file: GradedSubmission)
     saveHomeworkAnswer(getAnswerKey(assignment, student, id), answer)
   const { program } = merged.submission
   if (program && file.submission.program) {
-    const other = program === submission.program ? file.submission.program : submission.program
-    importProgram(getProgramId(assignment, student), program, other)
+    const losingProgram = program === submission.program ? file.submission.program : submission.program
+    importProgram(getProgramId(assignment, student), program, losingProgram)
   }
   return merged
 }
 
-/** Returns the ID under which the editor saves a student's code. It is also the key of the best version. */
+/**
+ * Returns the ID under which the code editor saves a student's program. It is also the localStorage key of the *best
+ * version*, which is the code that has passed the most stages.
+ */
 export const getProgramId = (assignment: Assignment, student: string): string =>
   getAnswerKey(assignment, student, PROGRAM_ITEM_ID)
 
@@ -168,28 +180,39 @@ export const getProgramId = (assignment: Assignment, student: string): string =>
 export function saveCheckedProgram(id: string, source: string, verdict: ProgramVerdict): void {
   const best = loadSubmittedProgram(id)
   const passedStage = getPassedStage(verdict)
-  // An update can make the checks stricter. Running out of time may only mean that the computer was busy.
-  const isRefuted = source === best?.source && !verdict.passed && verdict.finding.rule !== 'tooSlow'
-  if (isRefuted || passedStage >= (best?.passedStage ?? 0)) saveHomeworkAnswer(id, { source, passedStage })
+  // If the best version itself now fails, record the new result even if it is lower, since an app update can make the
+  // tests stricter. A timeout is no such evidence, because the computer may only have been busy.
+  const hasBestVersionFailed =
+    source === best?.source && !verdict.passed && verdict.finding.rule !== 'tooSlow'
+  if (hasBestVersionFailed || passedStage >= (best?.passedStage ?? 0))
+    saveHomeworkAnswer(id, { source, passedStage })
 }
 
-/** Until a version has passed a stage, the editor's text is the one to grade. */
+/**
+ * Returns the code to hand in: the best version, along with the editor's text if that differs. Until a version has
+ * passed a stage, the editor's text is the one to grade. Returns `undefined` if there is neither.
+ */
 function loadSubmittedProgram(id: string): SubmittedProgram | undefined {
   const best = safeLocalStorage.getJson(id)
-  // Text that is too long to run must not make the whole result file too large to grade.
-  const draft = loadProgram(id)?.slice(0, MAX_PROGRAM_LENGTH + 1)
+  // Overlong text is cut, so that it does not make the whole result file too large to grade. The extra character keeps
+  // it too long to run.
+  const editorText = loadProgram(id)?.slice(0, MAX_PROGRAM_LENGTH + 1)
   if (!isSubmittedProgram(best) || best.passedStage === 0)
-    return draft === undefined ? undefined : { source: draft, passedStage: 0 }
-  return draft === undefined || draft === best.source ? best : { ...best, draft }
+    return editorText === undefined ? undefined : { source: editorText, passedStage: 0 }
+  return editorText === undefined || editorText === best.source ? best : { ...best, draft: editorText }
 }
 
-/** Puts a program in the editor, and keeps the `other` among its earlier versions. */
+/**
+ * Makes a program the best version, puts its latest text in the editor, and selects the first stage that it has not
+ * passed. The program that lost the merge stays available among the editor's earlier versions.
+ */
 function importProgram(
   id: string,
-  { source, passedStage, draft = source }: SubmittedProgram,
-  other?: SubmittedProgram,
+  { source, passedStage, draft: editorText = source }: SubmittedProgram,
+  losingProgram?: SubmittedProgram,
 ): void {
-  for (const version of [other?.source, other?.draft, draft])
+  // Each replacement moves the text before it to the earlier versions, so the last one remains in the editor.
+  for (const version of [losingProgram?.source, losingProgram?.draft, editorText])
     if (version !== undefined) replaceProgram(id, version)
   saveHomeworkAnswer(id, { source, passedStage })
   saveProgramStage(id, 'passed', passedStage)

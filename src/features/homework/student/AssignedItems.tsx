@@ -1,3 +1,7 @@
+// The pages on which a student does the items of a homework assignment: a lesson, a *challenge* (steering a cluster to
+// a goal) or generated practice questions. Each wraps the app's ordinary page for that item, connects it to the
+// student's saved work, and links back to the assignment.
+
 import { type ComponentProps, useCallback, useMemo, useState } from 'react'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -18,10 +22,12 @@ import { loadFurthestIndex, saveSeenIndex } from '../state/storage.ts'
 interface Props {
   readonly assignment: Assignment
   readonly route: RouteOfKind<'assignment'>
+  /** The student's name and their work so far. */
   readonly submission: Submission
   readonly onAnswer: (questionId: string, answer: readonly number[]) => void
 }
 
+/** Returns the link back to the assignment's overview. `source` is the encoded assignment in the URL. */
 const getHome = ({ source }: Props['route']) => ({
   label: t('Back to the assignment'),
   fragment: assignmentUrlFragment(source),
@@ -37,11 +43,12 @@ export function AssignedLessonPage({
 }: Props & { lesson: Lesson }) {
   const { source, stepNumber } = route
   const { student } = submission
+  // The 0-based index of the furthest step (page) seen, which can limit how far ahead the student may jump.
   const [furthestIndex, setFurthestIndex] = useState(() => loadFurthestIndex(assignment, student, lesson.id))
   const onStepChange = useCallback(
-    (step: number) => {
-      replaceUrlFragment(assignmentUrlFragment(source, lesson.id, step))
-      setFurthestIndex(saveSeenIndex(assignment, student, lesson.id, step - 1))
+    (newStepNumber: number) => {
+      replaceUrlFragment(assignmentUrlFragment(source, lesson.id, newStepNumber))
+      setFurthestIndex(saveSeenIndex(assignment, student, lesson.id, newStepNumber - 1))
     },
     [source, assignment, student, lesson],
   )
@@ -78,12 +85,13 @@ export function AssignedPractice({
   onAnswer,
   kind,
 }: Props & { kind: PracticeKind }) {
+  // A slot is the ID and seed of one of this student's questions.
   const slots = getAssignmentVariant(assignment, submission.student).practice.filter(
     (slot) => slot.kind === kind,
   )
-  const number = clampStepNumber(route.stepNumber, slots.length)
+  const questionNumber = clampStepNumber(route.stepNumber, slots.length)
   useNotice(describeMissingStep(route.stepNumber, slots.length))
-  const { id, seed } = slots[number - 1] as PracticeSlot
+  const { id, seed } = slots[questionNumber - 1] as PracticeSlot
   const question = useMemo(() => generatePracticeQuestion(kind, seed), [kind, seed])
   const fragments = slots.map((_, i) => assignmentUrlFragment(route.source, kind, i + 1))
   return (
@@ -91,7 +99,7 @@ export function AssignedPractice({
       question={question}
       answer={submission.answers[id] ?? null}
       onAnswer={(answer) => onAnswer(id, answer)}
-      series={{ ...placeInSeries(fragments, number - 1, getHome(route)), isAssigned: true }}
+      series={{ ...placeInSeries(fragments, questionNumber - 1, getHome(route)), isAssigned: true }}
     />
   )
 }

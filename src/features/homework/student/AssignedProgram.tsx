@@ -14,12 +14,16 @@ import {
 import type { SubmittedProgram } from '../data/program.ts'
 
 interface Props extends Omit<BuildRaftOptions, 'initialSource'> {
-  /** The URL fragment of the assignment. */
+  /** The URL fragment of the assignment's overview, to which the Back button leads. */
   readonly overview: string
+  /** The student's best version, which has passed the most stages of tests, or `undefined` if there is no code yet. */
   readonly program: SubmittedProgram | undefined
 }
 
-/** Build Raft without its examples and solution. Load it lazily, since it holds the editor. */
+/**
+ * The programming exercise Build Raft as homework, without its examples and solution. Import this component lazily,
+ * since it includes the code editor.
+ */
 export function AssignedProgram({ overview, program, ...options }: Props) {
   const header = (
     <SiteHeader>
@@ -33,9 +37,11 @@ export function AssignedProgram({ overview, program, ...options }: Props) {
   return <BuildRaftPage options={{ ...options, initialSource: STARTER_PROGRAM }} header={header} />
 }
 
+/** Puts the best version's `source` back in the editor. Hidden while the editor already holds that text. */
 function RestoreButton({ source }: { source: string }) {
   const session = useProgramSession()
-  if (useProgramState((state) => state.source === source)) return null
+  const isInEditor = useProgramState((state) => state.source === source)
+  if (isInEditor) return null
   const restore = () => {
     session.replace(source)
     showToast(t('The code was replaced. The menu beside Run can restore it.'))

@@ -10,7 +10,7 @@ import { type RejectedFile, readResultFile } from '../data/grading.ts'
 import { describeConflicts, describeOutdatedFile, RESULT_FILE_PROBLEM_TEXT } from '../data/report-text.ts'
 import { getProgramId, importSubmission } from '../state/storage.ts'
 
-/** The grading page's advice for this problem is addressed to the teacher. */
+/** Why a file cannot be loaded. The usual advice for a damaged file addresses the teacher, so it is replaced. */
 const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
   ...RESULT_FILE_PROBLEM_TEXT,
   damaged: t('This result file is damaged. Save it again in the browser where you did the work.'),
@@ -22,7 +22,10 @@ interface Props {
   readonly onLoad: (student: string) => void
 }
 
-/** Lets a student continue from result files, which can be picked or dropped anywhere on the page. */
+/**
+ * Lets a student continue homework from *result files*, which hold the work that they saved elsewhere. The files can be
+ * picked, or dropped anywhere on the page, and are merged with the work in this browser.
+ */
 export function LoadResultButton({ assignment, onLoad }: Props) {
   const { input, choose } = useFileInput((...files) => void load(files), {
     multiple: true,
@@ -31,7 +34,7 @@ export function LoadResultButton({ assignment, onLoad }: Props) {
   const load = async (files: readonly File[]) => {
     for (const graded of await Promise.all(files.map((file) => readResultFile(assignment, file)))) {
       if ('problem' in graded) return showToast(PROBLEM_TEXT[graded.problem], 'bad')
-      const { toast } = uiStore.getState()
+      const toastBeforeImport = uiStore.getState().toast
       const { submission, conflicts } = importSubmission(assignment, graded)
       const { student } = submission
       onLoad(student)
@@ -39,8 +42,8 @@ export function LoadResultButton({ assignment, onLoad }: Props) {
         listEarlierPrograms(getProgramId(assignment, student)).length > 0
           ? [t('The menu beside Run can restore other versions of your code.')]
           : []
-      // Do not hide a warning that the answers could not be stored.
-      if (uiStore.getState().toast === toast)
+      // If importing has shown a toast, it is a warning that the answers could not be stored. Do not replace it.
+      if (uiStore.getState().toast === toastBeforeImport)
         showToast(
           joinSentences(
             t('Loaded the work of {student}.', { student }),

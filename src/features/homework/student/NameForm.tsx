@@ -15,19 +15,24 @@ interface Props {
   readonly onSubmit: (student: string) => void
 }
 
-/** Asks who is working. Offers the names used in this browser, and asks before starting over under a similar one. */
+/**
+ * Asks for the student's name before they start on homework. The name determines their questions and where their
+ * answers are saved, so a different spelling starts over. The form therefore offers the names already used in this
+ * browser, and asks for confirmation if a new name resembles one of them.
+ */
 export function NameForm({ assignment, onSubmit }: Props) {
-  const saved = useMemo(() => listSavedStudents(assignment), [assignment])
+  const savedNames = useMemo(() => listSavedStudents(assignment), [assignment])
   const [name, setName] = useState('')
   /** The saved names that resemble the one that was just submitted. */
   const [similar, setSimilar] = useState<readonly string[]>([])
-  const isAsking = similar.length > 0
+  const isConfirming = similar.length > 0
   const submit = () => {
     const normalized = normalizeStudentName(name)
     if (normalized === '') return showToast(t('Enter your name to start.'))
-    const isKnown = saved.some((other) => normalizeStudentName(other) === normalized)
-    const found = isKnown || isAsking ? [] : createSimilarNameFinder(saved)(name)
-    if (found.length > 0) setSimilar(found)
+    const isKnown = savedNames.some((savedName) => normalizeStudentName(savedName) === normalized)
+    // Submitting a second time confirms the new name.
+    const matches = isKnown || isConfirming ? [] : createSimilarNameFinder(savedNames)(name)
+    if (matches.length > 0) setSimilar(matches)
     else onSubmit(sanitizeDisplayName(name))
   }
   return (
@@ -38,9 +43,9 @@ export function NameForm({ assignment, onSubmit }: Props) {
         submit()
       }}
     >
-      {saved.length > 0 && (
+      {savedNames.length > 0 && (
         <section className="button-row homework-names" aria-label={t('Names used in this browser')}>
-          {saved.map((student) => (
+          {savedNames.map((student) => (
             <Button
               key={student}
               variant={similar.includes(student) ? 'primary' : 'plain'}
@@ -64,7 +69,7 @@ export function NameForm({ assignment, onSubmit }: Props) {
           }}
         />
       </label>
-      {isAsking && (
+      {isConfirming && (
         <p role="alert">
           <b>
             {t(
@@ -80,8 +85,8 @@ export function NameForm({ assignment, onSubmit }: Props) {
         )}
       </p>
       <div className="button-row">
-        <Button variant={isAsking ? 'plain' : 'primary'} singleClick onClick={submit}>
-          {isAsking ? t('Start as a new student') : t('Start')}
+        <Button variant={isConfirming ? 'plain' : 'primary'} singleClick onClick={submit}>
+          {isConfirming ? t('Start as a new student') : t('Start')}
         </Button>
         <LoadResultButton assignment={assignment} onLoad={onSubmit} />
       </div>

@@ -1,3 +1,7 @@
+// What a student sees after opening a homework link. The assignment's *items* are lessons, generated practice
+// questions, *challenges* (steering a cluster to a goal) and the programming exercise Build Raft. The student's work so
+// far, the *submission*, is saved in the browser, and downloaded as a result file to hand in.
+
 import { Check } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -71,6 +75,10 @@ const Notices = ({ assignment }: { assignment: Assignment }) => (
   </>
 )
 
+/**
+ * Shows the item that the route names, or else the overview. Every change is written to storage and then read back.
+ * @param props.onSwitch Changes who is working. `null` returns to the form that asks for a name.
+ */
 function StudentWork({
   assignment,
   route,
@@ -79,7 +87,7 @@ function StudentWork({
 }: Props & { student: string; onSwitch: (student: string | null) => void }) {
   const [submission, setSubmission] = useState(() => loadSubmission(assignment, student))
   useEffect(() => {
-    // The same student may be working in another tab.
+    // The same student may be working in another tab, whose changes arrive as `storage` events.
     const reload = () => setSubmission(loadSubmission(assignment, student))
     addEventListener('storage', reload)
     return () => removeEventListener('storage', reload)
@@ -88,13 +96,13 @@ function StudentWork({
     saveFirstAnswer(assignment, student, id, answer)
     setSubmission(loadSubmission(assignment, student))
   }
-  const onLoad = (owner: string) => {
-    setSubmission(loadSubmission(assignment, owner))
-    onSwitch(owner)
+  const onLoad = (fileStudent: string) => {
+    setSubmission(loadSubmission(assignment, fileStudent))
+    onSwitch(fileStudent)
   }
-  const shared = { assignment, route, submission, onAnswer }
+  const itemProps = { assignment, route, submission, onAnswer }
   const lesson = assignment.lessons.find(({ id }) => id === route.item)
-  if (lesson !== undefined) return <AssignedLessonPage {...shared} lesson={lesson} />
+  if (lesson !== undefined) return <AssignedLessonPage {...itemProps} lesson={lesson} />
   const challenge = assignment.challenges.find(({ id }) => id === route.item)
   if (challenge !== undefined) {
     const answerKey = getAnswerKey(assignment, student, challenge.id)
@@ -129,7 +137,7 @@ function StudentWork({
     )
   }
   const practice = assignment.practice.find(({ kind }) => kind === route.item)
-  if (practice !== undefined) return <AssignedPractice {...shared} kind={practice.kind} />
+  if (practice !== undefined) return <AssignedPractice {...itemProps} kind={practice.kind} />
   return (
     <Overview
       assignment={assignment}
@@ -157,10 +165,8 @@ function Overview({
 }: Props & { submission: Submission; onLoad: (student: string) => void; onSignOut: () => void }) {
   const grade = useMemo(() => gradeSubmission(assignment, submission), [assignment, submission])
   const { student } = submission
-  const open = ({ kind, id, marks }: ItemGrade) => {
-    const step = kind === 'practice' ? marks.findIndex(({ isAnswered }) => !isAnswered) + 1 : 1
-    navigate(assignmentUrlFragment(route.source, id, Math.max(1, step)))
-  }
+  const open = (item: ItemGrade) =>
+    navigate(assignmentUrlFragment(route.source, item.id, getStartNumber(item)))
   return (
     <PageLayout title={assignment.title}>
       <Notices assignment={assignment} />
@@ -225,11 +231,19 @@ function Overview({
   )
 }
 
+/** Returns the 1-based page at which to open an item: the first unanswered practice question, or else the start. */
+function getStartNumber({ kind, marks }: ItemGrade): number {
+  if (kind !== 'practice') return 1
+  const unansweredIndex = marks.findIndex(({ isAnswered }) => !isAnswered)
+  return unansweredIndex === -1 ? 1 : unansweredIndex + 1
+}
+
 function describeProgress({ kind, id, marks, score, total }: ItemGrade): string {
   if (kind === 'program') return t('Stages passed: {score} of {total}', { score, total })
   if (kind === 'challenge')
     return score === 1 ? t('Solved') : t('Not solved yet. You can try as often as you like.')
   if (total === 0) return t('Ungraded')
+  // Each mark is one possible point. The point for finishing a lesson is reported apart from its questions.
   const completion = marks.find((mark) => mark.id === getCompletionId(id))
   const questions = tallyMarks(marks.filter((mark) => mark !== completion))
   return [

@@ -7,7 +7,10 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import type { Assignment } from '../data/assignment.ts'
 import { type Submission, serializeResultFile } from '../data/result-file.ts'
 
-/** Downloads the file that a student hands in, and says what to do with it. A frame may block the download silently. */
+/**
+ * Downloads the file that a student hands in as homework, and says what to do with it. Inside an iframe, the browser
+ * may block the download silently, so the work is not marked as saved there.
+ */
 export function downloadResultFile(assignment: Assignment, submission: Submission, score: number): void {
   const name = `${toFileNameStem(`${assignment.title} ${submission.student}`) ?? 'homework'}.result.json`
   downloadFile(name, serializeResultFile(assignment, submission, score))
