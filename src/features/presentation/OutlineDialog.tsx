@@ -6,7 +6,10 @@ import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { LessonOutline } from '#ui/lesson/navigation/LessonOutline.tsx'
 
-/** The outline of the presentation, in the audience window or the speaker window. It closes after a jump. */
+/**
+ * Lists the steps (slides) of the lesson being presented, and closes once the presenter picks one to jump to. It opens
+ * on the projector or in the speaker's notes window, with the focus on the current step.
+ */
 export function OutlineDialog() {
   const presented = useStore(presentedLessonStore)
   const body = useRef<HTMLDivElement>(null)

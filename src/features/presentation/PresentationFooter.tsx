@@ -1,3 +1,6 @@
+// The row of controls at the foot of a slide in present mode: playback and actions for the slide's simulated cluster,
+// any buttons of the current slide, and navigation between slides, which the code calls *steps*.
+
 import { ArrowLeft, ArrowRight, ChevronUp, X } from 'lucide-react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { endDetour, startDetour } from '#services/lesson-player/lesson-state.ts'
@@ -23,10 +26,11 @@ interface Props {
   readonly typedStep: string
   /** False while an experiment, text or the title slide takes the cluster's place. */
   readonly hasCluster: boolean
+  /** What to offer once the lesson is finished, if anything. */
   readonly endAction: LessonEndAction | null
 }
 
-/** The presenter's controls, in one row at the foot of the slide. Those on the right never move. */
+/** Renders the presenter's controls. The navigation buttons on the right keep their places from slide to slide. */
 export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useLessonState((state) => state.lesson.title) || formatScenarioTitle(name)
@@ -59,7 +63,10 @@ export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) 
   )
 }
 
-/** What only the current slide offers, if anything. */
+/**
+ * The buttons that belong to the current slide, if any. A *detour* shows another scenario, such as the consequence of a
+ * wrong answer, and then returns to the slide.
+ */
 function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
   const run = useRun()
   const isAtTitle = useLessonState((state) => state.isAtTitle)
@@ -71,17 +78,21 @@ function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
   return <QuestionActions onDetour={(scenario) => startDetour(run, scenario)} />
 }
 
-/** Its arrows are those of the keys, because ‹ and › step through the run. */
+/**
+ * The buttons that change slides, the Tools menu and the exit. Back and Next are drawn as ← and →, like their keys,
+ * because ‹ and › already move through the simulation.
+ */
 function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
   const run = useRun()
   const { lesson, isAtTitle } = useLessonState((state) => state)
   const nextLabel = useRunState(() => getPresentationNextLabel(run))
   const stepIndex = useStepIndex()
-  const position = `${isAtTitle ? 0 : stepIndex + 1} / ${lesson.steps.length}`
+  const stepNumber = isAtTitle ? 0 : stepIndex + 1
+  const position = `${stepNumber} / ${lesson.steps.length}`
   const quiet = { variant: 'quiet', hideShortcut: true } as const
   return (
     <div className="presentation-navigation">
-      {/* Without slides, the playback buttons do the same. */}
+      {/* Without slides, Back and Next would only duplicate the playback buttons. */}
       {lesson.steps.length > 0 && (
         <>
           <CommandButton {...quiet} command="presentation.back" label={tInContext('previous step', 'Back')}>

@@ -1,3 +1,7 @@
+// Present mode, as the audience sees it on the projector. Each *step* (page) of a lesson is a slide, usually with a
+// live simulation, the *run*. The presenter uses a clicker (a presentation remote), the keyboard, or a second window
+// with notes, the *speaker window*.
+
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
@@ -34,26 +38,31 @@ import './presentation.css'
 export function PresentationView({ endAction }: { endAction: LessonEndAction | null }) {
   usePresentationZoom()
   const run = useRun()
+  // The first call of each getter starts watching the lesson: one plays the slides that set a goal, and the other
+  // records the answers that Back shows again.
   useEffect(() => {
     getGoalPlayer(run)
     getShownAnswers(run)
   }, [run])
   const step = useCurrentStep()
   const hasCluster = useLessonState(showsCluster)
-  const typed = usePresentationCommands({ hasCluster })
-  const hasSpeaker = useSpeakerWindowConnection()
+  const typedStep = usePresentationCommands({ hasCluster })
+  const hasSpeakerWindow = useSpeakerWindowConnection()
   const activity = usePresenterActivity()
   const isBlank = useUiState(isScreenBlank)
   useIdling(hasCluster)
-  // An experiment has its own main landmark.
-  const Main = useLessonState(isOutsideSteps) || step?.experiment === undefined ? 'main' : 'div'
+  const isTitleOrEnd = useLessonState(isOutsideSteps)
+  // An experiment renders its own <main> landmark, and a page must have only one.
+  const Main = isTitleOrEnd || step?.experiment === undefined ? 'main' : 'div'
+  // CSS fades the controls by this value. With a speaker window, merely moving the pointer does not bring them back.
+  const effectiveActivity = hasSpeakerWindow && activity === 'pointer' ? 'idle' : activity
   return (
-    <div className="presentation" data-activity={hasSpeaker && activity === 'pointer' ? 'idle' : activity}>
+    <div className="presentation" data-activity={effectiveActivity}>
       <Main className="presentation-slide">
         <LiveSlide />
         {hasCluster && <ScreenReaderAnnouncer />}
       </Main>
-      <PresentationFooter typedStep={typed} hasCluster={hasCluster} endAction={endAction} />
+      <PresentationFooter typedStep={typedStep} hasCluster={hasCluster} endAction={endAction} />
       <LessonPreloader />
       <ToastRegion />
       <DialogAndFileDropOverlays />
@@ -65,6 +74,7 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
 /** Loads what later steps need, so that the lecture can finish without a connection or a service worker. */
 function LessonPreloader() {
   useEffect(() => void preloadSlideParts(), [])
+  // During a detour to another scenario, `detourFrom` holds the lesson that is being presented.
   const hasExperiment = useLessonState((state) =>
     (state.detourFrom ?? state).lesson.steps.some(({ experiment }) => experiment !== undefined),
   )
@@ -96,7 +106,10 @@ function LiveSlide() {
   )
 }
 
-/** The details of the latest event, or why the run has stopped, and the way back to a lesson that has been left. */
+/**
+ * Replaces a slide's text while the simulation is away from the slide's position. Shows the details of the latest event
+ * or why the run has stopped and, if the presenter has changed the run, a button back to the lesson.
+ */
 function EventText() {
   const run = useRun()
   const isSuspended = useIsLessonSuspended()

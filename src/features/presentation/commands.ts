@@ -4,7 +4,10 @@ import { togglePresenting } from '#services/ui-state/ui-store.ts'
 
 const group = 'presentation'
 
-/** The keyboard commands of presentation mode. Most get their handler from the view being presented. */
+/**
+ * The commands of present mode, with their keys and their labels in the shortcut help. A *step* is a slide. A command
+ * without `run` gets its handler from the view that is being presented.
+ */
 export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   {
     id: 'presentation.toggle',
@@ -26,6 +29,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   { id: 'dialog.outline', label: t('Show the outline'), keys: ['o'], group },
   {
     id: 'presentation.goToStep',
+    // The presenter types any slide's number and then Enter. The help shows 12 as an example.
     label: t('Go to step 12'),
     keys: [...'0123456789'],
     helpKeys: ['12+Enter'],

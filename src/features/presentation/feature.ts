@@ -3,7 +3,7 @@ import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyComponent, lazyDialog } from '#ui/lazy/lazy-component.tsx'
 import { PRESENTATION_COMMANDS } from './commands.ts'
 
-/** Registers presentation mode (the projector view) and its remote control from the speaker-notes window. */
+/** Registers present mode, which shows a lesson as slides on a projector. Its views are downloaded on first use. */
 export const presentationFeatureModule: FeatureModule = {
   commands: PRESENTATION_COMMANDS,
   dialogs: {
@@ -14,6 +14,7 @@ export const presentationFeatureModule: FeatureModule = {
       () => import('./PresentationView.tsx').then((module) => module.PresentationView),
       { onCancel: stopPresenting },
     ),
+    // For a view that replaces the slides, such as the What if comparison, and must still obey the presenter's remote.
     remoteControl: lazyComponent(() =>
       import('./speaker/connection.ts').then((module) => module.SpeakerWindowConnection),
     ),

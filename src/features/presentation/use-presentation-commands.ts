@@ -1,3 +1,6 @@
+// The keyboard of present mode in the projector's window. A *step* is a slide of the lesson, and the *run* is the
+// simulation that the slide shows.
+
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getLessonStore, isLessonSuspended, returnToStep } from '#services/lesson-player/lesson-state.ts'
@@ -12,22 +15,26 @@ import { createSlideKeyBindings } from './control/slide-keys.ts'
 import { useTypedStep } from './control/use-typed-step.ts'
 import { openSpeakerWindow } from './speaker/connection.ts'
 
-/** An experiment or a slide of text hides the cluster, so the commands that act on a cluster are off. */
+/**
+ * The keyboard options for a slide that shows text or an experiment instead of a cluster. Of the app-wide commands,
+ * only these stay on, and an experiment's focused control keeps the keys that it needs.
+ */
 const SCOPE_WITHOUT_CLUSTER = {
   only: ['presentation.toggle', 'dialog.qrCode', 'page.cancel'],
   focusOwnsKey: experimentControlOwnsKey,
 } as const
 
-/**
- * Binds the keyboard commands of presentation mode. Returns the digits typed so far to jump to a step.
- */
+/** Binds the keyboard commands of present mode. Returns the digits typed so far to jump to a step. */
 export function usePresentationCommands({ hasCluster }: { hasCluster: boolean }): string {
   const run = useRun()
-  const { typed, bindings } = useTypedStep((stepNumber) => goToPresentationStep(run, stepNumber))
+  const { typed, bindings: typedStepBindings } = useTypedStep((stepNumber) =>
+    goToPresentationStep(run, stepNumber),
+  )
   const prefersSingleEvents = usePrefersSingleEvents()
   const next = () => advancePresentation(run)
   const back = () => goBackInPresentation(run)
   const hasSteps = () => getLessonStore(run).getState().lesson.steps.length > 0
+  // The presenter leaves the lesson by changing the slide's run, such as by crashing a server.
   const hasLeftLesson = () => isLessonSuspended(run, getLessonStore(run).getState())
   useKeyboardCommands({
     ...(!hasCluster && SCOPE_WITHOUT_CLUSTER),
@@ -38,7 +45,8 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
       { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
       { id: 'presentation.speakerWindow', run: openSpeakerWindow },
       ...(hasCluster && prefersSingleEvents ? SINGLE_EVENT_BINDINGS : []),
-      ...bindings,
+      ...typedStepBindings,
+      // Escape first clears any selection or tool. With none, it undoes the presenter's changes to the slide.
       {
         id: 'page.cancel',
         enabled: () => hasLeftLesson() && !hasActiveRingToolOrSelection(run),

@@ -3,7 +3,10 @@ import { t } from '#core/i18n/translate.ts'
 import { StepButton } from '#ui/cluster/playback/StepButton.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 
-/** Steps and plays the run on a slide, in either window. It names no shortcuts, because those keys change slides. */
+/**
+ * The ‹, Play and › buttons for a slide's simulation, on the projector and in the speaker's notes window. Their usual
+ * shortcuts are not shown, because the arrow keys and Space change slides in present mode.
+ */
 export function PlaybackButtons({ isPlaying }: { readonly isPlaying: boolean }) {
   return (
     <>

@@ -13,20 +13,26 @@ import { HarmButton } from '#ui/lesson/question/DecisionFeedback.tsx'
 import { MajorityFollowUps } from '#ui/lesson/question/MajorityPicker.tsx'
 
 /**
- * The presenter's buttons for the current question: a goal's own moves, or what follows up on an answer. Most
- * questions have none.
- * @param props.onDetour Plays a run that follows up on the answer.
+ * The presenter's buttons for the question on the current slide. Most kinds of question have none, except:
+ * - `decide` (act in a server's place) offers a run in which the wrong decision does harm.
+ * - `majorities` (pick two majorities) offers runs that follow up on the picks.
+ * - A *goal* (steer the cluster to some state) offers its moves.
+ * @param props.onDetour Plays such a run, after which the presentation returns to this slide.
  */
 export function QuestionActions({ onDetour }: { readonly onDetour: (scenario: Scenario) => void }) {
   const question = useCurrentStep()?.question
   const goal = useLessonState(getOpenGoal)
-  if (!useIsAtStep()) return null
+  const isAtStep = useIsAtStep()
+  if (!isAtStep) return null
   if (question?.kind === 'decide') return <HarmButton onSelect={onDetour} />
   if (question?.kind === 'majorities') return <MajorityFollowUps question={question} onFollow={onDetour} />
   return goal && <GoalMoves goal={goal} />
 }
 
-/** The moves that a goal names. Those that it allows for any server or link are made as in the simulator. */
+/**
+ * A menu of the specific moves that a goal lists, such as crashing one particular server. Moves that the goal allows on
+ * any server or link are not in the menu, because the presenter makes them on the cluster's picture.
+ */
 function GoalMoves({ goal }: { readonly goal: GoalQuestion }) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)

@@ -1,4 +1,9 @@
-// How the clicker, the outline and the speaker window move through a presentation.
+// How Next, Back and jumps move through a lesson in present mode. They come from a clicker (a presentation remote), the
+// keyboard, the outline or the speaker's notes window.
+//
+// Each *step* of the lesson is a slide, and most show a position in a simulation, the *run*. Two things can temporarily
+// take a slide's place: a *detour*, which shows other steps and then returns, and a *comparison* of two runs side by
+// side. A lesson that only *explains a scenario* is a list of notes on the user's own run.
 
 import { useEffect, useEffectEvent, useMemo } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -36,12 +41,12 @@ import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { getShownAnswers } from './shown-answers.ts'
 
 /**
- * Handles the "Next" command: moves to the next step, or else plays to the next caption. It stops at the end of a lesson, so
- * that one press too many does not take the audience somewhere else.
+ * Handles the "Next" command: reveals the slide's answer, moves to the next step, or else plays to the next caption. It
+ * stops at the end of a lesson, so that one press too many does not take the audience somewhere else.
  */
 export function advancePresentation(run: Run): void {
   if (leaveTitleSlide(run)) return
-  if (isTryingSomething(run)) return returnToSlide(run)
+  if (hasDepartedFromSlide(run)) return returnToSlide(run)
   if (revealAnswerOrAdvance(run)) return
   if (isAtOrSeekingStep(run, getLessonStore(run).getState())) finishLesson(run)
   else void stepPlayback(run, 1)
@@ -50,9 +55,10 @@ export function advancePresentation(run: Run): void {
 /** Handles the "Back" command, which retraces what "Next" has shown, answers included, back to the title slide. */
 export function goBackInPresentation(run: Run): void {
   const state = getLessonStore(run).getState()
-  if (isTryingSomething(run)) return returnToSlide(run)
+  if (hasDepartedFromSlide(run)) return returnToSlide(run)
   if (goBackThroughAnswer(run, state)) return
   if (!explainsScenario(state.lesson) && returnToTitleSlide(run)) return
+  // If there is no earlier step, Back rewinds the simulation instead. A step without a `scene` has none to rewind.
   if (getCurrentStep(state)?.scene === null) goToAdjacentStep(run, -1)
   else stepLessonOrPlayback(run, -1)
 }
@@ -62,9 +68,11 @@ function goBackThroughAnswer(run: Run, state: LessonState): boolean {
   const { lesson, index, isFinished, isAnswerRevealed, isAnimating } = state
   if (!isAnimating && !isAtOrSeekingStep(run, state)) return false
   if (isAnswerRevealed && !isFinished) {
+    // Jumping to the current step resets its question.
     void jumpToStep(run, index)
     return true
   }
+  // On the closing slide, `index` is still that of the last step.
   const previousIndex = isFinished ? index : index - 1
   const previous = lesson.steps[previousIndex]
   const answer = previous && getShownAnswers(run).get(previous)
@@ -75,21 +83,23 @@ function goBackThroughAnswer(run: Run, state: LessonState): boolean {
 
 /** A slide that a presentation is about to show. Plain data, which can be sent to another window. */
 export interface UpcomingSlide {
+  /** The 0-based index of the step. */
   readonly index: number
+  /** Whether the slide shows the step, the step with its answer revealed, or the end of the lesson. */
   readonly kind: 'step' | 'answer' | 'end'
   /** Whether `index` is that of the step to which a detour returns. */
   readonly endsDetour?: true
 }
 
-/** Returns the slide at which `advancePresentation` will come to rest, or `null` if there is no further one. */
+/** Predicts the slide that `advancePresentation` will lead to. Returns `null` if there is no further one. */
 export function getUpcomingSlide(run: Run): UpcomingSlide | null {
   const state = getLessonStore(run).getState()
   const { lesson, index, isAnswerRevealed, detourFrom } = state
   if (lesson.steps.length === 0 || state.isFinished) return null
-  if (staysAtStep(run, state)) return { index, kind: isAnswerRevealed ? 'answer' : 'step' }
+  if (nextShowsCurrentStep(run, state)) return { index, kind: isAnswerRevealed ? 'answer' : 'step' }
   if (hasUnrevealedAnswer(state) && isAtOrSeekingStep(run, state)) return { index, kind: 'answer' }
-  const next = getReachedStepIndex(run, state) + 1
-  if (next < lesson.steps.length) return { index: next, kind: 'step' }
+  const nextIndex = getReachedStepIndex(run, state) + 1
+  if (nextIndex < lesson.steps.length) return { index: nextIndex, kind: 'step' }
   if (detourFrom === null) return { index, kind: 'end' }
   return {
     index: detourFrom.index,
@@ -99,38 +109,42 @@ export function getUpcomingSlide(run: Run): UpcomingSlide | null {
 }
 
 /** Whether "Next" shows the current step, because something else covers it or playback has yet to get there. */
-function staysAtStep(run: Run, state: LessonState): boolean {
+function nextShowsCurrentStep(run: Run, state: LessonState): boolean {
   const comparison = activeComparison()
-  // The comparison that answers a what-if question leads on to the next step.
+  // A comparison that is titled with the step's question is the answer to it, so Next goes on to the following step.
+  // From any other comparison, Next returns to the current step.
   if (comparison !== null) return comparison.title !== getCurrentStep(state)?.question?.text
-  return state.isAtTitle || state.isAnimating || state.attempt?.phase === 'showing' || isTryingSomething(run)
+  const isPlayingGoalSolution = state.attempt?.phase === 'showing'
+  return state.isAtTitle || state.isAnimating || isPlayingGoalSolution || hasDepartedFromSlide(run)
 }
 
 /** Returns what `advancePresentation` will do, as the label of its button. */
 export function getPresentationNextLabel(run: Run): string {
   const state = getLessonStore(run).getState()
   if (state.isAtTitle) return t('Start')
-  return isTryingSomething(run) ? t('Back to the lesson') : getNextLabel(state, isAtStep(run, state))
+  return hasDepartedFromSlide(run) ? t('Back to the lesson') : getNextLabel(state, isAtStep(run, state))
 }
 
 /**
- * Whether the presenter has acted on a slide's cluster, has begun to, or has played it to another moment. A clicker's
- * two keys then both return, so that no slide is skipped.
+ * Whether the presenter has acted on a slide's cluster, has begun to, or has played it to another position. Next and
+ * Back then both return to the slide, so that no slide is skipped.
  */
-function isTryingSomething(run: Run): boolean {
+function hasDepartedFromSlide(run: Run): boolean {
   const state = getLessonStore(run).getState()
-  const hasBegun =
+  if (state.lesson.steps.length === 0) return false
+  const hasBegunAction =
     run.state.getState().tool !== 'select' || getWaitingActionsStore(run).getState().actions.length > 0
-  // A scenario's own steps are only marks in its run, which the presenter may leave behind.
-  const isElsewhere =
-    !explainsScenario(state.lesson) &&
-    !state.isAnimating &&
-    !state.isSeeking &&
-    !isAtOrSeekingStep(run, state)
+  const isAttemptingGoal = state.attempt?.phase === 'trying'
   return (
-    state.lesson.steps.length > 0 &&
-    (hasBegun || isElsewhere || isLessonSuspended(run, state) || state.attempt?.phase === 'trying')
+    hasBegunAction || hasPlayedAwayFromStep(run, state) || isLessonSuspended(run, state) || isAttemptingGoal
   )
+}
+
+function hasPlayedAwayFromStep(run: Run, state: LessonState): boolean {
+  // A scenario's own steps are only bookmarks in its run, so the presenter is free to play past them.
+  if (explainsScenario(state.lesson)) return false
+  const isMovingToStep = state.isAnimating || state.isSeeking
+  return !isMovingToStep && !isAtOrSeekingStep(run, state)
 }
 
 /** Shows the current slide as it was before the presenter acted on its cluster. */
@@ -142,25 +156,26 @@ export function returnToSlide(run: Run): void {
 
 /** Jumps to a step (1-based) of the presentation, out of any title slide, comparison or detour. */
 export function goToPresentationStep(run: Run, stepNumber: number): void {
-  leaveOverlays(run)
+  leaveComparison(run)
   endDetour(run)
   void jumpToStep(run, stepNumber - 1)
 }
 
-/** Plays a lesson that the presentation lacks. Stepping past either of its ends returns to the current step. */
+/** Plays another lesson from a step (1-based). Moving past either of its ends returns to the current step. */
 function showDetour(run: Run, detour: Lesson, stepNumber: number): void {
-  leaveOverlays(run)
+  leaveComparison(run)
   const store = getLessonStore(run)
   const { lesson, index } = getMainLesson(store.getState())
   void startLesson(run, detour, stepNumber - 1)
   store.setState({ detourFrom: { lesson, index } })
 }
 
-function leaveOverlays(run: Run): void {
+/** Closes the comparison, if one is open. Its view handles the Back command by closing. */
+function leaveComparison(run: Run): void {
   if (activeComparison() !== null) executeUiCommand(run, 'presentation.back')
 }
 
-/** Returns the steps of the presentation itself, even during a detour. */
+/** Returns the lesson being presented and the index of its current step, even during a detour. */
 export const getMainLesson = (state: LessonState): NonNullable<LessonState['detourFrom']> =>
   state.detourFrom ?? state
 
@@ -182,7 +197,8 @@ export function useOfferPresentedLesson(onJump: (stepNumber: number) => void): v
         sections,
         stepNumber,
         goToStep,
-        // Elsewhere, the run may hold the user's own scenario, which a detour would replace.
+        // Detours are offered only on a lesson's page. On other pages, the run may hold the user's own scenario, which
+        // a detour would replace.
         showDetour: currentRoute().kind === 'lesson' ? (...detour) => showDetour(run, ...detour) : undefined,
       },
       true,

@@ -3,12 +3,16 @@ import type { ViewCommandHandler } from '#services/commands/command.ts'
 interface SlideNavigation {
   readonly next: () => void
   readonly back: () => void
+  /** Whether there are any steps (slides). A plain simulation can be presented without them. */
   readonly hasSteps: () => boolean
-  /** Whether the presenter has changed the slide's run. Space then pauses and plays it. */
+  /** Whether the presenter has changed the slide's simulation, such as by crashing a server. */
   readonly hasLeftLesson: () => boolean
 }
 
-/** Returns the bindings with which the arrows and Space change slides in both windows. Otherwise they control playback. */
+/**
+ * Returns the key bindings with which ←, → and Space change slides in present mode. While a binding is disabled, its
+ * key has its usual job of controlling playback. So Space pauses and plays a simulation that the presenter has changed.
+ */
 export const createSlideKeyBindings = ({
   next,
   back,

@@ -1,3 +1,6 @@
+// Handles a *clicker*, the handheld presentation remote that sends Page Down and Page Up. A presenter who holds one
+// cannot easily move the focus or press Escape, so these keys must work wherever the focus is.
+
 import { useEffect } from 'react'
 import { closeDialog, isScreenBlank, isSideDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeShortcut } from '#ui/extensions/command-table.ts'
@@ -6,8 +9,8 @@ import { wasFocusedByPointer } from '#ui/keyboard/focus.ts'
 import { controlOwnsKey, isKeyEventInsideElement } from '#ui/keyboard/use-keyboard-commands.ts'
 
 /**
- * Gives a clicker's keys to the presentation, even if a click has left the focus in a slider, a log or a field.
- * If a QR code or a drawer is open, they close it instead.
+ * While mounted, sends a clicker's keys to the presentation, even if a click has left the focus in a slider, a log or a
+ * field. If the QR code or a side dialog is open, the keys close it instead.
  */
 export function useClicker(): void {
   const run = useRun()
@@ -16,9 +19,9 @@ export function useClicker(): void {
       const key = toClickerKey(event)
       if (key === null) return
       const { dialog } = uiStore.getState()
-      // Menus and other dialogs are opened with a pointer or keyboard at hand, and scroll with these keys.
-      const scrolls = dialog !== null && dialog !== 'qrCode' && !isSideDialog(dialog)
-      if (scrolls || isScreenBlank() || isKeyEventInsideElement(event, '[role=menu]')) return
+      // Menus and all other dialogs keep these keys for scrolling. Whoever opened one has a mouse or keyboard at hand.
+      const isScrollingDialogOpen = dialog !== null && dialog !== 'qrCode' && !isSideDialog(dialog)
+      if (isScrollingDialogOpen || isScreenBlank() || isKeyEventInsideElement(event, '[role=menu]')) return
       event.preventDefault()
       event.stopPropagation()
       if (dialog === null) executeShortcut(run, key)
@@ -29,7 +32,10 @@ export function useClicker(): void {
   }, [run])
 }
 
-/** Some clickers send ↓ and ↑, which count unless the focused control needs them. */
+/**
+ * Returns the clicker key that an event stands for, or `null`. Some clickers send ↓ and ↑ instead, so those count too,
+ * unless the focused control needs them.
+ */
 function toClickerKey(event: KeyboardEvent): 'PageDown' | 'PageUp' | null {
   const { key, ctrlKey, metaKey, altKey, shiftKey } = event
   if (ctrlKey || metaKey || altKey || shiftKey) return null
@@ -38,6 +44,7 @@ function toClickerKey(event: KeyboardEvent): 'PageDown' | 'PageUp' | null {
   return key === 'ArrowDown' ? 'PageDown' : 'PageUp'
 }
 
+/** Whether the focused element uses ↓ and ↑ itself. A menu's button does only if it was focused by keyboard. */
 const needsArrowKeys = (event: KeyboardEvent): boolean =>
   controlOwnsKey(event) ||
   isKeyEventInsideElement(event, '[type=radio], table, .dialog.side') ||

@@ -4,18 +4,18 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { useLessonPlayback } from '#ui/hooks/use-lesson-state.ts'
 
 /**
- * Keeps playback running on a slide whose cluster only exchanges heartbeats, so that it does not look frozen. This
- * idling stops when `isVisible` turns false or the component unmounts.
+ * Keeps playback running on a slide whose cluster only exchanges heartbeats, so that it does not look frozen. This is
+ * called *idling*. It stops when the cluster is hidden or the component unmounts.
  */
-export function useIdling(isVisible: boolean): void {
+export function useIdling(isClusterVisible: boolean): void {
   const run = useRun()
   const canStart = useLessonPlayback(canStartIdling)
   useEffect(() => {
-    if (isVisible && canStart) startIdling(run)
-  }, [run, isVisible, canStart])
+    if (isClusterVisible && canStart) startIdling(run)
+  }, [run, isClusterVisible, canStart])
   // Stopping needs its own effect. Starting makes `canStart` false, so a cleanup above would stop the idling at once.
   useEffect(() => {
-    if (!isVisible) return
+    if (!isClusterVisible) return
     return () => stopIdling(run)
-  }, [run, isVisible])
+  }, [run, isClusterVisible])
 }

@@ -6,25 +6,32 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { getMainLesson } from './navigation.ts'
 
+/** How long after the last digit an unconfirmed number is discarded. */
 const STEP_NUMBER_TIMEOUT_MS = 4000
+const MAX_DIGITS = 3
 
 /**
- * Lets the presenter type a step's number and then Enter, which calls `onJump` if the step exists. Returns the digits so
- * far, and the bindings to pass to `useKeyboardCommands`.
+ * Lets the presenter jump to a step (slide) by typing its 1-based number and then Enter, which calls `onJump` if the
+ * step exists. Returns the digits typed so far, and the bindings to pass to `useKeyboardCommands`.
  */
 export function useTypedStep(onJump: (stepNumber: number) => void): {
   readonly typed: string
   readonly bindings: readonly ViewCommandHandler[]
 } {
   const [typed, setTyped] = useState('')
-  const length = useLessonState((state) => getMainLesson(state).lesson.steps.length)
+  const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
   const jump = () => {
-    if (Number(typed) <= length) return onJump(Number(typed))
-    showToast(t('{length, plural, one {There is only # step.} other {There are only # steps.}}', { length }))
+    if (Number(typed) <= stepCount) return onJump(Number(typed))
+    showToast(
+      t('{length, plural, one {There is only # step.} other {There are only # steps.}}', {
+        length: stepCount,
+      }),
+    )
   }
-  // Any other key than a digit ends the number. Enter and Escape are consumed here, regardless of focus.
+  // While a number is being typed, any key but a digit or a modifier ends it. Enter jumps and Escape cancels, and
+  // neither reaches the focused control.
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
-    if (isModifierKey(event.key) || /^\d$/.test(shortcutFromKeyEvent(event) ?? '')) return
+    if (isModifierKey(event.key) || isDigitKey(event)) return
     setTyped('')
     if (event.defaultPrevented || (event.key !== 'Enter' && event.key !== 'Escape')) return
     event.preventDefault()
@@ -46,11 +53,17 @@ export function useTypedStep(onJump: (stepNumber: number) => void): {
     bindings: [
       {
         id: 'presentation.goToStep',
-        enabled: () => length > 0,
-        run: (_, digit = '') => setTyped((before) => (before + digit).replace(/^0+/, '').slice(-3)),
+        enabled: () => stepCount > 0,
+        run: (_, digit = '') => setTyped((before) => appendDigit(before, digit)),
       },
       // When a clicked button has the focus, the command handler sees Enter before the listener above does.
       { id: 'presentation.goToStep', keys: ['Enter'], enabled: () => typed !== '', run: jump },
     ],
   }
 }
+
+const isDigitKey = (event: KeyboardEvent): boolean => /^\d$/.test(shortcutFromKeyEvent(event) ?? '')
+
+/** Appends a digit to a number, drops leading zeros, and keeps only the last `MAX_DIGITS` digits. */
+const appendDigit = (digits: string, digit: string): string =>
+  (digits + digit).replace(/^0+/, '').slice(-MAX_DIGITS)

@@ -1,3 +1,6 @@
+// Chooses what present mode shows: the title slide, the lesson's current *step* (page) or the closing slide. The
+// projector and the speaker's notes window both use it.
+
 import type { ReactNode } from 'react'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -11,20 +14,23 @@ import { getRecapText } from '#ui/slide/slide-text.ts'
 
 const END_TITLE = t('The end')
 
-/** Whether the closing slide is shown. The user's own scenario has none, and stays in view to go on with. */
+/**
+ * Whether the closing slide is shown. If the steps only explain the user's own scenario, there is no closing slide, and
+ * the cluster stays in view so that the presenter can go on with it.
+ */
 const isAtEnd = ({ isFinished, lesson }: LessonState): boolean => isFinished && !explainsScenario(lesson)
 
 /** Whether the title slide or the closing slide takes the place of the current step. */
 export const isOutsideSteps = (state: LessonState): boolean => state.isAtTitle || isAtEnd(state)
 
-/** Whether the presented slide has a cluster to act on. */
+/** Whether the presented slide has a cluster to act on. A step without a `scene` (a scenario to simulate) has none. */
 export const showsCluster = (state: LessonState): boolean =>
   getCurrentStep(state)?.scene !== null && !isOutsideSteps(state)
 
 interface Props {
   /** The size in CSS pixels below which text does not go. */
   readonly minFontSize: number
-  /** The line of text while the picture shows another moment than the step's. */
+  /** Replaces the step's text while the simulation is at another position than the step's. */
   readonly eventText?: ReactNode
   /** Takes the place of the step's picture. */
   readonly picture?: ReactNode
@@ -33,19 +39,16 @@ interface Props {
 }
 
 /**
- * The slide that the audience sees: the title, the current step or the end. Away from the steps, the latest event takes
- * the place of the words.
+ * The slide that the audience sees. While the simulation is away from the step's position, a description of the latest
+ * event replaces the step's title and text.
  */
 export function PresentedSlide({ eventText, ...slide }: Props) {
   const state = useLessonState((state) => state)
-  const isAway = !useShowsStep() && !state.isSeeking
+  const isAwayFromStep = !useShowsStep() && !state.isSeeking
   if (state.isAtTitle) return <TitleSlide {...state.lesson} />
   if (isAtEnd(state)) return <EndSlide minFontSize={slide.minFontSize} />
-  const replacement = isAway
-    ? { title: <EventTitle />, text: eventText }
-    : state.isFinished
-      ? { title: <h2>{END_TITLE}</h2>, text: null }
-      : undefined
+  if (isAwayFromStep) return <Slide {...slide} replacement={{ title: <EventTitle />, text: eventText }} />
+  const replacement = state.isFinished ? { title: <h2>{END_TITLE}</h2>, text: null } : undefined
   return <Slide {...slide} replacement={replacement} />
 }
 
@@ -54,7 +57,7 @@ function EventTitle() {
   return headline !== '' && <h2>{headline}</h2>
 }
 
-/** Follows the last step. It has the lesson's recap, unless that step is a summary of its own. */
+/** The closing slide. It shows the lesson's recap, unless there is none or the last step is already a page of text. */
 function EndSlide({ minFontSize }: Pick<Props, 'minFontSize'>) {
   const lesson = useLessonState((state) => state.lesson)
   const text = getRecapText(lesson)

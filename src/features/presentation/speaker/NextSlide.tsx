@@ -1,3 +1,6 @@
+// The preview of the next slide in the speaker's notes window. Most slides show a simulation, so the preview is
+// simulated in a worker of its own and then *frozen*: turned into a `Run` that holds one state and does not play.
+
 import { useEffect, useRef, useState } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -20,24 +23,30 @@ const SLIDE_SIZE = { width: 1280, height: 720 }
 
 /** A still picture of what the next press will show. A screen reader gets its title. */
 export function NextSlide({ upcoming }: { readonly upcoming: UpcomingSlide }) {
-  const { index, kind, endsDetour } = upcoming
+  // If Next ends a detour to another scenario, the slide belongs to the lesson that the detour interrupted.
+  const { endsDetour } = upcoming
   const lesson = useLessonState((state) => (endsDetour ? getMainLesson(state) : state).lesson)
   const frozen = useFrozenSlide(lesson, upcoming)
-  const frame = useRef<HTMLDivElement>(null)
-  const scale = useElementSize(frame, {}).width / SLIDE_SIZE.width
-  const title =
-    kind === 'end' ? t('The end') : kind === 'answer' ? t('Answer') : getSlideText({ lesson, index }).title
+  const container = useRef<HTMLDivElement>(null)
+  const scale = useElementSize(container, {}).width / SLIDE_SIZE.width
+  const title = getSlideTitle(lesson, upcoming)
   return (
     <section className="speaker-upcoming" aria-label={t('Next')}>
       <h2>{t('Next')}</h2>
       <p className="visually-hidden">
         <MarkupText text={title} />
       </p>
-      <div className="speaker-upcoming-frame" ref={frame} inert aria-hidden="true">
+      <div className="speaker-upcoming-frame" ref={container} inert aria-hidden="true">
         <div style={{ ...SLIDE_SIZE, scale: `${scale}` }}>{frozen && <FrozenSlide run={frozen} />}</div>
       </div>
     </section>
   )
+}
+
+function getSlideTitle(lesson: Lesson, { index, kind }: UpcomingSlide): string {
+  if (kind === 'end') return t('The end')
+  if (kind === 'answer') return t('Answer')
+  return getSlideText({ lesson, index }).title
 }
 
 function FrozenSlide({ run }: { readonly run: Run }) {
@@ -49,7 +58,10 @@ function FrozenSlide({ run }: { readonly run: Run }) {
   )
 }
 
-/** Simulates a slide in a worker of its own. Returns the previous one meanwhile, and `null` at first or on failure. */
+/**
+ * Returns the frozen run of a slide. While that is being simulated, returns the previous slide's run. Returns `null`
+ * before the first one is ready, and if the simulation fails.
+ */
 function useFrozenSlide(lesson: Lesson, { index, kind }: UpcomingSlide): Run | null {
   const [simulator, setSimulator] = useState<Run | null>(null)
   const [frozen, setFrozen] = useState<Run | null>(null)

@@ -9,12 +9,16 @@ import type { PresenterCommand } from './channel.ts'
 import '#ui/lesson/question/step-content.css'
 
 interface Props {
-  /** Whether the audience window is playing. This window's own run only follows it. */
+  /** Whether the projector's simulation is playing. This window's copy stays paused, and only follows its position. */
   readonly isPlaying: boolean
+  /** Sends a command to the projector's window. */
   readonly send: (command: PresenterCommand) => void
 }
 
-/** The bars below the speaker's slide. They have the controls of the audience window's footer. */
+/**
+ * The bars below the slide in the speaker's notes window, with the same controls for the slide's cluster as the
+ * projector's footer. Renders nothing if the slide has no cluster.
+ */
 export function SpeakerActions({ isPlaying, send }: Props) {
   if (!useLessonState(showsCluster)) return null
   return (

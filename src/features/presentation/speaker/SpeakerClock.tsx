@@ -4,10 +4,13 @@ import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 
 const SECOND_MS = 1000
 const STORAGE_KEY = 'whitewater.speakerClock'
-/** The clock is gone while either window reloads. After a longer absence, the next lecture has begun. */
+/**
+ * The clock unmounts while the speaker's or the projector's window reloads, and its timer continues afterward. If it
+ * was gone for this long, a new lecture is assumed, and the timer starts over.
+ */
 const MAX_ABSENCE_MS = 5 * 60 * SECOND_MS
 
-/** Shows the elapsed lecture time, which a click resets, and the time of day. */
+/** Shows the speaker the elapsed lecture time, which a click resets, and the time of day. */
 export function SpeakerClock() {
   const [startedAt, setStartedAt] = useState(loadStartTime)
   const [now, setNow] = useState(() => Date.now())
@@ -19,9 +22,9 @@ export function SpeakerClock() {
     () => void safeSessionStorage.set(STORAGE_KEY, JSON.stringify({ startedAt, shownAt: now })),
     [startedAt, now],
   )
-  const seconds = Math.max(0, Math.floor((now - startedAt) / SECOND_MS))
-  const elapsed = `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, '0')}`
-  const time = new Date(now).toLocaleTimeString(activeCatalog().locale, {
+  // Just after a reset, `startedAt` is later than `now` until the next tick.
+  const elapsedSeconds = Math.max(0, Math.floor((now - startedAt) / SECOND_MS))
+  const timeOfDay = new Date(now).toLocaleTimeString(activeCatalog().locale, {
     hour: '2-digit',
     minute: '2-digit',
     hourCycle: 'h23',
@@ -29,15 +32,22 @@ export function SpeakerClock() {
   return (
     <div className="speaker-clock">
       <button type="button" title={t('Reset the timer')} onClick={() => setStartedAt(Date.now())}>
-        {elapsed}
+        {formatMinutesAndSeconds(elapsedSeconds)}
       </button>
-      <span>{time}</span>
+      <span>{timeOfDay}</span>
     </div>
   )
 }
 
-/** Returns when the timer that this window has just shown was started, or else the present time. */
+/** Returns the saved start time if the clock was on screen recently, or else the present, in ms since the epoch. */
 function loadStartTime(): number {
   const saved = safeSessionStorage.getJson(STORAGE_KEY) as { startedAt: number; shownAt: number } | null
   return saved !== null && Date.now() - saved.shownAt < MAX_ABSENCE_MS ? saved.startedAt : Date.now()
+}
+
+/** Formats a duration such as 605 seconds as "10:05". */
+function formatMinutesAndSeconds(totalSeconds: number): string {
+  const minutes = Math.floor(totalSeconds / 60)
+  const seconds = String(totalSeconds % 60).padStart(2, '0')
+  return `${minutes}:${seconds}`
 }

@@ -1,3 +1,6 @@
+// The part of the speaker's window that the audience must not see: the notes for the current *step* (slide), and the
+// answer to its question.
+
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { formatAnswer } from '#content/lessons/answer-text.ts'
@@ -19,8 +22,12 @@ import { formatSolution } from '#ui/lesson/goal/goal-actions.ts'
 import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
 
 interface Props {
+  /** Whether the presenter has left the lesson to try something out. The answer is hidden meanwhile. */
   readonly isSuspended: boolean
-  /** Whether the projector shows a dialog, such as the QR code. The presenter is then told if the lesson's web page is outdated. */
+  /**
+   * Whether the projector shows a dialog, such as the QR code. A warning then appears if the web page on which the
+   * lesson is published is outdated.
+   */
   readonly hasDialog: boolean
 }
 
@@ -67,29 +74,34 @@ export function SpeakerNotes({ isSuspended, hasDialog }: Props) {
   )
 }
 
-/** Says if a saved lesson's web page is outdated. That takes the lesson's text, which the audience window does not send. */
+/**
+ * Warns if the published web page of a saved lesson is outdated. Detecting that requires the lesson's Markdown, which
+ * the projector's window does not send, so this component loads the saved lessons itself.
+ */
 function PageWarning({ lesson }: { readonly lesson: Lesson }) {
   useEffect(watchSavedLessons, [])
+  // Renders again when the pages that `findHostedPage` searches change.
   useStore(hostedPagesStore)
   const saved = useStore(savedLessonStore, ({ all }) => all?.find(({ id }) => id === lesson.savedId))
   const warning = saved && findHostedPage(lesson)?.warning
   return warning ? <p className="notice">{warning}</p> : null
 }
 
-/** Returns the answer that the question's author wrote and its explanation, in the markup of steps. */
+/** Returns the answer that the question's author wrote and its explanation, as markup. Paragraphs may be empty. */
 function listAnswerParagraphs(question: Question): string[] {
-  // An open question has no correct option, so every option is listed.
-  if (question.kind === 'choice')
-    return question.options
-      .filter((_, i) => i === (question.right ?? i))
-      .map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
+  if (question.kind === 'choice') {
+    // An open question has no correct option, so every option is listed.
+    const options = question.options.filter((_, i) => question.right === null || i === question.right)
+    // The replacement drops the separator of an option that has no reply.
+    return options.map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
+  }
   const correct = findCorrectAnswer(question)
   const answer =
     question.kind === 'goal' ? formatSolution(question) : correct && formatAnswer(question, correct)
   return [answer ? `**${answer}**` : '', question.reply]
 }
 
-/** Simulates each server's election in the speaker window's own run. */
+/** Answers a "who can win?" question by simulating each server's election, without affecting the projector. */
 function ElectionWinners({ step }: { readonly step: LessonStep }) {
   const forecasts = useElectionForecasts(step)
   if (forecasts === null) return <p>{t('Simulating the elections…')}</p>

@@ -1,3 +1,7 @@
+// The *speaker window*, which a presenter keeps on their own screen while the *audience window* is on the projector.
+// The audience window is in charge. It sends its status over a channel, and this window reproduces the slide in a
+// simulation (`Run`) of its own and sends commands back. A *step* is a slide of the lesson.
+
 import { ChevronLeft, ChevronRight, ListTree, MonitorOff, Search } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -33,6 +37,7 @@ import './speaker.css'
 /** How long the speaker window waits for a status message before it treats the presentation as closed. */
 const DISCONNECT_TIMEOUT_MS = 4000
 
+/** The smallest text in this window's reduced copy of the slide. */
 const MIN_FONT_SIZE_PX = 11
 
 /** The speaker window: mirrors the slide, shows notes, answers and the next slide, and controls the presentation. */
@@ -47,17 +52,17 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
     pausePlayback(mirror)
     mirror.player.start()
     mirror.start()
-    let timeout = 0
-    const opened = mirrorPresentation(mirror, presentationId, (next) => {
-      clearTimeout(timeout)
-      timeout = window.setTimeout(() => setStatus(null), DISCONNECT_TIMEOUT_MS)
-      setStatus(next)
+    let disconnectTimer: number | undefined
+    const newChannel = mirrorPresentation(mirror, presentationId, (newStatus) => {
+      clearTimeout(disconnectTimer)
+      disconnectTimer = window.setTimeout(() => setStatus(null), DISCONNECT_TIMEOUT_MS)
+      setStatus(newStatus)
     })
     setRun(mirror)
-    setChannel(opened)
+    setChannel(newChannel)
     return () => {
-      clearTimeout(timeout)
-      opened.close()
+      clearTimeout(disconnectTimer)
+      newChannel.close()
       mirror.close()
     }
   }, [presentationId])
@@ -120,13 +125,15 @@ function SpeakerControls({
   const { isBlank, isSuspended, nextLabel, hasDialog } = status
   const stepNumber = useLessonState(getPresentedStepNumber)
   const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
-  const goToStep = (step: number) => send({ kind: 'goToStep', stepNumber: step })
+  const goToStep = (target: number) => send({ kind: 'goToStep', stepNumber: target })
   useOfferPresentedLesson(goToStep)
-  const { typed, bindings } = useTypedStep(goToStep)
+  const { typed, bindings: typedStepBindings } = useTypedStep(goToStep)
   useClicker()
-  const remote = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
-  const next = remote('presentation.next')
-  const back = remote('presentation.back')
+  /** Returns a binding that runs a command in the audience window. */
+  const forwardCommand = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
+  const next = forwardCommand('presentation.next')
+  const back = forwardCommand('presentation.back')
+  // While the debugger is open, the arrow keys move by single simulator events, as in the audience window.
   const singleEventBindings = usePrefersSingleEvents()
     ? SINGLE_EVENT_BINDINGS.filter(({ id }) => status.commands.includes(id))
     : []
@@ -141,11 +148,11 @@ function SpeakerControls({
         hasSteps,
         hasLeftLesson: () => isSuspended,
       }),
-      ...singleEventBindings.map((binding) => ({ ...binding, ...remote(binding.id) })),
-      ...bindings,
+      ...singleEventBindings.map((binding) => ({ ...binding, ...forwardCommand(binding.id) })),
+      ...typedStepBindings,
       ...status.commands
         .filter((id) => !runsInSpeakerWindow(id) && id !== 'presentation.speakerWindow')
-        .map(remote),
+        .map(forwardCommand),
       { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
     ],
   })

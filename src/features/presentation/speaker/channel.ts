@@ -1,3 +1,9 @@
+// The messages between the two browser windows of a presentation: the *audience window* on the projector, and the
+// *speaker window* with the presenter's notes.
+//
+// The speaker window connects by sending `hello`. From then on, the audience window sends its status, from which the
+// speaker window reproduces the slide, and the speaker window sends the presenter's commands back.
+
 import type { Episode } from '#analysis/episodes/episode.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
@@ -9,18 +15,21 @@ import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import type { PersistentDebuggerTab } from '#ui/hooks/debugger-state.ts'
 import type { UpcomingSlide } from '../control/navigation.ts'
 
-/**
- * The presentation's current state, sent from the audience (projector) window to the speaker-notes window.
- */
+/** The presentation's current state, sent from the audience window to the speaker window. */
 export interface PresentationStatus {
   /** The scenario being presented, or `null` if it is unchanged since the previous message. */
   readonly scenario: Scenario | null
+  /** How far the scenario has been simulated. */
   readonly position: StoredPosition
   readonly playback: PlaybackStatus
-
-  /** Where playback is while the presenter is stepping, or while it is inside an event. */
+  /**
+   * The exact place at which playback has stopped, if the presenter is using the ‹ and › buttons or playback is partway
+   * through showing an event. `position` cannot express that. Otherwise `null`. Unrelated to a lesson's steps.
+   */
   readonly step: Rest | null
-  /** The tab that is chosen in the debugger pane. If there is one, the arrows move by single events. */
+  /**
+   * The open tab of the debugger pane, or `null` if it is closed. While it is open, the arrows move by single events.
+   */
   readonly debuggerTab: PersistentDebuggerTab | null
   /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */
   readonly lessonState: LessonState | null
@@ -31,7 +40,9 @@ export interface PresentationStatus {
   readonly upcoming: UpcomingSlide | null
   /** Whether the presenter has left the lesson to experiment. */
   readonly isSuspended: boolean
+  /** Whether the presenter has blanked the projector. */
   readonly isBlank: boolean
+  /** Whether a dialog is open in the audience window. */
   readonly hasDialog: boolean
   /** The commands that can run in the audience window now. */
   readonly commands: readonly UiCommandId[]
@@ -46,8 +57,9 @@ export type PresenterCommand =
   | { readonly kind: 'command'; readonly id: UiCommandId }
   | { readonly kind: 'closeDialog' }
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
-  /** A use of the speaker window's seek bar. Both windows have the same schedule, and so the same viewing times. */
+  /** A seek to a time on the seek bar, in ms of playback. Both windows compute the same times for a run. */
   | { readonly kind: 'seek'; readonly viewingMs: number }
+  /** Plays a stretch that the seek bar marks, such as an election, again. */
   | ({ readonly kind: 'replay' } & Pick<Episode, 'start' | 'end'>)
   /** An answer that was entered on the speaker window's picture. */
   | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)
@@ -70,19 +82,21 @@ export interface SpeakerWindowChannel<Out> {
 
 /**
  * Opens a BroadcastChannel between a presentation's audience window and its speaker window.
- * @param side The window at the other end.
+ * @param recipient The window at the other end.
+ * @param presentationId Keeps the windows of different presentations apart.
+ * @param onMessage Called with each message that is addressed to this end.
  */
-export function openSpeakerWindowChannel<Side extends keyof Inboxes>(
-  side: Side,
-  id: string,
-  onMessage: (message: Inboxes[Exclude<keyof Inboxes, Side>]) => void,
-): SpeakerWindowChannel<Inboxes[Side]> {
-  const channel = new BroadcastChannel(`whitewater-speaker-${id}`)
+export function openSpeakerWindowChannel<Recipient extends keyof Inboxes>(
+  recipient: Recipient,
+  presentationId: string,
+  onMessage: (message: Inboxes[Exclude<keyof Inboxes, Recipient>]) => void,
+): SpeakerWindowChannel<Inboxes[Recipient]> {
+  const channel = new BroadcastChannel(`whitewater-speaker-${presentationId}`)
   channel.onmessage = ({ data }) => {
-    if (data.to !== side) onMessage(data.message)
+    if (data.to !== recipient) onMessage(data.message)
   }
   return {
-    send: (message) => channel.postMessage({ to: side, message }),
+    send: (message) => channel.postMessage({ to: recipient, message }),
     close: () => channel.close(),
   }
 }

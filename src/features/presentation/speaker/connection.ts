@@ -1,3 +1,7 @@
+// The projector's end of the connection to the *speaker window*, a pop-up with the presenter's notes. The projector's
+// window (the *audience window*) owns the simulation, or *run*. It publishes its status for the speaker window to
+// mirror, and executes the commands that come back.
+
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -38,8 +42,8 @@ import { useClicker } from '../control/use-clicker.ts'
 import { openSpeakerWindowChannel, type PresentationStatus, type PresenterCommand } from './channel.ts'
 
 /**
- * Lets the speaker-notes window, the outline and a clicker control the current run. Returns whether that window
- * has connected.
+ * Lets the speaker window, the outline and a clicker (a presentation remote) control the current run. Returns whether
+ * the speaker window has connected.
  */
 export function useSpeakerWindowConnection(): boolean {
   const run = useRun()
@@ -50,13 +54,13 @@ export function useSpeakerWindowConnection(): boolean {
   return hasSpeaker
 }
 
-/** Renders nothing. While mounted, lets the speaker-notes window control the current run. */
+/** Renders nothing. While mounted, lets the speaker window control the current run. */
 export function SpeakerWindowConnection(): null {
   useSpeakerWindowConnection()
   return null
 }
 
-/** The presentation's ID must survive a reload for the speaker window to reconnect. */
+/** The sessionStorage key of the ID that pairs the two windows. It is stored so that they reconnect after a reload. */
 const PRESENTATION_ID_KEY = 'whitewater.hall'
 
 function getPresentationId(): string {
@@ -65,7 +69,7 @@ function getPresentationId(): string {
   return id
 }
 
-/** Opens the speaker window as a pop-up. Tells the user if the browser blocks it. */
+/** Opens the speaker window as a pop-up. Shows an error if the browser blocks it. */
 export function openSpeakerWindow(): void {
   if (!openPopup(speakerWindowUrlFragment(getPresentationId()), 'whitewater-speaker'))
     showToast(t('The browser blocked the window. Allow pop-ups for this page.'), 'bad')
@@ -73,36 +77,35 @@ export function openSpeakerWindow(): void {
 
 /** How often to check for a changed presentation status to send to the speaker window. */
 const POLL_INTERVAL_MS = 100
+/** How often an unchanged status is sent again, so that the speaker window knows that this one is still open. */
 const HEARTBEAT_INTERVAL_MS = 1000
 
 /** Publishes the run's status to the speaker window and executes its commands. Returns a cleanup function. */
 function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
   let isConnected = false
-  let lastSent: { status: Status; at: number; scenario: Scenario; lessonState: LessonState } | null = null
+  let lastSent: { status: Status; sentAtMs: number; scenario: Scenario; lessonState: LessonState } | null =
+    null
   const publish = () => {
     const { frame, scenario } = run.state.getState()
     if (!isConnected || frame === null) return
     const lessonState = getLessonStore(run).getState()
     const status = getStatus(run, run.player.currentPosition(frame))
+    // The scenario and the lesson are large, so `null` is sent in their place while they are unchanged.
     const changes = {
       scenario: scenario === lastSent?.scenario ? null : scenario,
       lessonState: lessonState === lastSent?.lessonState ? null : lessonState,
     }
     const now = performance.now()
-    if (
-      lastSent !== null &&
-      changes.scenario === null &&
-      changes.lessonState === null &&
-      now - lastSent.at < HEARTBEAT_INTERVAL_MS &&
-      dequal(status, lastSent.status)
-    )
-      return
+    const hasLargeChange = changes.scenario !== null || changes.lessonState !== null
+    const wasSentRecently = lastSent !== null && now - lastSent.sentAtMs < HEARTBEAT_INTERVAL_MS
+    if (!hasLargeChange && wasSentRecently && dequal(status, lastSent?.status)) return
     channel.send({ ...status, ...changes })
-    lastSent = { status, at: now, scenario, lessonState }
+    lastSent = { status, sentAtMs: now, scenario, lessonState }
   }
   const channel = openSpeakerWindowChannel('speaker', getPresentationId(), (command) => {
     isConnected = true
     if (command.kind === 'hello') {
+      // A speaker window that has just connected needs everything.
       lastSent = null
       onConnect()
     } else executeCommand(run, command)
@@ -136,7 +139,7 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
     case 'answer': {
       const { chosenAnswers, isAnswerRevealed } = command
       const state = store.getState()
-      // Only majorities can be picked again.
+      // A revealed answer is final, except in a question that asks for majorities, where servers can be picked again.
       if (!state.isAnswerRevealed || getCurrentStep(state)?.question?.kind === 'majorities')
         store.setState({ chosenAnswers, isAnswerRevealed })
       return
@@ -153,15 +156,10 @@ type Status = Omit<PresentationStatus, 'scenario' | 'lessonState'>
 
 function getStatus(run: Run, position: Status['position']): Status {
   const state = getLessonStore(run).getState()
-
-  const { stepping, stage, frame } = run.state.getState()
-  // Auto speed also stops inside events, and a crash from the speaker window must apply to what the audience sees.
-  const kind = stepping ?? (stage === undefined ? null : 'keyEvents')
-  const eventCount = position.skip === null ? undefined : frame?.eventCount
   return {
     position,
     playback: getPlaybackStatus(run),
-    step: kind && { kind, at: position.at, eventCount, stage },
+    step: getCurrentRest(run, position),
     debuggerTab: getDebuggerStore(run).getState().tab,
     nextLabel: getPresentationNextLabel(run),
     upcoming: getUpcomingSlide(run),
@@ -170,4 +168,19 @@ function getStatus(run: Run, position: Status['position']): Status {
     hasDialog: uiStore.getState().dialog !== null,
     commands: listUiCommandStates(run).flatMap(({ id, isEnabled }) => (isEnabled ? [id] : [])),
   }
+}
+
+/**
+ * Returns the *rest* at which playback is: a stop of the ‹ and › buttons, which can be at a *stage* partway through an
+ * event. Returns `null` if `position` is precise enough.
+ */
+function getCurrentRest(run: Run, position: Status['position']): Status['step'] {
+  const { stepping, stage, frame } = run.state.getState()
+  // Ordinary playback also pauses at stages. Those are reported too, so that an action in the speaker window, such as
+  // a crash, applies to exactly what the audience sees.
+  const kind = stepping ?? (stage === undefined ? null : 'keyEvents')
+  if (kind === null) return null
+  const isAfterAllEventsAtTime = position.skip === null
+  const eventCount = isAfterAllEventsAtTime ? undefined : frame?.eventCount
+  return { kind, at: position.at, eventCount, stage }
 }

@@ -1,3 +1,7 @@
+// The speaker's end of the connection between a presentation's two windows. The *audience window* on the projector owns
+// the simulation. The *speaker window* has a copy (`run`), which follows each status message. What the presenter does
+// to that copy is forwarded, and the audience window then repeats it.
+
 import { dequal } from 'dequal'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
@@ -24,17 +28,23 @@ export function mirrorPresentation(
   onStatus: (status: PresentationStatus) => void,
 ): SpeakerWindowChannel<PresenterCommand> {
   const store = getLessonStore(run)
-  let mirrored = store.getState()
+  let audienceState = store.getState()
   let isSuspended = false
   let playback: PlaybackStatus = 'pausedBySlide'
   setPausedStatusSource(run, () => playback)
-  // The run's scenario is a copy, so it is never the one in `opened`, and a lesson that has that counts as suspended.
-  const showLesson = () => store.setState({ ...mirrored, opened: isSuspended ? mirrored.opened : null }, true)
+  // A lesson counts as suspended (left to try something out) if the run's scenario is not the object in `opened`.
+  // Messages are copied, so here it never is. Clearing `opened` is therefore what marks the lesson as not suspended.
+  const showLesson = () =>
+    store.setState({ ...audienceState, opened: isSuspended ? audienceState.opened : null }, true)
   const channel = openSpeakerWindowChannel('audience', id, (status) => {
     if (status === 'ping') return channel.send({ kind: 'hello' })
-    const { lesson, ...progress } = status.lessonState ?? mirrored
-    // Every change of the state brings a new copy of the lesson.
-    mirrored = { ...progress, lesson: dequal(lesson, mirrored.lesson) ? mirrored.lesson : lesson }
+    const { lesson, ...progress } = status.lessonState ?? audienceState
+    // Each message with a lesson state brings a new copy of the lesson. Keep the old object if the two are equal,
+    // because lessons are compared by identity.
+    audienceState = {
+      ...progress,
+      lesson: dequal(lesson, audienceState.lesson) ? audienceState.lesson : lesson,
+    }
     isSuspended = status.isSuspended
     playback = status.playback
     showPosition(run, status)
@@ -45,25 +55,28 @@ export function mirrorPresentation(
   })
   const stopForwardingEdits = run.state.subscribe(({ operations }, before) => {
     if (operations === before.operations) return
-    // The lesson store has just started over with the new scenario.
+    // Opening or editing a scenario resets the lesson store, so restore the audience window's state.
     showLesson()
-    const step = operations.at(-1)
-    if (step === undefined || operations.length <= before.operations.length) return
-    channel.send({ kind: 'edit', step })
-    if (isSuspended || mirrored.attempt === null) return
-    // As in the audience window, a move toward a goal uses up the selection.
+    const edit = operations.at(-1)
+    if (edit === undefined || operations.length <= before.operations.length) return
+    channel.send({ kind: 'edit', step: edit })
+    const isMoveTowardGoal = !isSuspended && audienceState.attempt !== null
+    if (!isMoveTowardGoal) return
+    // As in the audience window, a move toward a slide's goal clears the selection and the tool.
     setSelection(run, null)
     resetRingTool(run)
   })
-  // An action that waits for a leader starts playback, which belongs to the audience window.
+  // An action that has to wait for a leader starts playback. Only the audience window may play, so pause this copy and
+  // start playback there.
   const stopForwardingPlay = run.state.subscribe(({ playing }) => {
     if (!playing || getWaitingActionsStore(run).getState().actions.length === 0) return
     pausePlayback(run)
     if (playback !== 'playing') channel.send({ kind: 'command', id: 'time.play' })
   })
   const stopForwardingAnswers = store.subscribe(({ lesson, chosenAnswers, isAnswerRevealed }, before) => {
-    const isChange = lesson === before.lesson && chosenAnswers !== before.chosenAnswers
-    if (isChange && chosenAnswers !== mirrored.chosenAnswers)
+    const hasAnswerChanged = lesson === before.lesson && chosenAnswers !== before.chosenAnswers
+    const cameFromAudienceWindow = chosenAnswers === audienceState.chosenAnswers
+    if (hasAnswerChanged && !cameFromAudienceWindow)
       channel.send({ kind: 'answer', chosenAnswers, isAnswerRevealed })
   })
   channel.send({ kind: 'hello' })
@@ -78,14 +91,19 @@ export function mirrorPresentation(
   }
 }
 
-function showPosition(run: Run, { scenario, position, step }: PresentationStatus): void {
-  const isSame =
+/**
+ * Brings `run` to the audience window's scenario and position. A *rest*, if the status has one, is a more exact place
+ * at which playback has stopped, possibly partway through an event.
+ */
+function showPosition(run: Run, { scenario, position, step: rest }: PresentationStatus): void {
+  const hasSameHistory =
     scenario === null ||
     dequal(pickSimulationConfig(scenario), pickSimulationConfig(run.state.getState().scenario))
-  if (!isSame) void run.open({ ...scenario, view: { ...scenario.view, ...position, selection: null } })
-  else if (step === null || run.records.knownTo < step.at) void run.player.seek(toRunPosition(position))
-  // A stage can be found only once its event has been simulated.
-  if (step !== null) run.withSettledFrame(() => void run.player.jumpToRest(step.kind, step))
+  // A rest can be found only once its event has been simulated, so seek first if the run has not gotten that far.
+  if (!hasSameHistory)
+    void run.open({ ...scenario, view: { ...scenario.view, ...position, selection: null } })
+  else if (rest === null || run.records.knownTo < rest.at) void run.player.seek(toRunPosition(position))
+  if (rest !== null) run.withSettledFrame(() => void run.player.jumpToRest(rest.kind, rest))
 }
 
 /** Returns the parts of a scenario that determine its history. */
