@@ -1,3 +1,9 @@
+// The full-screen QR code with which an audience opens what the presenter is showing.
+//
+// A link can contain a whole scenario or lesson, so its code may be too dense to scan from across a room. The dialog
+// then offers a *fallback*, which is a shorter link to something similar. If the lesson is published as a web page, the
+// code leads to that page instead.
+
 import { Dialog } from '@base-ui/react/dialog'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -27,9 +33,10 @@ import './qr-code-dialog.css'
 const MAX_DISPLAYED_URL_LENGTH = 100
 /** Extra keys that close the QR code dialog, including those of presentation remotes, which lack Escape. */
 const CLOSE_KEYS = /^(q|Page(Up|Down)|Arrow(Left|Right|Up|Down))$/
+/** In a text field, Q and the arrows are needed for typing. */
 const CLOSE_KEYS_IN_FIELD = /^Page(Up|Down)$/
 
-/** The button that switches to a fallback, and what the audience is then told. */
+/** For each kind of fallback, the label of the button that switches to it, and the note that the audience then sees. */
 const FALLBACK_TEXTS: Readonly<Record<QrCodeFallback['kind'], { label: string; note: string }>> = {
   'original scenario': {
     label: t('Show the QR code for the original scenario'),
@@ -56,12 +63,13 @@ export function QrCodeDialog() {
   const [fallback, setFallback] = useState<QrCodeFallback | null>(null)
   const [allowsDense, setAllowsDense] = useState(false)
   const popup = useRef<HTMLDivElement>(null)
-  const to = fallback?.to ?? target?.to ?? null
+  const fragment = fallback?.to ?? target?.to ?? null
   const isLocal = useLinkReach().kind === 'local'
   const page = target?.page
-  const url = page?.url ?? (to === null ? null : buildPublicUrl(to, { keepsLanguage: true }))
+  const url = page?.url ?? (fragment === null ? null : buildPublicUrl(fragment, { keepsLanguage: true }))
+  const worksOnlyOnThisComputer = isLocal && page === undefined
   const display: Display =
-    target === null || (isLocal && page === undefined) ? { kind: 'none' } : chooseDisplay(url, allowsDense)
+    target === null || worksOnlyOnThisComputer ? { kind: 'none' } : chooseDisplay(url, allowsDense)
   return (
     <Dialog.Root open onOpenChange={(open) => !open && close()}>
       <Dialog.Portal>
@@ -77,7 +85,7 @@ export function QrCodeDialog() {
             <QrCodeFigure code={display.code} url={page?.typedUrl ?? display.url} />
           )}
           <div className="qr-dialog-text">
-            <Heading key={to} to={to} />
+            <Heading key={fragment} fragment={fragment} />
             {fallback !== null && <p>{FALLBACK_TEXTS[fallback.kind].note}</p>}
             {page?.notice && <p>{page.notice}</p>}
             <Advice display={display} lacksImages={fallback === null && target?.lacksImages === true} />
@@ -107,11 +115,12 @@ export function QrCodeDialog() {
   )
 }
 
+/** Whether the dialog shows a code, and if not, why. */
 type Display =
   /** The link is still being built, or works only on this computer. */
   | { readonly kind: 'none' }
   | { readonly kind: 'code'; readonly url: string; readonly code: QrCode; readonly needsZoom: boolean }
-  /** `url` is `null` for a lesson that is too long even for a link. */
+  /** `url` is `null` for a lesson that is too long even for a link. `fitsInCode` means that a dense code exists. */
   | { readonly kind: 'too long'; readonly url: string | null; readonly fitsInCode: boolean }
 
 /** Shows a URL's code unless it is too dense to scan from across a room, which `allowsDense` overrides. */
@@ -139,7 +148,7 @@ function useQrCodeTarget(): QrCodeTarget | null {
     pausePlayback(run)
     let isCanceled = false
     getQrCodeTargetForRoute(run).then(
-      (found) => !isCanceled && setTarget(found),
+      (newTarget) => !isCanceled && setTarget(newTarget),
       () => {
         close()
         notifyChunkLoadError()
@@ -155,11 +164,12 @@ function useQrCodeTarget(): QrCodeTarget | null {
   return target
 }
 
-function Heading({ to }: { to: string | null }) {
+/** Shows the title of what a URL fragment opens and, if that has steps (slides), which one. */
+function Heading({ fragment }: { fragment: string | null }) {
   const [heading, setHeading] = useState<LinkHeading | null>(null)
   useEffect(() => {
-    if (to !== null) loadLinkHeading(to).then(setHeading, notifyChunkLoadError)
-  }, [to])
+    if (fragment !== null) loadLinkHeading(fragment).then(setHeading, notifyChunkLoadError)
+  }, [fragment])
   return (
     <>
       <Dialog.Title className="qr-dialog-title">{heading?.title ?? t('QR code')}</Dialog.Title>
@@ -172,9 +182,12 @@ function Heading({ to }: { to: string | null }) {
   )
 }
 
+/** Draws the code, and below it the URL, if the audience could type that in. */
 function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: string }) {
   const displayUrl = url.replace(/^https?:\/\//, '')
-  const isTypeable = displayUrl.length <= MAX_DISPLAYED_URL_LENGTH && !/#.*\./.test(displayUrl)
+  // Encoded content, unlike the ID of something built in, puts a period in the fragment.
+  const hasEncodedContent = /#.*\./.test(displayUrl)
+  const isTypeable = displayUrl.length <= MAX_DISPLAYED_URL_LENGTH && !hasEncodedContent
   return (
     <>
       <svg
@@ -195,7 +208,7 @@ function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: strin
   )
 }
 
-/** The audience sees this screen, so what only the presenter should know stays folded. */
+/** Warnings about the lesson's published page. They start collapsed, because the audience sees this screen. */
 function PresenterWarnings({ page: { warning, hasNotes } }: { readonly page: QrCodePage }) {
   if (warning === '' && !hasNotes) return null
   return (

@@ -4,10 +4,10 @@ import { parseRoute } from '#services/routing/routes.ts'
 import { clampStepNumber } from '#services/sharing/link-notices.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
 
-/** Tells the audience what a QR code opens. */
+/** The heading beside a QR code, which says what the code opens. */
 export interface LinkHeading {
   readonly title: string
-  /** The linked step (1-based) and the step count, or `null` if there are no steps. */
+  /** The linked step (a page of a lesson or scenario, 1-based) and the step count, or `null` if there are no steps. */
   readonly step: { readonly number: number; readonly total: number } | null
 }
 
@@ -20,10 +20,13 @@ export async function loadLinkHeading(fragment: string): Promise<LinkHeading | n
   if (route.kind === 'board') return { title: t('Log board'), step: null }
   if (route.kind === 'experiments') return { title: t('An experiment'), step: null }
   const content = await loadRouteContent(route)
+  // A string is an error message.
   if (typeof content === 'string') return null
   if (content.kind === 'scenario') {
     const { name, steps, view } = content.scenario
-    const number = Math.max(1, steps.findLastIndex(({ at }) => at <= view.at) + 1)
+    // The link opens at the simulated time `view.at`. Name the last step at or before that time, or else the first.
+    const reachedIndex = steps.findLastIndex(({ at }) => at <= view.at)
+    const number = reachedIndex === -1 ? 1 : reachedIndex + 1
     return {
       title: translateStoredName(name) || t('A Raft cluster'),
       step: steps.length === 0 ? null : { number, total: steps.length },
