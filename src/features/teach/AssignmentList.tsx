@@ -20,9 +20,14 @@ import {
 } from '../homework/index.ts'
 import { SavedRow } from './SavedRow.tsx'
 
-/** Lists the assignments that were handed out from this browser, with buttons to write or grade another. */
+/**
+ * The section of the Teach page that lists the homework handed out from this browser, with buttons to create or grade
+ * an assignment.
+ */
 export function AssignmentList() {
+  // The list is read only once, so a deleted assignment keeps its row and can be restored from it.
   const [assignments] = useState(listSavedAssignments)
+  // The encoded assignment that the Share dialog shows. It is set before the dialog opens.
   const [sharedLink, setSharedLink] = useState('')
   const isSharing = useUiState(({ dialog }) => dialog === 'shareAssignment')
   const share = ({ link }: SavedAssignment) => {

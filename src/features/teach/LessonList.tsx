@@ -1,3 +1,6 @@
+// The section of the Teach page that lists the lessons that the teacher has written. They are saved as Markdown, which
+// may have mistakes, so each row parses its lesson to show either its length or a warning.
+
 import { FolderOpen, Plus, Presentation } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
@@ -36,6 +39,7 @@ export function LessonList({ onShare }: Props) {
   const pickFile = useFilePicker()
   const { all, deleted, isPartial, unreadable } = useStore(savedLessonStore)
   useEffect(watchSavedLessons, [])
+  // `all` is `null` until storage has been read. Deleted lessons keep their rows, so that they can be restored.
   const rows = [...(all ?? []), ...deleted].sort((a, b) => b.savedAt - a.savedAt || a.id.localeCompare(b.id))
   return (
     <section aria-label={t('Your lessons')} aria-busy={all === null}>
@@ -91,6 +95,9 @@ export function presentLesson(id: string): void {
   navigate(lessonUrlFragment(id))
 }
 
+/** The `savedAt` of a lesson that was converted from an earlier version's storage without a date. */
+const UNKNOWN_SAVE_TIME = 0
+
 function LessonRow({
   saved,
   isDeleted,
@@ -98,8 +105,8 @@ function LessonRow({
 }: Props & { readonly saved: SavedLesson; readonly isDeleted: boolean }) {
   const { id, text, savedAt } = saved
   const summary = useSummary(saved)
-  const edited = savedAt === 0 ? '' : t('Edited {date}', { date: formatSavedAt(savedAt) })
-  const mistake = summary?.length === null ? summary.warning : null
+  const edited = savedAt === UNKNOWN_SAVE_TIME ? '' : t('Edited {date}', { date: formatSavedAt(savedAt) })
+  const mistake = summary?.lengthText === null ? summary.warning : null
   const share = async () => {
     const lesson = await trackWork(loadWrittenLesson(id)).catch(notifyChunkLoadError)
     if (typeof lesson === 'string') showToast(lesson, 'bad')
@@ -109,7 +116,7 @@ function LessonRow({
     <SavedRow
       title={peekLessonTitle(text)}
       fragment={lessonEditorUrlFragment(id)}
-      details={[summary?.length, edited].filter(Boolean).join(' · ')}
+      details={[summary?.lengthText, edited].filter(Boolean).join(' · ')}
       warning={summary?.warning ?? ''}
       isBusy={summary === null}
       isDeleted={isDeleted}
@@ -130,12 +137,16 @@ function LessonRow({
 }
 
 interface Summary {
-  /** `null` if the lesson has a mistake. */
-  readonly length: string | null
+  /** A description of the lesson's length, or `null` if the lesson has a mistake. */
+  readonly lengthText: string | null
+  /** The lesson's mistake, or else anything that the teacher should check. Empty if there is nothing. */
   readonly warning: string
 }
 
-/** Returns `null` at first. Reading a lesson can mean simulating it, so each is read in a task of its own. */
+/**
+ * Summarizes a lesson, and returns `null` until that is done. Parsing a lesson can involve simulating it, so each one
+ * is parsed in a timer task of its own, which keeps the page responsive.
+ */
 function useSummary({ text, included }: SavedLesson): Summary | null {
   const [summary, setSummary] = useState<Summary | null>(null)
   useEffect(() => {
@@ -145,16 +156,17 @@ function useSummary({ text, included }: SavedLesson): Summary | null {
   return summary
 }
 
+/** @param included Checksums of the built-in steps that the lesson includes, which reveal if an update changed them. */
 function summarize(text: string, included: SavedLesson['included']): Summary {
   const parsed = parseLessonFile(text)
   if (!parsed.ok)
     return {
-      length: null,
+      lengthText: null,
       warning: joinSentences(t('This lesson has a mistake.'), describeLessonMistake(parsed)),
     }
   const { lesson } = parsed
   return {
-    length: describeLessonLength(lesson),
+    lengthText: describeLessonLength(lesson),
     warning: describeIncludedChanges(included, lesson) || (lesson.notice ?? ''),
   }
 }

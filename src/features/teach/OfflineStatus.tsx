@@ -14,18 +14,16 @@ const LABELS = {
   unsupported: t('Offline use is not available in this browser'),
 }
 
-/** Saves the app for offline use, and says how that is going. */
+/** Starts saving the app for offline use when the Teach page opens, and shows the progress or what went wrong. */
 export function OfflineStatus() {
   const status = useStore(offlineStatusStore)
   useEffect(() => void saveAppOffline(), [])
+  const hasIcon = status.kind !== 'saving' && status.kind !== 'unknown'
   const Icon = status.kind === 'saved' ? CircleCheck : CloudOff
   return (
     <p className="teach-offline">
-      {status.kind === 'saving' ? (
-        <progress value={status.progress} aria-label={LABELS.saving} />
-      ) : (
-        status.kind !== 'unknown' && <Icon aria-hidden="true" />
-      )}
+      {status.kind === 'saving' && <progress value={status.progress} aria-label={LABELS.saving} />}
+      {hasIcon && <Icon aria-hidden="true" />}
       <span role="status">{LABELS[status.kind]}</span>
     </p>
   )

@@ -19,7 +19,10 @@ interface Props {
   readonly children: ReactNode
 }
 
-/** A saved lesson or assignment. A deleted one keeps its row, so that no other Delete button moves under the pointer. */
+/**
+ * A row for a saved lesson or assignment on the Teach page. A deleted one keeps its row, with an Undo button, so that
+ * the next row's Delete button does not move under the pointer.
+ */
 export function SavedRow({
   title,
   fragment,
@@ -39,7 +42,7 @@ export function SavedRow({
       </div>
       <fieldset className="button-row" aria-label={title}>
         {!isDeleted && children}
-        {/* Delete and Undo are one element, which keeps the keyboard focus. */}
+        {/* React reuses one element for Delete and Undo, so the keyboard focus stays on it. */}
         {isDeleted ? (
           <Button singleClick onClick={onRestore}>
             {t('Undo')}

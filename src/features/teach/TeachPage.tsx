@@ -15,12 +15,12 @@ import { LessonList, presentLesson } from './LessonList.tsx'
 import { OfflineStatus } from './OfflineStatus.tsx'
 import './teach.css'
 
-/** The page for teachers: the ready lectures, and the lessons and assignments that are saved in this browser. */
+/** The page for teachers: the built-in lectures, and the lessons and assignments that are saved in this browser. */
 export function TeachPage() {
-  const [shared, setShared] = useState<Lesson | null>(null)
+  const [lessonToShare, setLessonToShare] = useState<Lesson | null>(null)
   const isSharing = useUiState(({ dialog }) => dialog === 'shareLesson')
   const share = (lesson: Lesson) => {
-    setShared(lesson)
+    setLessonToShare(lesson)
     openDialog('shareLesson')
   }
   return (
@@ -43,7 +43,7 @@ export function TeachPage() {
         <AssignmentList />
       </div>
       <StorageNote />
-      {isSharing && shared !== null && <ShareLoadedLessonDialog lesson={shared} />}
+      {isSharing && lessonToShare !== null && <ShareLoadedLessonDialog lesson={lessonToShare} />}
     </PageLayout>
   )
 }
