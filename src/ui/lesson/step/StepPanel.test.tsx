@@ -104,7 +104,7 @@ function Player({
       hasTitleSlide={hasTitleSlide}
       summary={<p>Well done.</p>}
       requiresAnswer={!permissions.canSkipQuestions}
-      lastOpenStep={permissions.lastOpenIndex}
+      lastOpenIndex={permissions.lastOpenIndex}
     />
   )
 }
