@@ -79,7 +79,7 @@ export function crashServerAndDropMessages(run: Run, id: ServerId | 'leader'): v
   })
 }
 
-/** Crashes every server that is up or paused at the same instant, as one undoable edit. */
+/** Crashes all running and paused servers at once, as one undoable edit. */
 export function crashAllServers(run: Run): void {
   run.withSettledFrame(({ servers }) => {
     const runningIds = servers.filter(({ state }) => state !== 'down').map(({ id }) => id)
@@ -88,7 +88,7 @@ export function crashAllServers(run: Run): void {
   })
 }
 
-/** Restarts every server that is down at the same instant, as one undoable edit. */
+/** Restarts all crashed servers at once, as one undoable edit. */
 export function restartAllServers(run: Run): void {
   run.withSettledFrame(({ servers }) => {
     const crashed = servers.filter(({ state }) => state === 'down')
@@ -196,7 +196,10 @@ export function whyCannotTransferLeadership(server: ServerViewModel): string | n
   return listLeadershipTransferTargets(server).length === 0 ? t('There is no other member.') : null
 }
 
-/** Lists the servers that a leader can transfer leadership to: all other voters, in id order. */
+/**
+ * Lists the servers that a leader can transfer leadership to: all other voters, in id order. During joint
+ * consensus, that includes the voters of the `next` configuration.
+ */
 export const listLeadershipTransferTargets = ({
   id,
   members: { voters, next },

@@ -26,7 +26,7 @@ interface QuickActionTraits {
   /**
    * Whether it is too early for the action, for example because there is no leader to crash yet.
    * @param earlier The actions that are ahead of it in the queue.
-   * @param isRequestedWhilePaused Whether the user has paused to act at exactly this position.
+   * @param isRequestedWhilePaused Whether the action is being requested right now, in a run that is not playing.
    */
   mustWait(frame: Frame, earlier: readonly QuickAction[], isRequestedWhilePaused?: boolean): boolean
   /** Edits the script, unless there is nothing to act on. */
@@ -63,8 +63,8 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
       if (others.length > 0) addIntervention(run, { kind: 'Partition', groups: [minority, others] })
     },
   },
-  // Waits for the user's writes to finish. Healing sooner would keep the logs of the two sides from
-  // diverging.
+  // Waits for the user's writes to finish, because healing sooner would keep the logs of the two sides from
+  // diverging. In a paused run, the user has chosen the exact position, so it waits only for queued commands.
   heal: {
     mustWait: (frame, earlier, isRequestedWhilePaused) =>
       earlier.some(sendsNewCommand) || (!isRequestedWhilePaused && isWriteUnderWay(frame)),
@@ -77,9 +77,9 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
 const sendsNewCommand = (action: QuickAction): boolean => action === 'send' || action === 'sendToMajority'
 
 /**
- * Performs a one-click action as an undoable edit, now or as soon as it no longer has to wait. If the user
- * has paused the run, it stays paused. Each request for a new command is queued, but any other action is
- * queued only once.
+ * Performs a one-click action as an undoable edit, now or as soon as it no longer has to wait. An action that
+ * has to wait resumes playback, except that a run that the user has paused outside a presentation stays
+ * paused. Each request for a new command is queued, but any other action is queued only once.
  */
 export function requestQuickAction(run: Run, action: QuickAction): void {
   const store = getWaitingActionsStore(run)
@@ -98,7 +98,7 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
   })
 }
 
-/** A waiting action needs time to pass. Resumes playback or, if the user paused it, offers to in a toast. */
+/** Resumes playback, because a waiting action needs time to pass. If the user paused, a toast asks first. */
 function playOrOfferToPlay(run: Run): void {
   // In a presentation, resume without asking, because a toast would cover the slide.
   if (isPresenting() || getPlaybackStatus(run) !== 'pausedByUser') return resumePlayback(run)

@@ -14,8 +14,9 @@ import { buildCommandIntervention, suggestCommand } from './suggestions.ts'
 
 /**
  * Sends a command, by default a new one, as one undoable edit. Without client sessions, a write is sent only
- * once, because a retry could apply it twice (§8). If playback is paused, a write reaches a leader without
- * any network delay, so that the user can act after the leader has appended it and before it is replicated.
+ * once, because a retry could apply it twice (§8). If the user or a slide has paused playback, a write to a
+ * leader normally arrives without any network delay, so that the user can act after the leader has appended it
+ * and before it is replicated.
  * @param server The recipient, or `null` to leave the choice to the client.
  */
 export function sendCommand(run: Run, server: ServerId | null, command?: KeyValueCommand): void {

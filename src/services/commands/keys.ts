@@ -17,7 +17,7 @@ const PRINTABLE_ASCII = /^[!-~]$/
 /** Whether a shortcut is a letter, digit or symbol without modifiers. Users can turn these off (WCAG 2.1.4). */
 export const isSingleKeyShortcut = (shortcut: Shortcut): boolean => PRINTABLE_ASCII.test(shortcut)
 
-/** Returns the shortcut that was pressed, or null for Alt combinations, which are left to the browser. */
+/** Returns the shortcut that was pressed, or `null` to leave it to the browser, as for most Alt combinations. */
 export function shortcutFromKeyEvent(event: KeyPress): Shortcut | null {
   const { key, shiftKey, ctrlKey, metaKey, altKey } = event
   if (altKey) {

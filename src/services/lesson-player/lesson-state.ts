@@ -64,7 +64,7 @@ export interface LessonState {
   readonly isAtTitle: boolean
   /** Whether the user has advanced past the last step. */
   readonly isFinished: boolean
-  /** The step to return to, while one run of an experiment or a search result is being shown. */
+  /** During a detour, the step to return to and the user's answer there. Otherwise `null`. */
   readonly detourFrom: (LessonPosition & { readonly answer?: StepAnswer }) | null
 }
 
@@ -204,6 +204,7 @@ function createStateAfterChange(
 ): LessonState {
   const isNewlyOpened = operations.length === 0
   if (isNewlyOpened) return createScenarioState(scenario)
+  // If the scenario had no steps before, an undo may just have brought them back.
   const playsOwnSteps = stepsBefore.length === 0 || lesson.steps[0]?.scene?.steps === stepsBefore
   return playsOwnSteps ? createScenarioState(scenario, index, positionAfterEdit) : NO_LESSON
 }
@@ -477,9 +478,10 @@ function revertToScenario(run: Run, scenario: Scenario): void {
   const isIn = (edits: readonly { readonly scenario: Scenario }[]) =>
     edits.some((edit) => edit.scenario === scenario)
   const { undoable, redoable } = run.state.getState()
-  const step = isIn(undoable) ? undoEdit : isIn(redoable) ? redoEdit : null
-  if (step === null) return
-  // Waiting edits would be undone too, and would make each undo wait behind them.
+  const isInPast = isIn(undoable)
+  if (!isInPast && !isIn(redoable)) return
+  const undoOrRedo = isInPast ? undoEdit : redoEdit
+  // Drop the edits that still wait for a seek. They would be undone anyway, and each undo would queue behind them.
   run.dropQueuedActions()
-  while (run.state.getState().scenario !== scenario) step(run)
+  while (run.state.getState().scenario !== scenario) undoOrRedo(run)
 }

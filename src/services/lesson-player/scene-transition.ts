@@ -31,7 +31,10 @@ export function getTransitionLimits(step: LessonStep, isSlide: boolean): PlayToO
 const showsOnly = ({ shows }: LessonStep, picture: PictureId): boolean =>
   shows.length === 1 && shows[0] === picture
 
-/** How much of a new scene is played before a task: enough for an election or a commit. */
+/**
+ * A *task* is a step that asks the user to reach a goal or to decide in a server's place. This much of a new
+ * scene is played before a task, which is enough for an election or a commit.
+ */
 const TASK_LEAD_IN_MICROS = 100_000
 
 /**
@@ -46,9 +49,8 @@ export function findTransitionStart(currentScene: Scenario, now: number, step: L
 }
 
 /**
- * Returns the earliest time (µs) from which playback may start. A task asks the user to reach a goal or to
- * decide in a server's place. Only the situation at the step matters for that, so most of what comes before
- * is skipped.
+ * Returns the earliest time (µs) from which playback may start. For a task, only the situation at the step
+ * matters, so most of what comes before is skipped.
  */
 function findEarliestStart(scene: Scenario, { at, question }: LessonStep): number {
   if (question?.kind === 'goal' && isIdleUntil(scene, at)) return at

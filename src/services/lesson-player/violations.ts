@@ -21,7 +21,7 @@ export const isHaltOrGuaranteeViolation = ({ end, safety, eventCount }: Frame): 
 
 /**
  * Whether the UI should report a safety violation or halt in `frame`. During a lesson, a violation that the
- * settings permit, such as a stale read, is shown only at the last step.
+ * settings permit, such as a stale read, is shown only from the time of the last step that has a cluster.
  */
 export function shouldShowViolation(frame: Frame, { lesson }: Pick<LessonState, 'lesson'>): boolean {
   if (frame.violation === null && frame.end === null) return false

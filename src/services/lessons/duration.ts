@@ -14,7 +14,7 @@ const CHARACTERS_PER_WORD = 1.6
 const SECONDS_PER_STEP = 10
 /** The time for the audience to think, to show hands, and to hear one or two reasons. */
 const SECONDS_PER_QUESTION = 50
-/** The time that other kinds of question and task take, apart from their words. */
+/** Replaces `SECONDS_PER_QUESTION` for the kinds of question that take longer. */
 const SECONDS_BY_KIND: Partial<Record<Question['kind'], number>> = { 'what if': 55, goal: 55 }
 /** How slowly the simulation plays at its default speed, averaged over the built-in lectures. */
 const PLAYBACK_SECONDS_PER_SIMULATED_MS = 0.15

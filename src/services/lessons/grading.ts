@@ -69,8 +69,8 @@ export const getCompletionPoint = ({ id, steps }: Lesson): LessonPoint => ({
 export const getCompletionId = (lessonId: string): string => `finish-${lessonId}`
 
 /**
- * Lists a lesson's graded questions in step order. Predictions, open questions, goals, what-ifs and prompts
- * are not graded.
+ * Lists a lesson's graded questions in step order. Predictions are not graded, and neither are questions
+ * without a correct answer, such as goals.
  */
 export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
   // A scene is the scenario that a step shows. Only the lesson's own scenes are numbered: an update can add

@@ -23,8 +23,11 @@ import { findWebPageLesson } from './web-page-lessons.ts'
 const LINK_PREFIX = 'm'
 
 /** Encodes a lesson file as URL-safe text of any length, without its speaker notes. */
-export const encodeLesson = async (text: string): Promise<string> =>
-  (await encodeUrlFragment(LINK_PREFIX, new TextEncoder().encode(removeSpeakerNotes(text)))).slice(1)
+export async function encodeLesson(text: string): Promise<string> {
+  const bytes = new TextEncoder().encode(removeSpeakerNotes(text))
+  const fragment = await encodeUrlFragment(LINK_PREFIX, bytes)
+  return fragment.slice('#'.length)
+}
 
 /** Like `encodeLesson`, but resolves to `null` if the result is too long to be sent as a link. */
 export async function encodeLessonLink(text: string): Promise<string | null> {
