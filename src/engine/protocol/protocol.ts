@@ -159,7 +159,7 @@ export interface Frame {
   readonly epoch: number
   /** The number of events processed. */
   readonly eventCount: number
-  /** The simulated time that this frame shows. During a long seek, it is earlier than the requested time. */
+  /** The time that this frame shows, from `at` onward. During a long seek, it is earlier than the requested time. */
   readonly time: Micros
   /** Whether the seek has finished. If false, repeat the request so that the worker simulates further. */
   readonly reached: boolean
@@ -227,6 +227,7 @@ export interface ServerViewModel {
   readonly lastTerm: Term
   /** When the election timer fires; Infinity if it is not running. */
   readonly electionDue: Micros
+  /** When the election timer was last reset. */
   readonly electionSetAt: Micros
   /** How fast the server's clock runs, relative to simulation time. */
   readonly clockRate: number
@@ -255,8 +256,8 @@ export interface ServerViewModel {
   /** Client sessions, oldest first (Thesis §6.3). */
   readonly sessions: readonly ClientSessionViewModel[]
   /**
-   * When the server last heard from a leader. It may refuse votes for an election timeout afterward (Thesis
-   * §4.2.3, §9.6).
+   * When the server last heard from a leader, or a negative time if it never has. It may refuse votes for an
+   * election timeout afterward (Thesis §4.2.3, §9.6).
    */
   readonly heardAt: Micros
   /** The server's own disk latency, or `null` if it uses the cluster-wide setting. */
@@ -277,10 +278,11 @@ export interface ServerViewModel {
 export interface SnapshotViewModel {
   readonly lastIncludedIndex: LogIndex
   readonly lastIncludedTerm: Term
-  /** The last index that is no longer in the log. The covered entries after it are retained. */
+  /** The last index that is no longer in the log. The log may retain later entries that the snapshot also covers. */
   readonly lastCompactedIndex: LogIndex
   readonly bytes: number
   readonly store: readonly (readonly [string, string])[]
+  /** The number of client sessions. */
   readonly sessions: number
   readonly voters: readonly ServerId[]
 }
@@ -294,7 +296,7 @@ export interface MembershipViewModel {
   readonly index: LogIndex
   readonly voters: readonly ServerId[]
   readonly next: readonly ServerId[] | null
-  /** The permanent learners. Absent if there are none. */
+  /** The permanent learners, which receive the log but do not vote. Absent if there are none. */
   readonly learners?: readonly ServerId[]
   readonly committed: boolean
 }
@@ -365,7 +367,7 @@ export interface PeerViewModel {
   readonly mode: 'probe' | 'replicate' | 'snapshot'
   /** The number of pipelined AppendEntries that are unacknowledged. */
   readonly inFlight: number
-  /** When the leader last heard from this peer in the current term; −1 if never. */
+  /** When the peer last replied in the current term. Until it does, when the leader began to replicate to it. */
   readonly heardAt: Micros
   /** The progress of the snapshot being sent to this peer. */
   readonly sending: { readonly offset: number; readonly bytes: number } | null

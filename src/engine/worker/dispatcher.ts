@@ -1,5 +1,4 @@
-// The worker's side of the request/response protocol with the page. A request's `kind` names the method to
-// call.
+// The worker's side of the request/response protocol with the page. A request's `kind` names the method to call.
 
 import { type EncodedWorkerResponse, WorkerResponseEncoder } from '../protocol/encoding.ts'
 import type {

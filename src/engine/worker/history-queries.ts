@@ -34,8 +34,7 @@ export function findViolationCauses(history: SafetyCheckedSimulationHistory, eve
 
 /**
  * Returns the index of the event that gave a server a log entry, or the snapshot that ends with that entry.
- * Returns `NO_EVENT` (−1) if the entry is missing or was there from the start. Changes the history's
- * position.
+ * Returns `NO_EVENT` (−1) if the entry is missing or was there from the start. Changes the history's position.
  * @param eventCount The position to search backward from, as a number of processed events.
  */
 export function findEventThatAddedLogEntry(

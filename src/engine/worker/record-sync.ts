@@ -46,8 +46,7 @@ export class RunRecordsBatcher {
       recording === this.lastRecording &&
       this.firstUnsentEvent >= completeFromEvent
     const from = isContinuation ? this.firstUnsentEvent : BEFORE_ALL_EVENTS
-    // Whatever the size limit, a batch covers at least one event, and all events whose records are
-    // incomplete.
+    // Whatever the size limit, a batch covers at least one event, and all events whose records are incomplete.
     const minEnd = Math.max(completeFromEvent, from + 1)
     const upTo = Math.min(
       end,

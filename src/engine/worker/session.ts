@@ -2,9 +2,8 @@
 // main one is for a *frame*: the cluster's state at a position, along with new *records* of the run's
 // messages and events.
 //
-// Seeking, searching and hashing stop after a time slice, so that the worker stays responsive. The response
-// then says that it is incomplete (`reached: false` or `'later'`), and the page repeats the request to
-// continue.
+// Seeking, searching forward and hashing stop after a time slice, so that the worker stays responsive. The
+// response then says that it is incomplete (`reached: false` or `'later'`), and the page repeats the request.
 
 import { answerClusterQuestion } from '#analysis/ask/ask.ts'
 import { forecastElections } from '#analysis/ask/elections.ts'
@@ -75,8 +74,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     } else {
       this.history = this.createHistory(scenario)
     }
-    // Explain elections only for the built-in Raft, and not when `history.raft` replaces it with a learner's
-    // program. A diagnosis replays events, and assumes that the servers follow Raft.
+    // The diagnoser explains elections by replaying events, and assumes that the servers follow Raft. So there is
+    // none when they run a learner's program, which `history.raft` then holds.
     this.diagnoser = this.history.raft === undefined ? new ElectionDiagnoser(this.history) : null
     this.hashes.clear()
     this.scenario = scenario

@@ -5,8 +5,7 @@ import { activateCatalog, type Catalog } from '#core/i18n/translate.ts'
  * catalog, which must be active before any module with text is evaluated.
  *
  * @param importMain Imports the module that sets `self.onmessage`. The build inlines that module, so that a
- * worker is one file. Otherwise, WebKit would evaluate the worker's entry file again when a chunk imported
- * it.
+ * worker is one file. Otherwise, WebKit would evaluate the worker's entry file again when a chunk imported it.
  */
 export function startWorker(importMain: () => Promise<unknown>): void {
   self.onmessage = ({ data }: MessageEvent<Catalog>) => {

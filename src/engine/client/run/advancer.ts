@@ -4,8 +4,8 @@
 // pauses at important events. A schedule maps viewing time to positions in the run. The speed that the user
 // chose, `autoRate`, multiplies each advance.
 //
-// In *What if*, a compared run shares this run's simulated time, so both advance at the pace of the slower
-// one.
+// When two runs are compared side by side, they share one simulated time, so both advance at the pace of the
+// slower one.
 
 import type { StoreApi } from 'zustand/vanilla'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
@@ -68,7 +68,7 @@ export class PlaybackAdvancer {
     return Math.max(this.measureTimeUntil(end), this.compared?.measureLongerTimeUntil({ at: end.at }) ?? 0)
   }
 
-  /** Returns the advance toward a `playTo` destination in `elapsedMs` of real time, before `autoRate`. */
+  /** Returns the advance toward a `playTo` destination in `elapsedMs` of real time, not yet scaled by `autoRate`. */
   measureApproachAdvance({ end, speedup, hurriesWhenQuiet }: ApproachingMode, elapsedMs: number): number {
     if (!hurriesWhenQuiet) return elapsedMs * speedup
     const { schedule } = this.clock
@@ -78,15 +78,15 @@ export class PlaybackAdvancer {
   }
 
   /**
-   * Returns the advance in `elapsedMs` of real time after a press of the › button, before `autoRate`.
+   * Returns the advance in `elapsedMs` of real time after a press of the › button, not yet scaled by `autoRate`.
    * Playback then hurries through idle time, but only where the compared run can hurry too.
    */
   measureSteppingAdvance(elapsedMs: number): number {
     const { stepping, autoRate } = this.state.getState()
     const { schedule } = this.clock
     const viewingMs = this.currentMs
-    // A position has no event count while simulated time is passing. Heartbeats are then shown without
-    // hurrying.
+    // Do not hurry through a round of heartbeats, except where playback pauses at an event. Only there does a
+    // position have an event count.
     if (stepping === 'heartbeats' && schedule.positionAt(viewingMs).eventCount === undefined) return elapsedMs
     const advanceMs = schedule.measureSteppingAdvance(viewingMs, elapsedMs * autoRate) / autoRate
     return Math.min(advanceMs, this.compared?.measureSteppingAdvance(elapsedMs) ?? Infinity)

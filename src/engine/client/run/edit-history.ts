@@ -104,8 +104,7 @@ function applyChange(edits: EditHistory, change: ScenarioChange): EditHistory {
         ? [...undoable, { scenario, before, after }]
         : [...undoable.slice(0, -1), { ...joinedEntry, after }],
     redoable: [],
-    // Of the versions that can no longer be redone, keep the newest, which is at the bottom of the redo
-    // stack.
+    // Of the versions that can no longer be redone, keep the newest, which is at the bottom of the redo stack.
     abandoned: [...abandoned, ...redoable.slice(0, 1)],
   }
 }

@@ -2,8 +2,8 @@
 //
 // They stop at *rests*. There is one for each group of key events (similar important events that share a
 // caption, such as a round of votes), one at each safety violation, and one at the end of the run. There is
-// also one wherever the cluster falls quiet and turns out to be stuck in a new way, such as without a
-// majority.
+// also one wherever the cluster falls *quiet*, with only routine heartbeats in flight, and turns out to be stuck
+// in a new way, such as without a majority.
 
 import { micros } from '#core/base/ids.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
@@ -15,14 +15,12 @@ import type { RestKind } from './state.ts'
 import { listStuckStates } from './stuck-states.ts'
 
 /**
- * If this many of the longest election timeouts pass without a key event or an intervention, the run counts
- * as idle. Looking further than necessary would stretch the seek bar.
+ * If this many of the longest election timeouts pass without a key event or a scripted action, the run counts
+ * as idle. The `patient` limit applies where something can still happen after a long silence. Both are kept low,
+ * because the seek bar grows to cover whatever has been simulated.
  */
 const IDLE_TIMEOUTS = { usual: 10, patient: 40 } as const
-/**
- * Where heartbeats are very frequent, the search gives up after this many rounds, so that the button responds
- * at once.
- */
+/** With very frequent heartbeats, the search gives up after this many rounds, so that the button responds quickly. */
 const MAX_IDLE_HEARTBEATS = 1000
 
 /** A position at which stepping stops, and what it shows there. */
@@ -156,15 +154,15 @@ async function isNewlyStuck(
 
 /**
  * Lists the positions at which the messages that matter after a group have arrived, and the next group has
- * not begun. A trace and a learner's program have none, because there is no telling whether they are stuck.
+ * not begun. Runs of other Raft implementations have none, because we cannot predict whether those are stuck.
  */
 function listQuietPositions(run: Run): Rest[] {
   if (run.isRecorded || run.hasProgram) return []
   const groups = listRecordedGroups(run)
   return groups.flatMap(({ quietAt: at }, i) => {
     if (at === null) return []
-    // If the user acted at this rest, the next group starts at the same time. The event count puts the rest
-    // first.
+    // If the user acted at this rest, the next group starts at the same time. Give the rest an event count
+    // then, so that it sorts before that group.
     const next = groups[i + 1]
     return { kind: 'stuck', at, eventCount: next?.at === at ? next.event : undefined }
   })
@@ -175,13 +173,13 @@ const listRecordedGroups = ({ player, records }: Run): KeyEventGroup[] =>
   player.getSteppingSchedule().keyEventGroups.filter(({ event }) => event >= (records.facts[0]?.event ?? 0))
 
 /**
- * Lists, in order, the rests of the known groups, the quiet positions between them, the violations up to
+ * Lists, in order, the rests of the recorded groups, the quiet positions between them, the violations up to
  * `frame`, and the end of the run if `frame` has reached it.
  */
 function listPossibleRests(run: Run, frame: Frame): Rest[] {
   const { records } = run
   const violations = frame.safety.pauseEvents.flatMap((event) => {
-    // The event's time is taken from its last fact. An event without a cached fact is left out.
+    // Take the event's time from the last fact that it recorded. Skip the event if the page has none of its facts.
     const lastFact = records.facts[records.factsUpTo(event + 1) - 1]
     return lastFact?.event === event ? { at: lastFact.at, eventCount: event + 1 } : []
   })

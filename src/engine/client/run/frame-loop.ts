@@ -18,8 +18,7 @@ export const isPageHidden = (): boolean => globalThis.document?.hidden === true
 
 /**
  * Calls `callback` in every animation frame requested by `requestRedraw`, with the real time since the
- * previous one. All runs share this loop, so side-by-side runs stay in sync. Returns a function that
- * unsubscribes.
+ * previous one. All runs share this loop, so side-by-side runs stay in sync. Returns a function that unsubscribes.
  */
 export function onAnimationFrame(callback: (elapsedMs: number) => void): () => void {
   callbacks.add(callback)

@@ -117,8 +117,7 @@ function listShownStages(
     if (group.stage === undefined) return []
     const facts = group.facts.filter(({ event }) => event < position.eventCount)
     // A caption ends when its reading time is over, or when the next group begins. While stepping, it also
-    // ends just before the cluster falls quiet, because stepping can stop there to show that the cluster is
-    // stuck.
+    // ends just before the cluster falls quiet, because stepping can stop there to show that the cluster is stuck.
     const expiryMs = schedule.viewingTimeOfEvent(facts.at(-1) ?? group) + MAX_READING_MS
     const nextGroupMs = latestGroups[i - 1]?.viewingMs ?? Infinity
     const { quietAt } = group

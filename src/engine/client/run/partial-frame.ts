@@ -9,7 +9,7 @@ import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
 import type { InnerStage } from '../schedule/stages.ts'
 
-/** The kinds of fact that end each stage. The first such fact of an event, and all after it, come later. */
+/** The kinds of fact that can follow each stage. An event's first such fact starts its later stages. */
 const NEXT_FACTS: Readonly<Record<InnerStage, readonly FactKind[]>> = {
   roleChange: [
     'VoteRefused',
@@ -61,8 +61,8 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
     inFlightMessages,
     inFlightCount: frame.inFlightCount - (frame.inFlightMessages.length - inFlightMessages.length),
     lastEvent: { ...lastEvent, facts: lastEvent.facts.slice(0, shownCount) },
-    // After `commit`, all that remains is to send messages. After other stages, list only the term and the
-    // vote as changed.
+    // `changes` lists the variables that the event has changed. After `commit`, all of them have, because only
+    // sending remains. After any other stage, list only the term and the vote.
     changes:
       stage === 'commit'
         ? frame.changes

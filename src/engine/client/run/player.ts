@@ -29,10 +29,10 @@ import type { RestKind, RunState } from './state.ts'
 import { ViewingClock, type ViewingTime } from './viewing-clock.ts'
 
 /**
- * A callback that draws one animation frame. It can return `'done'` to unsubscribe.
- * `now` is the displayed time in µs and may be fractional. `elapsedMs` is the real time since the previous
- * frame.
- * While playback is paused, the callback runs only after `requestRedraw`.
+ * A callback that draws one animation frame. It can return `'done'` to unsubscribe. While playback is paused, it
+ * runs only after `requestRedraw`.
+ * @param now The displayed time in µs, which may be fractional.
+ * @param elapsedMs The real time since the previous animation frame.
  */
 export type PlaybackTickListener = (now: number, frame: Frame, elapsedMs: number) => unknown
 
@@ -56,7 +56,7 @@ const WATCHDOG_INTERVAL_MS = 500
  */
 export class Player {
   private mode: PlayerMode = { kind: 'ordinary' }
-  /** The player of the run that *What if* shows beside this one. It follows this player's clock. */
+  /** The player of a second run that is shown beside this one for comparison. It follows this player's clock. */
   private companion: Player | null = null
   private readonly playhead: Playhead
   private readonly advancer: PlaybackAdvancer
@@ -279,9 +279,8 @@ export class Player {
   }
 
   /**
-   * Plays forward and pauses at `position` once its transition has run.
-   * Resolves on arrival, or when a seek or an edit interrupts it. It does not stop at breakpoints or
-   * violations.
+   * Plays forward, past any breakpoints and violations, and pauses at `position` once its transition has run.
+   * Resolves on arrival, or when a seek or an edit interrupts it.
    */
   playTo(position: RunPosition, options: PlayToOptions = {}): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
@@ -333,6 +332,7 @@ export class Player {
    */
   private restAfterAppend(frame: Frame): void {
     const { at, eventCount, lastEvent } = frame
+    // An `Act` event is an action of the user or the script.
     const hasUserAppendedCommand =
       lastEvent?.what?.kind === 'Act' && lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
     const isPausedAtEvent = this.now === at && !this.state.getState().playing
@@ -383,8 +383,10 @@ export class Player {
   private findLateStart(earliestMs: number, latestMs: number): RunPosition {
     const earliest = this.currentSchedule.positionAt(earliestMs)
     const latest = this.currentSchedule.positionAt(latestMs)
-    const item = this.state.getState().scenario.script.find(({ at }) => at > earliest.at && at <= latest.at)
-    return item === undefined ? toSeekPosition(earliest) : toRunPosition(beforeEventsAt(item.at))
+    const { script } = this.state.getState().scenario
+    const intervention = script.find(({ at }) => at > earliest.at && at <= latest.at)
+    if (intervention === undefined) return toSeekPosition(earliest)
+    return toRunPosition(beforeEventsAt(intervention.at))
   }
 
   /** Makes a frame the destination, so that playback pauses once the transition into it has run. */

@@ -1,5 +1,4 @@
-// Fetches *frames*, the states of the cluster at requested positions, from the simulation worker and displays
-// them.
+// Fetches *frames*, the states of the cluster at requested positions, from the simulation worker and displays them.
 //
 // Playback asks for a *viewing time*: milliseconds on screen, which include pauses to animate important
 // events. A *schedule* maps that time to a position, but can only guess beyond the *records* (messages and
@@ -313,8 +312,7 @@ export class Playhead {
 
     this.moveClock(frame, request, target)
     this.display(frame)
-    // A long seek takes several responses, so its request stays pending until a frame has reached the
-    // position.
+    // A long seek takes several responses, so its request stays pending until a frame has reached the position.
     if (request !== this.pending || !frame.reached) return
     this.pending = null
     if (request.kind === 'load') this.playback.onLoad(frame)
@@ -335,8 +333,8 @@ export class Playhead {
     if (frame.reached) return true
     // Skip intermediate frames while catching up with the external clock.
     if (this.playback.isFollowing()) return false
-    // Show only forward progress. The worker resumes from a saved state, which can lie well before the
-    // display.
+    // Show only forward progress, because the worker resumes from a saved state that can lie well before the
+    // displayed position.
     return this.isAheadOfDisplay(frame)
   }
 
@@ -386,7 +384,10 @@ export class Playhead {
     this.resetViewingTime(frame, request)
   }
 
-  /** Pauses playback just after a number of events. `frame` is displayed unless it lies beyond that. */
+  /**
+   * Pauses playback just after a number of events. It displays `frame` if that is exactly there, and otherwise
+   * leaves a seek pending, which fetches the right frame.
+   */
   private pauseAt(eventCount: number, frame: Frame): void {
     const request: PositionRequest = { kind: 'seek', position: { kind: 'events', eventCount } }
     this.pending = request
@@ -425,8 +426,7 @@ export class Playhead {
 
   /**
    * Whether another frame must be fetched to show `point`, after `frame` was fetched for `requested`. The
-   * records that came with it can move a viewing time to another position, such as a pause at an earlier
-   * event.
+   * records that came with it can move a viewing time to another position, such as a pause at an earlier event.
    */
   private isWrongFrame(frame: Frame, point: PlaybackPosition, requested: RunPosition): boolean {
     if (!frame.reached || this.records.lacksFactsUpTo(frame.eventCount)) return true

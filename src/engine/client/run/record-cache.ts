@@ -12,9 +12,9 @@ export class RunRecordsCache extends RunRecords {
   knownTo = 0
   /** Incremented on every update. */
   version = 0
-  /** Incremented when existing records are changed or removed, which invalidates anything cached from them. */
+  /** Incremented when existing records are changed or replaced. Evicting the oldest ones does not count. */
   rewriteCount = 0
-  /** Incremented when records are removed from the end, or all replaced. */
+  /** Like `rewriteCount`, but only for updates that replace all records from some event on, as after an edit. */
   truncationCount = 0
   /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
@@ -51,7 +51,7 @@ export class RunRecordsCache extends RunRecords {
     this.version++
   }
 
-  /** Switches to copies of the lists before records are removed, because pictures may still be drawing from them. */
+  /** Copies the lists of messages and facts before any are removed, because pictures may still be using them. */
   private copyLists(): void {
     this.messages = this.messages.slice()
     this.facts = this.facts.slice()

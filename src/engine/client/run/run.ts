@@ -40,7 +40,7 @@ export class Run {
   readonly player: Player
   /**
    * Whether a newly added intervention leaves the later ones in the script. Normally they are discarded, but
-   * comparisons keep them.
+   * some runs keep them, such as the variant in a comparison.
    */
   keepsLaterInterventions = false
   /** Whether this is a read-only trace recorded by another program. */
@@ -60,8 +60,7 @@ export class Run {
     this.state = createErrorIsolatingStore(createInitialRunState(scenario))
     this.player = new Player(this.state, this.records, this)
     this.state.subscribe(() => {
-      // Wait for a microtask, because the player marks a seek as finished only after it has published the
-      // frame.
+      // Wait for a microtask, because the player marks a seek as finished only after it has published the frame.
       if (this.queuedActions.length > 0) queueMicrotask(() => this.runQueuedActions())
     })
   }
@@ -83,7 +82,7 @@ export class Run {
     const position = isCurrent
       ? toRunPosition(this.player.currentPosition(frame))
       : (this.player.seekTarget ?? toRunPosition(scenario.view))
-    // Keep only the scenario and its edits: any other state may have caused the failure.
+    // Reset the frame, the selection and the tools, because any of them may have caused the failure.
     this.state.setState({
       ...INITIAL_TOOL_STATE,
       status: { kind: 'starting' },
@@ -182,16 +181,14 @@ export class Run {
 
   /**
    * Fetches the frame at a position without displaying it, and updates the record cache.
-   * Resolves to `null` if the request fails or the scenario is edited in the meantime.
-   * @param isCancelled Checked before each request to the worker. If it returns true, the call resolves to
-   * `null`. Until the call has finished, playback and other calls must wait.
+   * Playback and other calls wait until it has finished. Resolves to `null` if the request fails, the scenario is
+   * edited in the meantime, or `isCancelled`, which is checked before each request to the worker, returns true.
    */
   async frameAt(position: RunPosition, window: LogWindow, isCancelled = () => false): Promise<Frame | null> {
     const { client, epoch, records } = this
     if (client === null) return null
     return client.withFrameLock(async () => {
-      // The worker answers in time slices, so ask again until it has reached the position and sent all
-      // records.
+      // The worker answers in time slices, so ask again until it has reached the position and sent all records.
       while (this.epoch === epoch && !isCancelled()) {
         const frame = await client
           .request({ kind: 'frame', position, window, lastDelta: records.lastDeltaNumber() })
@@ -210,16 +207,14 @@ export class Run {
   async simulateTo(at: Micros, isCancelled: () => boolean): Promise<void> {
     if (at <= this.records.knownTo) return
     await trackWork(this.frameAt({ kind: 'time', at }, SMALLEST_LOG_WINDOW, isCancelled))
-    // Notify the views with an empty update. The records are not part of the state, so they would go
-    // unnoticed.
+    // Notify the views with an empty update. The records are not part of the state, so they would go unnoticed.
     this.state.setState({})
   }
 
   /**
    * Fetches everything that is needed to draw playback `viewingMs` after its start, without displaying it.
    * Resolves to `null` if a request fails or the scenario is edited in the meantime.
-   * @param previous The result of an earlier call with the same window, whose frame is reused if it still
-   * applies.
+   * @param previous The result of an earlier call with the same window, whose frame is reused if it still applies.
    */
   async momentAt(
     viewingMs: number,

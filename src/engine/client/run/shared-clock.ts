@@ -1,5 +1,5 @@
-// In *What if*, two runs play side by side. The second has no clock of its own: it follows the first one's
-// simulated time, and forwards its seeks there. This file has that clock's interface, and the logic for
+// The *What if* feature plays two runs side by side. The second has no clock of its own: it follows the first
+// one's simulated time, and forwards its seeks there. This file has that clock's interface, and the logic for
 // following it.
 
 import { dequal } from 'dequal'
@@ -46,8 +46,8 @@ export class SharedClockFollower {
    * frame must be fetched. Returns `null` if that frame has already been requested.
    * @param frame The displayed frame, or `null` if it is about to be replaced.
    * @param epoch The revision number of the player's scenario.
-   * @param heldEventCount Set while this run's playback pauses at an event to show it, which makes the shared
-   * clock wait: the number of events to show.
+   * @param heldEventCount The number of events to show while the shared clock waits for this run to animate an
+   * event. Otherwise `undefined`.
    */
   sync(
     frame: Frame | null,

@@ -20,6 +20,7 @@ export function listStuckStates(frame: Frame): string[] {
   const { servers, diagnosis, safety, clients } = frame
   // Predict nothing after a deliberate bug or an unsafe edit, which can get a cluster out of any state.
   if (safety.hasHadUnsafeSetting || safety.hasUnsafeEdit) return []
+  // A standing cause is an obstacle, such as a cut link, that explains why elections keep repeating.
   if (diagnosis?.standingCause) return ['repeating elections']
 
   const reachesQuorum = (server: ServerViewModel) => canServerReachQuorum(frame, server)
@@ -30,6 +31,7 @@ export function listStuckStates(frame: Frame): string[] {
   // A command that is sent only `once` is not retried when no reply comes.
   const awaitsFormerLeader = ({ once, state, server }: ClientOperation) =>
     once === true && state === 'waiting' && !leaders.some(({ id }) => id === server)
+  // The first client sends the user's own commands.
   const [manualClient] = clients
   const conditions = {
     'no majority': listServersWithQuorum(frame).length === 0,

@@ -43,9 +43,9 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
     return isCrowded() ? CROWDED_THROTTLE_MS : THROTTLE_MS
   }
   return {
-    /** The store for graphics, which is updated on every frame except under heavy load. */
+    /** The store for graphics. It gets every frame, except under heavy load and during a long seek. */
     live: throttleFrames(state, chooseGraphicsIntervalMs),
-    /** The run state limited to ten frames per second, for views that display text. */
+    /** The store for text. It gets about ten frames per second, or fewer if they cannot be read. */
     throttled: throttleFrames(state, chooseTextIntervalMs, measureFactRate),
     /** Whether playback is producing events faster than the user can read their descriptions. */
     isCrowded,

@@ -31,10 +31,7 @@ export class SimulationWorkerClient {
   /** The functions that start the tasks of `withFrameLock`, oldest first. The oldest is running. */
   private readonly frameTasks: (() => void)[] = []
 
-  /**
-   * @param onFailure Called with the reason when the worker fails or times out, and with `null` if it
-   * recovers.
-   */
+  /** @param onFailure Called with the reason when the worker fails or times out, and with `null` if it recovers. */
   constructor(port: FrameSourcePort, onFailure: (message: string | null) => void) {
     this.port = port
     this.timeoutMs = port.firstResponseTimeoutMs ?? RESPONSE_TIMEOUT_MS

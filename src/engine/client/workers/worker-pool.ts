@@ -1,5 +1,4 @@
-// Spreads one long computation over several Web Workers. The page sends each worker jobs, and gets reports
-// back.
+// Spreads one long computation over several Web Workers. The page sends each worker jobs, and gets reports back.
 
 import { t } from '#core/i18n/translate.ts'
 import type { WorkerPort } from './worker-port.ts'
