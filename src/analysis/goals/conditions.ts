@@ -158,7 +158,7 @@ const happened: Condition<readonly RunOccurrence[]> = (expected, run) => {
     for (const fact of run.facts.slice(readCount))
       for (const tally of tallies.filter(({ occurrence }) => isOccurrence(fact, occurrence))) {
         tally.timesLeft--
-        // All facts without a server count as one server.
+        // Facts that have no `server` field count together as one server.
         tally.servers.add('server' in fact && fact.server)
       }
     readCount = run.facts.length

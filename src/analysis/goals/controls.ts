@@ -5,7 +5,7 @@ import { dequal } from 'dequal'
 import { GOAL_KEY, type GoalControl, type GoalQuestion } from '#core/scenario/goal.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 
-/** The interventions that each control offers. A control that causes a fault also offers to repair it. */
+/** The interventions that each control offers. One that causes a lasting fault also offers to repair it. */
 const CONTROL_KINDS: Readonly<Record<GoalControl, readonly Intervention['kind'][]>> = {
   crash: ['Crash', 'Restart'],
   restart: ['Restart'],

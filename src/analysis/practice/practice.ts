@@ -59,7 +59,7 @@ export function generatePracticeQuestion(kind: PracticeKind, seed: number): Prac
 /** Draws the cluster of a question, and the servers and message that it asks about. */
 function drawCase(kind: PracticeKind, seed: number): PracticeCase {
   const random = new RandomSequence(seed, RandomPurpose.Practice, PRACTICE_KINDS.indexOf(kind))
-  // The situation and size are chosen first, so that rare situations are asked as often as common ones.
+  // The situation and size are chosen first, so that a situation that few clusters fit is not asked less often.
   const search = <Situation>(
     situations: readonly Situation[],
     attempt: (random: RandomSequence, cluster: PracticeCluster, wanted: Situation) => PracticeCase | null,

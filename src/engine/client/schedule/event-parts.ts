@@ -58,7 +58,10 @@ const MAX_TRACKED_COMMANDS = 200
 /** The `cause` of a fact record that no earlier event led to. */
 const NO_CAUSE = -1
 
-/** Reads a run's events in order, and divides each into parts. The result depends on no later event. */
+/**
+ * Reads a run's events in order, and divides each into parts. It looks ahead only to the script's actions at
+ * the same instant.
+ */
 export class EventSplitter {
   readonly repairs: RepairTracker
   private readonly script: readonly ScriptItem[]
@@ -92,8 +95,8 @@ export class EventSplitter {
     if (facts.length === 0) return this.listSending(facts, messages)
     const category = findKeyEventCategory(facts)
     const repair = this.repairs.readEvent(facts)
-    // Of several repairs at once, only one is featured. The rejections of the others would interrupt it, so
-    // all that is shown of such an event is a change of role.
+    // If several followers are repaired at once, playback shows one, the "featured" follower, in detail. A
+    // rejection by any other would interrupt that, so all that is shown of such an event is a change of role.
     if (category?.topic === 'appendRefused' && repair?.isFeatured === false)
       return listRoleChange(facts).map((part) => ({ ...part, endsAfter: undefined }))
     if (this.dropsUnsentEntry(facts)) return []
@@ -164,7 +167,8 @@ export class EventSplitter {
     if (request?.entries === undefined) return []
     // A fact with `heldFor` does not count: its messages are still waiting for the disk.
     const recorded = facts.find(({ fact }) => fact.kind === 'EntriesSent' && !('heldFor' in fact))
-    // A heartbeat or a finished disk write can send the command too. Neither records a fact, so make one up.
+    // A heartbeat or a finished disk write can send the command too. Neither records an `EntriesSent`, so
+    // make one up.
     const { event, sentAt: at, from: server, to, entries } = request
     const fact = { kind: 'EntriesSent', rule: '§5.3', why: 'NewCommand', server, to, ...entries } as Fact
     const record = recorded ?? { event, at, cause: NO_CAUSE, fact }

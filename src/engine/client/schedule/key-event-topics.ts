@@ -29,7 +29,7 @@ interface KeyEventTraits {
   readonly restsWhen?: 'underWay' | 'delivered'
 }
 
-/** An isolated candidate is idle for up to two seconds between elections, which must be too short for a reset. */
+/** The usual limit. A reset takes longer than the 2 s for which an isolated candidate can be idle between elections. */
 const REPEATABLE = { repetitionLimit: 3, resetAfterIdleMs: 2500 } as const
 /**
  * Elections get a higher limit, because one that a fault interrupts counts too. Every election must be shown
@@ -43,6 +43,7 @@ const ALWAYS = { repetitionLimit: Infinity, resetAfterIdleMs: 0 } as const
 const KEY_EVENT_TOPICS = {
   violation: ALWAYS,
   serverFault: { ...ALWAYS, showsEveryTransition: true },
+  // A change to the network, a disk, a clock or the settings.
   environment: ALWAYS,
   stepDown: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
   erasure: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
@@ -59,6 +60,7 @@ const KEY_EVENT_TOPICS = {
   duplicate: { ...REPEATABLE, isEssential: true },
   commit: PER_COMMAND,
   catchUp: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
+  // A majority stores an entry from an earlier term, which the leader cannot commit yet (§5.4.2).
   commitHeld: REPEATABLE,
   append: PER_COMMAND,
   readAnswered: PER_COMMAND,
@@ -66,13 +68,16 @@ const KEY_EVENT_TOPICS = {
   voteRefused: REPEATABLE,
   voteGranted: REPEATABLE,
   appendRefused: { ...REPEATABLE, repetitionLimit: 8 },
+  // A candidate becomes a follower.
   concession: { ...REPEATABLE, isBrief: true, isEssential: true },
   preVoteAbandoned: { ...REPEATABLE, isBrief: true, isEssential: true },
   snapshotSent: REPEATABLE,
   snapshotTaken: { ...REPEATABLE, repetitionLimit: 2 },
   reply: { ...PER_COMMAND, isBrief: true },
+  // A client times out or is redirected.
   retry: { ...REPEATABLE, repetitionLimit: 2, isBrief: true },
   staleTerm: { ...REPEATABLE, repetitionLimit: 1, isBrief: true, isMinor: true },
+  // A retry that makes up for a dropped message.
   resend: ALWAYS,
   messageFault: REPEATABLE,
   bug: REPEATABLE,
@@ -80,8 +85,11 @@ const KEY_EVENT_TOPICS = {
   // These are key events only in a command or a repair that is shown in stages, one rule at a time.
   send: { ...ALWAYS, isBrief: true, restsWhen: 'underWay' },
   backUp: { ...REPEATABLE, repetitionLimit: 8 },
+  // A follower that is being repaired receives some of the entries that it lacks, but not all.
   batch: { ...REPEATABLE, repetitionLimit: 4 },
+  // Followers store a command, or learn that it is committed.
   followers: ALWAYS,
+  // A stage that has no topic of its own.
   stage: ALWAYS,
 } as const satisfies Record<string, KeyEventTraits>
 
@@ -245,8 +253,8 @@ function findConditionalTopic(fact: Fact): KeyEventTopic | null {
 }
 
 /**
- * Whether a caption must mention a fact even if something more important happens with it: a change of role,
- * a split vote, a catch-up, an erasure, a duplicate, or a milestone of one of the user's commands.
+ * Whether a caption must mention a fact even if something more important happens with it: its topic is
+ * essential, as for a change of role or an erasure, or it is a milestone of one of the user's commands.
  */
 export function isEssentialFact(fact: Fact): boolean {
   const category = findCategoryOfFact(fact)

@@ -26,14 +26,14 @@ const ACCELERATION = { factor: 1.25, intervalMs: 40 } as const
  */
 const SPEEDUP_RANGE_MS = { from: 3500, to: 6500 } as const
 const MAX_SPEEDUP = 4
-/** The speedup is rounded down to a multiple of one over this number. */
+/** The speedup rises in increments of 1 / `SPEEDUP_DIVISIONS`. */
 const SPEEDUP_DIVISIONS = 4
 
 /** A stretch of simulated time that passes at a constant rate, from `at` until the next stretch. Times are in µs. */
 export interface Stretch {
   readonly at: number
   readonly rate: number
-  /** Set if there is nothing to watch: no significant message is in flight, and no timers are racing. */
+  /** Whether there is nothing to watch: the run's slow opening is over, and no message or timer limits the rate. */
   readonly isIdle?: boolean
 }
 
@@ -109,7 +109,6 @@ export class Pace {
       stretches.push({ at, rate, isIdle: this.rateLimits.size === 0 && at >= this.openingEndsAt })
       const ms = (until - at) / rate
       this.idleMs = this.rateLimits.size === 0 ? this.idleMs + ms : 0
-
       if (this.rateLimits.size > 0) this.trafficMs += ms
       this.at = until
     }

@@ -44,7 +44,7 @@ const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
   reply: 2600,
 }
 
-/** The same for the stages of a command or a log repair, where playback shows these one rule at a time. */
+/** The same for each stage, when playback shows a command or a log repair one rule at a time. */
 const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   append: 2700,
   send: 3700,

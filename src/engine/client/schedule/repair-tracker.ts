@@ -22,7 +22,7 @@ interface Repair {
   /** The index of the last entry that the featured follower has accepted, or 0 before the first. */
   copiedUpTo: number
   isComplete: boolean
-  /** The simulated time at which the repair is over, in µs. Each of its events postpones this time. */
+  /** The simulated time at which the repair is over, in µs. Further progress postpones this time. */
   endsAt: number
 }
 
@@ -157,7 +157,7 @@ export class RepairTracker {
     repair.isComplete = fact.catchUp !== 'partial'
   }
 
-  /** Takes note of what changes who needs repair, or who can be reached. */
+  /** Notes changes in which followers need repair or can be reached, and ends a repair that a fact cuts off. */
   private readChange({ fact, at }: FactRecord): void {
     switch (fact.kind) {
       case 'SettingsChanged':
@@ -183,6 +183,7 @@ export class RepairTracker {
         break
       case 'ServerRestarted':
       case 'CommandAppended':
+        // Once no follower needs repair, the replication that follows is no longer part of this repair.
         if (this.current?.isComplete && this.needsByFollower.size === 0) this.endCurrentRepair(at)
     }
   }

@@ -1,12 +1,14 @@
 // The timetable of playback. A vote or a crash takes no simulated time, but the viewer needs time to see it.
 // The schedule therefore maps "viewing time", the milliseconds that playback takes at Auto speed, to
-// positions in a run. It is a list of segments of two kinds:
+// positions in a run. It is a list of segments of three kinds:
 // - In "travel", simulated time passes: slowly while a significant message (anything but a routine
 //   heartbeat) is in flight, and quickly otherwise.
 // - In a "hold", simulated time stands still at a key event, which is an event that gets a caption. Similar
 //   key events, such as a round of votes, form a group with one caption.
+// - In a "wait", simulated time stands still just before a key event, until the last caption has been read.
 //
-// Each group also has a "rest": the position at which stepping with the ‹ and › buttons stops to show it.
+// Each group also has a "rest", the position at which stepping with the ‹ and › buttons stops to show it,
+// and a `quietAt`, the time at which its messages have arrived and stepping checks for a stuck cluster.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -38,7 +40,7 @@ const END_OF_SCHEDULE_MS = Number.MAX_SAFE_INTEGER
 
 /** The fraction of its path that a message has covered when stepping stops to show it in flight. */
 const UNDER_WAY_FRACTION = 0.45
-/** The shortest wait before a key event while stepping. See `waitForReader`. */
+/** The shortest wait before a new caption while stepping. See `waitForReader`. */
 const MIN_STEPPING_WAIT_MS = 1
 
 /**
@@ -80,9 +82,9 @@ type MutableGroup = { -readonly [Key in keyof KeyEventGroup]: KeyEventGroup[Key]
 /**
  * Converts between viewing time and positions in a run. Call `extend` as the run's records come in.
  *
- * The schedule up to a position depends only on the records before it, so neither simulating further nor
- * editing the future changes it. Beyond its records, it assumes that nothing more happens. Missing records
- * count as idle time.
+ * The schedule up to a position depends only on the records before it and on the script's actions at that
+ * instant, so neither simulating further nor editing the future changes it. Beyond its records, it assumes
+ * that nothing more happens. Missing records count as idle time.
  */
 export class PlaybackSchedule {
   readonly pacing: Pacing
@@ -196,8 +198,8 @@ export class PlaybackSchedule {
     readonly at: number
     readonly fact?: Fact
   }): number {
-    const beginning = { at, eventCount: event + 1, stage: INNER_STAGES[0] }
-    return (fact && this.delayedFacts.get(fact)) ?? this.findArrivalMs(beginning)
+    const firstPositionInEvent = { at, eventCount: event + 1, stage: INNER_STAGES[0] }
+    return (fact && this.delayedFacts.get(fact)) ?? this.findArrivalMs(firstPositionInEvent)
   }
 
   /** Like `viewingTimeOfEvent`, but for the last stage of an event that has several. */
@@ -253,8 +255,8 @@ export class PlaybackSchedule {
   }
 
   /**
-   * Slows down for a significant message, and postpones the positions of the latest group that wait for it
-   * to arrive.
+   * Slows down for a significant message. If it is sent before the latest group's `quietAt`, postpones that
+   * time until it has arrived, and likewise the rest of a group that stops once its messages are delivered.
    */
   private readMessage(message: MessageRecord): void {
     const { sentAt, significantTransitTime = 0 } = message
@@ -391,15 +393,15 @@ export class PlaybackSchedule {
     group.quietAt = Math.max(position.at, this.significantMessagesArriveAt) + 1
   }
 
-  /** The viewing time so far, not counting holds. */
+  /** The viewing time so far, not counting holds and waits. */
   private get travelMs(): number {
     return this.endMs - this.stillMs
   }
 
   /**
    * Whether an event adds a second candidate to a repeated election. That replaces both sentences of the
-   * caption, so the reader must finish them first. In a first election, the caption's reason only becomes
-   * plural.
+   * caption, so the reader must finish them first. A first election needs no wait, because there a second
+   * candidate only makes a sentence plural.
    */
   private isFirstRival({ topic }: KeyEventCategory, event: number): boolean {
     const group = this.groups.at(-1)
