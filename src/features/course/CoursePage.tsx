@@ -1,3 +1,6 @@
+// The overview of the Learn section, with a card and the user's progress for everything that can be studied. An
+// *outage* is a lesson that reenacts a real incident.
+
 import { Check, Printer } from 'lucide-react'
 import { useStore } from 'zustand'
 import { findLesson } from '#content/built-in/find-lesson.ts'
@@ -17,19 +20,20 @@ import { listReceivedLessons } from './received-lessons.ts'
 import { loadLessonAnswers } from './saved-answers.ts'
 import './course.css'
 
-/** The course overview: the lessons by chapter with a question search, the outages or the exercises. */
+/** Shows the tab that the route names: the lessons by chapter with a search field, the outages or the exercises. */
 export function CoursePage({ route: { part } }: { route: RouteOfKind<'course'> }) {
-  const done = useStore(courseProgressStore, (state) => state.done).map((id) => findLesson(id)?.id ?? id)
+  // Saved progress may name a lesson by a former ID, which `findLesson` resolves to the current one.
+  const doneIds = useStore(courseProgressStore, (state) => state.done).map((id) => findLesson(id)?.id ?? id)
   return (
     <PageLayout title={t('Learn Raft by running it')} aside={<CourseTabs current={part} />}>
-      {part === 'lessons' && <Lessons done={done} />}
-      {part === 'outages' && <Outages done={done} />}
-      {part === 'exercises' && <Exercises done={done} />}
+      {part === 'lessons' && <Lessons doneIds={doneIds} />}
+      {part === 'outages' && <Outages doneIds={doneIds} />}
+      {part === 'exercises' && <Exercises doneIds={doneIds} />}
     </PageLayout>
   )
 }
 
-function Outages({ done }: { done: readonly string[] }) {
+function Outages({ doneIds }: { doneIds: readonly string[] }) {
   return (
     <>
       <p className="page-about">
@@ -37,13 +41,14 @@ function Outages({ done }: { done: readonly string[] }) {
           'Each outage is a simplified model of a publicly reported incident. See what the operators saw and why Raft behaved as it did, then compare the same run with and without the remedy.',
         )}
       </p>
-      <Chapter name={t('Outages')} lessons={OUTAGES} done={done} />
+      <Chapter name={t('Outages')} lessons={OUTAGES} doneIds={doneIds} />
     </>
   )
 }
 
-function Lessons({ done }: { done: readonly string[] }) {
-  const [first, ...others] = COURSE_LESSONS
+/** The introduction on a large card of its own, followed by the other lessons by chapter. */
+function Lessons({ doneIds }: { doneIds: readonly string[] }) {
+  const [introduction, ...chapterLessons] = COURSE_LESSONS
   return (
     <>
       <p className="page-about">
@@ -53,18 +58,18 @@ function Lessons({ done }: { done: readonly string[] }) {
       </p>
       <CourseSearch />
       <ReceivedLessons />
-      {first !== undefined && (
-        <a className="card learn-first" href={lessonUrlFragment(first.id)}>
-          <ClusterThumbnail notation={first.thumbnail} />
+      {introduction !== undefined && (
+        <a className="card learn-first" href={lessonUrlFragment(introduction.id)}>
+          <ClusterThumbnail notation={introduction.thumbnail} />
           <span>
-            <b>{first.title}</b>
-            <span>{first.description}</span>
+            <b>{introduction.title}</b>
+            <span>{introduction.description}</span>
             <span className="learn-footer">
-              <LessonStatus lesson={first} isDone={done.includes(first.id)} />
+              <LessonStatus lesson={introduction} isDone={doneIds.includes(introduction.id)} />
             </span>
           </span>
           <span className="button primary">
-            {done.includes(first.id) ? tInContext('a finished lesson', 'Review') : t('Start')}
+            {doneIds.includes(introduction.id) ? tInContext('a finished lesson', 'Review') : t('Start')}
           </span>
         </a>
       )}
@@ -72,15 +77,15 @@ function Lessons({ done }: { done: readonly string[] }) {
         <Chapter
           key={chapter}
           name={t(chapter)}
-          done={done}
-          lessons={others.filter((lesson) => lesson.chapter === chapter)}
+          doneIds={doneIds}
+          lessons={chapterLessons.filter((lesson) => lesson.chapter === chapter)}
         />
       ))}
     </>
   )
 }
 
-/** Leads back to what the user was sent, if anything. */
+/** Lists the lessons that other people have shared with the user, as links or as a saved web page. */
 function ReceivedLessons() {
   const received = listReceivedLessons()
   if (received.length === 0) return null
@@ -100,7 +105,10 @@ function ReceivedLessons() {
   )
 }
 
-/** Shows a lesson's score once every question is answered, and until then the progress or the duration. */
+/**
+ * The footer of a lesson's card. An unfinished lesson shows its duration, or how many questions have been answered. A
+ * finished lesson shows its score, or "Done" if it has no complete set of answers.
+ */
 function LessonStatus({ lesson, isDone }: { lesson: Lesson; isDone: boolean }) {
   const { score, total, questions } = gradeLesson(lesson, loadLessonAnswers(lesson.id))
   const answered = questions.filter(({ isAnswered }) => isAnswered).length
@@ -125,19 +133,21 @@ function LessonStatus({ lesson, isDone }: { lesson: Lesson; isDone: boolean }) {
 interface ChapterProps {
   readonly name: string
   readonly lessons: readonly Lesson[]
-  readonly done: readonly string[]
+  readonly doneIds: readonly string[]
 }
 
-function Chapter({ name, lessons, done }: ChapterProps) {
+function Chapter({ name, lessons, doneIds }: ChapterProps) {
   if (lessons.length === 0) return null
-  const finished = lessons.filter(({ id }) => done.includes(id)).length
-  const count = t('{count, plural, one {# lesson} other {# lessons}}', { count: lessons.length })
+  const finished = lessons.filter(({ id }) => doneIds.includes(id)).length
+  const lessonCountLabel = t('{count, plural, one {# lesson} other {# lessons}}', { count: lessons.length })
   return (
     <section aria-label={name}>
       <h2>
         {name}{' '}
         <span className="learn-count">
-          {finished === 0 ? count : t('{finished} of {count} done', { finished, count: lessons.length })}
+          {finished === 0
+            ? lessonCountLabel
+            : t('{finished} of {count} done', { finished, count: lessons.length })}
         </span>
       </h2>
       <div className="learn-cards">
@@ -148,7 +158,7 @@ function Chapter({ name, lessons, done }: ChapterProps) {
               <b>{lesson.title}</b>
               <span>{lesson.description}</span>
               <span className="learn-footer">
-                <LessonStatus lesson={lesson} isDone={done.includes(lesson.id)} />
+                <LessonStatus lesson={lesson} isDone={doneIds.includes(lesson.id)} />
                 {lesson.sources?.[0] !== undefined && (
                   <span translate="no"> · {lesson.sources[0].publisher}</span>
                 )}

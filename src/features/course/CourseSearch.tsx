@@ -10,22 +10,31 @@ import { useQueryLanguage } from '#ui/hooks/use-query-language.ts'
 
 /** A search field for the lessons, with results that link to the matching steps, and to related library scenarios. */
 export function CourseSearch() {
+  // Following a result records the query in the browser's history entry, so that Back returns to the results.
   const [query, setQuery] = useState(getHistoryEntryQuery)
+  // A query in another language needs that translation of the course. Until it has loaded, a notice says so.
   const languageNotice = useQueryLanguage(query)
-  const lessons = query.trim() === '' || languageNotice !== null ? null : searchCourse(query)
-  const scenarios = lessons === null ? [] : searchScenarioLibrary(query)
+  const canSearch = query.trim() !== '' && languageNotice === null
+  const lessons = canSearch ? searchCourse(query) : []
+  const scenarios = canSearch ? searchScenarioLibrary(query) : []
+  const hasNoMatchingLesson = canSearch && lessons.length === 0
   const results = [
-    ...(lessons ?? []).map(({ lesson, step, ...quoted }) => ({
-      ...quoted,
+    // `step` is the 1-based number of the matching step, or `null` if the lesson matches as a whole.
+    ...lessons.map(({ lesson, step, title, excerpt }) => ({
+      title,
+      excerpt,
       href: lessonUrlFragment(lesson.id, step === null ? undefined : getStepAddress(lesson, step - 1)),
       source: step === null ? null : t('Step {step} of “{title}”', { step, title: lesson.title }),
     })),
-    ...scenarios.map(({ entry, ...quoted }) => ({
-      ...quoted,
+    ...scenarios.map(({ entry, title, excerpt }) => ({
+      title,
+      excerpt,
       href: scenarioUrlFragment(entry.id),
       source: t('Scenario in the library'),
     })),
   ]
+  // The number of matches is only for screen readers. Everyone sees why there are no matches.
+  const isStatusVisible = languageNotice !== null || hasNoMatchingLesson
   return (
     <>
       <label className="learn-search">
@@ -41,16 +50,13 @@ export function CourseSearch() {
           }}
         />
       </label>
-      <p
-        className={languageNotice !== null || lessons?.length === 0 ? 'page-about' : 'visually-hidden'}
-        role="status"
-      >
+      <p className={isStatusVisible ? 'page-about' : 'visually-hidden'} role="status">
         {languageNotice}
-        {lessons?.length === 0 &&
+        {hasNoMatchingLesson &&
           (scenarios.length === 0
             ? t('Nothing in the course matches your search.')
             : t('No lesson matches your search, but the library has related scenarios.'))}
-        {lessons !== null && lessons.length > 0 && t('Matching lessons: {count}', { count: lessons.length })}
+        {lessons.length > 0 && t('Matching lessons: {count}', { count: lessons.length })}
       </p>
       {results.length > 0 && (
         <ul className="learn-answers" aria-label={t('Search results')}>

@@ -17,9 +17,9 @@ const TOPIC_DESCRIPTIONS: Readonly<Record<PracticeTopic, string>> = {
 
 /**
  * Lists every exercise: generated questions, log puzzles and challenges.
- * @param done The IDs of what the user has solved.
+ * @param props.doneIds The IDs of what the user has solved.
  */
-export function Exercises({ done }: { done: readonly string[] }) {
+export function Exercises({ doneIds }: { doneIds: readonly string[] }) {
   return (
     <div className="exercises">
       <section aria-label={t('Apply a rule')}>
@@ -34,7 +34,7 @@ export function Exercises({ done }: { done: readonly string[] }) {
           ))}
         </div>
       </section>
-      <Puzzles done={done} />
+      <Puzzles doneIds={doneIds} />
       <section aria-label={t('Steer a cluster')}>
         <h2>{t('Steer a cluster')}</h2>
         <p className="page-about">
@@ -46,8 +46,8 @@ export function Exercises({ done }: { done: readonly string[] }) {
               <b>{title}</b>
               <span>{question.text}</span>
               <span className="learn-footer">
-                {done.includes(id) && <Check aria-hidden="true" />}{' '}
-                {done.includes(id) ? t('Solved') : t('Start exercise')}
+                {doneIds.includes(id) && <Check aria-hidden="true" />}{' '}
+                {doneIds.includes(id) ? t('Solved') : t('Start exercise')}
               </span>
             </a>
           ))}
@@ -57,8 +57,9 @@ export function Exercises({ done }: { done: readonly string[] }) {
   )
 }
 
-function Puzzles({ done }: { done: readonly string[] }) {
-  const solved = LOG_PUZZLES.filter((logs) => done.includes(puzzleProgressId(logs)))
+/** A numbered link to each log puzzle. A puzzle is identified by `logs`, the notation of the logs that it shows. */
+function Puzzles({ doneIds }: { doneIds: readonly string[] }) {
+  const solved = LOG_PUZZLES.filter((logs) => doneIds.includes(puzzleProgressId(logs)))
   return (
     <section aria-label={t('Read the logs')}>
       <h2>

@@ -1,3 +1,7 @@
+// The page at `#/learn/<lesson>/<step>`. It loads the lesson, plays it, and saves the reader's answers and progress.
+// The lesson may be built in, saved in this browser by its author, or encoded whole in the link. A *step* is one page
+// of a lesson.
+
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { COURSE_INDEX, findLessonEntry, getLoadedLesson } from '#content/built-in/lesson-index.ts'
 import { hasCredits, type Lesson } from '#content/lessons/lesson.ts'
@@ -32,14 +36,14 @@ import { useSavedRevision } from './use-saved-revision.ts'
 
 const ChallengeRoute = lazyPage(() => import('./ChallengeRoute.tsx').then((module) => module.ChallengeRoute))
 
-/** Plays the route's lesson from its step, or shows a not-found page. */
+/** Plays the lesson or challenge that the route names, or shows a not-found page. */
 export function LessonRoute({ route }: { route: RouteOfKind<'lesson'> }) {
   const entry = findLessonEntry(route.id)
   return entry?.kind === 'challenge' ? <ChallengeRoute id={entry.id} /> : <LoadedLesson route={route} />
 }
 
 function LoadedLesson({ route }: { route: RouteOfKind<'lesson'> }) {
-  // A string is the reason why the lesson cannot be opened.
+  // The state is `undefined` while the lesson loads, and an error message if the lesson cannot be opened.
   const [lesson, setLesson] = useState<Lesson | string | undefined>(() => {
     const loaded = getLoadedLesson(route.id)
     return loaded && hasStep(loaded, route.stepId) ? loaded : undefined
@@ -53,7 +57,10 @@ function LoadedLesson({ route }: { route: RouteOfKind<'lesson'> }) {
   return <ScoredLesson key={lesson.id} opened={lesson} route={route} />
 }
 
-/** A step that a built-in lesson lacks may have been added in a newer version. */
+/**
+ * Resolves to the route's lesson, or to an error message. If a built-in lesson lacks the linked step, a newer version
+ * of the app may have it, so the link is first tried again in that version.
+ */
 async function loadUpToDateLesson(route: RouteOfKind<'lesson'>): Promise<Lesson | string> {
   const lesson = await loadLinkedLesson(route)
   const lacksStep = typeof lesson !== 'string' && !hasStep(lesson, route.stepId)
@@ -66,10 +73,15 @@ const EXERCISES_ACTION = {
   onSelect: () => navigate(EXERCISES_URL_FRAGMENT),
 }
 
+/**
+ * Plays a lesson, saves the answers, and keeps the current step in the page's address.
+ * @param props.opened The lesson as it was loaded. Its author may go on editing it in another tab.
+ */
 function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'lesson'> }) {
   const { stepNumber, notice } = resolveLessonStep(opened, route)
   const numbered = useMemo(() => withCourseNumber(opened), [opened])
-  // A link stays a link in its author's browser too, and holds the lesson as it was.
+  // Follow the author's edits only if the address is the saved lesson's ID. A link that encodes the lesson keeps
+  // showing the version that it encodes, even in the author's browser.
   const savedId = route.id === opened.savedId ? route.id : undefined
   const revision = useSavedRevision(savedId)
   const lesson = revision ?? opened
@@ -83,8 +95,10 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
   }, [isDone, isInCourse, lesson])
   const onStepChange = useCallback(
     (step: number, isLast: boolean, address: string | number | null) => {
-      // Where nothing comes before the first step, it has the lesson's plain address. An edit may put something there.
-      const isStart = address === null || (step === 1 && savedId === undefined && !hasCredits(opened))
+      // The lesson's plain address opens its title slide, where `address` is `null`. Readers see that slide only if it
+      // has credits, so otherwise the plain address can stand for step 1. A saved lesson may gain credits later.
+      const opensAtFirstStep = savedId === undefined && !hasCredits(opened)
+      const isStart = address === null || (step === 1 && opensAtFirstStep)
       const fragment = lessonUrlFragment(savedId ?? opened.id, isStart ? undefined : address)
       replaceUrlFragment(fragment)
       rememberReceivedLesson(opened, fragment)
@@ -92,9 +106,6 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
     },
     [opened, savedId],
   )
-  const isOutage = lesson.chapter === 'Outages'
-  const series = COURSE_INDEX.filter(({ chapter }) => (chapter === 'Outages') === isOutage)
-  const next = series[series.findIndex(({ id }) => id === lesson.id) + 1]
   const onRetry = () => {
     clearLessonAnswers(lesson.id)
     setAnswers({})
@@ -111,20 +122,27 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
       answers={answers}
       onAnswer={(questionId, chosen) => setAnswers(saveLessonAnswer(lesson.id, questionId, chosen))}
       home={getHomeLink(lesson)}
-      endAction={
-        !isInCourse
-          ? null
-          : next === undefined
-            ? EXERCISES_ACTION
-            : {
-                label: isOutage ? t('Next outage') : t('Next lesson'),
-                onSelect: () => navigate(lessonUrlFragment(next.id)),
-              }
-      }
+      endAction={isInCourse ? getEndAction(lesson) : null}
     />
   )
 }
 
+/**
+ * Returns the button at the end of a lesson of the course. It leads to the next lesson, or after the last to the
+ * exercises. The outages, which reenact real incidents, form a series of their own.
+ */
+function getEndAction(lesson: Lesson) {
+  const isOutage = lesson.chapter === 'Outages'
+  const series = COURSE_INDEX.filter(({ chapter }) => (chapter === 'Outages') === isOutage)
+  const next = series[series.findIndex(({ id }) => id === lesson.id) + 1]
+  if (next === undefined) return EXERCISES_ACTION
+  return {
+    label: isOutage ? t('Next outage') : t('Next lesson'),
+    onSelect: () => navigate(lessonUrlFragment(next.id)),
+  }
+}
+
+/** Returns the link back to the list that the lesson is in. */
 function getHomeLink(lesson: Lesson): HomeLink {
   if (lesson.savedId !== undefined) return { label: t('Your lessons'), fragment: TEACH_URL_FRAGMENT }
   if (findLessonEntry(lesson.id)?.kind === 'lecture')

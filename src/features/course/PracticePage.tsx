@@ -16,7 +16,10 @@ import {
   withSubmittedAnswer,
 } from './practice-session.ts'
 
-/** An endless series of generated questions. The URL always names the question that is shown. */
+/**
+ * An endless series of practice questions, each generated from a topic and a random seed. The URL always has the topic
+ * and seed of the question that is shown, and the link to the next question has a new seed.
+ */
 export function PracticePage({ route }: { route: RouteOfKind<'practice'> }) {
   const [session, setSession] = useState(() => openPracticeSession(route, randomSeed()))
   const [nextSeed] = useState(randomSeed)

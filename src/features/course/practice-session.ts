@@ -1,3 +1,7 @@
+// The state of the practice page, kept in localStorage: the current question, the user's answer and a running score.
+// A question is generated from a topic and a seed, so those two identify it. An answer is a list of numbers, whose
+// meaning depends on the kind of question. Only the first answer to a question counts.
+
 import {
   generatePracticeQuestion,
   PRACTICE_GENERATOR_VERSION,
@@ -23,16 +27,17 @@ export interface PracticeSession {
   readonly seed: number
   /** The first answer, or `null` while the question is open. It is empty if the user asked for the solution. */
   readonly answer: readonly number[] | null
+  /** How many questions the user has answered since the score was reset, and how many of them correctly. */
   readonly answered: number
   readonly correct: number
 }
 
-const KEY = 'whitewater.practice'
+const SESSION_KEY = 'whitewater.practice'
 /** Holds the first answers to the latest questions, so that going back to one does not ask it again. */
 const ANSWERS_KEY = 'whitewater.practice.answers'
 const MAX_SAVED_ANSWERS = 200
 const MAX_SEED = 0xffffffff
-/** More numbers than any answer has. */
+/** No real answer has this many numbers, so a longer stored answer is treated as damaged. */
 const MAX_ANSWER_LENGTH = 32
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0
@@ -57,19 +62,21 @@ const getKind = ({ topic, seed }: QuestionAddress): PracticeKind =>
  */
 export function withSubmittedAnswer(session: PracticeSession, answer: readonly number[]): PracticeSession {
   const { answered, correct } = readTally()
-  const first = findSavedAnswer(session)
-  if (first !== null) return { ...session, answer: first, answered, correct }
+  const earlierAnswer = findSavedAnswer(session)
+  if (earlierAnswer !== null) return { ...session, answer: earlierAnswer, answered, correct }
+  const isAttempt = answer.length > 0
+  const isCorrect = isCorrectAnswer(answer, getSessionQuestion(session).solution)
   return {
     ...session,
     answer,
-    answered: answered + Number(answer.length > 0),
-    correct: correct + Number(isCorrectAnswer(answer, getSessionQuestion(session).solution)),
+    answered: isAttempt ? answered + 1 : answered,
+    correct: isCorrect ? correct + 1 : correct,
   }
 }
 
 /** Saves the session and its answer, so that they survive a reload, a visit to the simulator or going back. */
 export function savePracticeSession(session: PracticeSession): void {
-  safeLocalStorage.set(KEY, JSON.stringify({ ...session, version: PRACTICE_GENERATOR_VERSION }))
+  safeLocalStorage.set(SESSION_KEY, JSON.stringify({ ...session, version: PRACTICE_GENERATOR_VERSION }))
   if (session.answer === null) return
   const answers = Object.entries({ ...readAnswers(), [getQuestionId(session)]: session.answer })
   safeLocalStorage.set(ANSWERS_KEY, JSON.stringify(Object.fromEntries(answers.slice(-MAX_SAVED_ANSWERS))))
@@ -89,14 +96,15 @@ function findSavedAnswer(question: QuestionAddress): readonly number[] | null {
   return isAnswer(answer) ? answer : null
 }
 
-function readStorage(): Partial<
+/** Returns the saved session, unvalidated. Earlier versions saved `draft` and `isSubmitted` in place of `answer`. */
+function readSavedSession(): Partial<
   Record<keyof PracticeSession | 'version' | 'draft' | 'isSubmitted', unknown>
 > {
-  return safeLocalStorage.getJson(KEY) ?? {}
+  return safeLocalStorage.getJson(SESSION_KEY) ?? {}
 }
 
 function readTally(): Pick<PracticeSession, 'answered' | 'correct'> {
-  const saved = readStorage()
+  const saved = readSavedSession()
   const answered = isCount(saved.answered) ? saved.answered : 0
   return { answered, correct: isCount(saved.correct) ? Math.min(saved.correct, answered) : 0 }
 }
@@ -107,7 +115,7 @@ function readTally(): Pick<PracticeSession, 'answered' | 'correct'> {
  * @param newSeed The seed to use if neither the URL nor the saved session supplies one.
  */
 export function openPracticeSession(route: RouteOfKind<'practice'>, newSeed: number): PracticeSession {
-  const saved = readStorage()
+  const saved = readSavedSession()
   const topic = findTopic(route.topic) ?? findTopic(saved.topic) ?? 'mix'
   const savedSeed = saved.topic === topic && isSeed(saved.seed) ? saved.seed : null
   const seed = isSeed(route.seed) ? route.seed : (savedSeed ?? newSeed)
@@ -115,6 +123,7 @@ export function openPracticeSession(route: RouteOfKind<'practice'>, newSeed: num
   const session = { topic, seed, answer: findSavedAnswer({ topic, seed }), ...readTally() }
   if (!isSameQuestion) return session
   if (isAnswer(saved.answer)) return { ...session, answer: saved.answer }
+  // Convert an answer that was submitted in an earlier version's format.
   if (saved.isSubmitted !== true || !isAnswer(saved.draft)) return session
   return { ...session, answer: upgradePracticeAnswer(getSessionQuestion(session), saved.draft) }
 }

@@ -1,4 +1,5 @@
-// A lesson that came in a link or a saved web page is in none of the app's lists, so Learn offers the way back to it.
+// The "Shared with you" list on the Learn page. A lesson that someone sent as a link, or as a *saved web page* (an HTML
+// file that holds both the app and one document), is in no other list, so this one lets the user find it again.
 
 import { hasLink, type Lesson } from '#content/lessons/lesson.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
@@ -6,7 +7,7 @@ import { getPageDocument } from '#services/routing/page-document.ts'
 import { lessonUrlFragment, parseRoute } from '#services/routing/routes.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
-/** Something that the user was sent. */
+/** An entry of the list. */
 export interface ReceivedLesson {
   readonly title: string
   /** The author and the course, as far as they are given. */
@@ -16,7 +17,7 @@ export interface ReceivedLesson {
 }
 
 const STORAGE_KEY = 'whitewater.received-lessons'
-/** Each can have 16 kB. */
+/** Kept low because each entry's fragment encodes a whole lesson, in up to 16 kB. */
 const MAX_STORED_LESSONS = 12
 
 /** The lesson of this saved web page. It is not stored, because other pages at the same host lack its images. */
@@ -27,19 +28,26 @@ export function rememberReceivedLesson(lesson: Lesson, fragment: string): void {
   const { id, savedId, title, author, course } = lesson
   const received = { title, credits: [author, course].filter(Boolean).join(' · '), fragment }
   if (lessonUrlFragment(id) === getPageDocument()?.fragment) pageLesson = received
-  else if (savedId === undefined && id.includes('.') && hasLink(lesson)) {
-    // Edited copies of one lecture have the same title.
-    const others = loadStored().filter(
-      (other) => !`${other.fragment}/`.startsWith(`${lessonUrlFragment(id)}/`),
-    )
-    safeLocalStorage.set(STORAGE_KEY, JSON.stringify([received, ...others].slice(0, MAX_STORED_LESSONS)))
-  }
+  else if (savedId === undefined && isEncodedLesson(id) && hasLink(lesson)) storeAsLatest(received, id)
+}
+
+/** The ID of a lesson from a link is the encoded lesson itself. Only such an ID contains a period. */
+const isEncodedLesson = (lessonId: string): boolean => lessonId.includes('.')
+
+/** Puts a lesson at the top of the stored list, and removes its earlier entry. */
+function storeAsLatest(received: ReceivedLesson, lessonId: string): void {
+  // Compare addresses, ignoring the step. Titles would not do, because edited copies of one lecture share theirs.
+  const isSameLesson = ({ fragment }: ReceivedLesson) =>
+    `${fragment}/`.startsWith(`${lessonUrlFragment(lessonId)}/`)
+  const others = loadStored().filter((other) => !isSameLesson(other))
+  safeLocalStorage.set(STORAGE_KEY, JSON.stringify([received, ...others].slice(0, MAX_STORED_LESSONS)))
 }
 
 /** Lists the document of this saved web page, whatever its kind, and then the lessons from links, latest first. */
 export function listReceivedLessons(): ReceivedLesson[] {
-  const saved = getPageDocument()
-  return [...(saved === null ? [] : [pageLesson ?? { ...saved, credits: '' }]), ...loadStored()]
+  const pageDocument = getPageDocument()
+  if (pageDocument === null) return loadStored()
+  return [pageLesson ?? { ...pageDocument, credits: '' }, ...loadStored()]
 }
 
 function loadStored(): ReceivedLesson[] {

@@ -1,11 +1,16 @@
+// Keeps a reader's answers to each lesson's questions in localStorage. An answer is a list of numbers, such as the
+// chosen option or servers.
+
 import { Hasher } from '#core/base/hash.ts'
 import type { LessonAnswers } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
-/** The ID of a lesson from a link is thousands of characters long. */
-const storageKey = (lessonId: string) =>
-  `whitewater.answers.${lessonId.includes('.') ? new Hasher().string(lessonId).value() : lessonId}`
+function storageKey(lessonId: string): string {
+  // An ID with a period encodes a whole lesson from a link. It is thousands of characters long, so it is hashed.
+  const shortId = lessonId.includes('.') ? new Hasher().string(lessonId).value() : lessonId
+  return `whitewater.answers.${shortId}`
+}
 
 /** Returns the answers that the user has submitted in a lesson. Damaged ones are left out. */
 export function loadLessonAnswers(lessonId: string): LessonAnswers {
@@ -24,6 +29,7 @@ export function saveLessonAnswer(
   questionId: string,
   chosen: readonly number[],
 ): LessonAnswers {
+  // The stored answers come last, so that an existing answer overrides the new one.
   const answers = { [questionId]: chosen, ...loadLessonAnswers(lessonId) }
   const isSaved = safeLocalStorage.set(storageKey(lessonId), JSON.stringify(answers))
   if (!isSaved) courseProgressStore.setState({ hasUnsaved: true })
