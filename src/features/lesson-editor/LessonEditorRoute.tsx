@@ -13,9 +13,12 @@ import { createClusterStep } from './state/moments.ts'
 import { LessonEditor } from './views/LessonEditor.tsx'
 
 /**
- * Opens the editor.
- * @param props.source The ID of a saved lesson; or the ID or link of a lesson to copy, with `scenario.` before that of
- * a library scenario; or `null` for a new lesson.
+ * Loads a lesson's Markdown and opens it in the editor, or shows a not-found page.
+ * @param props.source What to edit:
+ * - `null` or `new`: a new lesson.
+ * - The ID of a saved lesson: that lesson.
+ * - The ID of a built-in lesson, or a link that encodes a lesson: a copy of it.
+ * - `scenario.<id>`: a lesson made from that scenario of the library.
  * @param props.stepNumber The 1-based step to select, or 0 for the title slide.
  */
 export function LessonEditorRoute({
@@ -25,26 +28,31 @@ export function LessonEditorRoute({
   readonly source: string | null
   readonly stepNumber: number | undefined
 }) {
-  const [found, setFound] = useState<LessonText | string>()
-  useEffect(() => void loadSource(source).then(setFound, () => setFound(CHUNK_LOAD_ERROR_MESSAGE)), [source])
-  if (found === undefined) return <div aria-busy="true" />
-  if (typeof found !== 'string') return <LessonEditor initial={found} stepNumber={stepNumber} />
+  // The state is `undefined` while the lesson loads, and an error message if the lesson cannot be opened.
+  const [loaded, setLoaded] = useState<LessonText | string>()
+  useEffect(
+    () => void loadSource(source).then(setLoaded, () => setLoaded(CHUNK_LOAD_ERROR_MESSAGE)),
+    [source],
+  )
+  if (loaded === undefined) return <div aria-busy="true" />
+  if (typeof loaded !== 'string') return <LessonEditor initial={loaded} stepNumber={stepNumber} />
   return (
     <NotFoundPage
       title={t('Lesson not found')}
-      reason={found}
+      reason={loaded}
       home={{ label: t('Teach'), fragment: TEACH_URL_FRAGMENT }}
     />
   )
 }
 
+/** Resolves to the Markdown to edit, or to an error message. */
 async function loadSource(source: string | null): Promise<LessonText | string> {
   if (source === null || source === 'new') {
     const steps = [{ ...createClusterStep(FRESH_SCENARIO.servers), id: 'start' }]
     return { text: formatLesson({ ...BLANK_LESSON, steps }) }
   }
+  const kind = source.startsWith('scenario.') ? 'scenario' : 'lesson'
   const id = source.replace(/^scenario\./, '')
-  const kind = id === source ? 'lesson' : 'scenario'
   const builtIn = findIncludable({ kind, id })
   return builtIn === undefined ? loadLessonText(source) : { text: formatBuiltInCopy(builtIn, kind) }
 }

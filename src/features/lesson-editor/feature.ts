@@ -9,7 +9,7 @@ const AddRunDialog = lazyDialog(() =>
   import('./views/AddRunDialog.tsx').then((module) => module.AddRunDialog),
 )
 
-/** Registers the ways from the simulator to the lesson editor, and the names of the editor's commands. */
+/** Registers the commands that turn the simulator's run into lesson steps, and the labels of the editor's commands. */
 export const lessonEditorFeatureModule: FeatureModule = {
   commands: [
     {
@@ -30,6 +30,7 @@ export const lessonEditorFeatureModule: FeatureModule = {
       enabled: isStandaloneSimulator,
       run: () => openDialog('addRun'),
     },
+    // These have no `run` here. The editor supplies it while it is open (views/use-editor-commands.ts).
     { id: 'editor.cut', label: t('Cut steps') },
     { id: 'editor.copy', label: t('Copy steps') },
     { id: 'editor.paste', label: t('Paste steps') },

@@ -1,5 +1,10 @@
-// On the clipboard, steps are a lesson file of their own, with their runs, notes and images. A comment in its front
-// matter holds a checksum, because Markdown that has lost its end is often still valid.
+// The clipboard format for steps (slides) that are copied in the lesson editor. They are written as a Markdown lesson
+// file of their own, with their simulated runs, notes and images. A comment in its front matter holds a checksum,
+// because Markdown that has lost its end is often still valid:
+//
+//   ---
+//   # Steps copied from Whitewater, checksum 1x9k2f
+//   title: …
 
 import { embedImages, extractImages, MAX_LESSON_FILE_BYTES } from '#content/lessons/image-text.ts'
 import { moveToSection } from '#content/lessons/include.ts'
@@ -30,7 +35,7 @@ export function formatSelectedSteps(draft: Draft): string {
 
 /**
  * Adds the images and the checksum to the result of `formatSelectedSteps`.
- * @param findUrl Returns the data URL of an image. One that has none stays a bare reference.
+ * @param findUrl Returns the data URL of an image. An image without one is written as a reference, with no data.
  */
 export function toClipboardText(text: string, findUrl: (id: string) => string | null | undefined): string {
   const body = embedImages(text, findUrl).slice(FRONT_MATTER_START.length)
@@ -39,20 +44,22 @@ export function toClipboardText(text: string, findUrl: (id: string) => string | 
 
 /** Reads untrusted text from the clipboard. Returns an error message unless it is an intact result of `toClipboardText`. */
 export function parseClipboardText(pasted: string): CopiedSteps | string {
+  const isTooLong = pasted.length > MAX_LESSON_FILE_BYTES
   // Windows changes the line endings of text on the clipboard.
-  const file = pasted.length > MAX_LESSON_FILE_BYTES ? '' : pasted.replaceAll('\r\n', '\n').trimStart()
-  if (!file.startsWith(HEADER_START))
+  const file = isTooLong ? null : pasted.replaceAll('\r\n', '\n').trimStart()
+  if (file === null || !file.startsWith(HEADER_START))
     return t(
       /* id: noStepsToPaste */ 'The clipboard has no steps. Select a step’s thumbnail and copy it first.',
     )
   const [checksum = ''] = file.slice(HEADER_START.length).split('\n', 1)
-  const body = file.slice(HEADER_START.length + checksum.length + 1)
+  const body = file.slice(`${HEADER_START}${checksum}\n`.length)
   if (checksum !== computeChecksum(body))
     return t(
       /* id: copiedStepsDamaged */ 'The copied steps are incomplete or have been changed. Copy them again.',
     )
   const { text, images } = extractImages(FRONT_MATTER_START + body)
   const parsed = parseLessonFile(text)
+  // `missing` lists the built-in steps that the text refers to but that do not exist.
   if (parsed.ok && parsed.missing.length === 0) return { steps: parsed.lesson.steps, images }
   return joinSentences(
     t(/* id: copiedStepsUnreadable */ 'The copied steps could not be read.'),

@@ -1,4 +1,8 @@
-// The editor's changes to a lesson. Each takes the lesson with its selected step, and returns both.
+// The changes that the lesson editor can make, as pure functions from one `Draft` to the next.
+//
+// A lesson is a list of *steps*, or slides. Most steps show one moment of a simulated run, whose scenario is the step's
+// `scene`. A step is either the lesson's *own*, or *included*: a reference to a step of a built-in lesson (its
+// `origin`), with some fields overridden.
 
 import { range } from 'd3-array'
 import { dequal } from 'dequal'
@@ -25,42 +29,39 @@ export const TITLE_INDEX = -1
 /** A lesson, which has at least one step, and what is selected in it. */
 export interface Draft {
   readonly lesson: Lesson
-  /** The step that the editor shows, or `TITLE_INDEX`. */
+  /** The index of the step that the editor shows, or `TITLE_INDEX`. */
   readonly index: number
   /** If several steps are selected, their indexes in ascending order. `index` is one of them. */
   readonly selection?: readonly number[]
 }
 
-/** Returns the step that the editor shows. The title slide is none. */
-export const getSelected = ({ lesson, index }: Draft): LessonStep | undefined => lesson.steps[index]
+/** Returns the step that the editor shows, or `undefined` on the title slide. */
+export const getShownStep = ({ lesson, index }: Draft): LessonStep | undefined => lesson.steps[index]
 
 /** Lists the indexes of the selected steps in ascending order. */
-export const listSelected = ({ index, selection }: Draft): readonly number[] =>
+export const listSelectedIndexes = ({ index, selection }: Draft): readonly number[] =>
   selection ?? (index === TITLE_INDEX ? [] : [index])
 
 /** Lists the selected steps in order. */
 export function listSelectedSteps(draft: Draft): LessonStep[] {
-  const selected = listSelected(draft)
+  const selected = listSelectedIndexes(draft)
   return draft.lesson.steps.filter((_, i) => selected.includes(i))
 }
 
 /** Whether several steps are selected, and they make up one or more whole sections. */
 export function selectsWholeSections(draft: Draft): boolean {
-  const chosen = listSelectedSteps(draft)
-  const rest = draft.lesson.steps.filter((step) => !chosen.includes(step))
-  return (
-    chosen.length > 1 &&
-    chosen.every(
-      (step) => getWrittenSection(step) !== '' && rest.every(({ section }) => section !== step.section),
-    )
-  )
+  const selectedSteps = listSelectedSteps(draft)
+  const otherSteps = draft.lesson.steps.filter((step) => !selectedSteps.includes(step))
+  const isSectionFullySelected = (step: LessonStep) =>
+    getWrittenSection(step) !== '' && otherSteps.every(({ section }) => section !== step.section)
+  return selectedSteps.length > 1 && selectedSteps.every(isSectionFullySelected)
 }
 
 /** Selects the steps at `indexes` and shows the one at `index`, or the first of them if that is not among them. */
 export function selectSteps({ lesson }: Draft, indexes: readonly number[], index = TITLE_INDEX): Draft {
   const selection = range(lesson.steps.length).filter((i) => indexes.includes(i))
-  const shown = selection.includes(index) ? index : (selection[0] ?? TITLE_INDEX)
-  return { lesson, index: shown, ...(selection.length > 1 && { selection }) }
+  const shownIndex = selection.includes(index) ? index : (selection[0] ?? TITLE_INDEX)
+  return { lesson, index: shownIndex, ...(selection.length > 1 && { selection }) }
 }
 
 const withSteps = ({ lesson }: Draft, steps: readonly LessonStep[], index: number): Draft => ({
@@ -69,9 +70,9 @@ const withSteps = ({ lesson }: Draft, steps: readonly LessonStep[], index: numbe
 })
 
 /** Turns an included step into one of the lesson's own. */
-function copy(step: LessonStep): LessonStep {
-  const { origin, ...own } = step
-  return origin === undefined ? step : { ...own, section: getWrittenSection(step) }
+function toOwnStep(step: LessonStep): LessonStep {
+  const { origin, ...fields } = step
+  return origin === undefined ? step : { ...fields, section: getWrittenSection(step) }
 }
 
 /** Changes the selected step. An included step stays a reference, unless its run, moment or answer changes. */
@@ -80,10 +81,10 @@ export function updateStep(draft: Draft, change: Partial<LessonStep>): Draft {
 }
 
 function replaceStep(draft: Draft, change: (step: LessonStep) => LessonStep): Draft {
-  const step = getSelected(draft)
+  const step = getShownStep(draft)
   if (step === undefined) return draft
   const changed = change(step)
-  const steps = draft.lesson.steps.with(draft.index, canStayIncluded(changed) ? changed : copy(changed))
+  const steps = draft.lesson.steps.with(draft.index, canStayIncluded(changed) ? changed : toOwnStep(changed))
   return withSteps(draft, steps, draft.index)
 }
 
@@ -100,7 +101,7 @@ export function setImage(draft: Draft, image: LessonImage | undefined): Draft {
     return { ...draft, lesson: { ...lesson, ...(image && { image }) } }
   }
   return replaceStep(draft, (step) => {
-    const { id, title, section, text, notes, teaches, isPrediction, question } = copy(step)
+    const { id, title, section, text, notes, teaches, isPrediction, question } = toOwnStep(step)
     const words = { id, title, section, text, notes, teaches, isPrediction }
     return {
       ...BLANK_STEP,
@@ -115,18 +116,21 @@ export function setImage(draft: Draft, image: LessonImage | undefined): Draft {
 export const needsRun = (question: ScenarioStep['question']): boolean =>
   question !== null && question.kind !== 'choice' && question.kind !== 'number'
 
-/** Puts an image on the selected slide, unless that would replace a step's picture. It then gets a new step. */
+/** Puts an image on the selected slide. If that would replace a step's picture, adds a step for the image instead. */
 export function placeImage(draft: Draft, image: LessonImage): Draft {
-  const step = getSelected(draft)
-  const hasRoom = step === undefined || (isTextStep(step) && step.image === undefined)
-  return hasRoom ? setImage(draft, image) : insertImageStep(draft, image)
+  const step = getShownStep(draft)
+  const canTakeImage = step === undefined || (isTextStep(step) && step.image === undefined)
+  return canTakeImage ? setImage(draft, image) : insertImageStep(draft, image)
 }
 
 /** Adds a step with only an image after the selected one. */
 export const insertImageStep = (draft: Draft, image: LessonImage): Draft =>
   insertSteps(draft, [{ ...BLANK_STEP, image }])
 
-/** Inserts steps, by default after the selected one, and selects the first. They join the section that they are in. */
+/**
+ * Inserts steps at `index`, by default after the shown step, and selects the first of them. They get unique IDs, and
+ * join the section of the step before them, or of the first step if they are inserted at the start.
+ */
 export function insertSteps(draft: Draft, added: readonly LessonStep[], index = draft.index + 1): Draft {
   const steps = [...draft.lesson.steps]
   const neighbor = steps[Math.max(0, index - 1)]
@@ -139,10 +143,10 @@ export function insertSteps(draft: Draft, added: readonly LessonStep[], index = 
 
 /**
  * Inserts steps from elsewhere after the last selected one, and selects them. They keep their sections if each has one,
- * and otherwise join the section that they are in.
+ * and otherwise join the section into which they are pasted.
  */
 export function pasteSteps(draft: Draft, pasted: readonly LessonStep[]): Draft {
-  const start = Math.max(TITLE_INDEX, ...listSelected(draft)) + 1
+  const start = Math.max(TITLE_INDEX, ...listSelectedIndexes(draft)) + 1
   const keepsSections = pasted.every((step) => getWrittenSection(step) !== '')
   const steps = insertSteps(draft, pasted, start).lesson.steps.map((step, i) => {
     const source = pasted[i - start]
@@ -151,14 +155,17 @@ export function pasteSteps(draft: Draft, pasted: readonly LessonStep[]): Draft {
   return selectSteps(withSteps(draft, steps, start), range(start, start + pasted.length))
 }
 
-/** Gives another ID to each own step that was added since `before`, if it has one of `reservedIds`. */
+/**
+ * Gives a new ID to each step that was added since `before` and has one of `reservedIds`. Included steps keep their
+ * IDs. Returns `draft` itself if no ID changes.
+ */
 export function avoidStepIds(draft: Draft, before: Draft, reservedIds: readonly string[]): Draft {
   const taken = [...draft.lesson.steps, ...reservedIds.map((id) => ({ id }))]
-  const clashes = ({ id, origin }: LessonStep) =>
+  const hasReservedId = ({ id, origin }: LessonStep) =>
     origin === undefined && reservedIds.includes(id) && !before.lesson.steps.some((step) => step.id === id)
-  if (!draft.lesson.steps.some(clashes)) return draft
+  if (!draft.lesson.steps.some(hasReservedId)) return draft
   const steps = draft.lesson.steps.map((step) => {
-    if (!clashes(step)) return step
+    if (!hasReservedId(step)) return step
     const id = makeUniqueStepId(step.id, taken)
     taken.push({ id })
     return { ...step, id }
@@ -169,14 +176,14 @@ export function avoidStepIds(draft: Draft, before: Draft, reservedIds: readonly 
 /** Inserts a step among those of its run, in the order of their moments. */
 export function insertMoment(draft: Draft, step: LessonStep): Draft {
   const { steps } = draft.lesson
-  // A run can appear in several places. The step stays in the stretch that the selected one is in.
-  const place = findMomentInsertionIndex(steps, draft.index, step.at, (scene) => isSameRun(scene, step.scene))
-  return insertSteps(draft, [step], place)
+  // A run can appear in several parts of a lesson. The new step goes into the part that has the shown step.
+  const index = findMomentInsertionIndex(steps, draft.index, step.at, (scene) => isSameRun(scene, step.scene))
+  return insertSteps(draft, [step], index)
 }
 
 /** Puts copies of the selected steps after the last of them, and selects those. */
 export function duplicateSteps(draft: Draft): Draft {
-  const selected = listSelected(draft)
+  const selected = listSelectedIndexes(draft)
   if (selected.length === 0) return draft
   const copies = listSelectedSteps(draft)
   const start = Math.max(...selected) + 1
@@ -185,71 +192,88 @@ export function duplicateSteps(draft: Draft): Draft {
 
 /** Deletes the selected steps, unless none would be left. The others keep their runs and moments. */
 export function deleteSteps(draft: Draft): Draft {
-  const selected = listSelected(draft)
+  const selected = listSelectedIndexes(draft)
   const steps = draft.lesson.steps.filter((_, i) => !selected.includes(i))
   if (selected.length === 0 || steps.length === 0) return draft
   return withSteps(draft, steps, Math.min(...selected, steps.length - 1))
 }
 
 /**
- * Moves the selected steps next to the one at the index `to`: before it if that is above the shown step, and otherwise
- * after it. They join its section, unless they are whole sections themselves.
+ * Moves the selected steps next to the step at `targetIndex`: before it when moving up, and after it when moving down.
+ * They join that step's section, unless they are whole sections themselves.
  */
-export function moveSteps(draft: Draft, to: number): Draft {
+export function moveSteps(draft: Draft, targetIndex: number): Draft {
   const { steps } = draft.lesson
-  const selected = listSelected(draft)
-  const target = steps[to]
-  if (target === undefined || selected.length === 0 || selected.includes(to)) return draft
-  const rest = steps.filter((_, i) => !selected.includes(i))
-  const chosen = listSelectedSteps(draft)
+  const selected = listSelectedIndexes(draft)
+  const target = steps[targetIndex]
+  if (target === undefined || selected.length === 0 || selected.includes(targetIndex)) return draft
+  const otherSteps = steps.filter((_, i) => !selected.includes(i))
+  const selectedSteps = listSelectedSteps(draft)
   const moved = selectsWholeSections(draft)
-    ? chosen
-    : chosen.map((step) => moveToSection(step, getWrittenSection(target)))
-  const start = rest.indexOf(target) + (to < draft.index ? 0 : 1)
-  return selectSteps(
-    withSteps(draft, rest.toSpliced(start, 0, ...moved), start),
-    range(start, start + moved.length),
-    start + selected.indexOf(draft.index),
-  )
+    ? selectedSteps
+    : selectedSteps.map((step) => moveToSection(step, getWrittenSection(target)))
+  const isMovingUp = targetIndex < draft.index
+  const start = otherSteps.indexOf(target) + (isMovingUp ? 0 : 1)
+  const reordered = withSteps(draft, otherSteps.toSpliced(start, 0, ...moved), start)
+  const shownIndex = start + selected.indexOf(draft.index)
+  return selectSteps(reordered, range(start, start + moved.length), shownIndex)
 }
 
-/** Adds something to the selected step's subject, or removes it if it is there. */
+/**
+ * Highlights a server, entry, link or message in the shown step, or removes the highlight if it is there. At the limit,
+ * a new highlight replaces the oldest.
+ */
 export function toggleHighlight(draft: Draft, target: HighlightTarget): Draft {
-  const targets = getSelected(draft)?.targets ?? []
+  const targets = getShownStep(draft)?.targets ?? []
   const others = targets.filter((other) => !covers(other, target))
   const isNew = others.length === targets.length
   return updateStep(draft, { targets: isNew ? [...targets, target].slice(-MAX_HIGHLIGHT_TARGETS) : others })
 }
 
-function covers(a: HighlightTarget, b: HighlightTarget): boolean {
-  if (a.kind === 'entry' && b.kind === 'entry')
-    return a.index === b.index && (a.server ?? b.server) === b.server
-  return dequal(a, b) || (b.kind === 'link' && dequal(a, { ...b, from: b.to, to: b.from }))
+/**
+ * Whether an existing highlight already includes `target`. An entry without a server is highlighted in every log, and a
+ * link is the same in both directions.
+ */
+function covers(existing: HighlightTarget, target: HighlightTarget): boolean {
+  if (existing.kind === 'entry' && target.kind === 'entry')
+    return existing.index === target.index && (existing.server === null || existing.server === target.server)
+  if (dequal(existing, target)) return true
+  return target.kind === 'link' && dequal(existing, { ...target, from: target.to, to: target.from })
 }
 
 /**
- * Gives the selected step, and the lesson's own steps of the same run, an edited version of that run. Marks the steps
- * that come after the edit for review. One whose decision no longer happens keeps the former run instead.
- * @param edit Where the run was changed: after `skip` events of that microsecond.
+ * Applies an edit of the shown step's run, such as a crash that the author has added, to that step and to the lesson's
+ * own steps of the same run. Steps after the edit are marked for review. If such a step asks about a server's decision
+ * that no longer happens, it keeps the former run instead.
+ * @param scene The edited scenario.
+ * @param edit Where the run was changed: at the time `at`, after `skip` of the events at that time.
  */
 export function changeRun(draft: Draft, scene: Scenario, edit: StoredPosition): Draft {
-  const former = getSelected(draft)?.scene ?? null
+  const formerScene = getShownStep(draft)?.scene ?? null
   const steps = draft.lesson.steps.map((step, i) => {
-    if (!isSameRun(step.scene, former) || (step.origin !== undefined && i !== draft.index)) return step
-    const changed = { ...copy(step), scene }
+    const isOtherIncludedStep = step.origin !== undefined && i !== draft.index
+    if (!isSameRun(step.scene, formerScene) || isOtherIncludedStep) return step
+    const changed = { ...toOwnStep(step), scene }
+    // A question about a decision depends on the run up to that decision.
     const { at, skip } = step.question?.kind === 'decide' ? step.question.until : step
-    const isLater = at > edit.at || (at === edit.at && (skip ?? 0) > (edit.skip ?? 0))
-    if (isLater) return findDecisionAgain({ ...changed, needsReview: true }, scene) ?? step
-    // Otherwise, a step that shows all the events of its microsecond would show the edit too.
-    return step.at === edit.at && step.skip === null ? { ...changed, skip: edit.skip } : changed
+    const isAfterEdit = at > edit.at || (at === edit.at && (skip ?? 0) > (edit.skip ?? 0))
+    if (isAfterEdit) return findDecisionAgain({ ...changed, needsReview: true }, scene) ?? step
+    // A step that shows all the events at the edit's time would now show the edit too. Stop it just before the edit.
+    const wouldShowEdit = step.at === edit.at && step.skip === null
+    return wouldShowEdit ? { ...changed, skip: edit.skip } : changed
   })
   return withSteps(draft, steps, draft.index)
 }
 
-/** A run that another one interrupts is written twice, and read back as two equal scenes. New clusters are equal too. */
+/**
+ * Whether two steps' scenes are one run. They usually share the object, but a run that another one interrupts is
+ * written twice in the Markdown, and read back as two equal objects. Equal scenes with an empty script do not count,
+ * because any two new clusters of one size are equal.
+ */
 const isSameRun = (a: Scenario | null, b: Scenario | null): boolean =>
   a === b || (a !== null && a.script.length > 0 && isSameScene(a, b))
 
+/** Updates a step's question about a decision, if it has one, for an edited run. Returns `null` if that fails. */
 function findDecisionAgain(step: LessonStep, scene: Scenario): LessonStep | null {
   if (step.question?.kind !== 'decide') return step
   const { until: _, ...query } = step.question

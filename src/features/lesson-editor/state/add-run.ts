@@ -9,14 +9,15 @@ import { EditorSession } from './editor-session.ts'
 import type { RunSteps } from './lesson-from-run.ts'
 
 /**
- * Adds a run's steps to a lesson as one undoable edit, and opens the editor at the first of them. A lesson that is not
- * saved yet is saved. If the steps do not fit, a toast says so and nothing changes.
+ * Inserts the steps (slides) that were made from a simulator run into a lesson, as one undoable edit, and opens the
+ * editor at the first of them. A lesson that is not saved yet is saved. If the lesson would get too long or unreadable,
+ * a toast says so and nothing changes.
  * @param index The number of the lesson's steps that come before the run.
  */
 export function addRunToLesson({ steps, notice }: RunSteps, lesson: LessonText, index: number): void {
   const session = new EditorSession(lesson)
   if (!session.edit((draft) => insertSteps(draft, steps, index))) return
-  const added = t(
+  const addedMessage = t(
     '{count, plural, one {The run is now step {first}.} other {The run is now steps {first} to {last}.}}',
     {
       count: steps.length,
@@ -26,6 +27,7 @@ export function addRunToLesson({ steps, notice }: RunSteps, lesson: LessonText, 
   )
   closeDialog()
   navigate(lessonEditorUrlFragment(session.save(), index + 1))
-  // The edit has marked any update to the included steps as seen, so the editor will not mention it.
-  showToast(joinSentences(added, notice, session.state.getState().notice))
+  // The session's notice says which of the built-in steps that the lesson includes have changed in an app update. Show
+  // it here, because the edit has marked those changes as seen, so the editor will not mention them.
+  showToast(joinSentences(addedMessage, notice, session.state.getState().notice))
 }

@@ -46,11 +46,11 @@ import {
   type Draft,
   deleteSteps,
   duplicateSteps,
-  getSelected,
+  getShownStep,
   insertImageStep,
   insertMoment,
   insertSteps,
-  listSelected,
+  listSelectedIndexes,
   listSelectedSteps,
   moveSteps,
   placeImage,
@@ -238,7 +238,7 @@ test('a block of code without an end is a mistake', () =>
   }))
 
 const crash = (draft: Draft, at: number): Draft => {
-  const scene = getSelected(draft)?.scene ?? null
+  const scene = getShownStep(draft)?.scene ?? null
   if (scene === null) return draft
   const item = { at: micros(at), skip: 0, act: { kind: 'Crash', server: serverId(1) } } as const
   return changeRun(draft, { ...scene, script: mergeScripts(scene.script, [item]) }, item)
@@ -293,14 +293,14 @@ test('a moment goes among the steps of its run, in the order of time', () => {
   const { session, getDraft, select } = open(SAMPLE_LESSON)
   select('question')
   session.edit((draft) =>
-    insertMoment(draft, { ...BLANK_STEP, scene: getSelected(draft)?.scene ?? null, at: millis(60) }),
+    insertMoment(draft, { ...BLANK_STEP, scene: getShownStep(draft)?.scene ?? null, at: millis(60) }),
   )
   expect(
     getDraft()
       .lesson.steps.slice(0, 3)
       .map(({ id }) => id),
   ).toEqual(['your-vote', 'step', 'leader'])
-  expect(getSelected(getDraft())?.section).toBe('Elections')
+  expect(getShownStep(getDraft())?.section).toBe('Elections')
 })
 
 test('text that does not parse survives both views, and blocks the form', () => {
@@ -325,7 +325,7 @@ test('undo selects the step that it changes', () => {
     session.edit(change)
     select('leader')
     session.undoOrRedo('undo')
-    expect(getSelected(getDraft())?.id).toBe('question')
+    expect(getShownStep(getDraft())?.id).toBe('question')
   }
 })
 
@@ -398,7 +398,7 @@ describe('several steps', () => {
     const { steps } = parse(getText())
     expect(steps.map(({ section, title }) => section + title).join(' ')).toBe(order)
     expect(
-      listSelected(getDraft())
+      listSelectedIndexes(getDraft())
         .map((i) => steps[i]?.title)
         .join(' '),
     ).toBe(selected)
@@ -514,7 +514,7 @@ const anyEdit = fc.oneof<fc.Arbitrary<(draft: Draft) => Draft>[]>(
   typedLine.map((title) => (draft) => updateStep(draft, { title })),
   typedText.map((text) => (draft) => insertSteps(draft, [{ ...BLANK_STEP, text }])),
   typedLine.map((text) => (draft) => {
-    const question = getSelected(draft)?.question
+    const question = getShownStep(draft)?.question
     if (!question) return draft
     const reworded =
       question.kind === 'choice'
@@ -523,7 +523,7 @@ const anyEdit = fc.oneof<fc.Arbitrary<(draft: Draft) => Draft>[]>(
     return updateStep(draft, { question: { ...question, ...reworded, text: `${text}?` } })
   }),
   fc.constant((draft) =>
-    getSelected(draft)?.scene ? highlightServers(1).reduce(toggleHighlight, draft) : draft,
+    getShownStep(draft)?.scene ? highlightServers(1).reduce(toggleHighlight, draft) : draft,
   ),
   fc.tuple(fc.constantFrom('description', 'author', 'course'), typedLine).map(
     ([name, text]) =>
@@ -549,7 +549,7 @@ const anyEdit = fc.oneof<fc.Arbitrary<(draft: Draft) => Draft>[]>(
   fc.constant((draft) => insertSteps(draft, [createClusterStep(3)])),
   fc.nat(600_000).map((at) => (draft) => crash(draft, at)),
   fc.tuple(fc.nat(600_000), typedText, anyIndex).map(([at, reply, pick]) => (draft) => {
-    const scene = getSelected(draft)?.scene ?? null
+    const scene = getShownStep(draft)?.scene ?? null
     if (scene === null) return draft
     const step = { ...BLANK_STEP, scene, at: micros(at) }
     const choice = listDecisionChoices(scene, step)[pick % 6]
@@ -585,7 +585,7 @@ function expectInsertion(
 }
 
 const paste: Operation = (editor, { text, steps }) =>
-  expectInsertion(editor, (listSelected(editor.getDraft()).at(-1) ?? TITLE_INDEX) + 1, steps, () =>
+  expectInsertion(editor, (listSelectedIndexes(editor.getDraft()).at(-1) ?? TITLE_INDEX) + 1, steps, () =>
     pasteText(editor.session, text),
   )
 

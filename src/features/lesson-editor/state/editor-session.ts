@@ -1,3 +1,10 @@
+// The state of the lesson editor. The document is the lesson's Markdown, and there are two views of it. The Markdown
+// view edits the text directly. The slides view edits a *draft*, which is the parsed lesson with a selection, and each
+// change is written back to the text. Saving, undo and synchronization with other tabs work on the text alone.
+//
+// A *step* is one slide. A lesson can *include* steps of built-in lessons by reference. Checksums of those steps are
+// saved with it, so that the editor can show a notice when an update of the app has changed them.
+
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
 import { type Lesson, type LessonStep, TITLE_SLIDE_FIELDS } from '#content/lessons/lesson.ts'
@@ -27,7 +34,7 @@ import {
   avoidStepIds,
   type Draft,
   deleteSteps,
-  getSelected,
+  getShownStep,
   listSelectedSteps,
   selectSteps,
   TITLE_INDEX,
@@ -44,18 +51,20 @@ export interface EditorState {
   readonly draft: Draft | null
   /** Why `text` cannot be read. The slides cannot be edited meanwhile. */
   readonly mistake: LessonMistake | null
-  /** Increases whenever the picture should return to the selected step. */
-  readonly visit: number
-  /** What an update has changed in the steps that the lesson includes, until it is dismissed. */
+  /** Counts the calls of `select`. Each returns the picture to the step's moment, even if it was already shown. */
+  readonly selectCallCount: number
+  /** What an app update has changed in the included steps. Empty if nothing has, or once it is dismissed. */
   readonly notice: string
 }
 
 /** One lesson in the editor. It saves every change, and follows the changes that other tabs make. */
 export class EditorSession {
   readonly state
+  /** How each part of the lesson was written, so that the parts that an edit leaves alone keep their formatting. */
   private original = NO_ORIGINAL
   /** The text that `draft` and `mistake` describe. */
-  private readText: string | null = null
+  private parsedText: string | null = null
+  /** The steps that the last `cut` removed. */
   private cutSteps: readonly LessonStep[] = []
 
   /** @param stepNumber The 1-based step to select, or 0 for the title slide. */
@@ -66,7 +75,7 @@ export class EditorSession {
       view: 'slides',
       draft: null,
       mistake: null,
-      visit: 0,
+      selectCallCount: 0,
       notice: '',
     }))
     this.read()
@@ -81,15 +90,19 @@ export class EditorSession {
     }
   }
 
-  /** Follows the saved lesson, keeps its ID in the page's address, and records what it includes. Returns a function that stops. */
+  /**
+   * Starts keeping the text in sync with the saved lesson, and the lesson's ID in the page's address. Returns a
+   * function that stops both.
+   */
   connect(): () => void {
     const { id, notice } = this.state.getState()
     if (id !== null) replaceUrlFragment(lessonEditorUrlFragment(id))
-    if (notice === '') this.recordIncluded()
-    const stopAddressing = this.state.subscribe(({ id }, before) => {
+    if (notice === '') this.saveIncludedChecksums()
+    const stopUpdatingUrl = this.state.subscribe(({ id }, before) => {
       if (id !== null && id !== before.id) replaceUrlFragment(lessonEditorUrlFragment(id))
     })
     const stopFollowing = savedLessonStore.subscribe(({ fork }, before) => {
+      // After a conflict with another tab, this tab's edits have gone to a copy of the lesson. Go on editing that copy.
       if (fork !== before.fork && fork?.from === this.state.getState().id)
         this.state.setState({ id: fork.to })
       const { id, text, view } = this.state.getState()
@@ -99,33 +112,34 @@ export class EditorSession {
       if (view === 'slides') this.read()
     })
     return () => {
-      stopAddressing()
+      stopUpdatingUrl()
       stopFollowing()
     }
   }
 
   /**
    * Changes the lesson in the slides view. The rest of the Markdown stays as it was written.
-   * @param field Names what is being typed in, so that typing forms one undo step.
+   * @param field Names the field that is being typed in. Successive edits of one field are undone together.
    * @returns Whether the change was made. If the result would be too long or unreadable, a toast says so.
    */
   edit(change: (draft: Draft) => Draft, field?: string): boolean {
-    const { draft: before, mistake, visit } = this.state.getState()
+    const { draft: before, mistake, selectCallCount } = this.state.getState()
     if (before === null || mistake !== null) return false
     const changed = change(before)
     const draft = avoidStepIds(changed, before, this.listReservedIds(changed))
     if (draft === before) return false
     const text = formatLesson(draft.lesson, this.original)
-    const refusal = findRefusal(draft.lesson, text, field !== undefined)
+    const refusal = findRefusal(draft.lesson, text, { isTyped: field !== undefined })
     if (refusal !== null) {
       showToast(refusal, 'bad')
       return false
     }
     const id = this.save()
-    this.readText = text
+    this.parsedText = text
     this.state.setState({ text, draft })
     updateLesson(id, text, {
-      field: field && `${visit} ${draft.index} ${field}`,
+      // Selecting a step changes this key, so typing before and after that is undone separately.
+      field: field && `${selectCallCount} ${draft.index} ${field}`,
       included: hashIncludedSteps(draft.lesson),
     })
     return true
@@ -139,15 +153,15 @@ export class EditorSession {
   }
 
   /**
-   * Replaces the text in the Markdown view. It need not be valid. The data of any image in it is taken out.
-   * @param place Stays the same until the user moves the cursor, so that typing in one place forms one undo step.
+   * Replaces the text in the Markdown view. It need not be valid. Embedded images are moved to the image store.
+   * @param cursorMoveCount How often the user has moved the cursor. Edits with the same count are undone together.
    */
-  write(written: string, place = 0): void {
+  write(written: string, cursorMoveCount = 0): void {
     const text = takeImages(written)
     if (written === this.state.getState().text) return
     const id = this.save()
     this.state.setState({ text })
-    updateLesson(id, text, { field: `markdown ${this.state.getState().visit} ${place}` })
+    updateLesson(id, text, { field: `markdown ${this.state.getState().selectCallCount} ${cursorMoveCount}` })
   }
 
   /**
@@ -155,9 +169,12 @@ export class EditorSession {
    * @param selection The steps to select. If `index` is not among them, the first is shown.
    */
   select(index: number, selection: readonly number[] = [index]): void {
-    const { draft, visit } = this.state.getState()
+    const { draft, selectCallCount } = this.state.getState()
     if (draft !== null && index >= TITLE_INDEX && index < draft.lesson.steps.length)
-      this.state.setState({ draft: selectSteps(draft, selection, index), visit: visit + 1 })
+      this.state.setState({
+        draft: selectSteps(draft, selection, index),
+        selectCallCount: selectCallCount + 1,
+      })
   }
 
   /** Undoes or redoes a change made in either view, and selects the step that it was made to. */
@@ -168,7 +185,7 @@ export class EditorSession {
     if (view !== 'slides' || text === before || draft === null) return
     const former = parseLessonFile(before)
     if (former.ok) this.select(findChangedSlide(former.lesson, draft))
-    this.recordIncluded()
+    this.saveIncludedChecksums()
   }
 
   /** Switches to a view. Coming from Markdown, pass the line of the cursor, whose step is then selected. */
@@ -176,19 +193,20 @@ export class EditorSession {
     this.read()
     this.state.setState({ view })
     if (line !== undefined) this.select(this.findStepAtLine(line))
-    if (this.state.getState().notice === '') this.recordIncluded()
+    if (this.state.getState().notice === '') this.saveIncludedChecksums()
   }
 
+  /** Hides the notice, and marks the changes that it reported as seen. */
   dismissNotice(): void {
     this.state.setState({ notice: '' })
-    this.recordIncluded()
+    this.saveIncludedChecksums()
   }
 
   /** Brings `draft` and `mistake` up to date with the text, and returns the mistake. The selected step stays selected. */
   read(): LessonMistake | null {
     const { text, draft, mistake } = this.state.getState()
-    if (text === this.readText) return mistake
-    this.readText = text
+    if (text === this.parsedText) return mistake
+    this.parsedText = text
     const parsed = parseLessonFile(text)
     if (!parsed.ok) {
       this.state.setState({ mistake: parsed })
@@ -196,8 +214,9 @@ export class EditorSession {
     }
     const { lesson } = parsed
     this.original = readOriginalText(parsed)
-    const same = lesson.steps.findIndex(({ id }) => draft !== null && id === getSelected(draft)?.id)
-    const index = same === -1 ? Math.min(draft?.index ?? 0, lesson.steps.length - 1) : same
+    // Find the shown step by its ID. If it is gone, stay at the same index, or as near to it as possible.
+    const indexById = lesson.steps.findIndex(({ id }) => draft !== null && id === getShownStep(draft)?.id)
+    const index = indexById === -1 ? Math.min(draft?.index ?? 0, lesson.steps.length - 1) : indexById
     this.state.setState({ draft: { lesson, index }, mistake: null })
     return null
   }
@@ -206,15 +225,18 @@ export class EditorSession {
   save(): string {
     const { id, text } = this.state.getState()
     if (id !== null) return id
-    const added = addLesson(text)
-    this.state.setState({ id: added })
-    return added
+    const newId = addLesson(text)
+    this.state.setState({ id: newId })
+    return newId
   }
 
   /** Returns the 1-based line of the mistake, or else of the selected step. */
   findSelectedLine(): number {
-    const parsed = parseLessonFile(this.state.getState().text)
-    return parsed.ok ? (parsed.lines[this.state.getState().draft?.index ?? 0] ?? 1) : parsed.line
+    const { text, draft } = this.state.getState()
+    const parsed = parseLessonFile(text)
+    if (!parsed.ok) return parsed.line
+    // The title slide has no entry in `lines`. It is the front matter, which starts at line 1.
+    return parsed.lines[draft?.index ?? 0] ?? 1
   }
 
   /**
@@ -224,14 +246,21 @@ export class EditorSession {
   private findStepAtLine(line: number): number {
     const { text, draft } = this.state.getState()
     const parsed = parseLessonFile(text)
-    if (parsed.ok && line < (parsed.document.pieces[1]?.line ?? 0)) return TITLE_INDEX
-    const lines = parsed.ok ? parsed.lines : []
-    const start = lines.findLast((start) => start <= line)
-    const selected = draft?.index ?? 0
-    return start === undefined || start === lines[selected] ? selected : lines.indexOf(start)
+    const shownIndex = draft?.index ?? 0
+    if (!parsed.ok) return shownIndex
+    const [, pieceAfterFrontMatter] = parsed.document.pieces
+    if (pieceAfterFrontMatter !== undefined && line < pieceAfterFrontMatter.line) return TITLE_INDEX
+    // The steps of one `include` block start at the same line. If the shown step is among them, it stays shown.
+    const startLines = parsed.lines
+    const startLine = startLines.findLast((start) => start <= line)
+    if (startLine === undefined || startLine === startLines[shownIndex]) return shownIndex
+    return startLines.indexOf(startLine)
   }
 
-  /** Lists the IDs that no added step may have, because a deleted step's QR code must not open a different one. */
+  /**
+   * Lists the IDs that an added step must not have: those of all the steps that were ever published. A QR code that
+   * links to a deleted step must not open a different one. A step that was cut and is pasted back may keep its ID.
+   */
   private listReservedIds({ lesson }: Draft): readonly string[] {
     const { id } = this.state.getState()
     const pastedBack = this.cutSteps.filter((cut) =>
@@ -241,7 +270,8 @@ export class EditorSession {
     return published.filter((stepId) => !pastedBack.some((step) => step.id === stepId))
   }
 
-  private recordIncluded(): void {
+  /** Saves the current checksums of the included steps, which marks any changes to those steps as seen. */
+  private saveIncludedChecksums(): void {
     const { id, text, draft, mistake } = this.state.getState()
     const saved = findSavedLesson(id)
     if (saved === undefined || draft === null || mistake !== null) return
@@ -251,23 +281,28 @@ export class EditorSession {
 }
 
 /** Returns why an edited lesson, whose Markdown is `text`, cannot be saved, or `null` if it can. */
-function findRefusal({ steps }: Lesson, text: string, isTyped: boolean): string | null {
+function findRefusal({ steps }: Lesson, text: string, { isTyped }: { isTyped: boolean }): string | null {
   if (text.length > MAX_LESSON_FILE_LENGTH || steps.length > MAX_LESSON_STEPS)
     return t('This lesson cannot get any longer. Split it into two.')
-  // Typed text is always escaped. Any other edit can make a lesson that is too costly to read, for example.
-  const reread = isTyped ? null : parseLessonFile(text)
-  if (reread?.ok !== false) return null
+  // Typed text is always escaped, so it cannot break the Markdown. Any other edit is checked by parsing the result,
+  // because it can make the lesson too costly to simulate, for example.
+  if (isTyped) return null
+  const reread = parseLessonFile(text)
+  if (reread.ok) return null
   return joinSentences(
     t(/* id: editRefused */ 'This change was not made, because the lesson could not be opened again.'),
     reread.sentence,
   )
 }
 
-/** Returns the index of the slide that differs between two lessons. Of several, the selected one comes first. */
+/**
+ * Returns the index of the slide to show after an undo or redo. In order of preference, that is a changed title slide,
+ * the first place where steps were added, removed or moved, the shown step if it changed, or the first changed step.
+ */
 function findChangedSlide(former: Lesson, { lesson, index }: Draft): number {
   if (TITLE_SLIDE_FIELDS.some((name) => !dequal(former[name], lesson[name]))) return TITLE_INDEX
-  const moved = lesson.steps.findIndex(({ id }, i) => id !== former.steps[i]?.id)
-  const changed = lesson.steps.flatMap((step, i) => (dequal(step, former.steps[i]) ? [] : i))
-  if (moved !== -1) return moved
-  return changed.includes(index) ? index : (changed[0] ?? index)
+  const firstMovedIndex = lesson.steps.findIndex(({ id }, i) => id !== former.steps[i]?.id)
+  if (firstMovedIndex !== -1) return firstMovedIndex
+  const changedIndexes = lesson.steps.flatMap((step, i) => (dequal(step, former.steps[i]) ? [] : [i]))
+  return changedIndexes.includes(index) ? index : (changedIndexes[0] ?? index)
 }

@@ -1,5 +1,5 @@
-// Turns a file from the user into an image that a lesson can hold. It is drawn again, which scales it down, turns it
-// upright, and leaves out its metadata and anything active that an SVG file may have.
+// Turns a file from the user into an image that a lesson can hold. The image is redrawn on a canvas, which scales it
+// down, turns it upright, and leaves out its metadata and any scripts that an SVG file may have.
 
 import { MAX_IMAGE_URL_LENGTH } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -37,12 +37,12 @@ export async function importImage(file: File): Promise<ImportedImage> {
     const original = await readAsDataUrl(file)
     const bytes = atob(original.slice(original.indexOf(',') + 1))
     const isVector = file.type === SVG_TYPE
-    // An image is always shown on white.
+    // Slides always show an image on white, so an SVG must not use its dark-mode colors.
     const image = await loadImageElement(
       isVector ? `data:${SVG_TYPE};base64,${btoa(toLightSvg(bytes))}` : original,
     )
     if (image.naturalWidth * image.naturalHeight > MAX_MEGAPIXELS * 1e6) return { error: tooLarge }
-    // Drawing it would end its animation.
+    // Keep a GIF as it is if it is small enough, because redrawing it would lose any animation.
     if (original.startsWith(GIF_URL_START) && original.length <= MAX_IMAGE_URL_LENGTH)
       return { url: original, notice: '' }
     return { url: redraw(image, isVector), notice: isAnimated(bytes) ? describeLostAnimation(file) : '' }
@@ -63,20 +63,28 @@ const describeLostAnimation = ({ name }: File): string =>
   )
 
 const SVG_TYPE = 'image/svg+xml'
-/** Includes the format's signature, “GIF”. */
+/** `R0lG` is the base64 of the signature “GIF”, so a file that merely has the extension does not match. */
 const GIF_URL_START = 'data:image/gif;base64,R0lG'
 
-/** As an image element, an SVG runs no scripts and loads nothing. Unlike `decode`, this does not unpack the pixels. */
+/**
+ * Loads an image into an element, in which an SVG runs no scripts and loads nothing. It waits for `load` instead of
+ * calling `decode`, so that the caller can check the size before the pixels are unpacked.
+ */
 const loadImageElement = (src: string): Promise<HTMLImageElement> =>
   new Promise((resolve, reject) => {
     const image = Object.assign(new Image(), { onload: () => resolve(image), onerror: reject, src })
   })
 
-/** @throws If the image has no size or no visible pixel, which is how some damaged files load. */
+/**
+ * Draws an image at ever smaller sizes until its data URL fits in a lesson, and returns that URL.
+ * @throws If the image has no size or no visible pixel, which is how some damaged files load.
+ */
 function redraw(image: HTMLImageElement, isVector: boolean): string {
   const { naturalWidth: width, naturalHeight: height } = image
-  const fit = MAX_SIDE_PX / Math.max(width, height)
-  for (let scale = isVector ? fit : Math.min(1, fit); ; scale *= SHRINK_FACTOR) {
+  const scaleToFit = MAX_SIDE_PX / Math.max(width, height)
+  // Only a vector image gains from being enlarged.
+  const initialScale = isVector ? scaleToFit : Math.min(1, scaleToFit)
+  for (let scale = initialScale; ; scale *= SHRINK_FACTOR) {
     const canvas = document.createElement('canvas')
     canvas.width = Math.ceil(width * scale)
     canvas.height = Math.ceil(height * scale)
@@ -89,14 +97,16 @@ function redraw(image: HTMLImageElement, isVector: boolean): string {
   }
 }
 
+/** Returns a canvas as a PNG data URL, or as a JPEG if the PNG is large and the JPEG is smaller. */
 function encode(context: CanvasRenderingContext2D): string {
   const { canvas } = context
   const { data } = context.getImageData(0, 0, canvas.width, canvas.height)
+  // Each pixel has four bytes: red, green, blue and alpha.
   const isAlpha = (index: number) => index % 4 === 3
   if (!data.some((value, i) => isAlpha(i) && value > 0)) throw new Error('the image is blank')
   const png = canvas.toDataURL('image/png')
   if (png.length <= MAX_PNG_URL_LENGTH) return png
-  // JPEG has no transparency. An image is always shown on white.
+  // JPEG has no transparency, so paint white behind the image, as a slide would.
   context.globalCompositeOperation = 'destination-over'
   context.fillStyle = 'white'
   context.fillRect(0, 0, canvas.width, canvas.height)

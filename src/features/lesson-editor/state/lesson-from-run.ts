@@ -1,3 +1,6 @@
+// "Make a lesson from this run": turns what is in the simulator into lesson steps (slides). It keeps any steps that the
+// scenario already has, and generates steps for the rest of the run from its important events.
+
 import { dequal } from 'dequal'
 import { BLANK_LESSON, type LessonStep } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
@@ -15,10 +18,10 @@ import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { toScene } from './moments.ts'
 import { narrateRun, type Simulation } from './narrate-run.ts'
 
-/** A run, told as steps. */
+/** The lesson steps that describe a run. */
 export interface RunSteps {
   readonly steps: readonly LessonStep[]
-  /** Says that a long run has lost some steps, or is empty. */
+  /** A message for the user if steps were left out because the run is long. Otherwise, an empty string. */
   readonly notice: string
 }
 
@@ -36,27 +39,35 @@ export async function makeLessonFromRun(run: Run): Promise<void> {
 }
 
 /**
- * Resolves to the steps that explain the simulator's scenario. If there are none, or the user has intervened after the
- * last, the remaining key events and the run's outcome follow. Rejects if the simulation fails.
+ * Resolves to the steps of the simulator's scenario. If it has none, or the user has acted on the cluster since the
+ * last of them, generated steps follow for the remaining events and the outcome. Rejects if the simulation fails.
  */
 export async function convertRunToSteps(run: Run): Promise<RunSteps> {
   const { scenario } = run.state.getState()
   const scene = toScene(scenario)
-  const explained = toLesson(scenario).steps.map((step) => ({ ...step, scene }))
-  const last = explained.at(-1)
-  if (last !== undefined && !hasUserIntervenedSince(run, last)) return { steps: explained, notice: '' }
+  const existingSteps = toLesson(scenario).steps.map((step) => ({ ...step, scene }))
+  const last = existingSteps.at(-1)
+  if (last !== undefined && !hasUserIntervenedSince(run, last)) return { steps: existingSteps, notice: '' }
   const { steps, notice } = await narrateInWorker(scene, run.records.knownTo, last)
-  return { steps: [...explained, ...steps].map((step, i) => ({ ...step, id: `step-${i + 1}` })), notice }
+  return { steps: [...existingSteps, ...steps].map((step, i) => ({ ...step, id: `step-${i + 1}` })), notice }
 }
 
-/** The interventions that the scenario was opened with do not count, even if no step explains them. */
+/**
+ * Whether the user has added an intervention, such as a crash or a command, at or after a position. Those that the
+ * scenario was opened with do not count, even if no step explains them.
+ */
 function hasUserIntervenedSince(run: Run, { at }: StoredPosition): boolean {
   const { scenario, undoable } = run.state.getState()
+  // The oldest entry of the undo stack has the scenario as it was before any edit.
   const opened = undoable[0]?.scenario ?? scenario
   return scenario.script.some((item) => item.at >= at && !opened.script.some((other) => dequal(other, item)))
 }
 
-/** Simulates the scene in a run of its own, so that the user's stays where it is. */
+/**
+ * Generates steps with `narrateRun`, in a separate simulation so that the user's run stays where it is.
+ * @param watchedTo How far the user's run has been simulated, in µs.
+ * @param from The position up to which existing steps explain the run, if any do.
+ */
 async function narrateInWorker(scene: Scenario, watchedTo: number, from?: StoredPosition): Promise<RunSteps> {
   const replay = new Run(scene)
   pausePlayback(replay)

@@ -1,16 +1,20 @@
+// Keeps the editor's interactive cluster and the lesson in sync, in both directions. Selecting a step (a slide) opens
+// its *scene*, the scenario that it shows, and seeks to the step's moment. Acting on the cluster, as by crashing a
+// server, changes that scene in the lesson.
+
 import { dequal } from 'dequal'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { toRunPosition } from '#core/simulation/history/position.ts'
+import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { attachStep } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { changeRun, getSelected } from '../model/edits.ts'
+import { changeRun, getShownStep } from '../model/edits.ts'
 import type { EditorSession, EditorState } from './editor-session.ts'
 import { toScene } from './moments.ts'
 
@@ -19,11 +23,13 @@ import { toScene } from './moments.ts'
  * function that stops.
  */
 export function connectLiveCluster(session: EditorSession, run: Run): () => void {
-  // Acting early in a run must not discard what later steps show.
+  // By default, a new action discards the later ones in the run's script. Keep them, because later steps show them.
   run.keepsLaterInterventions = true
   let openScene: Scenario | null = null
-  let isActing = false
-  let shown: { readonly visit: number; readonly place: unknown } | null = null
+  /** Set while the user's action is being written to the lesson. That change must not move the playhead. */
+  let isRecordingAction = false
+  /** What was shown last. The run seeks to the step again whenever any part of this changes. */
+  let lastShown: (Pick<LessonStep, 'id' | 'at' | 'skip'> & Pick<EditorState, 'selectCallCount'>) | null = null
 
   function goTo(step: LessonStep): void {
     const { scene, at, skip } = step
@@ -36,23 +42,38 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     void run.open({ ...scene, view: { at, skip, selection: null } }).then(simulateAhead)
   }
 
-  /** Gives the seek bar the episodes up to the run's last step or intervention, wherever the playhead is. */
+  /** Simulates up to the scene's last step or scripted action, so that the seek bar can mark the events until then. */
   function simulateAhead(): void {
     const steps =
       session.state.getState().draft?.lesson.steps.filter(({ scene }) => scene === openScene) ?? []
-    const at = micros(Math.max(0, ...[...steps, ...(openScene?.script ?? [])].map(({ at }) => at)))
+    const times = [...steps, ...(openScene?.script ?? [])].map(({ at }) => at)
+    const at = micros(Math.max(0, ...times))
     if (at > run.records.knownTo) void run.frameAt({ kind: 'time', at }, FROZEN_LOG_WINDOW)
   }
 
-  function show({ draft, visit }: EditorState): void {
+  function show({ draft, selectCallCount }: EditorState): void {
     if (draft === null) return
-    const step = getSelected(draft) ?? BLANK_STEP
-    const next = { visit, place: [step.id, step.at, step.skip] }
+    const step = getShownStep(draft) ?? BLANK_STEP
+    const nowShown = { selectCallCount, id: step.id, at: step.at, skip: step.skip }
     const hasOtherScene = step.scene !== null && step.scene !== openScene
-    if (hasOtherScene || (!isActing && !dequal(next, shown))) goTo(step)
-    shown = next
-    // Without an ID, a lesson has no live goals, and shows options in the order in which they were written.
+    if (hasOtherScene || (!isRecordingAction && !dequal(nowShown, lastShown))) goTo(step)
+    lastShown = nowShown
+    // Clear the lesson's ID, so that the slide shows a question's options in written order instead of shuffling them.
     attachStep(run, { lesson: { ...draft.lesson, id: '' }, index: draft.index })
+  }
+
+  /** Writes the scenario that the user's action has produced into the lesson. The action happened at `position`. */
+  function recordAction(scenario: Scenario, position: StoredPosition): void {
+    const scene = toScene(scenario)
+    openScene = scene
+    isRecordingAction = true
+    const reviewCountBefore = countStepsToReview(session)
+    session.edit((draft) => changeRun(draft, scene, position))
+    if (countStepsToReview(session) > reviewCountBefore) warnAboutLaterSteps(session)
+    isRecordingAction = false
+    // If the edit was refused, this brings back the former run.
+    show(session.state.getState())
+    run.withSettledFrame(simulateAhead)
   }
 
   show(session.state.getState())
@@ -60,26 +81,9 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     if (state.draft !== before.draft) show(state)
   })
   const stopRecording = run.state.subscribe(({ operations, scenario }, before) => {
-    const edit = operations.at(-1)
-    if (operations === before.operations || typeof edit !== 'object') return
-    const scene = toScene(scenario)
-    openScene = scene
-    isActing = true
-    const marked = countMarkedSteps(session)
-    session.edit((draft) => changeRun(draft, scene, edit.before))
-    if (countMarkedSteps(session) > marked)
-      showToast(
-        t('This changes the run for the later steps too. They are marked for you to check.'),
-        'plain',
-        {
-          label: t('Undo'),
-          run: () => session.undoOrRedo('undo'),
-        },
-      )
-    isActing = false
-    // If the edit was refused, this brings back the former run.
-    show(session.state.getState())
-    run.withSettledFrame(simulateAhead)
+    // An operation is either an object that describes a change, or the string 'undo' or 'redo'.
+    const latest = operations.at(-1)
+    if (operations !== before.operations && typeof latest === 'object') recordAction(scenario, latest.before)
   })
   return () => {
     stopShowing()
@@ -87,5 +91,12 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
   }
 }
 
-const countMarkedSteps = ({ state }: EditorSession): number =>
+function warnAboutLaterSteps(session: EditorSession): void {
+  showToast(t('This changes the run for the later steps too. They are marked for you to check.'), 'plain', {
+    label: t('Undo'),
+    run: () => session.undoOrRedo('undo'),
+  })
+}
+
+const countStepsToReview = ({ state }: EditorSession): number =>
   state.getState().draft?.lesson.steps.filter(({ needsReview }) => needsReview).length ?? 0

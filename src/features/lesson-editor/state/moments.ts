@@ -1,4 +1,5 @@
-// Turns what a run shows into steps.
+// Creates the lesson steps (slides) that show a cluster. Such a step has a *scene*, which is the scenario to simulate,
+// and a *moment*, which is the position in that simulation at which the picture is taken.
 
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
@@ -7,7 +8,7 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { MAX_HIGHLIGHT_TARGETS } from '#core/scenario/step.ts'
-import type { StoredPosition } from '#core/simulation/history/position.ts'
+import { afterEventsAt, type StoredPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { getCaptionStore } from '#ui/cluster/caption/use-caption.ts'
@@ -31,27 +32,32 @@ export const createClusterStep = (servers: number): LessonStep => ({
   shows: ['ring', 'logs'],
 })
 
-/** Returns the moment that a run shows. */
-export function getMoment({ player, state }: Run): StoredPosition {
+/** Returns the position of a run's playhead, rounded down to a whole microsecond. */
+export function getPlayheadPosition({ player, state }: Run): StoredPosition {
   const { frame } = state.getState()
   const at = Math.floor(player.now) as Micros
-  return { at, skip: frame?.at === at ? frame.eventCountNow : null }
+  // If the displayed state is at this very time, only some of the events at this time may have run.
+  return frame?.at === at ? { at, skip: frame.eventCountNow } : afterEventsAt(at)
 }
 
-/** Returns a step for the moment that a run shows. Its text and subject are those of the caption. */
+/** Returns a step for the moment that a run shows. Its text and highlights come from the current caption. */
 export function captureMoment(run: Run, scene: Scenario): LessonStep {
   const { record, text } = getCaptionStore(run).getState()
-  const isRecent = record !== null && 'fact' in record && !text?.isIdle && !text?.isCutOff
+  // A caption about the cluster's state, such as that it is idle or lacks a quorum, has no event to highlight.
+  const describesEvent = record !== null && 'fact' in record && !text?.isIdle && !text?.isCutOff
   return {
     ...BLANK_STEP,
-    ...getMoment(run),
+    ...getPlayheadPosition(run),
     scene,
     text: joinSentences(text?.headline ?? '', text?.detail ?? ''),
-    targets: isRecent ? findHighlightTargetsForFact(record.fact).slice(0, MAX_HIGHLIGHT_TARGETS) : [],
+    targets: describesEvent ? findHighlightTargetsForFact(record.fact).slice(0, MAX_HIGHLIGHT_TARGETS) : [],
     shows: choosePanes(run.state.getState().frame),
   }
 }
 
-/** Returns what a step shows of a frame: the logs appear once there is an entry. */
+/**
+ * Chooses a step's pictures for a state of the cluster. While every log is empty, the list is empty, which shows only
+ * the ring of servers. Otherwise, the logs are shown too.
+ */
 export const choosePanes = (frame: Frame | null): LessonStep['shows'] =>
   frame?.servers.every(({ lastIndex }) => lastIndex === 0) ? [] : ['ring', 'logs']

@@ -1,3 +1,12 @@
+// Writes lesson steps (slides) about a simulated run, in the words of the captions that playback would show:
+//
+// 1. Simulate the run, and collect its *facts*, the structured records of what happened in each event.
+// 2. Let `outlineRun` choose the *key events*, those important enough for a step.
+// 3. Seek to each of them, and turn its caption into the step's title and text.
+// 4. Add a last step about the state in which the cluster ends up.
+//
+// A *frame* is the cluster's state at one position. A *claim* is one sentence of a caption, as an ID with values.
+
 import { dequal } from 'dequal'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
@@ -32,17 +41,18 @@ export interface NarratedStep {
   readonly claims: readonly Claim[]
 }
 
-/** Including the outcome. */
+/** The most steps that a run is turned into, including the last one about its outcome. */
 const MAX_STEPS = 40
-/** How many of the longest election timeouts a cluster gets to come to rest. It allows for several split votes. */
+/** How long to simulate after the script ends, in maximum election timeouts. It allows for several split votes. */
 const SETTLING_TIMEOUTS = 10
-/** Few enough that their records are read before any is evicted. */
+/** A long run evicts old records from its cache. A batch is small enough that its records are read before that. */
 const EVENTS_PER_BATCH = 500
 
 /**
- * Tells a run as steps, in the words of its captions: its key events in order, and then the state in which it comes to
- * rest. `omittedCount` is the number of steps that a long run loses before that last one.
- * @param watchedTo How far the user has played the run, in µs. The whole script is told in any case.
+ * Returns a step for each of a run's key events, and then one for the state in which it settles. `omittedCount` is the
+ * number of steps that were left out before that last one because the run is too long.
+ * @param scene The scenario that `simulation` runs.
+ * @param watchedTo How far the user has played the run, in µs. The whole script is covered in any case.
  * @param from Leaves out the key events up to this position, because other steps explain them.
  */
 export async function narrateRun(
@@ -66,10 +76,11 @@ export async function narrateRun(
     steps.push(narrateItems(scene, items, toMoment(frame, simulation.records)))
   }
 
-  // Replies and commit indexes are still on their way after the last key event.
-  const restsAt = Math.max(scriptEnd, outline.flat().at(-1)?.record.at ?? 0) + settings.electionTimeoutMax
-  const last = await simulation.frameAt(toPosition(Math.min(restsAt, until)))
-  return { steps: [...steps, narrateOutcome(scene, last)], omittedCount: outline.length - steps.length }
+  // Replies and commit indexes are still in flight after the last key event, so wait one more election timeout.
+  const lastKeyEventAt = outline.flat().at(-1)?.record.at ?? 0
+  const settledAt = Math.max(scriptEnd, lastKeyEventAt) + settings.electionTimeoutMax
+  const lastFrame = await simulation.frameAt(toPosition(Math.min(settledAt, until)))
+  return { steps: [...steps, narrateOutcome(scene, lastFrame)], omittedCount: outline.length - steps.length }
 }
 
 const toPosition = (at: number): RunPosition => ({ kind: 'time', at: micros(Math.floor(at)) })
@@ -95,7 +106,10 @@ const createStep = (scene: Scenario, frame: Frame): LessonStep => ({
   shows: choosePanes(frame),
 })
 
-/** Returns the moment just after a frame's last event. All that a step tells is news, so nothing has aged. */
+/**
+ * Returns the input that captions need, as if playback were paused just after a frame's last event. Every event gets
+ * the age 0, so that the caption treats whatever the step describes as recent.
+ */
 const toMoment = (frame: Frame, records: RunRecordsCache): PlaybackMoment => ({
   frame,
   position: { at: frame.at, eventCount: frame.eventCount },
@@ -110,7 +124,7 @@ const toMoment = (frame: Frame, records: RunRecordsCache): PlaybackMoment => ({
   ageOf: () => 0,
 })
 
-/** The caption's headline becomes the title, and its technical line the speaker notes. */
+/** Returns the step for some key events. Their caption is its title and text, and the technical line its notes. */
 function narrateItems(scene: Scenario, items: readonly OutlineItem[], moment: PlaybackMoment): NarratedStep {
   const subjects = items.map((item) => findSubject(item, moment))
   const claims = subjects.flatMap((subject) => chooseCaption(subject, moment).claims)
@@ -123,8 +137,10 @@ function narrateItems(scene: Scenario, items: readonly OutlineItem[], moment: Pl
   return { step, claims }
 }
 
+/** Returns what the caption of a key event describes, in the form that `chooseCaption` takes. */
 function findSubject(item: OutlineItem, moment: PlaybackMoment): CaptionSubject {
-  // A long run records its events again after a seek, and captions compare records by identity.
+  // Replace each record with its equal in the cache. Captions compare records by identity, and a long run creates
+  // new ones when it seeks.
   const facts = item.facts.map(
     (record) => moment.facts.find((other) => other.event === record.event && dequal(other, record)) ?? record,
   )
@@ -132,6 +148,7 @@ function findSubject(item: OutlineItem, moment: PlaybackMoment): CaptionSubject 
   return { ...subject, isPausedHere: true }
 }
 
+/** Lists the servers, entries and links to highlight for some key events, without duplicates. */
 function listTargets(items: readonly OutlineItem[]): HighlightTarget[] {
   return items
     .flatMap(({ kind, facts }) => facts.filter(({ fact }) => fact.kind === kind))
@@ -141,13 +158,14 @@ function listTargets(items: readonly OutlineItem[]): HighlightTarget[] {
 }
 
 /**
- * A run ends with the violation that halts it, or else with who leads or what is still unsettled. A slide has room to
- * explain one problem, so it only names the others, and the speaker notes explain them.
+ * Returns the last step. It describes the safety violation that halts the run, or else who leads or what is still
+ * unsettled. A slide has space to explain one problem, so it only names the others, and the speaker notes explain them.
  */
 function narrateOutcome(scene: Scenario, frame: Frame): NarratedStep {
   const step = createStep(scene, frame)
   if (frame.violation !== null)
     return { step: { ...step, ...toTitleAndText(describeSafetyViolation(frame.violation)) }, claims: [] }
+  // The first sentence of a status is its headline. An idle cluster's other sentences only invite the user to act.
   const [main, ...others] = describeClusterStatus(frame).map(({ claims, isIdle }) =>
     isIdle ? claims.slice(0, 1) : claims,
   )
@@ -157,6 +175,7 @@ function narrateOutcome(scene: Scenario, frame: Frame): NarratedStep {
   return { step: { ...step, ...toTitleAndText(claims.map(formatClaim)), notes }, claims }
 }
 
+/** Makes the first sentence the title and the others the text. A repeated sentence is used once. */
 function toTitleAndText(sentences: readonly string[]): Pick<LessonStep, 'title' | 'text'> {
   const [first = '', ...rest] = new Set(sentences)
   return { title: toTitle(first), text: joinSentences(...rest) }

@@ -1,3 +1,6 @@
+// Finds the problems that the editor shows to a lesson's author. A step (a slide) can have assertions about its
+// simulated run, such as who leads, and a goal for the learner to reach. Both are checked by simulating the run.
+
 import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { findStepProblems, type LessonProblem } from '#content/lessons/markdown/check-lesson.ts'
@@ -12,26 +15,33 @@ import {
 import { t } from '#core/i18n/translate.ts'
 import { listBrokenLinks } from './broken-links.ts'
 
-/** Fewer than the course's tests make, because the check runs while the user works. */
+/**
+ * How many random attempts are made at a goal that is said to be impossible. The course's tests make more, but this
+ * check runs while the user works.
+ */
 const RANDOM_ATTEMPTS = 5
 const MAX_CACHED_STEPS = 1000
 
-/** The results for each step, by all that they depend on. Most edits change none of that. */
-const results = new Map<string, readonly LessonProblem[]>()
+/** The parts of a question that are only wording, and cannot affect the result of a check. */
+const WORDING_FIELDS = ['text', 'reply', 'hints', 'options']
 
-/** Simulates one of a lesson's own steps, and lists the claims and goals that its run does not bear out. */
+/** Caches each step's problems, keyed by everything that they depend on. Most edits leave that key unchanged. */
+const problemCache = new Map<string, readonly LessonProblem[]>()
+
+/** Simulates a step, and lists the assertions and goals that fail. A step from a built-in lesson is not checked. */
 export function checkStep(step: LessonStep): readonly LessonProblem[] {
   const { id, scene, at, skip, claims, question, origin } = step
   if (origin !== undefined) return []
   const key = JSON.stringify([id, scene, at, skip, claims, question], (name, value) =>
-    ['text', 'reply', 'hints', 'options'].includes(name) ? undefined : value,
+    WORDING_FIELDS.includes(name) ? undefined : value,
   )
-  if (results.size > MAX_CACHED_STEPS) results.clear()
-  const problems = results.get(key) ?? simulate(step)
-  results.set(key, problems)
+  if (problemCache.size > MAX_CACHED_STEPS) problemCache.clear()
+  const problems = problemCache.get(key) ?? simulate(step)
+  problemCache.set(key, problems)
   return problems
 }
 
+/** A run that takes too many events to simulate is reported as a problem with the step's time, the field `at`. */
 function simulate(step: LessonStep): readonly LessonProblem[] {
   try {
     return withEventBudget(MAX_LESSON_EVENTS, () => findStepProblems(step, RANDOM_ATTEMPTS))
@@ -42,19 +52,20 @@ function simulate(step: LessonStep): readonly LessonProblem[] {
   }
 }
 
-/** Is shown at a step that is marked for review. */
+/** The warning on a step whose run has been edited at an earlier moment. */
 export const REVIEW_MESSAGE = t(
   /* id: stepNeedsReview */ 'The run has changed before this step. Check that its text still fits.',
 )
 
 /**
- * Lists what is wrong with a lesson file, in the order of its lines: its first mistake, or else its false claims,
- * broken links and missing steps. It lets the page respond between steps, and stops early once `isOutdated`.
+ * Lists what is wrong with a lesson file, in the order of its lines: its first syntax error, or else its failed
+ * assertions, broken links and missing steps.
+ * @param isOutdated Called between steps. Once it returns true, the remaining steps are not checked.
  */
 export async function listProblems(text: string, isOutdated = () => false): Promise<LessonMistake[]> {
   const parsed = parseLessonFile(text)
   if (!parsed.ok) return [{ line: parsed.line, sentence: parsed.sentence }]
-  const found = [
+  const mistakes = [
     ...listBrokenLinks(text),
     ...parsed.missing.map((missing) => ({
       line: missing.line,
@@ -64,18 +75,19 @@ export async function listProblems(text: string, isOutdated = () => false): Prom
   for (const step of parsed.lesson.steps) {
     const section = parsed.document.sections.find(({ id }) => id === step.id)
     if (section === undefined) continue
+    // Let the page respond to input between simulations.
     await new Promise((resolve) => setTimeout(resolve))
     if (isOutdated()) break
     const review = step.needsReview ? [{ field: 'review', sentence: REVIEW_MESSAGE }] : []
     const problems = [...checkStep(step), ...review]
-    found.push(
+    mistakes.push(
       ...problems.map(({ field, sentence }) => ({
         line: (readMap(section.fields).get(field) ?? section).line,
         sentence,
       })),
     )
-    // The later steps of such a lesson would each take as long.
+    // Stop at a step that took too many events to simulate, because each later step would take as long.
     if (problems.some(({ field }) => field === 'at')) break
   }
-  return found.sort((a, b) => a.line - b.line)
+  return mistakes.sort((a, b) => a.line - b.line)
 }

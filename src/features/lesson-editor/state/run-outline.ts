@@ -1,4 +1,8 @@
-// A lesson about a run has the same key events as its captions, but fewer. This file chooses them.
+// Chooses the events that get a step (a slide) when a lesson is generated from a simulated run.
+//
+// The input is the run's *facts*, the structured records of what happened in each event. A *key event* is one that
+// playback gives a caption, and its *topic* says what sort of event it is. A lesson needs fewer steps than there are
+// captions, so key events that another step implies are dropped, similar ones are merged, and repetitions are dropped.
 
 import { groups } from 'd3-array'
 import { dequal } from 'dequal'
@@ -19,11 +23,11 @@ import { canShareSentence } from '#ui/cluster/caption/similar-facts.ts'
 export interface OutlineItem extends KeyEventSubject {
   /** The fact that makes the last of them a key event. */
   readonly record: FactRecord
-  /** The facts to tell about them, in order. */
+  /** The facts that the step describes, in order. */
   readonly facts: readonly FactRecord[]
 }
 
-/** These only lead up to another step, and are still seen when the lesson plays from one step to the next. */
+/** Topics that get no step. Their events only lead up to another, and are still seen when the lesson plays. */
 const OMITTED_TOPICS: readonly KeyEventTopic[] = [
   'voteGranted',
   'concession',
@@ -36,7 +40,7 @@ const OMITTED_TOPICS: readonly KeyEventTopic[] = [
   'readAnswered',
 ]
 
-/** These can go on forever, so only the first of each kind since the latest fault gets a step. */
+/** Topics that can recur forever. Only the first event of each kind since the latest fault gets a step. */
 const REPETITIVE_TOPICS: readonly KeyEventTopic[] = [
   'preVote',
   'timeout',
@@ -63,11 +67,15 @@ export function outlineRun(facts: readonly FactRecord[]): OutlineItem[][] {
   return divideIntoSteps(dropRepetitions(joinSimilar(needed)))
 }
 
-/** Whether a fact is worth keeping for `outlineRun`. A steady workload shows only in the commits that it leads to. */
+/**
+ * Whether `outlineRun` needs a fact. The commands of the automatic background client (the workload) are left out, and
+ * show only in the commits that they lead to.
+ */
 export function canAffectOutline(record: FactRecord): boolean {
   const { fact } = record
   if ('client' in fact && fact.client === WORKLOAD_CLIENT_ID) return false
   const subject = findKeyEventSubject([record])
+  // Appending a no-op is not a key event, but `isRedundant` needs it to recognize the no-op's commit.
   return subject === null ? fact.kind === 'NoOpAppended' : !OMITTED_TOPICS.includes(subject.topic)
 }
 
@@ -82,21 +90,23 @@ function listKeyEvents(records: readonly FactRecord[]): OutlineItem[] {
     const subject = findKeyEventSubject(facts)
     const record = facts.find(({ fact }) => fact.kind === subject?.kind)
     if (!subject || !record) return []
-    // A timeout that completes a split vote would take its place in the title.
+    // For a split vote, drop the event's other facts. The timeout among them would otherwise become the step's title.
     return { ...subject, record, facts: subject.topic === 'splitVote' ? [record] : facts }
   })
 }
 
-/** Whether another step says all that matters about a key event, as a victory does about the timeout before it. */
+/** Whether a key event needs no step, because it is routine or another step says all that matters about it. */
 function isRedundant({ record: { fact, event, at }, reason }: OutlineItem, runHas: FactQuery): boolean {
   const isSameCommand = (other: Fact) =>
     'command' in fact && 'command' in other && dequal(other.command, fact.command)
   switch (fact.kind) {
     case 'BecameCandidate':
     case 'PreVoteStarted':
+      // The step about the term's winner covers the start of the election.
       return runHas('BecameLeader', ({ term }) => term === fact.term)
     case 'VoteRefused':
     case 'PreVoteRefused':
+      // A refusal is routine if the server had already voted, and irrelevant if the candidate wins anyway.
       return (
         reason === 'AlreadyVoted' ||
         runHas('BecameLeader', ({ server, term }) => server === fact.candidate && term === fact.term)
@@ -107,24 +117,30 @@ function isRedundant({ record: { fact, event, at }, reason }: OutlineItem, runHa
       return fact.result.kind === 'Done' || fact.result.kind === 'SessionOpened'
     case 'ClientGaveUp':
       return runHas('CommandLost', (other, record) => record.event < event && isSameCommand(other))
-    case 'Committed':
+    case 'Committed': {
+      const hasUserCommand = fact.commands !== undefined
+      if (hasUserCommand) return false
+      // Any other commit needs no step if its entries were committed before, or if it only commits a leader's no-op.
+      if (!isNewCommit(fact)) return true
+      const hasEntriesOfEarlierTerms = fact.earlier !== 0
       return (
-        fact.commands === undefined &&
-        (!isNewCommit(fact) ||
-          (fact.earlier === 0 &&
-            runHas('NoOpAppended', ({ server, index }) => server === fact.server && index === fact.last)))
+        !hasEntriesOfEarlierTerms &&
+        runHas('NoOpAppended', ({ server, index }) => server === fact.server && index === fact.last)
       )
+    }
     case 'CommitHeld':
       return fact.alreadyCommitted === true
     case 'CommandRedirected':
       return fact.leader !== null
     case 'MessageLost':
+      // The step about a crash covers the messages that are lost with it.
       return runHas('ServerCrashed', ({ server }, record) => server === fact.from && record.at === at)
     default:
       return false
   }
 }
 
+/** Merges consecutive key events that one caption can describe. */
 function joinSimilar(items: readonly OutlineItem[]): OutlineItem[] {
   const joined: OutlineItem[] = []
   for (const item of items) {
@@ -137,32 +153,36 @@ function joinSimilar(items: readonly OutlineItem[]): OutlineItem[] {
 }
 
 function sharesCaption({ record: earlier }: OutlineItem, { record: later }: OutlineItem): boolean {
+  // `combineSimultaneousFacts` returns a new record only if the two are parts of one action.
   const isOneAction = earlier.at === later.at && combineSimultaneousFacts(later, [earlier, later]) !== later
   return isOneAction || canShareSentence(earlier, later)
 }
 
+/** Applies `REPETITIVE_TOPICS`. The progress of a command that the user sent is never dropped. */
 function dropRepetitions(items: readonly OutlineItem[]): OutlineItem[] {
-  const told = new Set<string>()
+  const seenSinceFault = new Set<string>()
   return items.filter(({ topic, kind, record: { fact } }) => {
-    if (isFaultTopic(topic)) told.clear()
+    if (isFaultTopic(topic)) seenSinceFault.clear()
     if (!REPETITIVE_TOPICS.includes(topic) || isUserCommandMilestone(fact)) return true
     // One follower's catching up says nothing about another's.
     const isCatchUp = fact.kind === 'EntriesAppended' || fact.kind === 'SnapshotInstalled'
     const key = isCatchUp ? `${kind} ${fact.server} ${fact.leader}` : kind
-    const isFirst = !told.has(key)
-    told.add(key)
+    const isFirst = !seenSinceFault.has(key)
+    seenSinceFault.add(key)
     return isFirst
   })
 }
 
-/** Each item gets a step, except that the messages that are dropped or the links that are cut at one instant share one. */
+/** Gives each item a step. Simultaneous changes of one kind to messages or links, such as cuts, share a step. */
 function divideIntoSteps(items: readonly OutlineItem[]): OutlineItem[][] {
   const steps: OutlineItem[][] = []
   for (const item of items) {
-    const step = steps.at(-1) ?? []
-    const isAboutLink =
+    const lastStep = steps.at(-1) ?? []
+    const [first] = lastStep
+    const isNetworkChange =
       item.topic === 'messageFault' || item.kind === 'LinkCut' || item.kind === 'LinkRestored'
-    if (isAboutLink && step[0]?.kind === item.kind && step[0].record.at === item.record.at) step.push(item)
+    const isSameKindAndTime = first?.kind === item.kind && first.record.at === item.record.at
+    if (isNetworkChange && isSameKindAndTime) lastStep.push(item)
     else steps.push([item])
   }
   return steps

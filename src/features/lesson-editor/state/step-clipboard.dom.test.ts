@@ -8,7 +8,7 @@ import { recordSavedPage } from '#services/sharing/hosted-pages.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { toClipboardText } from '../model/copied-steps.ts'
-import { type Draft, listSelected } from '../model/edits.ts'
+import { type Draft, listSelectedIndexes } from '../model/edits.ts'
 import { SAMPLE_LESSON } from '../testing/sample-lesson.ts'
 import { addRunToLesson } from './add-run.ts'
 import { EditorSession } from './editor-session.ts'
@@ -62,7 +62,7 @@ test.for([
   pasteText(target, copy(open(SECTIONS, selection)))
   expect(listHeadings(getText(target))).toBe(headings)
   expect(readSteps(getText(target)).map(({ id }) => id)).toEqual(expect.arrayContaining(['a', 'a-2']))
-  expect(listSelected(getDraft(target))).toEqual([3, 4])
+  expect(listSelectedIndexes(getDraft(target))).toEqual([3, 4])
   target.undoOrRedo('undo')
   expect(getText(target)).toBe(SECTIONS)
 })

@@ -1,5 +1,5 @@
-// Cuts, copies and pastes steps through the system clipboard. The last copy is also kept in localStorage, so that the
-// menu's Paste works in every tab of a browser that does not let a page read the clipboard.
+// Cuts, copies and pastes a lesson's steps (slides) through the system clipboard. The last copy is also kept in
+// localStorage, so that the menu's Paste works across tabs even if the browser does not let a page read the clipboard.
 
 import { listImageIds } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -10,7 +10,7 @@ import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { formatSelectedSteps, parseClipboardText, toClipboardText } from '../model/copied-steps.ts'
-import { type Draft, deleteSteps, listSelected, pasteSteps } from '../model/edits.ts'
+import { type Draft, deleteSteps, listSelectedIndexes, pasteSteps } from '../model/edits.ts'
 import type { EditorSession } from './editor-session.ts'
 
 const LAST_COPY_KEY = 'whitewater.copiedSteps'
@@ -28,18 +28,14 @@ export function copySelectedSteps(
 ): void {
   const draft = getEditableDraft(session)
   if (draft === null) return
-  const count = listSelected(draft).length
+  const count = listSelectedIndexes(draft).length
   if (count === 0) return showToast(t('The title slide cannot be copied. Select a step.'))
+  // `deleteSteps` returns the same draft if no step would be left.
   if (action === 'cut' && deleteSteps(draft) === draft)
     return showToast(t('A lesson needs at least one step.'))
   const text = formatSelectedSteps(draft)
   if (action === 'cut' && !session.cut()) return
-  // The stored copy only refers to its images, so they must be stored even if their lesson is not.
-  safeLocalStorage.set(
-    LAST_COPY_KEY,
-    JSON.stringify({ text: toClipboardText(text, () => null), copiedAt: Date.now() }),
-  )
-  void saveImages(text)
+  storeLastCopy(text)
   void trackWork(writeToClipboard(text, eventData)).then((isWritten) => {
     if (!isWritten)
       showToast(
@@ -50,6 +46,14 @@ export function copySelectedSteps(
     else if (action === 'cut') showToast(t('{count, plural, one {# step} other {# steps}} cut', { count }))
     else showToast(t('{count, plural, one {# step} other {# steps}} copied', { count }))
   })
+}
+
+/** Keeps copied steps in localStorage, without the data of their images. */
+function storeLastCopy(text: string): void {
+  const textWithoutImageData = toClipboardText(text, () => null)
+  safeLocalStorage.set(LAST_COPY_KEY, JSON.stringify({ text: textWithoutImageData, copiedAt: Date.now() }))
+  // The copy refers to its images by ID, so they must be saved even if their lesson is not.
+  void saveImages(text)
 }
 
 /** Resolves to whether the steps in `text` have reached the system clipboard, with the data of their images. */

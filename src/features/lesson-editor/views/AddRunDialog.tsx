@@ -1,3 +1,6 @@
+// The simulator's dialog "Add this run to a lesson or lecture". While the user picks a lesson and a place in it, the
+// run is turned into steps (slides) in the background.
+
 import { type ReactNode, useEffect, useId, useMemo, useState } from 'react'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -16,6 +19,7 @@ import { type LessonChoice, LessonChoices, readChosenLesson, useOwnLessonChoices
 import { StepThumbnail, ThumbnailProvider, TitleThumbnail } from './StepThumbnail.tsx'
 import './lesson-editor.css'
 
+/** The built-in lectures cannot be changed, so choosing one adds the run to a new copy of it. */
 const LECTURE_COPIES: readonly (LessonChoice & LessonText)[] = READY_LECTURES.map((lecture) => ({
   id: lecture.id,
   group: t('Ready lectures'),
@@ -27,14 +31,17 @@ const LECTURE_COPIES: readonly (LessonChoice & LessonText)[] = READY_LECTURES.ma
 /** Lets the user add the simulator's run to one of their lessons, or to a new copy of a lecture, at a place they choose. */
 export function AddRunDialog() {
   const runSteps = useRunSteps()
-  const own = useOwnLessonChoices()
+  const ownLessons = useOwnLessonChoices()
   const [pickedId, setPickedId] = useState<string>()
   const [place, setPlace] = useState<{ readonly lessonId: string; readonly index: number }>()
-  const choices = own === undefined ? [] : [...own, ...LECTURE_COPIES]
+  const isLoading = ownLessons === undefined
+  const choices = isLoading ? [] : [...ownLessons, ...LECTURE_COPIES]
   const choice = choices.find(({ id }) => id === pickedId) ?? choices[0]
   const text = choice?.text
+  // A string is the message to show in place of the lesson. It is empty while the list of lessons loads.
   const lesson = useMemo(() => (text === undefined ? '' : readChosenLesson(text)), [text])
   const stepCount = typeof lesson === 'string' ? 0 : lesson.steps.length
+  // The run goes at the end, unless the user has picked a place in this lesson.
   const index = place && place.lessonId === choice?.id ? Math.min(place.index, stepCount) : stepCount
   const isReady = runSteps !== undefined && choice !== undefined && typeof lesson !== 'string'
   return (
@@ -54,7 +61,7 @@ export function AddRunDialog() {
       }
     >
       <ThumbnailProvider>
-        <div className="include-dialog add-run-dialog" aria-busy={own === undefined}>
+        <div className="include-dialog add-run-dialog" aria-busy={isLoading}>
           <LessonChoices choices={choices} picked={choice} onPick={setPickedId} />
           {choice === undefined || typeof lesson === 'string' ? (
             <p role="status">{typeof lesson === 'string' && lesson}</p>

@@ -1,6 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 
-/** What the slides view has no fields for, with an example each. docs/lessons.md has the whole format. */
+/** Examples of the features that an author can only write in Markdown. docs/lessons.md has the whole format. */
 const FORMAT_EXAMPLES: readonly (readonly [purpose: string, example: string])[] = [
   [t('Start a section'), '# Elections'],
   [
@@ -13,7 +13,7 @@ const FORMAT_EXAMPLES: readonly (readonly [purpose: string, example: string])[] 
   [t('Let the learner reach a goal'), '> goal: {down: [S1]}\n> allow: [crash]\n> solution: [crash S1]'],
 ]
 
-/** A collapsed list of examples of the lesson format. */
+/** A collapsed list of examples of the lesson format, shown beside the editor's Markdown view. */
 export const FormatReference = () => (
   <details className="editor-reference">
     <summary>{t('Examples of the format')}</summary>

@@ -9,7 +9,7 @@ import { TextField } from './TextField.tsx'
 
 const MAX_ALT_LENGTH = 500
 
-/** The image of the selected text step or title slide, and its alternative text. */
+/** The lesson editor's controls to choose, replace or remove the selected slide's image, and to describe it. */
 export function ImageField({ image }: { readonly image: LessonImage | undefined }) {
   const session = useEditor()
   return (

@@ -1,3 +1,6 @@
+// The lesson editor's dialog "Add steps from the course". The user picks a source on the left, and checks which of its
+// steps (slides) to add on the right. Steps of built-in lessons are included by reference, and the user's are copied.
+
 import { difference } from 'd3-array'
 import { matchSorter } from 'match-sorter'
 import { Fragment, type ReactNode, useMemo, useRef, useState } from 'react'
@@ -26,7 +29,7 @@ import { StepThumbnail, ThumbnailProvider } from './StepThumbnail.tsx'
 /** Steps that can be added. */
 interface SourceSteps {
   readonly steps: readonly LessonStep[]
-  /** The section that each step is in at its origin. */
+  /** For each of `steps`, the title of its section in the source, or an empty string. */
   readonly sections: readonly string[]
 }
 
@@ -55,7 +58,7 @@ function readOwnSteps(text: string): SourceSteps | string {
 
 const BUILT_IN_SOURCES: readonly Source[] = [
   ...COURSE_LESSONS.map((lesson) => toSource(lesson, 'lesson', t(lesson.chapter ?? 'Foundations'))),
-  // The longest lecture has the slides of the others.
+  // Offer only the last lecture, which is the longest and has all the slides of the others.
   ...READY_LECTURES.slice(-1).map((lesson) => toSource(lesson, 'lesson', t('Ready lectures'))),
   ...LIBRARY_LESSONS.map((lesson) => toSource(lesson, 'scenario', t('Scenarios'))),
   ...Object.entries(EXPERIMENT_SUMMARIES).map(([experiment, { title, finding }]) => ({
@@ -78,24 +81,27 @@ export function IncludeDialog() {
   const [pickedId, setPickedId] = useState<string>()
   const [skippedKeys, setSkippedKeys] = useState<readonly string[]>([])
   const editedId = useEditorState(({ id }) => id)
-  const own = useOwnLessonChoices()
+  const ownLessons = useOwnLessonChoices()
   const sources = useMemo(() => {
-    const others = (own ?? []).filter(({ id }) => id !== editedId)
+    const others = (ownLessons ?? []).filter(({ id }) => id !== editedId)
     return [
       ...others.map((choice) => ({ ...choice, read: () => readOwnSteps(choice.text) })),
       ...BUILT_IN_SOURCES,
     ]
-  }, [own, editedId])
-  const found = searchSources(sources, query)
-  const source = found.find(({ id }) => id === pickedId) ?? found[0]
+  }, [ownLessons, editedId])
+  const matchingSources = searchSources(sources, query)
+  const source = matchingSources.find(({ id }) => id === pickedId) ?? matchingSources[0]
+  // A string is the message to show in place of the steps.
   const content = useMemo(() => source?.read() ?? t('Nothing in the course matches your search.'), [source])
-  // Steps are remembered by ID, because a lesson is read again whenever it is picked.
+  // Unchecked steps are remembered by source and ID, because picking a source again creates new step objects.
   const toKey = ({ id }: LessonStep) => `${source?.id} ${id}`
   const offered = typeof content === 'string' ? [] : content.steps
   const skipped = offered.filter((step) => skippedKeys.includes(toKey(step)))
   const steps = offered.filter((step) => !skipped.includes(step))
-  const setSkipped = (some: readonly LessonStep[]) =>
-    setSkippedKeys([...difference(skippedKeys, offered.map(toKey)), ...some.map(toKey)])
+  const setSkipped = (unchecked: readonly LessonStep[]) => {
+    const keysOfOtherSources = difference(skippedKeys, offered.map(toKey))
+    setSkippedKeys([...keysOfOtherSources, ...unchecked.map(toKey)])
+  }
   const add = () => {
     session.edit((draft) => insertSteps(draft, steps))
     closeDialog()
@@ -122,7 +128,7 @@ export function IncludeDialog() {
             value={query}
             onChange={({ target }) => setQuery(target.value)}
           />
-          <LessonChoices choices={found} picked={source} onPick={setPickedId} />
+          <LessonChoices choices={matchingSources} picked={source} onPick={setPickedId} />
           {typeof content === 'string' ? (
             <p role="status">{content}</p>
           ) : (
@@ -158,10 +164,12 @@ interface StepChecklistProps extends SourceSteps {
 /** A checkbox for each step, for each section and for all of them. */
 function StepChecklist({ title, steps, sections, skipped, onChange }: StepChecklistProps) {
   const previewed = useMemo(() => ({ ...BLANK_LESSON, steps }), [steps])
-  const checkbox = (label: string, some: readonly LessonStep[], preview?: ReactNode) => {
-    const isChecked = some.every((step) => !skipped.includes(step))
-    const toggle = () =>
-      onChange([...skipped.filter((step) => !some.includes(step)), ...(isChecked ? some : [])])
+  const checkbox = (label: string, group: readonly LessonStep[], preview?: ReactNode) => {
+    const isChecked = group.every((step) => !skipped.includes(step))
+    const toggle = () => {
+      const skippedOutsideGroup = skipped.filter((step) => !group.includes(step))
+      onChange(isChecked ? [...skippedOutsideGroup, ...group] : skippedOutsideGroup)
+    }
     // A label belongs to its first control, so the preview, which can contain buttons, comes last.
     return (
       <label>
@@ -175,9 +183,10 @@ function StepChecklist({ title, steps, sections, skipped, onChange }: StepCheckl
       {steps.length > 1 && <b>{checkbox(t('All steps'), steps)}</b>}
       {steps.map((step, i) => {
         const section = sections[i] ?? ''
+        const startsSection = section !== '' && section !== sections[i - 1]
         return (
           <Fragment key={step.id}>
-            {section !== '' && section !== sections[i - 1] && (
+            {startsSection && (
               <b>
                 {checkbox(
                   section,

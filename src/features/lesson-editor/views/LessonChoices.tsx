@@ -1,3 +1,6 @@
+// The list of lessons that two dialogs share: the one that adds steps from another lesson, and the one that adds the
+// simulator's run to a lesson.
+
 import { useEffect, useMemo } from 'react'
 import { useStore } from 'zustand'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -50,6 +53,7 @@ export function useOwnLessonChoices(): (LessonChoice & LessonText)[] | undefined
           id: saved.id,
           group: t('Your lessons'),
           title: peekLessonTitle(saved.text),
+          // A time of 0 means that the time of the last edit is unknown.
           description: saved.savedAt === 0 ? '' : t('Edited {date}', { date: formatSavedAt(saved.savedAt) }),
           text: saved.text,
           saved,

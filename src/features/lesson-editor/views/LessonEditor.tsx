@@ -1,3 +1,6 @@
+// The page on which a teacher writes a lesson. It has two views of one document. The slides view has thumbnails of the
+// steps (slides), the selected slide with a live cluster, and a form. The Markdown view has the text.
+
 import { ChevronLeft, Redo2, Undo2, X } from 'lucide-react'
 import { use, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
@@ -48,7 +51,7 @@ interface Props {
   readonly stepNumber: number | undefined
 }
 
-/** The lesson editor: thumbnails, the selected slide with its live cluster, and its fields. Or else the Markdown. */
+/** Creates the editing session and the simulation behind the live cluster, and provides both to the page. */
 export function LessonEditor({ initial, stepNumber }: Props) {
   const [session] = useState(() => new EditorSession(initial, stepNumber))
   const [run, setRun] = useState<Run | null>(null)
@@ -84,6 +87,7 @@ function EditorPage() {
   const hasDraft = useEditorState(({ draft }) => draft !== null)
   const hasMistake = useEditorState(({ mistake }) => mistake !== null)
   const dialog = useUiState((state) => state.dialog)
+  // The Markdown view writes its cursor's line here, so that closing the view can select the step at that line.
   const cursorLine = useRef<number>(undefined)
   useEditorCommands(cursorLine)
   useFocusRecovery()
@@ -133,6 +137,7 @@ function EditorHeader() {
   const session = useEditor()
   const id = useEditorState((state) => state.id)
   const isMarkdown = useEditorState(({ view }) => view === 'markdown')
+  // The parsed lesson is available only while the slides can be edited. Otherwise, the title is read-only.
   const lesson = useEditorState(({ draft, view, mistake }) =>
     view === 'slides' && mistake === null ? draft?.lesson : undefined,
   )
@@ -144,7 +149,9 @@ function EditorHeader() {
     lesson && describeLessonLength(lesson),
   ]
   const rename = (typed: string) => {
-    if (typed.length > Math.max(MAX_SCENARIO_NAME_LENGTH, lesson?.title.length ?? 0))
+    // A title that was written in the Markdown may already be over the limit, and can still be shortened.
+    const maxLength = Math.max(MAX_SCENARIO_NAME_LENGTH, lesson?.title.length ?? 0)
+    if (typed.length > maxLength)
       return showToast(describeExcessLength(typed.length, MAX_SCENARIO_NAME_LENGTH), 'bad')
     session.edit(
       (draft) => updateTitleSlide(draft, { title: sanitizeMultilineInput(typed, Infinity) }),
@@ -201,7 +208,10 @@ function EditorHeader() {
   )
 }
 
-/** What an update has changed, and in the slides view, why the Markdown cannot be read. */
+/**
+ * The banners above the editor. One says why the Markdown cannot be parsed, in the slides view only. The other says
+ * what an app update has changed in the built-in steps that the lesson includes.
+ */
 function Notices() {
   const session = useEditor()
   const notice = useEditorState((state) => state.notice)

@@ -1,3 +1,5 @@
+// The lesson editor's Markdown view: a CodeMirror editor that saves as the author types, and checks the lesson.
+
 import { defaultKeymap } from '@codemirror/commands'
 import { defineLanguageFacet, HighlightStyle, Language, syntaxHighlighting } from '@codemirror/language'
 import { linter, lintGutter } from '@codemirror/lint'
@@ -15,7 +17,7 @@ import { listProblems } from '../state/problems.ts'
 import { useEditor } from './editor-context.ts'
 import { FormatReference } from './FormatReference.tsx'
 
-/** Without underlined headings, which the end of the front matter would look like. */
+/** Markdown without underlined headings, because the `---` that ends the front matter would be highlighted as one. */
 const MARKDOWN = new Language(defineLanguageFacet(), parser.configure({ remove: ['SetextHeading'] }))
 
 const COLORS = HighlightStyle.define([
@@ -28,6 +30,7 @@ const COLORS = HighlightStyle.define([
 /** How long after the last key press the text is checked, in milliseconds. */
 const CHECK_DELAY_MS = 400
 
+/** Returns the line with a 1-based number, or the nearest line if the number is out of range. */
 const getLine = (doc: Text, line: number) => doc.line(Math.max(1, Math.min(line, doc.lines)))
 
 function goToLine(view: EditorView, line: number): void {
@@ -46,22 +49,24 @@ export function MarkdownView({ cursorLine }: { readonly cursorLine: RefObject<nu
   const editor = useRef<EditorView>(null)
   const [problems, setProblems] = useState<readonly LessonMistake[] | null>(null)
   useEffect(() => {
+    // In a shadow root, CodeMirror can add its styles despite the page's Content Security Policy.
     const root = host.current?.shadowRoot ?? host.current?.attachShadow({ mode: 'open' })
     if (root === undefined) return
     const check = async (view: EditorView) => {
       const { doc } = view.state
       const isOutdated = () => editor.current !== view || view.state.doc !== doc
-      const found = await trackWork(listProblems(doc.toString(), isOutdated))
-      if (!isOutdated()) setProblems(found)
-      return found.map(({ line, sentence }) => {
+      const latestProblems = await trackWork(listProblems(doc.toString(), isOutdated))
+      if (!isOutdated()) setProblems(latestProblems)
+      return latestProblems.map(({ line, sentence }) => {
         const { from, to } = getLine(doc, line)
         return { from, to, message: sentence, severity: 'error' } as const
       })
     }
+    // The session undoes all the typing between two moves of the cursor together.
     let cursorMoveCount = 0
     const extensions = [
       CODE_EDITOR_SETUP,
-      // Otherwise, a carriage return would be dropped, and positions would differ from those in the saved text.
+      // Split lines only at \n. By default, CodeMirror drops a \r, so its positions would differ from the saved text's.
       EditorState.lineSeparator.of('\n'),
       lineNumbers(),
       MARKDOWN,
@@ -79,11 +84,11 @@ export function MarkdownView({ cursorLine }: { readonly cursorLine: RefObject<nu
     const view = new EditorView({ doc: session.state.getState().text, extensions, parent: root, root })
     editor.current = view
     goToLine(view, session.findSelectedLine())
-    // Undo and other tabs change the text too.
+    // Copy the changes that undo and other tabs make into the editor, and put the cursor after them.
     const stop = session.state.subscribe(({ text }) => {
-      const shown = view.state.doc.toString()
-      if (text === shown) return
-      const { start, length, text: insert } = diffText(shown, text)
+      const editorText = view.state.doc.toString()
+      if (text === editorText) return
+      const { start, length, text: insert } = diffText(editorText, text)
       const selection = { anchor: start + insert.length }
       view.dispatch({ changes: { from: start, to: start + length, insert }, selection, scrollIntoView: true })
     })

@@ -1,3 +1,7 @@
+// The part of the lesson editor's form in which an author gives a step (a slide) a question. Three kinds can be set up
+// here: multiple choice; "Who can win?", which asks which servers could win an election; and "Be the server", which
+// asks for a server's *decision* on an arriving message. The simulation supplies the answers to the last two.
+
 import { Plus, X } from 'lucide-react'
 import { useId, useRef, useState } from 'react'
 import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
@@ -16,9 +20,13 @@ import { TextField } from './TextField.tsx'
 
 type ChoiceQuestion = Question & { kind: 'choice' }
 
-const KIND_LABELS = {
+/** The kinds of question that a step without a cluster can have. */
+const TEXT_KIND_LABELS = {
   none: t('No question'),
   choice: t('Multiple choice'),
+}
+const KIND_LABELS = {
+  ...TEXT_KIND_LABELS,
   winners: t('Who can win?'),
   decide: t('Be the server'),
 }
@@ -39,7 +47,7 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
   const { choices, findChoices } = useDecisionChoices(step)
   const update = (change: Partial<LessonStep>, field?: string) =>
     session.edit((draft) => updateStep(draft, change), field)
-  // Trying another kind of question must not cost the options.
+  // Remember the multiple-choice question, so that switching to another kind and back restores its options.
   const lastChoice = useRef<ChoiceQuestion>(BLANK_CHOICE)
   function setKind(kind: string): void {
     if (question?.kind === 'choice') lastChoice.current = question
@@ -59,7 +67,7 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
     }
   }
   const kind = question?.kind ?? 'none'
-  const kinds = Object.entries(KIND_LABELS).slice(0, scene === null ? 2 : undefined)
+  const kinds = Object.entries(scene === null ? TEXT_KIND_LABELS : KIND_LABELS)
   return (
     <>
       <div className="editor-field">
@@ -96,20 +104,21 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
 /** Returns the decisions that follow the step. `choices` is empty until `findChoices` has simulated them. */
 function useDecisionChoices(step: LessonStep) {
   const { scene } = step
-  // Choosing a decision moves the step to it, so the earlier ones could not be found again.
-  const [found, setFound] = useState<{ scene: unknown; choices: readonly DecisionChoice[] }>()
+  // Keep the first list for as long as the step's scenario (its scene) is the same. Choosing a decision moves the step
+  // forward to it, so a new search from there would miss the earlier decisions.
+  const [cached, setCached] = useState<{ scene: unknown; choices: readonly DecisionChoice[] }>()
   const findChoices = () => {
-    if (found?.scene === scene) return found.choices
+    if (cached?.scene === scene) return cached.choices
     const choices = scene === null ? [] : listDecisionChoices(scene, step)
-    setFound({ scene, choices })
+    setCached({ scene, choices })
     return choices
   }
-  return { choices: found?.scene === scene ? found.choices : [], findChoices }
+  return { choices: cached?.scene === scene ? cached.choices : [], findChoices }
 }
 
 interface WordingFieldsProps {
   readonly question: Question
-  /** `field` names the text being typed, so that Undo takes it back in one step. */
+  /** `field` names the text being typed, so that successive keystrokes are undone together. */
   readonly onChange: (question: Question, field?: string) => void
 }
 
@@ -151,19 +160,21 @@ function Winners({ step }: { readonly step: LessonStep }) {
 interface DecisionFieldProps {
   readonly question: DecisionQuestion
   readonly choices: readonly DecisionChoice[]
-  /** Asks for `choices`, which take a simulation each. */
+  /** Called when the list gets the focus. `choices` are found only on demand, because each takes a simulation. */
   readonly onOpen: () => void
   readonly onChoose: (choice: DecisionChoice) => void
 }
 
+/** The list from which the author picks the decision to ask about. */
 function DecisionField({ question, choices, onOpen, onChoose }: DecisionFieldProps) {
   const chosen = describeDecision(question)
   const labels = new Set([...choices.map((choice) => describeDecision(choice.question)), chosen])
   const choose = (label: string) => {
     const choice = choices.find((choice) => describeDecision(choice.question) === label)
     if (choice === undefined) return
-    const isSuggested = choices.some((other) => other.question.text === question.text)
-    const { text } = isSuggested ? choice.question : question
+    // Keep the question's text if the author wrote it. Replace a generated text with that of the new decision.
+    const isTextGenerated = choices.some((other) => other.question.text === question.text)
+    const { text } = isTextGenerated ? choice.question : question
     onChoose({ ...choice, question: { ...choice.question, text, reply: question.reply } })
   }
   return (
@@ -195,10 +206,11 @@ interface OptionFieldsProps {
   readonly onChange: (question: ChoiceQuestion, field?: string) => void
 }
 
+/** A row for each option of a multiple-choice question. `question.right` is the index of the correct one, if any. */
 function OptionFields({ question, onChange }: OptionFieldsProps) {
   const name = useId()
   const { options, right } = question
-  const type = (i: number, field: 'text' | 'reply') => (value: string) =>
+  const createChangeHandler = (i: number, field: 'text' | 'reply') => (value: string) =>
     onChange(
       {
         ...question,
@@ -210,7 +222,7 @@ function OptionFields({ question, onChange }: OptionFieldsProps) {
     onChange({
       ...question,
       options: options.toSpliced(i, 1),
-      right: right === null || right === i ? null : right - Number(right > i),
+      right: getIndexAfterRemoval(right, i),
     })
   return (
     <>
@@ -230,7 +242,7 @@ function OptionFields({ question, onChange }: OptionFieldsProps) {
             placeholder={right === i ? t('The correct answer') : t('A wrong answer')}
             isLine
             value={text}
-            onChange={type(i, 'text')}
+            onChange={createChangeHandler(i, 'text')}
           />
           {options.length > MIN_OPTIONS && (
             <Button
@@ -249,7 +261,7 @@ function OptionFields({ question, onChange }: OptionFieldsProps) {
             placeholder={t('Feedback (optional)')}
             isLine
             value={reply}
-            onChange={type(i, 'reply')}
+            onChange={createChangeHandler(i, 'reply')}
           />
         </div>
       ))}
@@ -264,4 +276,10 @@ function OptionFields({ question, onChange }: OptionFieldsProps) {
       )}
     </>
   )
+}
+
+/** Returns an option's index after the option at `removedIndex` is removed, or `null` if it is that option. */
+function getIndexAfterRemoval(index: number | null, removedIndex: number): number | null {
+  if (index === null || index === removedIndex) return null
+  return index > removedIndex ? index - 1 : index
 }

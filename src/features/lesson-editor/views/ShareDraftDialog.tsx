@@ -10,24 +10,28 @@ import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { ShareLessonDialog } from '#ui/lesson/ShareLessonDialog.tsx'
 import { useEditor, useEditorState } from './editor-context.ts'
 
-/** Shares the lesson that is being edited, as it is now. */
+/** The lesson editor's Share dialog. It offers the lesson as it is now, as a link that encodes the whole text. */
 export function ShareDraftDialog() {
   const session = useEditor()
   const text = useEditorState((state) => state.text)
   const savedId = useEditorState((state) => state.id) ?? undefined
   const mistake = useEditorState((state) => state.mistake)
   const draft = useEditorState((state) => state.draft)
+  // The link is `undefined` until it has been encoded, and `null` if the lesson is too long for a link.
   const [link, setLink] = useState<string | null>()
   useEffect(() => {
+    // The Markdown view does not parse as the author types, so bring `draft` and `mistake` up to date.
     session.read()
     void trackWork(encodeLessonLink(text)).then(setLink)
   }, [session, text])
   const saveWithPosition = () => {
     const id = session.save()
-    // Back from the print page then leads to the selected slide.
-    replaceUrlFragment(lessonEditorUrlFragment(id, (session.state.getState().draft?.index ?? 0) + 1))
+    // Put the selected slide in the editor's address, so that going back from the print page returns to it.
+    const stepNumber = (session.state.getState().draft?.index ?? 0) + 1
+    replaceUrlFragment(lessonEditorUrlFragment(id, stepNumber))
     return id
   }
+  const isPastFirstStep = draft !== null && draft.index > 0
   return (
     <ShareLessonDialog
       title={peekLessonTitle(text)}
@@ -35,7 +39,7 @@ export function ShareDraftDialog() {
       getLocalId={saveWithPosition}
       isOwn
       ids={{ id: link ?? '', savedId }}
-      position={draft !== null && draft.index > 0 ? draft : undefined}
+      position={isPastFirstStep ? draft : undefined}
       text={text}
       mistake={
         mistake === null

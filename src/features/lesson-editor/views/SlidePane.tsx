@@ -1,3 +1,6 @@
+// The middle of the lesson editor, which shows the selected step as a slide. A step with a cluster shows one *moment*
+// of a simulated run. The author can play that run away from the moment, act on it, and add steps for other moments.
+
 import { Plus } from 'lucide-react'
 import { useEffect } from 'react'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
@@ -18,7 +21,7 @@ import { TextSlide } from '#ui/lesson/layout/TextSlide.tsx'
 import { TitleSlide } from '#ui/lesson/layout/TitleSlide.tsx'
 import { Slide, type SlidePart } from '#ui/slide/Slide.tsx'
 import { toggleHighlight, updateStep } from '../model/edits.ts'
-import { getMoment } from '../state/moments.ts'
+import { getPlayheadPosition } from '../state/moments.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { focusStepField } from './TextField.tsx'
 
@@ -31,7 +34,8 @@ export function SlidePane() {
   const step = useCurrentStep()
   const state = useLessonState((state) => state)
   const isAtStep = useRunState(({ frame }) => frame === null || isAtOrSeekingStep(run, state))
-  // Elsewhere in the run, a click selects something to act on, as in the simulator.
+  // At the step's own moment, a click in the picture toggles a highlight. Elsewhere in the run, it selects something
+  // to act on, as in the simulator.
   useEffect(() => {
     if (!isAtStep) return undefined
     return startPickingHighlights(run, (target) => session.edit((draft) => toggleHighlight(draft, target)))
@@ -78,15 +82,16 @@ function renderSlide(step: LessonStep, isAtStep: boolean) {
     <Slide
       minFontSize={MIN_FONT_SIZE_PX}
       replacement={{ title: <AwayBar step={step} />, text: <LiveCaption /> }}
-      // Buttons have taken the title's place.
+      // A click on the title's area is meant for the buttons there, so it must not focus the title field.
       onPartClick={(part) => part !== 'title' && editPart(part)}
     />
   )
 }
 
 const isBlank = (step: LessonStep): boolean =>
-  isTextStep(step) && step.title + step.text === '' && step.question === null && !step.image
+  isTextStep(step) && step.title === '' && step.text === '' && step.question === null && !step.image
 
+/** Focuses the form field for a clicked part of the slide. For an image, that is its alternative text. */
 const editPart = (part: SlidePart): void => focusStepField(part === 'image' ? 'alt' : part)
 
 /** The title slide, with a prompt in place of each empty line. */
@@ -114,24 +119,24 @@ function TitlePane() {
 
 const TITLE_LINES = ['title', 'description', 'author', 'course'] as const
 
-/** These questions are tied to their moment. */
-const FIXED_QUESTIONS: readonly unknown[] = ['decide', 'goal', 'what if']
+/** The kinds of question that depend on their step's exact moment, so that the step cannot be moved. */
+const IMMOVABLE_QUESTION_KINDS: readonly unknown[] = ['decide', 'goal', 'what if']
 
-/** Takes the title's place while the picture shows another moment than the step's. */
+/** The buttons that replace the title while the playhead is away from the step: return to it, or move it here. */
 function AwayBar({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
   const run = useRun()
   const index = useLessonState((state) => state.index)
   const moveHere = () => {
     pausePlayback(run)
-    run.withSettledFrame(() => session.edit((draft) => updateStep(draft, getMoment(run))))
+    run.withSettledFrame(() => session.edit((draft) => updateStep(draft, getPlayheadPosition(run))))
   }
   return (
     <div className="editor-away">
       <Button small variant="quiet" onClick={() => session.select(index)}>
         {t('Return to step {number}', { number: index + 1 })}
       </Button>
-      {!FIXED_QUESTIONS.includes(step.question?.kind) && (
+      {!IMMOVABLE_QUESTION_KINDS.includes(step.question?.kind) && (
         <Button small variant="quiet" onClick={moveHere}>
           {t('Move step {number} to this moment', { number: index + 1 })}
         </Button>

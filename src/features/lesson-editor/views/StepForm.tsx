@@ -1,5 +1,10 @@
+// The form on the right of the lesson editor, with the fields of the selected step (a slide). A step shows a simulated
+// cluster, an experiment, or only text and perhaps an image. A step with an `origin` is included from a built-in
+// lesson.
+
+import { dequal } from 'dequal'
 import { X } from 'lucide-react'
-import { type KeyboardEvent, useDeferredValue, useId, useState } from 'react'
+import { useDeferredValue, useId } from 'react'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import type { NodeId } from '#core/base/ids.ts'
@@ -11,13 +16,12 @@ import {
   MAX_STEP_NOTES_LENGTH,
   type PictureId,
 } from '#core/scenario/step.ts'
-import { diffText } from '#services/lessons/lesson-repository.ts'
 import { findCloseUp } from '#ui/close-up/use-close-up.ts'
 import { Button } from '#ui/components/Button.tsx'
 import {
   type Draft,
-  getSelected,
-  listSelected,
+  getShownStep,
+  listSelectedIndexes,
   needsRun,
   toggleHighlight,
   updateStep,
@@ -26,6 +30,7 @@ import { checkStep, REVIEW_MESSAGE } from '../state/problems.ts'
 import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { ImageField } from './ImageField.tsx'
+import { ListField } from './ListField.tsx'
 import { QuestionFields } from './QuestionFields.tsx'
 import { listStepMenuItems } from './step-actions.ts'
 import { TextField } from './TextField.tsx'
@@ -38,17 +43,18 @@ export function StepForm() {
   const draft = useEditorState((state) => state.draft)
   if (draft === null) return null
   if (draft.selection !== undefined) return <SelectionForm draft={draft} />
-  const step = getSelected(draft)
+  const step = getShownStep(draft)
   return step === undefined ? <TitleForm lesson={draft.lesson} /> : <StepFields key={step.id} step={step} />
 }
 
+/** With several steps selected, the form has only the buttons that act on all of them. */
 function SelectionForm({ draft }: { readonly draft: Draft }) {
   const session = useEditor()
   return (
     <section className="editor-form editor-selection" aria-label={t('Selected steps')}>
       <p role="status">
         {t('{count, plural, one {# step is} other {# steps are}} selected.', {
-          count: listSelected(draft).length,
+          count: listSelectedIndexes(draft).length,
         })}
       </p>
       {listStepMenuItems(session, draft).map(({ label, hotkey, disabled, onSelect }) => (
@@ -63,7 +69,7 @@ function SelectionForm({ draft }: { readonly draft: Draft }) {
 /** The fields of a step. Whatever else the Markdown says about it is kept. */
 function StepFields({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
-  const type = (name: 'title' | 'text' | 'notes') => (value: string) =>
+  const createChangeHandler = (name: 'title' | 'text' | 'notes') => (value: string) =>
     session.edit((draft) => updateStep(draft, { [name]: value }), name)
   const isText = isTextStep(step)
   return (
@@ -78,7 +84,7 @@ function StepFields({ step }: { readonly step: LessonStep }) {
         // Without a title, the slide is headed by the first sentence of its text.
         placeholder={isText || step.question !== null ? undefined : splitOffTitle(step.text)[0]}
         value={step.title}
-        onChange={type('title')}
+        onChange={createChangeHandler('title')}
       />
       {step.question !== null && !isText && step.title !== '' && (
         <p className="editor-hint">
@@ -92,14 +98,18 @@ function StepFields({ step }: { readonly step: LessonStep }) {
       {step.experiment === undefined && (
         <>
           {isText ? (
-            <ListField value={step.text} startsAsList={step.image === undefined} onChange={type('text')} />
+            <ListField
+              value={step.text}
+              startsAsList={step.image === undefined}
+              onChange={createChangeHandler('text')}
+            />
           ) : (
             <TextField
               label={t('Text')}
               name="step-text"
               rows={3}
               value={step.text}
-              onChange={type('text')}
+              onChange={createChangeHandler('text')}
             />
           )}
           {isText ? <ImageField image={step.image} /> : <PictureField step={step} />}
@@ -112,7 +122,7 @@ function StepFields({ step }: { readonly step: LessonStep }) {
         rows={3}
         maxLength={MAX_STEP_NOTES_LENGTH}
         value={step.notes}
-        onChange={type('notes')}
+        onChange={createChangeHandler('notes')}
       />
       {step.origin && (
         <p className="editor-hint">
@@ -128,65 +138,7 @@ function StepFields({ step }: { readonly step: LessonStep }) {
   )
 }
 
-interface ListFieldProps {
-  readonly value: string
-  readonly startsAsList: boolean
-  readonly onChange: (text: string) => void
-}
-
-/** The text of a text step. As on a slide elsewhere, it starts as a list, unless it is an image's caption. */
-function ListField({ value, startsAsList, onChange }: ListFieldProps) {
-  const [offersBullet, setOffersBullet] = useState(false)
-  const shown = value === '' && offersBullet ? '- ' : value
-  return (
-    <TextField
-      label={t('Text')}
-      name="step-text"
-      rows={startsAsList ? 8 : 3}
-      placeholder={
-        startsAsList ? t('Write one point per line.') : t('A caption, or points to show beside the image')
-      }
-      value={shown}
-      onChange={(text) => {
-        setOffersBullet(false)
-        onChange(text)
-      }}
-      onFocus={() => setOffersBullet(startsAsList)}
-      onBlur={() => setOffersBullet(false)}
-      onKeyDown={continueList}
-      onInputCapture={({ currentTarget }) => removeSurplusMarker(currentTarget, shown)}
-    />
-  )
-}
-
-/** Matches a list marker before another one, a table or code. */
-const SURPLUS_MARKER = /(?<=^ *)(?:[-*]|\d+\.) (?=[-*] |\d+\. |\||```)/
-
-/** The field supplies each item's marker. If the user types or pastes one of their own, that takes its place. */
-function removeSurplusMarker(field: HTMLTextAreaElement, before: string): void {
-  const { value } = field
-  const lineStart = value.slice(0, diffText(before, value).start).lastIndexOf('\n') + 1
-  const isInCode = (value.slice(0, lineStart).match(/^ *```/gm)?.length ?? 0) % 2 === 1
-  const surplus = SURPLUS_MARKER.exec(value.slice(lineStart))
-  if (surplus === null || isInCode || SURPLUS_MARKER.test(before.slice(lineStart))) return
-  const start = lineStart + surplus.index
-  field.setRangeText('', start, start + surplus[0].length, 'preserve')
-}
-
-/** At the end of a list item, Enter starts the next one. In an empty item, it ends the list. */
-function continueList(event: KeyboardEvent<HTMLTextAreaElement>): void {
-  const field = event.currentTarget
-  const { value, selectionStart: cursor } = field
-  const lineStart = value.lastIndexOf('\n', cursor - 1) + 1
-  const [, indent, number, text] = /^( *)(?:[-*]|(\d+)\.) (.*)$/.exec(value.slice(lineStart, cursor)) ?? []
-  if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing || text === undefined) return
-  event.preventDefault()
-  const marker = number === undefined ? '-' : `${Number(number) + 1}.`
-  if (text === '') field.setRangeText('\n', lineStart, field.selectionEnd, 'end')
-  else field.setRangeText(`\n${indent}${marker} `, cursor, field.selectionEnd, 'end')
-  field.dispatchEvent(new Event('input', { bubbles: true }))
-}
-
+/** Warns if the step's run has been edited at an earlier moment, and lists the problems that simulating it finds. */
 function Warnings({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
   return (
@@ -211,11 +163,16 @@ function Warnings({ step }: { readonly step: LessonStep }) {
   )
 }
 
-const PICTURES: readonly {
+/** An entry in the list of pictures that a step can show. */
+interface PictureOption {
   readonly label: string
+  /** The diagrams to show. An empty list shows the default, which is the ring of servers. */
   readonly shows: readonly PictureId[]
+  /** Set if the ring of servers is hidden, so that the logs fill the picture. */
   readonly omitsRing?: true
-}[] = [
+}
+
+const PICTURES: readonly PictureOption[] = [
   { label: t('The cluster'), shows: [] },
   { label: t('The cluster and the logs'), shows: ['ring', 'logs'] },
   { label: t('Mainly the logs'), shows: ['logs'] },
@@ -234,18 +191,22 @@ const PICTURES: readonly {
 function PictureField({ step: { shows, omits = [], question } }: { readonly step: LessonStep }) {
   const session = useEditor()
   const id = useId()
-  const chosen = PICTURES.findIndex(
-    (picture) =>
-      picture.shows.join() === shows.join() && (picture.omitsRing ?? false) === omits.includes('ring'),
+  const chosenIndex = PICTURES.findIndex(
+    (picture) => dequal(picture.shows, shows) && (picture.omitsRing ?? false) === omits.includes('ring'),
   )
-  const choose = (picture: (typeof PICTURES)[number] | undefined) => {
+  // The Markdown can ask for a combination that is not in the list.
+  const isUnlisted = chosenIndex === -1
+  const choose = (picture: PictureOption | undefined) => {
     if (picture === undefined) return
-    const others = omits.filter((detail) => detail !== 'ring')
+    const otherOmissions = omits.filter((detail) => detail !== 'ring')
     session.edit((draft) =>
-      updateStep(draft, { shows: picture.shows, omits: picture.omitsRing ? [...others, 'ring'] : others }),
+      updateStep(draft, {
+        shows: picture.shows,
+        omits: picture.omitsRing ? [...otherOmissions, 'ring'] : otherOmissions,
+      }),
     )
   }
-  // A decision has a picture of its own.
+  // A "Be the server" question determines its own picture, so there is nothing to choose.
   if (question?.kind === 'decide') return null
   return (
     <div className="editor-field">
@@ -253,10 +214,10 @@ function PictureField({ step: { shows, omits = [], question } }: { readonly step
       <select
         id={id}
         className="field"
-        value={chosen}
+        value={chosenIndex}
         onChange={({ target }) => choose(PICTURES[Number(target.value)])}
       >
-        {chosen === -1 && <option value={-1}>{t('A special picture')}</option>}
+        {isUnlisted && <option value={chosenIndex}>{t('A special picture')}</option>}
         {PICTURES.map(({ label }, i) => (
           <option key={label} value={i}>
             {label}
@@ -277,10 +238,12 @@ function PictureField({ step: { shows, omits = [], question } }: { readonly step
   )
 }
 
+/** Lists the step's subject: the servers, entries, links and messages that it highlights. A click removes one. */
 function SubjectField({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
-  // The others, such as a close-up's variables, can only be written.
+  // Leave out the targets that have a name, such as a server's variable. They can only be edited in the Markdown.
   const targets = step.targets.filter((target) => !('name' in target))
+  // A close-up is a picture that replaces the ring of servers. Of those, only the paper's figures respond to clicks.
   const isClickable = findCloseUp(step) === undefined || step.shows.some(isFigureId)
   return (
     <fieldset className="editor-field">

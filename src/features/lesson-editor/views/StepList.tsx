@@ -1,3 +1,7 @@
+// The column of thumbnails on the left of the lesson editor: the title slide, and then one for each step (slide).
+// Several steps can be *selected*, and one of them is *shown* in the rest of the editor. A step's index starts at 0,
+// and the title slide has the index `TITLE_INDEX`, which is −1.
+
 import { range } from 'd3-array'
 import { ChevronDown, Ellipsis, Link2, Plus, TriangleAlert } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
@@ -11,10 +15,10 @@ import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import {
   type Draft,
-  getSelected,
+  getShownStep,
   insertImageStep,
   insertSteps,
-  listSelected,
+  listSelectedIndexes,
   moveSteps,
   TITLE_INDEX,
 } from '../model/edits.ts'
@@ -27,36 +31,42 @@ import { listStepMenuItems, STEP_ACTIONS, type StepAction } from './step-actions
 
 const CLUSTER_SIZES = [3, 5, 7]
 
+/** The title slide is the first row of the list, so each step's row is one more than its index. */
+const toRow = (index: number): number => index - TITLE_INDEX
+const toStepIndex = (row: number): number => row + TITLE_INDEX
+
 /** The lesson's thumbnails, which select, reorder, copy and delete steps, and the buttons that add some. */
 export function StepList() {
   const session = useEditor()
   const draft = useEditorState((state) => state.draft as Draft)
-  const { lesson, index: shown, selection } = draft
-  const selected = listSelected(draft)
+  const { lesson, index: shownIndex, selection } = draft
+  const selected = listSelectedIndexes(draft)
   const list = useRef<HTMLOListElement>(null)
-  const keepsFocus = useRef(false)
+  // Set when the shown step changes while a thumbnail has the focus, so that the focus moves to the new thumbnail.
+  const shouldMoveFocus = useRef(false)
   const [dropIndex, setDropIndex] = useState<number | null>(null)
-  const shownId = lesson.steps[shown]?.id
+  const shownId = lesson.steps[shownIndex]?.id
   useEffect(() => {
-    const button = list.current?.querySelectorAll<HTMLElement>('.step-thumbnail')[shown - TITLE_INDEX]
-    if (shownId !== undefined || shown === TITLE_INDEX)
+    const button = list.current?.querySelectorAll<HTMLElement>('.step-thumbnail')[toRow(shownIndex)]
+    if (shownId !== undefined || shownIndex === TITLE_INDEX)
       button?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-    if (keepsFocus.current) button?.focus()
-    keepsFocus.current = false
-  }, [shown, shownId])
+    if (shouldMoveFocus.current) button?.focus()
+    shouldMoveFocus.current = false
+  }, [shownIndex, shownId])
   const onKeyDown = (event: KeyboardEvent) => {
-    if (!(event.target as Element).matches('.step-thumbnail') || !handleThumbnailKey(session, draft, event))
-      return
+    if (!(event.target as Element).matches('.step-thumbnail')) return
+    const wasHandled = handleThumbnailKey(session, draft, event)
+    if (!wasHandled) return
     event.preventDefault()
     const after = session.state.getState().draft as Draft
-    keepsFocus.current = after.index !== shown || getSelected(after)?.id !== shownId
+    shouldMoveFocus.current = after.index !== shownIndex || getShownStep(after)?.id !== shownId
   }
-  // Cutting and pasting change the shown step in an event of their own, which follows the key press.
+  // Move the focus after a cut or paste too. Those happen in a clipboard event, which `onKeyDown` does not see.
   useEffect(
     () =>
       session.state.subscribe(({ draft }, before) => {
-        const hasMoved = draft && before.draft && getSelected(draft)?.id !== getSelected(before.draft)?.id
-        if (hasMoved && document.activeElement?.matches('.step-thumbnail')) keepsFocus.current = true
+        const hasMoved = draft && before.draft && getShownStep(draft)?.id !== getShownStep(before.draft)?.id
+        if (hasMoved && document.activeElement?.matches('.step-thumbnail')) shouldMoveFocus.current = true
       }),
     [session],
   )
@@ -64,7 +74,13 @@ export function StepList() {
     const item = (event.target as Element).closest('li')
     if (item === null || !event.dataTransfer.types.includes(DRAG_TYPE)) return
     event.preventDefault()
-    setDropIndex(Math.max(0, [...event.currentTarget.children].indexOf(item) + TITLE_INDEX))
+    const row = [...event.currentTarget.children].indexOf(item)
+    // Dragging over the title slide counts as dragging over the first step.
+    setDropIndex(Math.max(0, toStepIndex(row)))
+  }
+  const getDropSide = (index: number): StepItemProps['drop'] => {
+    if (index !== dropIndex || selected.includes(index)) return undefined
+    return index < shownIndex ? 'before' : 'after'
   }
   return (
     <nav className="editor-steps" aria-label={t('Steps')}>
@@ -83,7 +99,7 @@ export function StepList() {
               session={session}
               index={TITLE_INDEX}
               label={t('Title slide')}
-              isShown={shown === TITLE_INDEX}
+              isShown={shownIndex === TITLE_INDEX}
             />
           </li>
           {lesson.steps.map((step, i) => (
@@ -92,10 +108,10 @@ export function StepList() {
               session={session}
               step={step}
               index={i}
-              isShown={i === shown}
+              isShown={i === shownIndex}
               isSelected={selected.includes(i)}
               startsSection={step.section !== (lesson.steps[i - 1]?.section ?? '')}
-              drop={i !== dropIndex || selected.includes(i) ? undefined : i < shown ? 'before' : 'after'}
+              drop={getDropSide(i)}
             />
           ))}
         </ol>
@@ -135,9 +151,8 @@ function handleThumbnailKey(session: EditorSession, draft: Draft, event: Keyboar
   const { key, shiftKey, ctrlKey, metaKey } = event
   const { index, lesson } = draft
   const action = STEP_ACTIONS.find(({ matches }) => matches(event))
-  const next = { ArrowUp: index - 1, ArrowDown: index + 1, Home: TITLE_INDEX, End: lesson.steps.length - 1 }[
-    key
-  ]
+  const lastIndex = lesson.steps.length - 1
+  const next = { ArrowUp: index - 1, ArrowDown: index + 1, Home: TITLE_INDEX, End: lastIndex }[key]
   if (action !== undefined) performAction(session, draft, action)
   else if (next !== undefined) session.select(next, shiftKey ? extendSelection(draft, next) : [next])
   else if (key === 'a' && (ctrlKey || metaKey)) session.select(index, range(lesson.steps.length))
@@ -146,14 +161,16 @@ function handleThumbnailKey(session: EditorSession, draft: Draft, event: Keyboar
   return true
 }
 
+/** Applies an action. If it would leave the selected steps unchanged and has a message for that, shows the message. */
 function performAction(session: EditorSession, draft: Draft, { apply, refusal }: StepAction): void {
-  if (refusal !== undefined && listSelected(draft).length > 0 && apply(draft) === draft) showToast(refusal)
+  if (refusal !== undefined && listSelectedIndexes(draft).length > 0 && apply(draft) === draft)
+    showToast(refusal)
   else session.edit(apply)
 }
 
-/** Returns the steps from the far end of the selection through the one at `to`. */
+/** Returns the indexes that Shift selects: from the end of the selection opposite the shown step, through `to`. */
 function extendSelection(draft: Draft, to: number): number[] {
-  const selected = listSelected(draft)
+  const selected = listSelectedIndexes(draft)
   const anchor = (draft.index === selected[0] ? selected.at(-1) : selected[0]) ?? 0
   return range(Math.min(anchor, to), Math.max(anchor, to) + 1)
 }
@@ -161,7 +178,7 @@ function extendSelection(draft: Draft, to: number): number[] {
 /** Adds a step to the selection, or removes it unless it is the only one. */
 function toggleSelected(session: EditorSession, index: number): void {
   const draft = session.state.getState().draft as Draft
-  const selected = listSelected(draft)
+  const selected = listSelectedIndexes(draft)
   if (!selected.includes(index)) session.select(index, [...selected, index])
   else if (selected.length > 1)
     session.select(
@@ -237,7 +254,7 @@ interface ThumbnailButtonProps extends Pick<StepItemProps, 'session' | 'index' |
   readonly label: string
 }
 
-/** Lies over a thumbnail. A click selects it, with Shift a range, and with Ctrl or ⌘ one more. */
+/** An invisible button over a thumbnail. A click selects the slide, Shift selects a range, and Ctrl or ⌘ toggles. */
 function ThumbnailButton({ session, index, label, isShown }: ThumbnailButtonProps) {
   return (
     <button

@@ -1,3 +1,7 @@
+// Thumbnails of a lesson's steps (slides). A step shows one moment of a simulated scenario, its *scene*. To draw it, a
+// shared worker simulates the scene up to that moment, and the result is copied into a *frozen run*: a still snapshot
+// that the ordinary slide components can render. Only the thumbnails that are in view are drawn.
+
 import { ChartScatter } from 'lucide-react'
 import { createContext, memo, type ReactNode, use, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { Lesson, LessonStep, TitleSlideFields } from '#content/lessons/lesson.ts'
@@ -13,7 +17,7 @@ import { TitleSlide } from '#ui/lesson/layout/TitleSlide.tsx'
 import { Slide } from '#ui/slide/Slide.tsx'
 import { EditorContext } from './editor-context.ts'
 
-/** Resolves to a frozen run at a moment, or to `null` if it fails or is no longer wanted by its turn. */
+/** Resolves to a frozen run at a moment, or to `null` if simulating fails or `signal` aborts before it starts. */
 type Capture = (scene: Scenario, moment: StoredPosition, signal: AbortSignal) => Promise<Run | null>
 
 const CaptureContext = createContext<Capture | null>(null)
@@ -72,7 +76,7 @@ export function StepThumbnail(props: Props) {
   )
 }
 
-/** More than a slide of this size would have, so that a title can still be read when it is scaled down. */
+/** Larger than the font of an ordinary slide of this size, so that a title is still legible when it is scaled down. */
 const FONT_SIZE_PX = 17
 
 /** Memoized, so that typing redraws only the thumbnail of the step that is edited. */
@@ -80,15 +84,18 @@ const FrozenSlide = memo(function FrozenSlide({ step, lesson: source }: Props) {
   const { id, scene, at, skip } = step
   const session = use(EditorContext)
   const capture = use(CaptureContext)
-  // It has no frame, so the slide has only its words until the moment has been simulated.
+  // Start with a run that is never simulated, so that the slide shows only its text until the frozen run arrives.
   const [run, setRun] = useState(() => new Run(scene ?? DEFAULT_SCENARIO))
   useEffect(() => {
     if (scene === null) return undefined
     const controller = new AbortController()
     const { signal } = controller
-    void capture?.(scene, { at, skip }, signal).then((frozen) => frozen && !signal.aborted && setRun(frozen))
+    void capture?.(scene, { at, skip }, signal).then((frozen) => {
+      if (frozen !== null && !signal.aborted) setRun(frozen)
+    })
     return () => controller.abort()
   }, [capture, scene, at, skip])
+  // `Slide` reads its step from the run, so attach the latest version of the step after every render.
   useLayoutEffect(() => {
     const lesson = source ?? session?.state.getState().draft?.lesson
     if (lesson) attachStep(run, { lesson, index: lesson.steps.findIndex((step) => step.id === id) })

@@ -1,3 +1,5 @@
+// The text field of the lesson editor's forms, which enforces a length limit and warns about unsupported markup.
+
 import { type ComponentProps, type CSSProperties, useId, useState } from 'react'
 import { formatTextBlock, parseTextBlocks } from '#content/narration/text-blocks.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -25,7 +27,7 @@ export const describeExcessLength = (length: number, limit: number): string =>
     { length, limit },
   )
 
-/** A labeled field for a step's text. It refuses what a lesson cannot hold, and says so, instead of cutting it. */
+/** A labeled text area. If an input would make the text too long, it is refused with a message instead of cut off. */
 export function TextField({
   label,
   hidesLabel = false,
@@ -39,11 +41,12 @@ export function TextField({
   const [refusal, setRefusal] = useState('')
   const change = (typed: string) => {
     const text = sanitizeMultilineInput(isLine ? typed.replaceAll('\n', ' ') : typed, Infinity)
-    // Saving pads the cells of a table, and closes an open block of code.
-    const saved = parseTextBlocks(text).map((block) => formatTextBlock(block))
-    const length = Math.max(text.length, saved.join('\n\n').length)
-    // A text that was written in the Markdown may already be longer, and can always be shortened.
-    const fits = length <= maxLength || (props.value.length > maxLength && text.length < props.value.length)
+    // Measure the text as it will be saved too: saving pads the cells of a table, and closes an open block of code.
+    const savedBlocks = parseTextBlocks(text).map((block) => formatTextBlock(block))
+    const length = Math.max(text.length, savedBlocks.join('\n\n').length)
+    // A text that was written in the Markdown may already be over the limit, and can always be shortened.
+    const isShorteningLongText = props.value.length > maxLength && text.length < props.value.length
+    const fits = length <= maxLength || isShorteningLongText
     setRefusal(fits ? '' : describeExcessLength(length, maxLength))
     if (fits) onChange(text)
   }
@@ -58,9 +61,9 @@ export function TextField({
         rows={rows}
         style={{ '--rows': rows } as CSSProperties}
         data-table={parseTextBlocks(props.value).some(({ kind }) => kind === 'table') || undefined}
-        onKeyDown={(event) =>
-          isLine && event.key === 'Enter' && !event.nativeEvent.isComposing && event.preventDefault()
-        }
+        onKeyDown={(event) => {
+          if (isLine && event.key === 'Enter' && !event.nativeEvent.isComposing) event.preventDefault()
+        }}
         onChange={({ target }) => change(target.value)}
         {...props}
       />
@@ -75,6 +78,7 @@ const SUPPORTED_MARKUP_HINT = t(
   'Formulas, HTML and other markup are shown as typed. You can use **bold**, *italics*, `code`, links, lists and tables. Add a formula as an image.',
 )
 
+/** Matches a fenced block of code, even an unclosed one, or inline code. Markup is allowed in both. */
 const CODE = /```.*?(?:```|$)|`[^`]*`/gs
 /** Matches TeX, an HTML tag, and the Markdown for an image, a heading or struck-out text. */
 const UNSUPPORTED_MARKUP = /\$[^\s$](?:[^$\n]*[^\s$])?\$|\\[([]|<\/?[a-z][^<>]*>|!\[|^#{1,6} |~~/im

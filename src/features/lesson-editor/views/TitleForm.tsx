@@ -8,9 +8,10 @@ import { TextField } from './TextField.tsx'
 
 const MAX_LINE_LENGTH = 200
 
-/** The fields of the title slide. */
+/** The lesson editor's form for the title slide. Each change is saved as it is typed. */
 export function TitleForm({ lesson }: { readonly lesson: Lesson }) {
   const session = useEditor()
+  // Connects a field to a property of the lesson. Its `name` lets a click on the slide focus the field.
   const bind = (name: 'title' | 'description' | 'author' | 'course') => ({
     name: `step-${name}`,
     value: lesson[name] ?? '',

@@ -12,6 +12,7 @@ import type { EditorSession } from '../state/editor-session.ts'
 import { importImage, isPictureFile } from '../state/import-image.ts'
 import { focusStepField } from './TextField.tsx'
 
+/** An edit that puts an image into the lesson, either on the selected slide or as a new step (slide). */
 type Placement = (draft: Draft, image: LessonImage) => Draft
 
 /** Adds the first file where `place` puts it, and the others as new steps. Each problem is shown in a toast. */
@@ -20,7 +21,7 @@ export async function addImageFiles(
   files: readonly File[],
   place: Placement = placeImage,
 ): Promise<void> {
-  const { view, mistake, visit } = session.state.getState()
+  const { view, mistake, selectCallCount } = session.state.getState()
   if (view === 'markdown' || mistake !== null)
     return showToast(t('Images are added in the slides view. Close the Markdown first.'))
   for (const [i, file] of files.entries()) {
@@ -28,9 +29,10 @@ export async function addImageFiles(
     if ('error' in imported) return showToast(imported.error, 'bad')
     const image = { id: createImageId(imported.url), alt: '' }
     addImage(image.id, imported.url)
-    // The user may have gone to another slide while a large image was being read.
-    const isAtTarget = i === 0 && session.state.getState().visit === visit
-    session.edit((draft) => (isAtTarget ? place : insertImageStep)(draft, image))
+    // If the user has selected another slide while a large image was being read, add a step and leave that slide alone.
+    const isSameSelection = session.state.getState().selectCallCount === selectCallCount
+    const placeThisImage = i === 0 && isSameSelection ? place : insertImageStep
+    session.edit((draft) => placeThisImage(draft, image))
     if (imported.notice !== '') showToast(imported.notice)
   }
   focusStepField('alt')
@@ -49,12 +51,12 @@ export function usePastedImages(session: EditorSession): void {
     const onPaste = (event: ClipboardEvent) => {
       const { files = [], types = [] } = event.clipboardData ?? {}
       const pictures = [...files].filter(isPictureFile)
-      // Office programs copy text together with a picture of it.
-      const isText =
+      // Office programs copy text together with a picture of it. In a text field, let the browser paste the text.
+      const isTextPaste =
         types.includes('text/html') &&
         types.includes('text/plain') &&
         (event.target as Element).matches('input, textarea, [data-text-editor]')
-      if (pictures.length === 0 || isText || uiStore.getState().dialog !== null) return
+      if (pictures.length === 0 || isTextPaste || uiStore.getState().dialog !== null) return
       event.preventDefault()
       void addImageFiles(session, pictures)
     }

@@ -1,20 +1,24 @@
+// What can be done with the steps (slides) that are selected in the lesson editor. The thumbnails' keyboard handling,
+// their menu and the form for several steps all use these definitions.
+
 import type { KeyboardEvent } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatShortcut } from '#services/commands/keys.ts'
 import type { ActionItem } from '#ui/components/menu/menu-item.ts'
-import { type Draft, deleteSteps, duplicateSteps, listSelected, moveSteps } from '../model/edits.ts'
+import { type Draft, deleteSteps, duplicateSteps, listSelectedIndexes, moveSteps } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { copySelectedSteps, pasteFromClipboard } from '../state/step-clipboard.ts'
 
 /** Something that can be done with the selected steps. */
 export interface StepAction {
   readonly label: string
-  /** The key that performs it on a thumbnail. */
+  /** The keyboard shortcut, as the menu shows it. */
   readonly hint: string
+  /** Whether a key press on a thumbnail performs the action. */
   readonly matches: (event: KeyboardEvent) => boolean
   /** Returns the same draft if there is nothing to do. */
   readonly apply: (draft: Draft) => Draft
-  /** What its key says if steps are selected and there is nothing to do, unless the reason is obvious. */
+  /** The message to show if the shortcut is pressed but `apply` changes nothing. Omitted if the reason is obvious. */
   readonly refusal?: string
 }
 
@@ -24,13 +28,13 @@ export const STEP_ACTIONS: readonly StepAction[] = [
     label: t('Move up'),
     hint: 'Alt+↑',
     matches: ({ key, altKey, ctrlKey, metaKey }) => key === 'ArrowUp' && (altKey || ctrlKey || metaKey),
-    apply: (draft) => moveSteps(draft, Math.min(...listSelected(draft)) - 1),
+    apply: (draft) => moveSteps(draft, Math.min(...listSelectedIndexes(draft)) - 1),
   },
   {
     label: t('Move down'),
     hint: 'Alt+↓',
     matches: ({ key, altKey, ctrlKey, metaKey }) => key === 'ArrowDown' && (altKey || ctrlKey || metaKey),
-    apply: (draft) => moveSteps(draft, Math.max(...listSelected(draft)) + 1),
+    apply: (draft) => moveSteps(draft, Math.max(...listSelectedIndexes(draft)) + 1),
   },
   {
     label: t('Duplicate'),

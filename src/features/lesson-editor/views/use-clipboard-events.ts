@@ -4,7 +4,10 @@ import { TEXT_FIELDS } from '#ui/keyboard/use-keyboard-commands.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { copySelectedSteps, pasteText } from '../state/step-clipboard.ts'
 
-/** While mounted, makes the browser's Cut, Copy and Paste act on steps, unless they are meant for text or an image. */
+/**
+ * While mounted, makes the browser's Cut, Copy and Paste act on the steps (slides) that are selected in the lesson
+ * editor, unless they are meant for text or an image.
+ */
 export function useClipboardEvents(session: EditorSession): void {
   useEffect(() => {
     const listening = new AbortController()
@@ -20,7 +23,8 @@ export function useClipboardEvents(session: EditorSession): void {
       addEventListener(`before${action}`, (event) => shouldCopySteps() && event.preventDefault(), { signal })
     }
     const onPaste = (event: ClipboardEvent) => {
-      if (event.defaultPrevented || isFocusElsewhere()) return
+      // The handler for pasted images runs first, and cancels the events that it handles.
+      if (event.defaultPrevented || isInDialogOrTextField()) return
       event.preventDefault()
       pasteText(session, event.clipboardData?.getData('text/plain') ?? '')
     }
@@ -31,8 +35,11 @@ export function useClipboardEvents(session: EditorSession): void {
 
 const isFocusIn = (selector: string): boolean => document.activeElement?.closest(selector) != null
 
-const isFocusElsewhere = (): boolean => uiStore.getState().dialog !== null || isFocusIn(TEXT_FIELDS)
+const isInDialogOrTextField = (): boolean => uiStore.getState().dialog !== null || isFocusIn(TEXT_FIELDS)
 
-/** Selected text comes first, unless a thumbnail has the focus: a click on one may not clear that selection. */
+/**
+ * If text on the page is selected, the browser copies that instead of the steps. The exception is when a thumbnail has
+ * the focus, because clicking a thumbnail may leave earlier text selected.
+ */
 const shouldCopySteps = (): boolean =>
-  !isFocusElsewhere() && (isFocusIn('.editor-steps') || !getSelection()?.toString())
+  !isInDialogOrTextField() && (isFocusIn('.editor-steps') || !getSelection()?.toString())

@@ -11,26 +11,32 @@ import { navigate } from '#services/routing/navigation.ts'
 import { homeworkUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
 import { openDialog, setToast, showToast, startPresenting } from '#services/ui-state/ui-store.ts'
 import { controlOwnsKey, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
-import { getSelected, insertMoment, insertSteps } from '../model/edits.ts'
+import { getShownStep, insertMoment, insertSteps } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { captureMoment } from '../state/moments.ts'
 import { copySelectedSteps, pasteFromClipboard } from '../state/step-clipboard.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { focusStepField } from './TextField.tsx'
 
-/** The commands for playback and for acting on the cluster, apart from those that need the debugger. */
+/** The commands that need the simulator's debugger, which the editor does not have. */
+const DEBUGGER_COMMANDS = ['time.why', 'time.goTo', 'time.clearBreakpoints']
+
+/** The simulator's commands for playback and for acting on the cluster. They work while the slide shows a cluster. */
 const CLUSTER_COMMANDS = BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter(
-  (id) =>
-    /^(time|tool|cluster)\.|^page\.cancel/.test(id) &&
-    !['time.why', 'time.goTo', 'time.clearBreakpoints'].includes(id),
+  (id) => /^(time|tool|cluster)\.|^page\.cancel/.test(id) && !DEBUGGER_COMMANDS.includes(id),
 )
 
-/** Undo and Redo apply to the whole lesson, also in a text field. */
-const focusOwnsKey = (event: KeyboardEvent): boolean =>
-  !((event.ctrlKey || event.metaKey) && /^[zy]$/i.test(event.key)) && controlOwnsKey(event)
+/**
+ * Whether the focused control handles a key press, so that it is not a shortcut. Undo and Redo are always shortcuts,
+ * because they apply to the whole lesson even in a text field.
+ */
+function focusOwnsKey(event: KeyboardEvent): boolean {
+  const isUndoOrRedo = (event.ctrlKey || event.metaKey) && /^[zy]$/i.test(event.key)
+  return !isUndoOrRedo && controlOwnsKey(event)
+}
 
 /**
- * Gives the editor's buttons, its shortcuts and the command palette their commands.
+ * Implements the lesson editor's commands, which its buttons, keyboard shortcuts and the command palette then run.
  * @param cursorLine Holds the 1-based line of the cursor in the Markdown view.
  */
 export function useEditorCommands(cursorLine: RefObject<number | undefined>): void {
@@ -38,7 +44,7 @@ export function useEditorCommands(cursorLine: RefObject<number | undefined>): vo
   const isMarkdown = useEditorState(({ view }) => view === 'markdown')
   const isEditable = useEditorState(({ mistake }) => mistake === null) && !isMarkdown
   const hasCluster =
-    useEditorState(({ draft }) => draft !== null && getSelected(draft)?.scene != null) && isEditable
+    useEditorState(({ draft }) => draft !== null && getShownStep(draft)?.scene != null) && isEditable
   const ifValid = (action: () => void) => () => {
     const mistake = session.read()
     if (mistake === null) action()
@@ -63,17 +69,18 @@ export function useEditorCommands(cursorLine: RefObject<number | undefined>): vo
       },
       { id: 'editor.assign', run: ifValid(() => navigate(homeworkUrlFragment(session.save()))) },
       { id: 'dialog.shareLesson', run: () => openDialog('shareLesson') },
-      // A stray key press must not leave the editor.
+      // Remove the usual shortcut for presenting, so that a stray key press cannot leave the editor.
       { id: 'presentation.toggle', keys: [], run: ifValid(() => present(session)) },
     ],
   })
 }
 
+/** Pauses, and adds a step (a slide) that shows the cluster as it is at the playhead. */
 function addMoment(session: EditorSession, run: Run): void {
   pausePlayback(run)
   run.withSettledFrame(() =>
     session.edit((draft) => {
-      const scene = getSelected(draft)?.scene ?? null
+      const scene = getShownStep(draft)?.scene ?? null
       return scene === null ? draft : insertMoment(draft, captureMoment(run, scene))
     }),
   )
@@ -84,11 +91,12 @@ function addText(session: EditorSession): void {
   focusStepField('title')
 }
 
-/** Presents the lesson from the selected step, or from the title slide if that is the first. */
+/** Presents the lesson from the selected step. If step 1 is selected, it starts at the title slide before it. */
 function present(session: EditorSession): void {
   const id = session.save()
   setToast(null)
   notePresentedFromEditor(id)
   startPresenting()
-  navigate(lessonUrlFragment(id, Math.max(0, session.state.getState().draft?.index ?? 0) + 1))
+  const stepIndex = Math.max(0, session.state.getState().draft?.index ?? 0)
+  navigate(lessonUrlFragment(id, stepIndex + 1))
 }
