@@ -1,3 +1,6 @@
+// The always-loaded part of the command palette, the search box for actions, settings and lessons. The dialog itself is
+// downloaded when it is first opened.
+
 import { useEffect } from 'react'
 import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import { startTypeAhead } from '#services/ui-state/type-ahead.ts'
@@ -18,7 +21,7 @@ export function CommandPalette() {
       // Autofill sends key events that have no key.
       if (!event.key || shortcutFromKeyEvent(event) !== PALETTE_SHORTCUT) return
       event.preventDefault()
-      // The palette replaces any open dialog, whose fields save their text when they lose the focus.
+      // The palette replaces any open dialog. Blur that dialog's field first, because a field saves its text on blur.
       if (uiStore.getState().dialog !== null && document.activeElement instanceof HTMLElement)
         document.activeElement.blur()
       openDialog(uiStore.getState().dialog === 'palette' ? null : 'palette')
@@ -35,8 +38,9 @@ export function CommandPalette() {
 }
 
 /**
- * Keeps what is typed between each opening of the palette and the moment its field gets the focus. It watches the store,
- * so as to get the keys before the loading dialog blocks them. Returns a function that unsubscribes.
+ * Buffers what is typed between each opening of the palette and the moment its field gets the focus. It subscribes to
+ * the store instead of waiting for a render, so that it gets the keys before the placeholder of the loading dialog
+ * blocks them. Returns a function that unsubscribes.
  */
 function keepEarlyTyping(): () => void {
   let stopTypeAhead: (() => void) | null = null

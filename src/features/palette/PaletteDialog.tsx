@@ -1,3 +1,6 @@
+// The command palette's dialog. It searches the app's actions, settings and pages by name and the lessons by their
+// text, and opens a pasted link. The search of the lessons is downloaded separately, and joins in once it has loaded.
+
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { Dialog } from '@base-ui/react/dialog'
 import { Search } from 'lucide-react'
@@ -27,7 +30,8 @@ export function PaletteDialog() {
   const [query, setQuery] = useState('')
   const { results, link, languageNotice, findInLessons } = usePaletteSearch(query)
   const choose = (item: PaletteItem) => {
-    // A glossary term that no step names word for word opens the closest match, or else lists what there is.
+    // A glossary term has no action if no lesson teaches it by name. Open the best match in the lessons instead. If
+    // there is none, make the term the query.
     const run = item.run ?? findInLessons(item.label)?.run
     if (run === undefined) return setQuery(item.label)
     closeDialog()
@@ -40,7 +44,7 @@ export function PaletteDialog() {
         <Dialog.Popup
           className="dialog palette"
           aria-label={t('Command palette')}
-          // A dialog or a field that a command opens keeps the focus.
+          // On closing, restore the previous focus, unless the chosen command has opened a dialog or focused a field.
           finalFocus={() => uiStore.getState().dialog === null && fieldRequestStore.getState().field === null}
         >
           <Autocomplete.Root
@@ -50,6 +54,7 @@ export function PaletteDialog() {
             items={results}
             itemToStringValue={(item: PaletteItem) => item.label}
             value={query}
+            // Choosing a result would otherwise copy its label into the search field.
             onValueChange={(value, { reason }) => reason !== 'item-press' && setQuery(value)}
             autoHighlight="always"
             keepHighlight
@@ -118,14 +123,14 @@ function usePaletteSearch(typed: string) {
   const query = limitQuery(typed)
   const { lessons, searchPalette, findLessonItems, languageNotice } = useSearchableCourse(query)
   const mainRun = useRun()
-  // The results must not change under the user's hands when the presentation moves on.
-  const [state] = useState(presentedLessonStore.getState)
+  // Read the lesson that is being presented only once, so that the results do not change when the slide does.
+  const [presented] = useState(presentedLessonStore.getState)
   const allItems = useMemo(
     () => [
       ...listPaletteItems(getActiveViewRun() ?? mainRun, lessons),
-      ...(state === null ? [] : listOutlineItems(state)),
+      ...(presented === null ? [] : listOutlineItems(presented)),
     ],
-    [mainRun, lessons, state],
+    [mainRun, lessons, presented],
   )
   const isEmpty = query === ''
   const items = useMemo(
@@ -133,16 +138,11 @@ function usePaletteSearch(typed: string) {
     [allItems, isEmpty],
   )
   const link = useMemo(() => parsePastedLink(typed), [typed])
-  const results = useMemo(
-    () =>
-      keepResultsInPresentation(
-        link === null ? searchPalette(items, query, findLessonItems(query)) : listLinkItems(link),
-        state,
-        query,
-      ),
-    [items, query, link, searchPalette, findLessonItems, state],
-  )
-  const findInLessons = (text: string) => keepResultsInPresentation(findLessonItems(text), state, text)[0]
+  const results = useMemo(() => {
+    const matches = link === null ? searchPalette(items, query, findLessonItems(query)) : listLinkItems(link)
+    return keepResultsInPresentation(matches, presented, query)
+  }, [items, query, link, searchPalette, findLessonItems, presented])
+  const findInLessons = (text: string) => keepResultsInPresentation(findLessonItems(text), presented, text)[0]
   return { results, link, languageNotice, findInLessons }
 }
 
@@ -151,11 +151,15 @@ const listLinkItems = (link: PastedLink): PaletteItem[] =>
 
 type PaletteSearch = typeof import('./palette-search.ts')
 
+/** The fallback search. It matches the typed words literally, and does not look inside the lessons. */
 const LITERAL_SEARCH: PaletteSearch = { searchPalette: searchPaletteItems, findLessonItems: () => [] }
 
 const NO_COURSE = { lessons: [], findLessonItems: LITERAL_SEARCH.findLessonItems }
 
-/** Returns the lessons and the search. An assignment has no lessons, because they hold its answers. */
+/**
+ * Returns the lessons and the search functions. During a homework assignment, no lessons are offered, because they hold
+ * its answers. While the course is not available in the query's language, the search is only literal.
+ */
 function useSearchableCourse(query: string) {
   const isAssignment = currentRoute().kind === 'assignment'
   const languageNotice = useQueryLanguage(isAssignment ? '' : query)

@@ -12,6 +12,7 @@ export const commandPaletteFeatureModule: FeatureModule = {
       // The palette listens for its own shortcut, which also works in text fields and dialogs.
       helpKeys: [PALETTE_SHORTCUT],
       group: 'page',
+      // The keyboard help lists this before the commands with the default order, 0.
       order: -1,
       run: () => openDialog('palette'),
     },

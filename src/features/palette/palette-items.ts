@@ -1,3 +1,6 @@
+// Lists everything that the command palette offers, from the current view's actions to settings, lessons and glossary
+// terms, and searches that list for the words of a query.
+
 import { matchSorter, rankings } from 'match-sorter'
 import { getRuleSectionTitle, RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { RAFT_FAQ } from '#content/lessons/faq.ts'
@@ -102,7 +105,11 @@ const BUILD_PAGE = {
 export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteItem[] {
   const actions = listUiCommandStates(run).filter(({ id, isEnabled }) => isEnabled && id !== 'dialog.palette')
   const offers = (command: UiCommandId) => actions.some(({ id }) => id === command)
+  // The commands that are enabled show what the view has. The workbench is the simulator's layout of panels.
   const hasWorkbench = offers('pane.reset')
+  const canActOnServers = offers('tool.crash')
+  // Servers that run a learner's own program (in Build Raft) offer no settings, sites or client places.
+  const isBuiltInRaft = !run.hasProgram
   const items = [
     ...actions.map(
       ({ id, label, keywords, shortcut }): PaletteItem => ({
@@ -114,32 +121,36 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
       }),
     ),
     ...(hasWorkbench && canEditRun(run) ? listWorkbenchItems(run) : []),
-    ...[...SITE_SECTIONS, EXERCISES_PAGE, OUTAGES_PAGE, BUILD_PAGE, ...HOMEWORK_PAGES].map(
-      ({ label, fragment, keywords }): PaletteItem => ({
-        category: 'Page',
-        label,
-        keywords,
-        run: () => goTo(fragment),
-      }),
-    ),
-    ...(run.hasProgram ? [] : listSettingItems(offers('dialog.settings'))),
-    ...SCENARIO_LIBRARY.map(
-      ({ id, title, description, scenario }): PaletteItem => ({
-        category: 'Scenario',
-        label: title,
-        detail: description,
-        keywords: [scenario.name, id.replaceAll('-', ' ')],
-        opens: { kind: 'scenario', id, step: 1 },
-        run: () => goTo(scenarioUrlFragment(id)),
-      }),
-    ),
+    ...listPageItems(),
+    ...(isBuiltInRaft ? listSettingItems({ viewHasSettings: offers('dialog.settings') }) : []),
+    ...listScenarioItems(),
     ...listLessonItems(lessons),
     ...listGlossaryItems(lessons),
-    ...(offers('tool.crash')
-      ? [...listServerItems(run), ...(run.hasProgram ? [] : listPlaceItems(run))]
-      : []),
+    ...(canActOnServers ? listServerItems(run) : []),
+    ...(canActOnServers && isBuiltInRaft ? listPlaceItems(run) : []),
   ]
   return withEnglishKeywords(items)
+}
+
+function listPageItems(): PaletteItem[] {
+  const pages = [...SITE_SECTIONS, EXERCISES_PAGE, OUTAGES_PAGE, BUILD_PAGE, ...HOMEWORK_PAGES]
+  return pages.map(({ label, fragment, keywords }) => ({
+    category: 'Page',
+    label,
+    keywords,
+    run: () => goTo(fragment),
+  }))
+}
+
+function listScenarioItems(): PaletteItem[] {
+  return SCENARIO_LIBRARY.map(({ id, title, description, scenario }) => ({
+    category: 'Scenario',
+    label: title,
+    detail: description,
+    keywords: [scenario.name, id.replaceAll('-', ' ')],
+    opens: { kind: 'scenario', id, step: 1 },
+    run: () => goTo(scenarioUrlFragment(id)),
+  }))
 }
 
 /** Lets the English originals of translated labels and keywords find an item too. */
@@ -150,10 +161,8 @@ function withEnglishKeywords(items: readonly PaletteItem[]): PaletteItem[] {
     originals.set(text, [...(originals.get(text) ?? []), key])
   return items.map((item) => {
     const { label, keywords = [] } = item
-    return {
-      ...item,
-      keywords: [...keywords, ...[label, ...keywords].flatMap((text) => originals.get(text) ?? [])],
-    }
+    const englishKeywords = [label, ...keywords].flatMap((text) => originals.get(text) ?? [])
+    return { ...item, keywords: [...keywords, ...englishKeywords] }
   })
 }
 
@@ -169,7 +178,8 @@ function listServerItems(run: Run): PaletteItem[] {
       if (disabledReason !== null) return []
       const action = formatTargetedAction(formatNodeName(server.id), label)
       if (typeof onSelect === 'function') return [{ category: 'Server', label: action, run: onSelect }]
-      // A choice that is not a setting completes its action's label.
+      // The action has a submenu. List each of its choices under the action's label, such as the servers to transfer
+      // leadership to. Choices that can be checked are settings, and are left out.
       return onSelect
         .filter(({ checked }) => checked === null)
         .map((choice) => ({
@@ -181,7 +191,7 @@ function listServerItems(run: Run): PaletteItem[] {
   )
 }
 
-/** Lists the actions of every site, such as "West: Crash", and the places to which each client can move. */
+/** Lists the actions of every site (data center), such as "West: Crash", and the places each client can move to. */
 function listPlaceItems(run: Run): PaletteItem[] {
   const { frame } = run.state.getState()
   if (frame === null || frame.end !== null) return []
@@ -238,14 +248,18 @@ function listWorkbenchItems(run: Run): PaletteItem[] {
   ]
 }
 
+/** Navigates, unless that would discard the edits in a side-by-side comparison of two runs. */
 function goTo(fragment: string): void {
   if (tryLeaveComparison()) navigate(fragment)
 }
 
-/** In a view that has no settings, choosing a setting switches to the simulator first. */
-function listSettingItems(hasSettings: boolean): PaletteItem[] {
+/**
+ * Lists the settings, and the rules of Raft that the user can break on purpose. In a view that has no settings,
+ * choosing one switches to the simulator first.
+ */
+function listSettingItems({ viewHasSettings }: { viewHasSettings: boolean }): PaletteItem[] {
   const open = (dialog: 'settings' | 'rules', key: SettingKey) => () => {
-    if (!hasSettings) goTo(SIMULATOR_URL_FRAGMENT)
+    if (!viewHasSettings) goTo(SIMULATOR_URL_FRAGMENT)
     openDialog(dialog, key)
   }
   const settings = SETTINGS_PAGES.flatMap(({ sections }) => sections).flatMap(({ name, rows }) =>
@@ -272,7 +286,7 @@ function listSettingItems(hasSettings: boolean): PaletteItem[] {
   return [...settings, ...rules]
 }
 
-/** Returns what makes an item open a lesson at its start, or at a step (1-based). */
+/** Returns the fields that make an item open a lesson at its start, or at a step (a 1-based page number). */
 export const openLesson = (
   lesson: Lesson,
   step: number | null = null,
@@ -305,6 +319,7 @@ function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
   })
 }
 
+/** Lists the glossary's terms. Each opens the step of a lesson that teaches it, if there is one. */
 function listGlossaryItems(lessons: readonly Lesson[]): PaletteItem[] {
   const steps = findStepsThatTeachTerms(lessons)
   return GLOSSARY.map((entry) => {
@@ -323,6 +338,7 @@ function listGlossaryItems(lessons: readonly Lesson[]): PaletteItem[] {
 
 const dropHyphens = (text = ''): string => text.replaceAll('-', '')
 
+/** The fields to search. `maxRanking` caps how well a field can match, so that a good match in the label wins. */
 const SEARCH_OPTIONS = {
   keys: [
     ({ label }: PaletteItem) => dropHyphens(label),
@@ -346,9 +362,11 @@ export function searchPaletteItems(items: readonly PaletteItem[], query: string)
   const phrase = dropHyphens(query).trim().replace(/\s+/g, ' ')
   const words = phrase.match(/\p{Script=Han}|[^\s\p{Script=Han}]+/gu) ?? []
   if (words.length === 0) return items
-  const byWords = [...new Set(words)].reduceRight<PaletteItem[]>(
-    (found, word) => matchSorter(found, word, SEARCH_OPTIONS),
+  // Each pass filters and sorts by one word. The first word goes last, so that it decides the order.
+  const wordMatches = [...new Set(words)].reduceRight<PaletteItem[]>(
+    (remaining, word) => matchSorter(remaining, word, SEARCH_OPTIONS),
     [...items],
   )
-  return [...new Set([...matchSorter(byWords, phrase, SEARCH_OPTIONS), ...byWords])]
+  const phraseMatches = matchSorter(wordMatches, phrase, SEARCH_OPTIONS)
+  return [...new Set([...phraseMatches, ...wordMatches])]
 }

@@ -1,4 +1,6 @@
-// Adds what the course's search understands to the palette's literal matches. It loads with the course.
+// Ranks the command palette's results. It combines three sources: items that contain the typed words literally, lessons
+// that the course's full-text search finds, and commands that share *terms* with the query. Terms are the normalized
+// words that the course's search uses. This module is downloaded with the course, after the palette has opened.
 
 import { sort } from 'd3-array'
 import { dequal } from 'dequal'
@@ -9,13 +11,13 @@ import { openLesson, type PaletteItem, searchPaletteItems } from './palette-item
 
 /** The most commands that are offered for sharing only some words with the query. */
 const MAX_SUGGESTED_COMMANDS = 3
-/** The share of a query's terms that such a command must have. */
+/** The share of a query's terms that such a command must have: half for a "how do I…" question, and otherwise all. */
 const MIN_COVERAGE = { howTo: 0.5, other: 1 } as const
 
 /**
- * Returns the palette's results for a name, keywords or a question, best first. Exact names lead. A question is then
- * answered by the lessons, or by a command if it asks how to do what that does. If nothing matches, an unfinished
- * last word is ignored.
+ * Returns the palette's results for a name, keywords or a question, best first. Items with that name come first. For
+ * a question, the lessons follow, except that a "how do I…" question puts the matching actions before them. If nothing
+ * matches, an unfinished last word is ignored.
  * @param lessons The matching lessons, from `findLessonItems`.
  */
 export function searchPalette(
@@ -37,20 +39,25 @@ function rankResults(
   if (terms.length === 0) return literal
   const isHowTo = isHowToQuestion(query)
   const commands = suggestCommands(items, terms, MIN_COVERAGE[isHowTo ? 'howTo' : 'other'])
+  // A citation names a figure or section of the Raft paper, such as "Figure 8" or "5.4.2".
   const hasCitation = terms.some(isCitation)
   if (!hasCitation && !isQuestion(query)) return withoutRepeats([...literal, ...lessons, ...commands])
-  // Short words and numbers occur inside many others, so most literal matches of such a query are accidents.
+
+  // The query is a question or a citation. Its short words and numbers occur inside many other words, so most literal
+  // matches are accidents. Keep only those that match by name, or that have every term.
   const phrase = query.trim().toLowerCase()
-  const isNamed = (item: PaletteItem) => measureCoverage(item, terms) === 1
+  const hasAllTermsInName = (item: PaletteItem) => measureCoverage(item, terms) === 1
   const isAskedAbout = (word: string) =>
     phrase.includes(word.toLowerCase()) && dequal(listQueryTerms(word), terms)
   const byName = literal.filter((item) =>
-    hasCitation ? isNamed(item) : item.label.toLowerCase().includes(phrase),
+    hasCitation ? hasAllTermsInName(item) : item.label.toLowerCase().includes(phrase),
   )
   const definitions = items.filter(
     ({ category, keywords = [] }) => category === 'Glossary' && keywords.some(isAskedAbout),
   )
-  const askedActions = commands.filter((item) => isHowTo && item.category === 'Action' && isNamed(item))
+  const askedActions = commands.filter(
+    (item) => isHowTo && item.category === 'Action' && hasAllTermsInName(item),
+  )
   const byDescription = literal.filter((item) => mentionsAll(item, terms))
   return withoutRepeats([
     ...byName,
@@ -62,9 +69,10 @@ function rankResults(
   ])
 }
 
+/** Whether every term occurs in an item's label, detail or description. */
 function mentionsAll({ label, detail, description }: PaletteItem, terms: readonly string[]): boolean {
-  const own = listQueryTerms([label, detail, description].join(' '))
-  return terms.every((term) => own.includes(term))
+  const itemTerms = listQueryTerms([label, detail, description].join(' '))
+  return terms.every((term) => itemTerms.includes(term))
 }
 
 /** Searches the course, and returns an item for the best step of each matching lesson. */
@@ -77,7 +85,10 @@ const toLessonItem = ({ lesson, step, excerpt }: CourseSearchResult): PaletteIte
   ...openLesson(lesson, step),
 })
 
-/** Lists the commands, settings and pages whose names have at least `minCoverage` of the terms. Among equals, actions and short labels come first. */
+/**
+ * Lists the commands, settings and pages whose names have at least `minCoverage` of the terms, best first. Among
+ * equals, actions and short labels come first.
+ */
 function suggestCommands(
   items: readonly PaletteItem[],
   terms: readonly string[],
@@ -96,20 +107,21 @@ function suggestCommands(
   ).slice(0, MAX_SUGGESTED_COMMANDS)
 }
 
+/** Caches the terms of each item's label and keywords. */
 const termsOfItems = new WeakMap<PaletteItem, ReadonlySet<string>>()
 
 /** Returns the share of `terms` that are in an item's label or keywords, from 0 to 1. */
 function measureCoverage(item: PaletteItem, terms: readonly string[]): number {
-  const own =
+  const itemTerms =
     termsOfItems.get(item) ?? new Set([item.label, ...(item.keywords ?? [])].flatMap(listQueryTerms))
-  termsOfItems.set(item, own)
-  return terms.filter((term) => own.has(term)).length / terms.length
+  termsOfItems.set(item, itemTerms)
+  return terms.filter((term) => itemTerms.has(term)).length / terms.length
 }
 
-/** Leaves out what is already listed. A lesson can be found both by its title and by its text. */
+/** Removes duplicates. Lessons are compared by label, because one can be found both by its title and by its text. */
 function withoutRepeats(items: readonly PaletteItem[]): PaletteItem[] {
-  const keys = items.map((item) =>
-    item.category === 'Lesson' || item.category === 'Outage' ? item.label : item,
-  )
-  return items.filter((_, i) => keys.indexOf(keys[i] ?? '') === i)
+  const getKey = (item: PaletteItem) =>
+    item.category === 'Lesson' || item.category === 'Outage' ? item.label : item
+  const keys = items.map(getKey)
+  return items.filter((item, i) => keys.indexOf(getKey(item)) === i)
 }

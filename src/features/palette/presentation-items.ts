@@ -1,4 +1,5 @@
-// While a lesson is presented, the palette finds its steps, and keeps other results from leaving it.
+// Adapts the command palette to a lesson that is being presented. The palette then also finds that lesson's steps
+// (slides), and avoids ending the presentation: another lesson opens as a *detour*, which returns to the current slide.
 
 import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
@@ -9,67 +10,81 @@ import type { PaletteItem } from './palette-items.ts'
 
 /** Lists the sections and steps of the presented lesson. */
 export const listOutlineItems = ({ sections, goToStep }: PresentedLesson): PaletteItem[] =>
-  sections.flatMap(({ title, firstStep, steps }) =>
-    [title, ...steps.map((step) => step.title)].map((label, i): PaletteItem => {
-      const step = firstStep + Math.max(0, i - 1)
+  sections.flatMap(({ title, firstStep, steps }): PaletteItem[] => [
+    { category: 'In this presentation', label: title, run: () => goToStep(firstStep) },
+    ...steps.map(({ title: label, text }, i): PaletteItem => {
+      const step = firstStep + i
       return {
         category: 'In this presentation',
         label,
-        ...(i > 0 && {
-          detail: t('Step {step}, in “{title}”', { step, title }),
-          description: steps[i - 1]?.text ?? '',
-        }),
+        detail: t('Step {step}, in “{title}”', { step, title }),
+        description: text,
         run: () => goToStep(step),
       }
     }),
-  )
+  ])
 
 /**
- * Redirects the results that open a lesson or scenario. One that is part of the presentation jumps to it, and
- * comes before the others, unless `query` is their exact name. A lesson's page shows those as a detour.
- * The speaker window offers nothing that leaves its page.
+ * Adapts search results to the presentation. A result that opens a step of the presentation jumps to that step, and is
+ * ranked above other lessons and scenarios. The speaker window, which has the presenter's notes, gets no result that
+ * would navigate away from it.
+ * @param presented The lesson that is being presented, or `null` if there is none.
  */
 export function keepResultsInPresentation(
   results: readonly PaletteItem[],
   presented: PresentedLesson | null,
   query: string,
 ): readonly PaletteItem[] {
-  const canNavigate = currentRoute().kind !== 'speaker'
-  const redirected = results
-    .map((item) => (presented === null ? item : redirect(withoutExcerpt(item), presented)))
-    .map((item) => (canNavigate || item.category !== 'Glossary' ? item : withoutAction(item)))
-    .filter((item) => canNavigate || (item.opens === undefined && item.category !== 'Page'))
-    .filter((item, i, all) => !isInside(item) || all.findIndex((other) => isSame(item, other)) === i)
-  const firstOutside = redirected.findIndex(
+  const redirected =
+    presented === null ? results : results.map((item) => redirect(withoutExcerpt(item), presented))
+  const allowed = currentRoute().kind === 'speaker' ? withoutNavigation(redirected) : redirected
+  return promotePresentedSteps(withoutRepeatedSteps(allowed), query)
+}
+
+/** Removes the results that lead to another page. A glossary term stays for its definition, but opens nothing. */
+const withoutNavigation = (items: readonly PaletteItem[]): PaletteItem[] =>
+  items
+    .map((item) => (item.category === 'Glossary' ? withoutAction(item) : item))
+    .filter((item) => item.opens === undefined && item.category !== 'Page')
+
+/** Keeps only the first of identical results within the presentation. */
+const withoutRepeatedSteps = (items: readonly PaletteItem[]): PaletteItem[] =>
+  items.filter((item, i) => !isInPresentation(item) || items.findIndex((other) => isSame(item, other)) === i)
+
+/** Moves the presentation's steps ahead of the first other lesson or scenario whose name is not exactly `query`. */
+function promotePresentedSteps(items: readonly PaletteItem[], query: string): readonly PaletteItem[] {
+  const firstOutside = items.findIndex(
     ({ opens, label }) => opens !== undefined && label.toLowerCase() !== query.trim().toLowerCase(),
   )
-  if (firstOutside === -1) return redirected
-  const rest = redirected.slice(firstOutside)
+  if (firstOutside === -1) return items
+  const later = items.slice(firstOutside)
   return [
-    ...redirected.slice(0, firstOutside),
-    ...rest.filter(isInside),
-    ...rest.filter((item) => !isInside(item)),
+    ...items.slice(0, firstOutside),
+    ...later.filter(isInPresentation),
+    ...later.filter((item) => !isInPresentation(item)),
   ]
 }
 
-/** An excerpt may be the answer to a question that the audience has yet to be asked. */
+/** Hides a result's excerpt, which may be the answer to a question that the audience has yet to be asked. */
 const withoutExcerpt = ({ excerpt: _, ...item }: PaletteItem): PaletteItem => item
 
 const withoutAction = ({ opens: _, run: __, ...item }: PaletteItem): PaletteItem => item
 
-const isInside = ({ category }: PaletteItem): boolean => category === 'In this presentation'
+const isInPresentation = ({ category }: PaletteItem): boolean => category === 'In this presentation'
 
 const isSame = (a: PaletteItem, b: PaletteItem): boolean =>
   a.category === b.category && a.label === b.label && a.detail === b.detail
 
+/** Makes an item that opens a lesson or scenario jump to that step if it is presented, or else open it as a detour. */
 function redirect(item: PaletteItem, { sections, goToStep, showDetour }: PresentedLesson): PaletteItem {
-  const { opens, ...rest } = item
+  const { opens, ...otherFields } = item
   if (opens === undefined) return item
   const { kind, id, step } = opens
   const index = sections
     .flatMap(({ steps }) => steps)
     .findIndex(({ address }) => dequal(address, { kind, id, step }))
-  if (index !== -1) return { ...rest, category: 'In this presentation', run: () => goToStep(index + 1) }
+  if (index !== -1)
+    return { ...otherFields, category: 'In this presentation', run: () => goToStep(index + 1) }
   if (showDetour === undefined) return item
   const run = () =>
     void import('#content/built-in/find-includable.ts')
