@@ -10,12 +10,20 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import '#ui/cluster/panels/panels.css'
 import './inspect-dialog.css'
 
-/** Side dialog with the selected server or message. It stands in for the Inspect tab in present mode and what-if. */
+/**
+ * A side dialog that shows the selected server or message and lets the user edit it. It replaces the debugger's Inspect
+ * tab in the views that have no debugger: present mode and the *What if* comparison.
+ */
 export function InspectDialog() {
   const run = useRun()
   const body = useRef<HTMLDivElement>(null)
-  const servers = useRunState(({ frame }) => frame?.servers.length ?? 0)
-  const selected = useRunState(({ selection }) => (selection?.kind === 'server' ? selection.server : null))
+  const serverCount = useRunState(({ frame }) => frame?.servers.length ?? 0)
+  const selectedServer = useRunState(({ selection }) =>
+    selection?.kind === 'server' ? selection.server : null,
+  )
+  const serverIds = Array.from({ length: serverCount }, (_, i) => serverId(i + 1))
+  // The last button, Messages, selects no server.
+  const choices = [...serverIds, null]
   return (
     <DialogFrame
       title={t('Inspect')}
@@ -24,19 +32,19 @@ export function InspectDialog() {
     >
       <div className="inspect-dialog" ref={body}>
         <fieldset className="button-row" aria-label={t('What to inspect')}>
-          {[...Array.from({ length: servers }, (_, i) => serverId(i + 1)), null].map((id) => (
+          {choices.map((id) => (
             <Button
               key={id}
               small
               variant="quiet"
-              aria-pressed={id === selected}
+              aria-pressed={id === selectedServer}
               onClick={() => selectServer(run, id)}
             >
               {id === null ? t('Messages') : formatNodeName(id)}
             </Button>
           ))}
         </fieldset>
-        {selected === null ? <MessagePanel /> : <ServerPanel />}
+        {selectedServer === null ? <MessagePanel /> : <ServerPanel />}
       </div>
     </DialogFrame>
   )

@@ -1,3 +1,7 @@
+// What the commands "Edit a server's …" and "Edit a message in flight" do: pause, select a server or message, and open
+// one of its fields in the inspector. They read the *settled frame*, which is the cluster's state once any seek in
+// progress has finished.
+
 import { t } from '#core/i18n/translate.ts'
 import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -9,7 +13,10 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { showSelectionDetails } from '#ui/cluster/panels/show-panel.ts'
 import { isMessageSelected } from '#ui/cluster/selectors/messages.ts'
 
-/** Pauses, and opens a value of the selected server for editing, or else that of the first server that has it. */
+/**
+ * Pauses and opens a server's field for editing. Uses the selected server if it has that field, or else the first
+ * server that does. A server has the `timer` field only while its election timer is running.
+ */
 export function startEditingServer(run: Run, field: 'variables' | 'log' | 'timer'): void {
   pausePlayback(run)
   run.withSettledFrame(({ servers }) => {
@@ -23,7 +30,10 @@ export function startEditingServer(run: Run, field: 'variables' | 'log' | 'timer
 const hasRunningTimer = ({ state, role, electionDue }: ServerViewModel): boolean =>
   state === 'up' && role !== 'leader' && electionDue !== Infinity
 
-/** Pauses, and opens the term of the selected message for editing, or else that of any message between servers. */
+/**
+ * Pauses and opens the term of an in-flight message for editing. Only messages between servers have a term. Uses the
+ * selected message if it is one of those, or else the first that is.
+ */
 export function startEditingMessage(run: Run): void {
   pausePlayback(run)
   run.withSettledFrame(({ inFlightMessages }) => {
