@@ -1,3 +1,7 @@
+// The page inside an embed: an iframe that shows a simulation or lesson on another site, the *host page*. The URL's
+// fragment says what to show, and its query string holds the options. A host page can have many embeds, so each one
+// starts only when it is first seen, and plays only while it is visible.
+
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import type { Micros } from '#core/base/ids.ts'
@@ -25,29 +29,34 @@ export function EmbedPage() {
   const isVisible = useIsVisible(options)
   const [wasVisible, setWasVisible] = useState(false)
   if (isVisible && !wasVisible) setWasVisible(true)
-  // An embed may wait for a long time to be seen, and its placeholder must not blame the connection for that.
+  // The HTML's loading placeholder stays up until the embed is first seen, which may take long. Remove its status
+  // line, which would otherwise report a slow connection.
   useEffect(removePlaceholderStatus, [])
   return wasVisible ? <ActiveEmbed options={options} isVisible={isVisible} /> : null
 }
 
+/** Owns the session, which loads the content that the URL names and executes the host page's commands. */
 function ActiveEmbed({ options, isVisible }: { options: EmbedOptions; isVisible: boolean }) {
   const [session, setSession] = useState<EmbedSession | null>(null)
   useEffect(() => {
     const host = connectToHostPage(options.host)
-    const started = new EmbedSession(options, host?.post ?? (() => {}))
-    const loadFromUrl = () => void started.execute({ whitewater: 'load', src: currentUrlFragment() })
-    // Changing only the fragment of an iframe's `src` does not reload it.
-    const cleanups = [onNavigation(loadFromUrl), host?.onCommand((command) => void started.execute(command))]
+    const newSession = new EmbedSession(options, host?.post ?? (() => {}))
+    const loadFromUrl = () => void newSession.execute({ whitewater: 'load', src: currentUrlFragment() })
+    // Changing only the fragment of an iframe's `src` does not reload the iframe, so load the new content here.
+    const stopWatchingUrl = onNavigation(loadFromUrl)
+    const stopReceivingCommands = host?.onCommand((command) => void newSession.execute(command))
     loadFromUrl()
-    setSession(started)
+    setSession(newSession)
     return () => {
-      for (const cleanup of cleanups) cleanup?.()
-      started.close()
+      stopWatchingUrl()
+      stopReceivingCommands?.()
+      newSession.close()
     }
   }, [options])
   return session && <SessionView session={session} options={options} isVisible={isVisible} />
 }
 
+/** Shows the session's player, the reason why loading failed, or an empty box while loading. */
 function SessionView({
   session,
   options,
@@ -57,16 +66,17 @@ function SessionView({
   options: EmbedOptions
   isVisible: boolean
 }) {
-  const { shown, error } = useStore(session.state)
-  usePlayWhileVisible(shown?.run ?? null, isVisible, options)
+  const { loaded, error } = useStore(session.state)
+  usePlayWhileVisible(loaded?.run ?? null, isVisible, options)
+  usePauseAtEndTime(loaded?.run ?? null, options)
   if (error !== null)
     return (
       <p className="embed-error">
         {error} <ReloadButton />
       </p>
     )
-  if (shown === null) return <div className="embed" aria-busy="true" />
-  const { run, content, fragment, key } = shown
+  if (loaded === null) return <div className="embed" aria-busy="true" />
+  const { run, content, fragment, key } = loaded
   return (
     <RunContext key={key} value={run}>
       <RunErrorBoundary fallback={(error) => <FatalErrorScreen message={getErrorMessage(error)} />}>
@@ -78,10 +88,11 @@ function SessionView({
   )
 }
 
-/** Returns the full application's URL for a fragment. It keeps the language that the embedding page chose. */
+/** Returns the full application's URL for a fragment. It keeps the language that the host page chose. */
 function buildFullAppUrl(fragment: string): string {
   const hasLanguage = new URLSearchParams(location.search).has(LANGUAGE_PARAMETER)
-  return `./${hasLanguage ? `?${LANGUAGE_PARAMETER}=${activeCatalog().locale}` : ''}${fragment}`
+  const query = hasLanguage ? `?${LANGUAGE_PARAMETER}=${activeCatalog().locale}` : ''
+  return `./${query}${fragment}`
 }
 
 /** Whether the iframe is in the viewport and, in a reveal.js deck, on the current slide. */
@@ -91,11 +102,13 @@ function useIsVisible(options: EmbedOptions): boolean {
   useEffect(() => {
     const observer = new IntersectionObserver((entries) => setInView(entries.at(-1)?.isIntersecting === true))
     observer.observe(document.documentElement)
+    // reveal.js posts these two strings to a slide's iframes when it enters and leaves the slide.
     const onMessage = ({ source, data }: MessageEvent<unknown>) => {
       if (source === window.parent && (data === 'slide:start' || data === 'slide:stop'))
         setSlideShown(data === 'slide:start')
     }
     addEventListener('message', onMessage)
+    // The slide may be showing already. If so, the `<raft-scenario>` element answers this message with `slide:start`.
     if (options.isOnSlide) connectToHostPage(options.host)?.post('listening')
     return () => {
       observer.disconnect()
@@ -106,13 +119,14 @@ function useIsVisible(options: EmbedOptions): boolean {
 }
 
 /**
- * Pauses playback while the iframe is hidden and resumes it afterward. Also pauses at the configured end
- * time.
+ * Pauses playback when the iframe is hidden, and resumes when it is visible again if it had been playing. With
+ * `autoplay`, playback also starts when the iframe is first visible, unless the user prefers reduced motion.
  */
-function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to }: EmbedOptions): void {
+function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay }: EmbedOptions): void {
   const shouldResume = useRef(autoplay && !reducedMotionQuery().matches)
   useEffect(() => {
     if (run === null || !isVisible) return
+    // Resuming waits for any seek to finish. If the iframe is hidden before then, it is put off until the next time.
     let isWaitingToResume = shouldResume.current
     void run.player.settled().then(() => {
       if (isWaitingToResume) resumePlayback(run)
@@ -124,6 +138,10 @@ function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay, to
       pausePlayback(run)
     }
   }, [run, isVisible])
+}
+
+/** Stops playback at exactly the option `to`, a simulated time in milliseconds, if the embed has one. */
+function usePauseAtEndTime(run: Run | null, { to }: EmbedOptions): void {
   useEffect(() => {
     if (run === null || to === null) return
     const end = (to * 1000) as Micros

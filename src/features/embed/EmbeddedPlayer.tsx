@@ -1,3 +1,8 @@
+// What a visitor sees in an embed, the iframe that shows a simulation or lesson on another site. The *ring* is the
+// diagram of servers and messages. A *step* is one page of a lesson: its `scene` is the scenario that it shows, or
+// `null` if it has only text or an experiment. A step can put a *close-up*, such as a figure of the paper, in place of
+// the ring or the logs.
+
 import { ExternalLink, Pause, Play } from 'lucide-react'
 import { type ReactNode, useLayoutEffect } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
@@ -52,6 +57,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   const step = useCurrentStep()
   const hasCluster = step?.scene !== null
   const layout = useLayout(hasCluster, options)
+  // The ring or the logs, whichever matters now. In a narrow iframe, the style sheet enlarges the logs when they do.
   const subjectPane = useStepPane()
   useLayoutEffect(() => setDebuggerTab(run, options.panel), [run, options.panel])
   if (content.comparison !== null)
@@ -66,13 +72,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
     <div className="embed-page">
       <LinkNote hasButtons={options.hasControls} />
       <main className={`embed ${layout}`} data-subject-pane={subjectPane}>
-        {step?.scene === null ? (
-          <SlideWithoutCluster step={step} />
-        ) : layout === 'with-decision' ? (
-          <LogPane />
-        ) : (
-          <Cluster hasLogPane={layout === 'with-logs'} hasControls={options.hasControls} />
-        )}
+        <MainPanes step={step} layout={layout} hasControls={options.hasControls} />
         {(hasCluster || needsCaption(step)) && <EmbedCaption />}
         <ScreenReaderAnnouncer />
         <FeatureSlot name="help" />
@@ -83,11 +83,15 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   )
 }
 
+/** The CSS class that arranges the player. The default layout, with only the ring or a close-up, needs none. */
+type LayoutClass = 'without-cluster' | 'with-debugger' | 'with-decision' | 'with-logs' | ''
+
 /**
- * Returns the CSS class that arranges the player. The debugger takes the place of the logs. A decision's board has the
- * step's answers, so it is shown even without the logs, and needs the ring's room too.
+ * Chooses the layout. An open debugger takes the place of the logs. A step that asks the learner to decide for a server
+ * shows a decision board in the log pane. The learner answers on that board, so it is shown even if the embed hides the
+ * logs, and it takes the ring's space too.
  */
-function useLayout(hasCluster: boolean, { hasLogs }: EmbedOptions) {
+function useLayout(hasCluster: boolean, { hasLogs }: EmbedOptions): LayoutClass {
   const hasDebugger = useDebuggerTab() !== null
   const hasDecision = useShowsDecisionBoard()
   const closeUp = useCloseUp()
@@ -97,6 +101,20 @@ function useLayout(hasCluster: boolean, { hasLogs }: EmbedOptions) {
   return hasLogs && closeUp.ring === undefined ? 'with-logs' : ''
 }
 
+interface MainPanesProps {
+  readonly step: LessonStep | undefined
+  readonly layout: LayoutClass
+  readonly hasControls: boolean
+}
+
+/** Everything but the caption and the footer. */
+function MainPanes({ step, layout, hasControls }: MainPanesProps) {
+  if (step?.scene === null) return <SlideWithoutCluster step={step} />
+  if (layout === 'with-decision') return <LogPane />
+  return <Cluster hasLogPane={layout === 'with-logs'} hasControls={hasControls} />
+}
+
+/** The ring, the debugger if it is open, and the logs. Without a log pane, the ring draws the end of each log. */
 function Cluster({ hasLogPane, hasControls }: { hasLogPane: boolean; hasControls: boolean }) {
   const closeUp = useCloseUp().ring
   return (
@@ -159,6 +177,7 @@ const SlideWithoutCluster = ({ step }: { step: LessonStep }) =>
     </div>
   )
 
+/** Shows the step's text while playback is at a step or heading for it, and otherwise describes the run's events. */
 function EmbedCaption(): ReactNode {
   const showsStep = useShowsStep()
   const hasGoal = useLessonState(isLiveGoalStep)
@@ -191,11 +210,11 @@ function PlaybackButtons() {
     bindings: usePrefersSingleEvents() ? SINGLE_EVENT_BINDINGS : [],
   })
   const playing = useRunState((state) => state.playing)
-  const isLast = useRunState(({ frame }) => frame === null || frame.end !== null)
+  const cannotAdvance = useRunState(({ frame }) => frame === null || frame.end !== null)
   return (
     <div className="embed-steps">
       <StepButton direction={-1} />
-      <CommandButton command="time.play" hideShortcut variant="primary" disabled={isLast && !playing}>
+      <CommandButton command="time.play" hideShortcut variant="primary" disabled={cannotAdvance && !playing}>
         {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}{' '}
         {playing ? t('Pause') : t('Play')}
       </CommandButton>

@@ -1,3 +1,5 @@
+// Works out what an embed (the iframe that shows Whitewater on another site) displays, from the fragment of its URL.
+
 import { listScenes } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -17,11 +19,11 @@ import type { EmbedOptions } from './options.ts'
 /** The scenario, lesson or comparison shown in an embed iframe. */
 export interface EmbedContent {
   readonly scenario: Scenario
-  /** The lesson and its initial step, or `null` for a plain scenario. */
+  /** The lesson and the page (step) at which it opens, or `null` for a plain scenario. */
   readonly lesson: LessonPosition | null
   /** A second scenario to show side by side, if any. */
   readonly comparison: ComparisonOptions | null
-  /** The link's title, note, speed and lead-in. */
+  /** The link's title, note, speed and lead-in, which is how long before the shared position playback starts. */
   readonly linkOptions: LinkOptions
   /** How the content may differ from what the link's author saw, or an empty string. */
   readonly notice: string
@@ -38,24 +40,28 @@ export async function loadEmbedContent(
   { from }: EmbedOptions,
 ): Promise<EmbedContent | string> {
   const route = parseRoute(fragment)
-  if (route.kind !== 'lesson' && route.kind !== 'unknown' && getScenarioLink(route) === null)
-    return NO_SCENARIO
+  // An unknown route is let through, so that `loadRouteContent` can say what is wrong with it.
+  const canEmbed = route.kind === 'lesson' || route.kind === 'unknown' || getScenarioLink(route) !== null
+  if (!canEmbed) return NO_SCENARIO
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
   if (content.kind !== 'scenario') {
     const { lesson, stepNumber, notice } = content
+    // The run starts with the lesson's first scenario. A lesson without any still needs a run.
     const scenario = listScenes(lesson)[0] ?? DEFAULT_SCENARIO
     return { scenario, lesson: { lesson, index: stepNumber - 1 }, comparison: null, linkOptions: {}, notice }
   }
   const { scenario, link, options, notice } = content
-  const other = link.comparison && (await loadLinkedScenario(link.comparison))
+  const compared = link.comparison && (await loadLinkedScenario(link.comparison))
+  // The option `from`, in simulated milliseconds, overrides the position at which the link opens.
   const view = from === null ? scenario.view : { ...scenario.view, ...afterEventsAt(millis(from)) }
+  // Drop the link's lead-in if `from` sets the start, or for a comparison, which controls its own playback.
+  const keepsLeadIn = from === null && !compared
   return {
     scenario: { ...scenario, view },
     lesson: null,
-    comparison: other?.ok === true ? { scenario: other.scenario } : null,
-    // The embed's own start time replaces the link's, and a comparison has its own playback.
-    linkOptions: from === null && !other ? options : { ...options, leadIn: millis(0) },
-    notice: joinSentences(notice, other?.ok === false ? describeMissingComparison(other.sentence) : ''),
+    comparison: compared?.ok === true ? { scenario: compared.scenario } : null,
+    linkOptions: keepsLeadIn ? options : { ...options, leadIn: millis(0) },
+    notice: joinSentences(notice, compared?.ok === false ? describeMissingComparison(compared.sentence) : ''),
   }
 }

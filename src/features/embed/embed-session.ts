@@ -1,3 +1,6 @@
+// The state of one embed, the iframe that shows a simulation or lesson on another site (the *host page*). The session
+// loads content, starts a `Run` to simulate it, and connects that run to the host page's commands and events.
+
 import { createStore } from 'zustand/vanilla'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -30,25 +33,27 @@ interface EmbeddedRun {
   readonly content: EmbedContent
   /** The URL fragment that the content came from. */
   readonly fragment: string
-  /** Differs for each load, even of the same fragment. */
+  /** Counts the successful loads, from 1. As a React key, it remounts the player even for the same fragment. */
   readonly key: number
 }
 
+interface SessionState {
+  /** The result of the last successful load, or `null` if there has been none. */
+  readonly loaded: EmbeddedRun | null
+  /** Why the last load failed. It is set only while nothing is loaded. */
+  readonly error: string | null
+}
+
 /**
- * Loads an embed's content and executes the embedding page's commands, strictly in the order of their arrival. A
+ * Loads an embed's content and executes the host page's commands, strictly in the order of their arrival. A
  * request that fails is reported as an `error` message and changes nothing.
  */
 export class EmbedSession {
-  /** `error` is the reason for the last failed load while there is nothing to show. */
-  readonly state = createStore<{ readonly shown: EmbeddedRun | null; readonly error: string | null }>()(
-    () => ({
-      shown: null,
-      error: null,
-    }),
-  )
+  readonly state = createStore<SessionState>()(() => ({ loaded: null, error: null }))
   private readonly options: EmbedOptions
   private readonly post: PostToHost
   private readonly startWorker: () => FrameSourcePort
+  /** Resolves when every command received so far is done. */
   private queue = Promise.resolve()
   private closeRun: (() => void) | null = null
   private isClosed = false
@@ -68,8 +73,8 @@ export class EmbedSession {
     this.queue = this.queue
       .then(() => (this.isClosed ? null : this.executeNow(command)))
       .catch(getErrorMessage)
-      .then((sentence) => {
-        if (sentence !== null) this.post('error', { sentence })
+      .then((error) => {
+        if (error !== null) this.post('error', { sentence: error })
       })
     return this.queue
   }
@@ -83,31 +88,36 @@ export class EmbedSession {
   /** Resolves to an error message, or to `null` on success. */
   private async executeNow(command: HostCommand): Promise<string | null> {
     if (command.whitewater !== 'load')
-      return executeHostPageCommand(this.state.getState().shown?.run ?? null, command, this.post)
+      return executeHostPageCommand(this.state.getState().loaded?.run ?? null, command, this.post)
     const { src } = command
     if (typeof src !== 'string') return '“load” needs “src”: the address of a scenario.'
     const fragment = src.replace(/^[^#]*/, '')
+    return this.load(fragment)
+  }
+
+  /** Loads and shows the content at a URL fragment. Resolves to an error message, or to `null` on success. */
+  private async load(fragment: string): Promise<string | null> {
     const content = await loadEmbedContent(fragment, this.options).catch(() =>
       t('This content could not be loaded. Check your connection, then reload the page.'),
     )
-    // A reload would lose a cluster that the embedding page has loaded.
-    if (
-      typeof content === 'string' &&
-      this.state.getState().shown === null &&
-      fragment === currentUrlFragment()
-    )
-      await retryLinkInNewerVersion()
-    if (this.isClosed) return null
-    if (typeof content !== 'string') {
-      await this.show(content, fragment)
-      return null
-    }
-    if (this.state.getState().shown === null) this.state.setState({ error: content })
-    else showToast(content)
-    return content
+    if (typeof content === 'string') return this.handleLoadError(content, fragment)
+    if (!this.isClosed) await this.show(content, fragment)
+    return null
   }
 
-  /** Replaces the run with a paused one for `content`. Resolves when that has a frame or has failed. */
+  /** Shows the user why a load failed. Resolves to `error`, or to `null` if the session has been closed. */
+  private async handleLoadError(error: string, fragment: string): Promise<string | null> {
+    // The link may need a newer version of the app, which a reload would fetch. Try that only for the iframe's own URL
+    // and while nothing is loaded, because a reload would lose whatever the host page has loaded by command.
+    const canReload = this.state.getState().loaded === null && fragment === currentUrlFragment()
+    if (canReload) await retryLinkInNewerVersion()
+    if (this.isClosed) return null
+    if (this.state.getState().loaded === null) this.state.setState({ error })
+    else showToast(error)
+    return error
+  }
+
+  /** Replaces the run with a paused one for `content`. Resolves when the new run can be drawn or has failed. */
   private show(content: EmbedContent, fragment: string): Promise<void> {
     this.closeRun?.()
     const run = startPausedRun(content, this.startWorker)
@@ -116,9 +126,11 @@ export class EmbedSession {
       stopForwarding()
       run.close()
     }
-    const key = (this.state.getState().shown?.key ?? 0) + 1
-    this.state.setState({ shown: { run, content, fragment, key }, error: null })
-    const notice = joinSentences(...(key === 1 ? this.options.problems : []), content.notice)
+    const key = (this.state.getState().loaded?.key ?? 0) + 1
+    this.state.setState({ loaded: { run, content, fragment, key }, error: null })
+    // Invalid options belong to the iframe, not to the content, so they are reported only with the first load.
+    const optionProblems = key === 1 ? this.options.problems : []
+    const notice = joinSentences(...optionProblems, content.notice)
     if (notice === '') setToast(null)
     else {
       showToast(notice)
@@ -128,7 +140,10 @@ export class EmbedSession {
   }
 }
 
-/** Starts a run at the content's opening position. If the link has a lead-in, Play goes up to the shared moment. */
+/**
+ * Starts a paused run at the content's opening position. A link with a *lead-in* opens shortly before the position that
+ * was shared, and pressing Play then plays up to that position.
+ */
 function startPausedRun(
   { scenario, lesson, linkOptions }: EmbedContent,
   startWorker: () => FrameSourcePort,
@@ -146,6 +161,7 @@ function startPausedRun(
   return run
 }
 
+/** Resolves when the worker has sent the cluster's first state, or when the run has failed. */
 const waitForFirstFrame = (run: Run): Promise<void> =>
   new Promise((resolve) => {
     const check = () => {

@@ -1,3 +1,8 @@
+// The embed's side of its `postMessage` API (docs/embed.md). An embed is an iframe, and the *host page* is the page of
+// another site that contains it. The host page sends commands such as `play`, and the embed reports events such as
+// `ready`. Every message has its type in the field `whitewater`. Messages give simulated time in milliseconds, while
+// the simulation counts microseconds.
+
 import { listViolations } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
@@ -13,12 +18,13 @@ import { withFormerNames } from '#services/compatibility/embeds.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { OPAQUE_ORIGIN } from './options.ts'
 
-/** A command from the embedding page, such as `{ whitewater: 'play' }`. */
+/** A command from the host page, such as `{ whitewater: 'play' }`. */
 export type HostCommand = Readonly<Record<string, unknown>> & { readonly whitewater: unknown }
 
 /** A `postMessage` connection from the iframe to the page that embeds it. */
 interface HostPageConnection {
-  readonly post: (type: string, payload?: Readonly<Record<string, unknown>>) => void
+  readonly post: PostToHost
+  /** Subscribes to the host page's commands. Returns an unsubscribe function. */
   readonly onCommand: (listener: (command: HostCommand) => void) => () => void
 }
 
@@ -31,12 +37,13 @@ export function connectToHostPage(origin: string | null): HostPageConnection | n
   const { parent } = window
   return {
     post(type, payload = {}) {
+      // Some messages are also sent under a former name, for host pages that still listen for it.
       for (const message of withFormerNames({ ...payload, whitewater: type }))
         parent.postMessage(message, origin === OPAQUE_ORIGIN ? '*' : origin)
     },
     onCommand(listener) {
-      const onMessage = ({ source, origin: from, data }: MessageEvent<unknown>) => {
-        if (source === parent && from === origin && isHostCommand(data)) listener(data)
+      const onMessage = ({ source, origin: senderOrigin, data }: MessageEvent<unknown>) => {
+        if (source === parent && senderOrigin === origin && isHostCommand(data)) listener(data)
       }
       addEventListener('message', onMessage)
       return () => removeEventListener('message', onMessage)
@@ -47,27 +54,31 @@ export function connectToHostPage(origin: string | null): HostPageConnection | n
 const isHostCommand = (data: unknown): data is HostCommand =>
   typeof data === 'object' && data !== null && 'whitewater' in data
 
-/** Posts a message to the embedding page. docs/embed.md lists the message types. */
+/** Posts a message to the host page. docs/embed.md lists the message types. */
 export type PostToHost = (type: string, payload?: Readonly<Record<string, unknown>>) => void
 
-/** The maximum number of events posted to the embedding page per update. Older ones are skipped. */
+/** The maximum number of events posted to the host page per update. Older ones are skipped. */
 const MAX_POSTED_EVENTS = 200
 
 /**
- * Posts a run's events, playback changes and steps to the embedding page. Returns an unsubscribe
- * function.
+ * Keeps the host page informed about a run. Posts `ready` with the first frame (a state of the cluster, as the worker
+ * sends it), and after that the run's events, `playing` or `paused`, and `step` on arriving at a page of the lesson.
+ * Returns an unsubscribe function.
  */
 export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void {
   const store = getLessonStore(run)
   let isReady = false
-  let lastStep = -1
+  /** The step that playback was at when last checked, or `null` if it was not at a step. */
+  let lastStepIndex: number | null = null
   const postStep = () => {
-    // A step without a cluster is reached before there is a frame.
+    // A step without a cluster is reached before the first frame, but `ready` must be posted first.
     if (!isReady) return
     const state = store.getState()
-    const step = isAtStep(run, state) ? state.index : -1
-    if (step !== lastStep && step >= 0) post('step', { number: step + 1, of: state.lesson.steps.length })
-    lastStep = step
+    // The lesson's index is negative while it has no current step.
+    const stepIndex = isAtStep(run, state) && state.index >= 0 ? state.index : null
+    if (stepIndex !== null && stepIndex !== lastStepIndex)
+      post('step', { number: stepIndex + 1, of: state.lesson.steps.length })
+    lastStepIndex = stepIndex
   }
   const onStateChange = (
     { frame, scenario, playing }: RunState,
@@ -77,7 +88,7 @@ export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void 
     const { title, steps } = store.getState().lesson
     if (!isReady)
       post('ready', { name: scenario.name || title, servers: scenario.servers, steps: steps.length })
-    if (isReady && frame !== before.frame) postEvents(run, frame, before.frame, post)
+    else if (frame !== before.frame) postEvents(run, frame, before.frame, post)
     isReady = true
     if (playing !== before.playing) post(playing ? 'playing' : 'paused', { ms: run.player.now / 1000 })
     postStep()
@@ -89,6 +100,11 @@ export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void 
   }
 }
 
+/**
+ * Posts what happened between the frames `before` and `frame`: an `event` for each fact that the simulation recorded,
+ * each new safety violation, and the end of the run. Posts only if playback moved forward and the scenario was not
+ * edited in between (an edit changes the frame's `epoch`).
+ */
 function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: PostToHost): void {
   if (before === null || before.epoch !== frame.epoch || frame.eventCount <= before.eventCount) return
   const facts = records.facts.slice(records.factsUpTo(before.eventCount), records.factsUpTo(frame.eventCount))
@@ -107,7 +123,7 @@ function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: 
 }
 
 /**
- * Executes any command from the embedding page but `load`. `run` is `null` if nothing could be loaded. Returns an error
+ * Executes any command from the host page but `load`. `run` is `null` if nothing could be loaded. Returns an error
  * message, or `null` on success.
  */
 export function executeHostPageCommand(
@@ -117,10 +133,8 @@ export function executeHostPageCommand(
 ): string | null {
   const { whitewater: name, id, by, ms } = command
   if (name === 'state') {
-    post('state', {
-      ...(run === null ? { ms: 0, playing: false, servers: [], violations: [] } : summarizeState(run)),
-      id,
-    })
+    const state = run === null ? { ms: 0, playing: false, servers: [], violations: [] } : summarizeState(run)
+    post('state', { ...state, id })
     return null
   }
   if (run === null) return 'No scenario is loaded. Ask for load or state.'
@@ -137,7 +151,8 @@ export function executeHostPageCommand(
       return null
     case 'seek': {
       const at = typeof ms === 'number' ? Math.floor(ms * 1000) : null
-      if (timestampCodec.validate(at) !== null) return '“seek” needs “ms”: a time from 0 to 1,000,000,000.'
+      const isValidTime = timestampCodec.validate(at) === null
+      if (!isValidTime) return '“seek” needs “ms”: a time from 0 to 1,000,000,000.'
       pausePlayback(run)
       void run.player.seek({ kind: 'time', at: at as Micros })
       return null
@@ -147,12 +162,12 @@ export function executeHostPageCommand(
   }
 }
 
-const summarizeViolation = (violation: SafetyViolation) => ({
-  ms: violation.at / 1000,
-  property: violation.kind,
-  sentence: describeSafetyViolation(violation)[0],
-})
+function summarizeViolation(violation: SafetyViolation) {
+  const [sentence] = describeSafetyViolation(violation)
+  return { ms: violation.at / 1000, property: violation.kind, sentence }
+}
 
+/** Returns the reply to the `state` command. */
 function summarizeState(run: Run) {
   const { frame, playing } = run.state.getState()
   const servers = (frame?.servers ?? []).map(({ id, state, role, currentTerm, commitIndex, lastIndex }) => ({

@@ -1,3 +1,6 @@
+// The options of an embed, the iframe that shows a simulation on another site. They come from its query string, as in
+// `embed.html?theme=dark&logs=no&from=500`. docs/embed.md lists them.
+
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
 import { upgradeEmbedQuery } from '#services/compatibility/embeds.ts'
@@ -28,8 +31,10 @@ export interface EmbedOptions {
 
 /** Parses the query string of an embed URL. Missing or invalid values get their defaults. */
 export function parseEmbedOptions(query: string): EmbedOptions {
+  // This rewrites the options of older embed codes to their current form.
   const params = upgradeEmbedQuery(query)
   const problems: string[] = []
+  /** Returns an option's value, or `null` if it is missing or invalid. `parse` returns `undefined` to reject it. */
   const read = <T>(name: string, parse: (text: string) => T | undefined): T | null => {
     const value = params.get(name)
     const parsed = value === null ? null : parse(value)
@@ -43,6 +48,7 @@ export function parseEmbedOptions(query: string): EmbedOptions {
     return parsed ?? null
   }
   const from = read('from', parseMillis)
+  const parseEndTime = (text: string) => (Number(text) > (from ?? 0) ? parseMillis(text) : undefined)
   return {
     theme: read('theme', oneOf(['light', 'dark'])),
     hasControls: read('controls', yesOrNo) !== 'no',
@@ -50,7 +56,7 @@ export function parseEmbedOptions(query: string): EmbedOptions {
     panel: read('panel', oneOf(PERSISTENT_DEBUGGER_TABS)),
     autoplay: read('autoplay', yesOrNo) === 'yes',
     from,
-    to: read('to', (text) => (Number(text) > (from ?? 0) ? parseMillis(text) : undefined)),
+    to: read('to', parseEndTime),
     host: read('host', (text) => (isOrigin(text) ? text : undefined)),
     isOnSlide: params.get('slide') === 'yes',
     problems,
@@ -65,7 +71,9 @@ const oneOf =
 const yesOrNo = oneOf(['yes', 'no'])
 
 function parseMillis(text: string): number | undefined {
-  const ms = text.trim() === '' ? Number.NaN : Number(text)
+  // `Number` would read blank text as 0.
+  if (text.trim() === '') return undefined
+  const ms = Number(text)
   return ms >= 0 && ms <= MAX_TIME_MS ? ms : undefined
 }
 

@@ -1,3 +1,7 @@
+// The script that another site includes to get the `<raft-scenario>` element. The element wraps an iframe of
+// embed.html, and the two talk through `postMessage`: method calls become commands, and the iframe's messages become
+// DOM events. Each of these messages has its type in the field `whitewater`.
+
 /** This script's URL. embed.html is in the same directory. */
 const SCRIPT_URL = new URL(
   document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : location.href,
@@ -21,9 +25,13 @@ const HIDDEN_SLIDE = ['.slides > section', '.slides > section > section']
 class RaftScenario extends HTMLElement {
   static readonly observedAttributes = ['src', ...OPTIONS]
   private frame: HTMLIFrameElement | null = null
-  /** Until the iframe is heard from, it may still be blank, and posting to it would log a warning. */
+  /**
+   * Whether the iframe has sent a message. Until then, commands are dropped: the iframe may still be blank, and posting
+   * to it would log a warning.
+   */
   private hasFrameStarted = false
-  private lastId = 0
+  /** Numbers the calls of `state`, so that each can recognize its own reply. */
+  private lastRequestId = 0
 
   connectedCallback(): void {
     this.style.display ||= 'block'
@@ -66,7 +74,7 @@ class RaftScenario extends HTMLElement {
 
   /** Resolves to the current time, playback status, server states and violations, once loading has ended. */
   state(): Promise<unknown> {
-    const id = ++this.lastId
+    const id = ++this.lastRequestId
     return new Promise((resolve) => {
       const request = () => this.sendCommand('state', { id })
       const onState = (event: Event) => {
@@ -82,6 +90,7 @@ class RaftScenario extends HTMLElement {
     })
   }
 
+  /** Creates an iframe for the current attributes, replacing any earlier one. */
   private mountFrame(): void {
     const frame = document.createElement('iframe')
     frame.src = this.buildFrameUrl()
@@ -131,6 +140,7 @@ class RaftScenario extends HTMLElement {
     if (source !== this.frame?.contentWindow || origin !== SCRIPT_URL.origin) return
     this.hasFrameStarted = true
     const { whitewater: type, ...detail } = data ?? {}
+    // An iframe on a reveal.js slide sends `listening` once it is able to receive `slide:start`.
     if (type === 'listening') return this.notifyIfSlideVisible()
     if (typeof type === 'string') this.dispatchEvent(new CustomEvent(type, { detail }))
   }
