@@ -1,3 +1,5 @@
+// The form beside the preview in the Share dialog's "Image or video" tab.
+
 import { useId } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { Segments } from '#ui/components/Segments.tsx'
@@ -18,6 +20,7 @@ const SCALES = [1, 2, 4] as const
 
 /** What to export, and in which form. */
 export interface ExportOptions {
+  /** Which pictures to include: the ring of servers, their logs, or both. Never empty. */
   readonly sections: readonly ExportImageSection[]
   readonly theme: ExportImageTheme
   readonly format: (typeof FORMATS)[number]
@@ -111,6 +114,8 @@ function CheckboxGroupField<T extends string | number>({
   readonly value: readonly T[]
   readonly onChange: (values: readonly T[]) => void
 }) {
+  const setChecked = (changed: T, isChecked: boolean) =>
+    onChange(options.filter((option) => (option === changed ? isChecked : value.includes(option))))
   return (
     <fieldset className="export-option">
       <legend>{title}</legend>
@@ -120,9 +125,7 @@ function CheckboxGroupField<T extends string | number>({
             <input
               type="checkbox"
               checked={value.includes(option)}
-              onChange={({ currentTarget: { checked } }) =>
-                onChange(options.filter((other) => (other === option ? checked : value.includes(other))))
-              }
+              onChange={({ currentTarget }) => setChecked(option, currentTarget.checked)}
             />
             {labels[option]}
           </label>

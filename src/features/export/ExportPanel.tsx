@@ -1,3 +1,7 @@
+// The Share dialog's "Image or video" tab. Opening it pauses playback and captures the displayed *moment*: the
+// cluster's state (its `frame`) together with the progress of its animations. The preview and a still image show that
+// moment. A video shows a range of simulated time, which by default ends or starts there.
+
 import { Copy, Download } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -35,22 +39,23 @@ let lastOptions: ExportOptions = { sections: ['ring', 'logs'], theme: 'light', f
 /** The part of the Share dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
 export function ExportPanel() {
   const run = useRun()
-  const source = usePausedState(run)
+  const paused = usePausedState(run)
   const [options, updateOptions] = useExportOptions()
   const [chosenRange, setRange] = useState<VideoRange | null>(null)
   const { sections, theme, format, scale } = options
-  const { image, isOutdated } = useRenderedImage(run, source?.moment ?? null, sections, theme)
+  const { image, isOutdated } = useRenderedImage(run, paused?.moment ?? null, sections, theme)
   const { progress, exportVideo } = useVideoExport(run)
-  const name = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
+  const baseName = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
   const isVideo = format === 'video' || format === 'gif'
   const { schedule } = run.player
-  const range = chosenRange ?? source?.defaultRange ?? null
+  const range = chosenRange ?? paused?.defaultRange ?? null
   useSimulateRange(isVideo ? range : null)
-  const rangeError = isVideo && progress === null ? range && validateVideoRange(range, schedule) : null
+  const isChoosingRange = isVideo && progress === null && range !== null
+  const rangeError = isChoosingRange ? validateVideoRange(range, schedule) : null
   const save = () => {
     if (image === null || range === null) return
-    if (isVideo) void exportVideo({ ...range, sections, theme, format }, name)
-    else void downloadImage(image, `${name}.${format}`, format === 'png' ? scale : null)
+    if (isVideo) void exportVideo({ ...range, sections, theme, format }, baseName)
+    else void downloadImage(image, `${baseName}.${format}`, format === 'png' ? scale : null)
   }
   return (
     <>
@@ -99,6 +104,7 @@ function useExportOptions() {
 
 interface SaveButtonProps {
   readonly progress: VideoExportProgress | null
+  /** Whether the preview for the current options is still to be rendered. */
   readonly isOutdated: boolean
   readonly rangeError: string | null
   readonly onSave: () => void
@@ -158,19 +164,17 @@ function usePausedState(run: Run): PausedState | null {
       const { player } = run
       pausePlayback(run)
       await Promise.all([player.settled(), loadExportFonts()])
-      const shown = run.state.getState().frame
-      const frame =
-        shown && (await run.frameAt(toRunPosition(player.currentPosition(shown)), EXPORT_LOG_WINDOW))
+      // The page's frame has only the log entries that the page draws, so fetch the same position again for the export.
+      const pageFrame = run.state.getState().frame
+      const exportFrame =
+        pageFrame && (await run.frameAt(toRunPosition(player.currentPosition(pageFrame)), EXPORT_LOG_WINDOW))
       const moment = player.getMoment()
       if (isCanceled || moment === null) return
       const defaultRange = getDefaultVideoRange(run.state.getState(), player.schedule, moment.now)
-      setState({
-        moment: {
-          ...moment,
-          frame: frame === null ? moment.frame : getFrameAfterStage(frame, moment.position.stage),
-        },
-        defaultRange,
-      })
+      // Playback can pause partway through an event, after one of its stages. Roll the new frame back to that stage.
+      const frame =
+        exportFrame === null ? moment.frame : getFrameAfterStage(exportFrame, moment.position.stage)
+      setState({ moment: { ...moment, frame }, defaultRange })
     }
     void load()
     return () => {
@@ -189,6 +193,7 @@ function useRenderedImage(
 ): { image: SvgImage | null; isOutdated: boolean } {
   const [image, setImage] = useState<SvgImage | null>(null)
   const [isOutdated, setOutdated] = useState(true)
+  // These two make the image emphasize the same servers, entries and messages as the page, in the same way.
   const subject = useSubject()
   const isAtRest = useIsAtRest()
   useLayoutEffect(() => {
@@ -201,9 +206,8 @@ function useRenderedImage(
         name: formatScenarioTitle(run.state.getState().scenario.name),
         time: formatMillisWithoutUnit(moment.now),
       })
-      setImage(
-        renderer.render(layOutExportImage(sections, moment.frame), moment, title, { subject, isAtRest }),
-      )
+      const layout = layOutExportImage(sections, moment.frame)
+      setImage(renderer.render(layout, moment, title, { subject, isAtRest }))
       setOutdated(false)
       renderer.dispose()
     })
@@ -228,7 +232,7 @@ function useVideoExport(run: Run) {
   const [progress, setProgress] = useState<VideoExportProgress | null>(null)
   const activeController = useRef<AbortController | null>(null)
   useEffect(() => () => activeController.current?.abort(), [])
-  const exportVideo = async (options: VideoExportOptions, name: string) => {
+  const exportVideo = async (options: VideoExportOptions, baseName: string) => {
     const controller = new AbortController()
     const { signal } = controller
     activeController.current = controller
@@ -239,8 +243,9 @@ function useVideoExport(run: Run) {
     try {
       const file = await renderVideo(run, options, { canvas, signal, onProgress })
       if (file === null) return
-      downloadFile(name + file.extension, file.blob, file.blob.type)
-      showToast(t('Saved as {name}', { name: name + file.extension }))
+      const name = baseName + file.extension
+      downloadFile(name, file.blob, file.blob.type)
+      showToast(t('Saved as {name}', { name }))
     } catch {
       if (!signal.aborted)
         showToast(t('The video could not be created. Try a GIF or a shorter time range.'), 'bad')

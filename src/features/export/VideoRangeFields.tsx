@@ -1,3 +1,7 @@
+// The fields that choose which part of a run a video export shows. The user types two times or picks an *episode*,
+// which is a stretch of the run such as an election or a log repair. The fields show simulated milliseconds, while a
+// `VideoRange` holds microseconds.
+
 import { useEffect, useState } from 'react'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { formatEpisodeLabel } from '#content/narration/episodes.ts'
@@ -22,24 +26,27 @@ interface Props {
 
 const MAX_LISTED_EPISODES = 40
 
+/** The value of the menu's "Custom range" option. The other options' values are indexes of episodes. */
+const CUSTOM_RANGE = -1
+
 /** Form fields for a video's episode or times and its speed, with the resulting duration or a validation error. */
 export function VideoRangeFields({ range, onChange }: Props) {
   const run = useRun()
-
   const { schedule } = run.player
   const [episodes] = useState(() => listEpisodes(run).slice(-MAX_LISTED_EPISODES))
-  const [chosen, setChosen] = useState(-1)
-  // The time fields keep what the user types, so only a new key can replace their text.
+  const [episodeIndex, setEpisodeIndex] = useState(CUSTOM_RANGE)
+  // The time inputs are uncontrolled, so that they keep what the user types. Choosing an episode changes this key,
+  // which remounts them with the episode's times.
   const [fieldsKey, setFieldsKey] = useState(0)
   const chooseEpisode = (index: number) => {
-    setChosen(index)
+    setEpisodeIndex(index)
     const episode = episodes[index]
     if (episode === undefined) return
     setFieldsKey(fieldsKey + 1)
     onChange({ ...range, ...getEpisodeRange(episode, schedule) })
   }
   const error = validateVideoRange(range, schedule)
-  const field = (name: 'from' | 'to', label: string) => (
+  const renderTimeField = (name: 'from' | 'to', label: string) => (
     <label key={`${name} ${fieldsKey}`}>
       {label}
       <input
@@ -47,10 +54,10 @@ export function VideoRangeFields({ range, onChange }: Props) {
         type="number"
         min={0}
         step="any"
-        defaultValue={Math.round(range[name] / 100) / 10}
+        defaultValue={toRoundedMillis(range[name])}
         aria-invalid={error !== null}
         onChange={({ currentTarget }) => {
-          setChosen(-1)
+          setEpisodeIndex(CUSTOM_RANGE)
           onChange({ ...range, [name]: currentTarget.valueAsNumber * 1000 })
         }}
       />
@@ -64,10 +71,10 @@ export function VideoRangeFields({ range, onChange }: Props) {
             {t('Episode')}
             <select
               className="field"
-              value={chosen}
+              value={episodeIndex}
               onChange={({ currentTarget }) => chooseEpisode(Number(currentTarget.value))}
             >
-              <option value={-1}>{t('Custom range')}</option>
+              <option value={CUSTOM_RANGE}>{t('Custom range')}</option>
               {episodes.map((episode, i) => (
                 <option key={i} value={i}>
                   {formatEpisodeOption(episode)}
@@ -76,8 +83,8 @@ export function VideoRangeFields({ range, onChange }: Props) {
             </select>
           </label>
         )}
-        {field('from', t('From (ms)'))}
-        {field('to', t('To (ms)'))}
+        {renderTimeField('from', t('From (ms)'))}
+        {renderTimeField('to', t('To (ms)'))}
         <SpeedField range={range} onChange={onChange} />
       </div>
       <p className="export-note" role="status">
@@ -89,6 +96,9 @@ export function VideoRangeFields({ range, onChange }: Props) {
     </div>
   )
 }
+
+/** Converts microseconds to milliseconds with one decimal place. */
+const toRoundedMillis = (timeMicros: number): number => Math.round(timeMicros / 100) / 10
 
 const formatEpisodeOption = (episode: Episode): string =>
   t('{name}, {time} ms', {
@@ -117,15 +127,17 @@ function SpeedField({ range, onChange }: Props) {
 }
 
 /**
- * Simulates to the end of a valid range, and renders again once that is done. Until then the playback schedule lacks
- * the holds that lie ahead, so the video's duration is an underestimate.
+ * Simulates ahead to the end of a valid range, and then re-renders the calling component. Playback pauses briefly at
+ * important events, and the schedule knows only the pauses of events that have been simulated. So until this is done,
+ * the video's duration is an underestimate.
  */
 export function useSimulateRange(range: VideoRange | null): void {
   const run = useRun()
+  // This state exists only to trigger the re-render.
   const [, setSimulatedTo] = useState(0)
-  const to = range !== null && validateVideoRange(range, run.player.schedule) === null ? range.to : 0
+  const to = range !== null && validateVideoRange(range, run.player.schedule) === null ? range.to : null
   useEffect(() => {
-    if (to <= run.player.now) return
+    if (to === null || to <= run.player.now) return
     const end = { kind: 'time', at: micros(Math.floor(to)) } as const
     let isCancelled = false
     void run.frameAt(end, EXPORT_LOG_WINDOW, () => isCancelled).then((frame) => frame && setSimulatedTo(to))

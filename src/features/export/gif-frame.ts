@@ -1,43 +1,57 @@
+// Prepares one frame of an animated GIF. A frame has at most 256 colors, so its pixels become indexes into a palette.
+// To keep the file small, pixels that have not changed since the previous frame are made transparent.
+
 import { applyPalette, quantize } from 'gifenc'
 
 /** The most frequent colors are kept exactly. Otherwise whatever moves over a flat area would leave a faint trail. */
 const EXACT_COLORS = 15
 /** How many colors approximate the rest, which is mostly anti-aliasing. Fewer colors compress better. */
-const APPROXIMATE_COLORS = { first: 240, later: 48 }
+const APPROXIMATE_COLORS = { firstFrame: 240, laterFrames: 48 }
+const BLACK = [0, 0, 0]
 
 /**
  * Converts a frame to indexes into a palette of RGB triples. A pixel that equals the previous frame's gets the index
  * `palette.length`, which is to be transparent.
  * @param current The RGBA bytes of the frame, viewed as one number per pixel.
+ * @param previous The previous frame in the same form, or `null` if this is the first.
  */
 export function indexChangedPixels(current: Uint32Array, previous: Uint32Array | null) {
+  const changedPixels = listChangedPixels(current, previous)
+  const changedColors = new Uint32Array(changedPixels.map((pixel) => current[pixel] ?? 0))
+  const changedBytes = new Uint8ClampedArray(changedColors.buffer)
+
+  // The palette has the approximate colors first, and then the exact ones.
+  const exactColors = listMostFrequent(changedColors, EXACT_COLORS)
+  const maxApproximate = previous === null ? APPROXIMATE_COLORS.firstFrame : APPROXIMATE_COLORS.laterFrames
+  const approximateColors = changedPixels.length === 0 ? [BLACK] : quantize(changedBytes, maxApproximate)
+  const palette = [...approximateColors, ...exactColors.map(toRgb)]
+
+  // A changed pixel gets its exact color if the palette has that, and otherwise the nearest approximate color.
+  const nearestIndexes = applyPalette(changedBytes, approximateColors)
+  const indexes = new Uint8Array(current.length).fill(palette.length)
+  changedPixels.forEach((pixel, i) => {
+    const exactIndex = exactColors.indexOf(changedColors[i] ?? 0)
+    indexes[pixel] = exactIndex === -1 ? (nearestIndexes[i] ?? 0) : approximateColors.length + exactIndex
+  })
+  return { palette, indexes }
+}
+
+/** Returns the offsets of the pixels that differ from the previous frame's. In the first frame, that is all of them. */
+function listChangedPixels(current: Uint32Array, previous: Uint32Array | null): number[] {
   const changed: number[] = []
   for (let i = 0; i < current.length; i++)
     if (previous === null || current[i] !== previous[i]) changed.push(i)
-  const colors = new Uint32Array(changed.map((i) => current[i] ?? 0))
-  const exact = listMostFrequent(colors, EXACT_COLORS)
-  const bytes = new Uint8ClampedArray(colors.buffer)
-  const approximate =
-    changed.length === 0
-      ? [[0, 0, 0]]
-      : quantize(bytes, APPROXIMATE_COLORS[previous === null ? 'first' : 'later'])
-  const nearest = applyPalette(bytes, approximate)
-  const palette = [...approximate, ...exact.map(toRgb)]
-  const indexes = new Uint8Array(current.length).fill(palette.length)
-  changed.forEach((pixel, i) => {
-    const found = exact.indexOf(colors[i] ?? 0)
-    indexes[pixel] = found === -1 ? (nearest[i] ?? 0) : approximate.length + found
-  })
-  return { palette, indexes }
+  return changed
 }
 
 function listMostFrequent(values: Uint32Array, limit: number): number[] {
   const counts = new Map<number, number>()
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1)
   return [...counts]
-    .sort((a, b) => b[1] - a[1])
+    .sort(([, countA], [, countB]) => countB - countA)
     .slice(0, limit)
     .map(([value]) => value)
 }
 
+/** Unpacks a pixel's first three bytes, which are red, green and blue. */
 const toRgb = (color: number): number[] => [...new Uint8Array(Uint32Array.of(color).buffer, 0, 3)]

@@ -1,8 +1,11 @@
 /** Types for the parts of gifenc that we use. The package ships none. */
 declare module 'gifenc' {
+  /** A list of colors, each as `[red, green, blue]`. */
   type Palette = number[][]
 
+  /** Chooses at most `colors` colors that approximate the RGBA bytes in `pixels`. */
   export function quantize(pixels: Uint8ClampedArray, colors: number): Palette
+  /** Returns, for each pixel, the index of the nearest color in `palette`. */
   export function applyPalette(pixels: Uint8ClampedArray, palette: Palette): Uint8Array
   export function GIFEncoder(): {
     writeFrame(
@@ -15,6 +18,7 @@ declare module 'gifenc' {
         delay: number
         transparent?: boolean
         transparentIndex?: number
+        /** The GIF disposal method, which says what becomes of this frame when the next is drawn. */
         dispose?: number
       },
     ): void

@@ -1,3 +1,7 @@
+// Draws the cluster as a standalone SVG image, for an image export or for each frame of a video. The image shows the
+// *ring* (the diagram of servers and messages), the logs, or both, using the page's own drawing components. What it
+// draws is a `PlaybackMoment`: the cluster's state (its `frame`) together with the progress of its animations.
+
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { t } from '#core/i18n/translate.ts'
@@ -26,15 +30,19 @@ export const EXPORT_IMAGE_THEMES = ['light', 'dark', 'black'] as const
 /** The color theme of an exported image or video. */
 export type ExportImageTheme = (typeof EXPORT_IMAGE_THEMES)[number]
 
-/** The log entries that a frame must include to be exported. */
+/** The log entries that a frame must include to be exported: those at the newest 48 indexes. */
 export const EXPORT_LOG_WINDOW: LogWindow = { first: 'head', columns: 48 }
 
 const MARGIN_PX = 16
 /** Width of the ring or the logs when nothing is placed beside it. */
 const FULL_WIDTH_PX = 904
-/** The logs have room for a dozen commands. */
+/** The widths when both sections are shown. The logs are wide enough for a dozen commands. */
 const SIDE_BY_SIDE_WIDTHS_PX = { ring: 460, logs: 832 }
-/** Exports end up on slides, where they are seen from afar or scaled down. */
+/** Height of the ring when it is shown alone. */
+const RING_HEIGHT_PX = 560
+/** The logs' height grows with the number of servers. A ring beside them gets the same height. */
+const LOGS_HEIGHT_PX = { min: 360, base: 220, perServer: 40 }
+/** Text is kept this large because exports end up on slides, where they are seen from afar or scaled down. */
 const MIN_FONT_SIZE_PX = 12
 
 interface SectionBox {
@@ -51,10 +59,11 @@ interface ImageLayout {
   readonly height: number
 }
 
-/** What a still image is about, as on the page. A video has no single subject. */
+/** What a still image emphasizes, so that it matches the paused page. A video has no focus. */
 export interface ImageFocus {
+  /** The servers, entries and messages to emphasize. */
   readonly subject: PictureSubject
-  /** Whether the run rests on a step, where every mark is whole or absent. */
+  /** Whether playback has stopped at a lesson's step, or after ‹ or ›. Nothing is then drawn half faded. */
   readonly isAtRest: boolean
 }
 
@@ -79,13 +88,14 @@ export class ImageRenderer {
     this.container.remove()
   }
 
+  /** Draws one moment. It renders with `flushSync`, so do not call it from a React effect or during rendering. */
   render(
     { boxes, width, height }: ImageLayout,
     moment: PlaybackMoment,
     title = '',
     focus?: ImageFocus,
   ): SvgImage {
-    flushSync(() => this.root.render(<Drawings {...{ boxes, moment, focus }} run={this.run} />))
+    flushSync(() => this.root.render(<Drawings boxes={boxes} moment={moment} focus={focus} run={this.run} />))
     const background = getComputedStyle(this.container).getPropertyValue('--bg')
     const groups = [...this.container.children].map(
       (drawing, i) =>
@@ -103,7 +113,9 @@ interface DrawingsProps extends Pick<ImageLayout, 'boxes'> {
 
 /** Draws the ring and the logs as the page does, with one SVG element for each of their boxes. */
 function Drawings({ boxes, moment, focus, run }: DrawingsProps) {
+  // If the image has no logs section, the ring draws the end of each server's log beside that server.
   const showsLogs = !boxes.some(({ section }) => section === 'logs')
+  // While a lesson's question is open, the ring must not give away which side of a partition has a majority.
   const hidesMajority = isAnswerWithheld(getLessonStore(run).getState())
   return boxes.map(({ section, width, height }) => {
     const options = { width, height, minFontSize: MIN_FONT_SIZE_PX, ...focus }
@@ -117,7 +129,7 @@ function Drawings({ boxes, moment, focus, run }: DrawingsProps) {
 
 /** Lays out the selected sections of an exported image side by side. */
 export function layOutExportImage(sections: readonly ExportImageSection[], frame: Frame): ImageLayout {
-  const height = sections.includes('logs') ? Math.max(360, 220 + 40 * frame.servers.length) : 560
+  const height = sections.includes('logs') ? getLogsHeight(frame.servers.length) : RING_HEIGHT_PX
   const boxes: SectionBox[] = []
   let x = MARGIN_PX
   for (const section of sections) {
@@ -127,6 +139,9 @@ export function layOutExportImage(sections: readonly ExportImageSection[], frame
   }
   return { boxes, width: x, height: height + 2 * MARGIN_PX }
 }
+
+const getLogsHeight = (serverCount: number): number =>
+  Math.max(LOGS_HEIGHT_PX.min, LOGS_HEIGHT_PX.base + LOGS_HEIGHT_PX.perServer * serverCount)
 
 /** Copies an image to the clipboard as a PNG and reports the outcome in a toast. */
 export async function copyImageToClipboard(image: SvgImage, scale: number): Promise<void> {

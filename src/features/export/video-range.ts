@@ -1,3 +1,8 @@
+// The part of a run that an exported video shows, and how long the video lasts. Three clocks are involved. *Simulated
+// time* (µs) is the cluster's own. *Viewing time* (ms) is how long playback takes to get somewhere at normal speed,
+// including its pauses at important events, and the `PlaybackSchedule` converts between those two. The video's own
+// clock is viewing time divided by the speed, `autoRate`.
+
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RunState } from '#engine/client/run/state.ts'
@@ -9,16 +14,21 @@ export interface VideoRange extends Pick<RunState, 'autoRate'> {
   readonly to: number
 }
 
+/** The longest that the default range plays for. */
 const DEFAULT_VIDEO_MS = 12_000
+/** If the default range would play for no longer than this up to the playhead, it starts at the playhead instead. */
+const MIN_DEFAULT_VIDEO_MS = DEFAULT_VIDEO_MS / 8
 const MAX_VIDEO_SECONDS = 180
 /** How long the last frame stays on screen. */
 const FINAL_HOLD_SECONDS = 1
-/** The viewing time before an episode with which its video starts. */
+/** How long before an episode its video starts, in viewing time. */
 const LEAD_IN_MS = 900
+/** An event number that precedes every real one. With a time, it means "before any event at that time". */
+const BEFORE_ALL_EVENTS = -1
 
 /** Returns a video's duration in seconds, including the pause at the end. `schedule` must cover the range. */
 export function getVideoDurationSeconds(range: VideoRange, schedule: PlaybackSchedule): number {
-  const [startMs, endMs] = getViewingSpan(range, schedule)
+  const { startMs, endMs } = getViewingSpan(range, schedule)
   return (endMs - startMs) / range.autoRate / 1000 + FINAL_HOLD_SECONDS
 }
 
@@ -28,40 +38,48 @@ export function getViewingTimeInVideo(
   schedule: PlaybackSchedule,
   seconds: number,
 ): number {
-  const [startMs, endMs] = getViewingSpan(range, schedule)
+  const { startMs, endMs } = getViewingSpan(range, schedule)
   return Math.min(startMs + 1000 * seconds * range.autoRate, endMs)
 }
 
-const getViewingSpan = ({ from, to }: VideoRange, schedule: PlaybackSchedule) =>
-  [schedule.viewingTimeOfEvent({ event: -1, at: from }), schedule.viewingTimeOf({ at: to })] as const
+/** Returns the viewing times from before the events at `from` until after the events at `to`. */
+const getViewingSpan = ({ from, to }: VideoRange, schedule: PlaybackSchedule) => ({
+  startMs: schedule.viewingTimeOfEvent({ event: BEFORE_ALL_EVENTS, at: from }),
+  endMs: schedule.viewingTimeOf({ at: to }),
+})
 
 /** Returns a user-facing error message if a range is empty or too long, or `null` if it is valid. */
 export function validateVideoRange(range: VideoRange, schedule: PlaybackSchedule): string | null {
-  if (!(range.from >= 0 && range.to > range.from)) return t('The end time must be after the start time.')
+  // An empty input field gives NaN, which fails these comparisons too.
+  const isOrdered = range.from >= 0 && range.to > range.from
+  if (!isOrdered) return t('The end time must be after the start time.')
   if (getVideoDurationSeconds(range, schedule) > MAX_VIDEO_SECONDS)
     return t('A video can be at most three minutes long. Choose a shorter range or a higher speed.')
   return null
 }
 
 /**
- * Returns a short range at the page's speed that ends at the simulated time `now` (µs), or starts there if the run
- * or the step has only just begun.
+ * Returns a short range at the page's speed that ends at the playhead, the simulated time `now` (µs). The range never
+ * crosses one of the scenario's steps, which are the positions that it narrates. If the run's start or the previous
+ * step is so recent that there is little to show, the range starts at `now` instead.
  */
 export function getDefaultVideoRange(
   { scenario, autoRate }: RunState,
   schedule: PlaybackSchedule,
   now: number,
 ): VideoRange {
+  /** Returns the simulated time that is `videoMs` of video after `now`, or before it if that is negative. */
   const timeAfter = (videoMs: number) =>
     schedule.positionAt(schedule.viewingTimeOf({ at: now }) + videoMs * autoRate).at
-  const steps = scenario.steps.map(({ at }) => at)
-  const from = Math.max(timeAfter(-DEFAULT_VIDEO_MS), ...steps.filter((at) => at < now))
-  if (from < timeAfter(-DEFAULT_VIDEO_MS / 8)) return { from, to: now, autoRate }
-  const to = Math.min(timeAfter(DEFAULT_VIDEO_MS), ...steps.filter((at) => at > now))
+  const stepTimes = scenario.steps.map(({ at }) => at)
+  const from = Math.max(timeAfter(-DEFAULT_VIDEO_MS), ...stepTimes.filter((at) => at < now))
+  const isLongEnough = from < timeAfter(-MIN_DEFAULT_VIDEO_MS)
+  if (isLongEnough) return { from, to: now, autoRate }
+  const to = Math.min(timeAfter(DEFAULT_VIDEO_MS), ...stepTimes.filter((at) => at > now))
   return { from: now, to, autoRate }
 }
 
-/** Returns the simulated times (µs) from just before an episode to its end. */
+/** Returns the simulated times (µs) from just before an episode, such as an election, to its end. Never empty. */
 export function getEpisodeRange(
   { start, end }: Episode,
   schedule: PlaybackSchedule,

@@ -1,3 +1,7 @@
+// Exports part of a run as a video or GIF, entirely in the browser. For each frame of the video, it asks the run what
+// playback would show at that time, draws that as SVG onto a canvas, and hands the canvas to an encoder. The type
+// `Frame` is not a video frame: it is a state of the cluster, as the simulation's worker sends it.
+
 import { GIFEncoder } from 'gifenc'
 import type { Micros } from '#core/base/ids.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
@@ -34,8 +38,7 @@ interface RenderJob {
 
 /**
  * Renders and encodes a video frame by frame, on the page's playback schedule, without moving the playhead.
- * Resolves to `null` if aborted, and
- * rejects if the simulation or the encoder fails.
+ * Resolves to `null` if aborted, and rejects if the simulation or the encoder fails.
  */
 export async function renderVideo(
   run: Run,
@@ -43,36 +46,35 @@ export async function renderVideo(
   { canvas, signal, onProgress }: RenderJob,
 ): Promise<{ readonly blob: Blob; readonly extension: string } | null> {
   const { from, to, sections, theme, format } = options
-  const fetchFrame = async (time: number): Promise<Frame> => {
-    const position = { kind: 'time', at: Math.floor(time) as Micros } as const
+  const fetchClusterState = async (timeMicros: number): Promise<Frame> => {
+    const position = { kind: 'time', at: Math.floor(timeMicros) as Micros } as const
     const frame = await run.frameAt(position, EXPORT_LOG_WINDOW)
     if (frame === null) throw new Error('the simulation does not answer')
     return frame
   }
-  const layout = layOutExportImage(sections, await fetchFrame(to))
-  // In a long run, this brings the records back to the start of the range.
-  await fetchFrame(from)
-  let previous: PlaybackMoment | undefined
-  // Video codecs require even dimensions.
+  const layout = layOutExportImage(sections, await fetchClusterState(to))
+  // A long run keeps its event records only around the last requested position, so request the start of the range.
+  await fetchClusterState(from)
   const scale = OUTPUT_WIDTH_PX[format] / layout.width
-  canvas.width = 2 * Math.round((layout.width * scale) / 2)
-  canvas.height = 2 * Math.round((layout.height * scale) / 2)
-  // The GIF encoder reads back every frame's pixels.
+  canvas.width = roundToEven(layout.width * scale)
+  canvas.height = roundToEven(layout.height * scale)
+  // The first `getContext` call fixes the context's options. The GIF encoder reads back every frame's pixels.
   canvas.getContext('2d', { willReadFrequently: format === 'gif' })
   const encoder = format === 'gif' ? createGifEncoder(canvas) : await createVideoEncoder(canvas)
   const renderer = new ImageRenderer(run, theme)
   try {
     const frameRate = VIDEO_FRAME_RATES[format]
-    const count = Math.round(getVideoDurationSeconds(options, run.player.schedule) * frameRate)
-    for (let i = 0; i < count; i++) {
+    const frameCount = Math.round(getVideoDurationSeconds(options, run.player.schedule) * frameRate)
+    let previousMoment: PlaybackMoment | undefined
+    for (let i = 0; i < frameCount; i++) {
       const viewingMs = getViewingTimeInVideo(options, run.player.schedule, i / frameRate)
-      const moment = await run.momentAt(viewingMs, EXPORT_LOG_WINDOW, previous)
+      const moment = await run.momentAt(viewingMs, EXPORT_LOG_WINDOW, previousMoment)
       if (moment === null) throw new Error('the simulation does not answer')
-      previous = moment
+      previousMoment = moment
       await drawSvgOnCanvas(canvas, renderer.render(layout, moment))
       await encoder.addFrame(i)
       if (signal.aborted) return null
-      onProgress((i + 1) / count)
+      onProgress((i + 1) / frameCount)
     }
     return { blob: await encoder.finish(), extension: encoder.extension }
   } catch (error) {
@@ -81,16 +83,20 @@ export async function renderVideo(
   } finally {
     if (signal.aborted) encoder.cancel()
     renderer.dispose()
-    // A long run keeps records only around the last requested position, so request the playhead's again.
-    await fetchFrame(run.player.now).catch(() => undefined)
+    // Bring the run's event records back to the playhead, where the page needs them.
+    await fetchClusterState(run.player.now).catch(() => undefined)
   }
 }
+
+/** Rounds a length to an even number of pixels, which video codecs require. */
+const roundToEven = (pixels: number): number => 2 * Math.round(pixels / 2)
 
 /** Encodes successive contents of a canvas into a video or GIF file. */
 interface VideoFileEncoder {
   /** The file extension, including the dot. */
   readonly extension: string
-  addFrame(frame: number): Promise<void>
+  /** Encodes what the canvas shows now. Frames are numbered from 0. */
+  addFrame(frameIndex: number): Promise<void>
   finish(): Promise<Blob>
   /** Discards the output and releases the encoder. */
   cancel(): void
@@ -133,7 +139,7 @@ async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileE
   await output.start()
   return {
     extension: isMp4 ? '.mp4' : '.webm',
-    addFrame: (frame) => source.add(frame / VIDEO_FRAME_RATES.video, 1 / VIDEO_FRAME_RATES.video),
+    addFrame: (frameIndex) => source.add(frameIndex / VIDEO_FRAME_RATES.video, 1 / VIDEO_FRAME_RATES.video),
     async finish() {
       await output.finalize()
       return new Blob([target.buffer ?? new ArrayBuffer()], { type: isMp4 ? 'video/mp4' : 'video/webm' })
@@ -142,6 +148,10 @@ async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileE
   }
 }
 
+/** The GIF disposal method that leaves a frame in place, so that it shows through the next one's transparent pixels. */
+const GIF_KEEP_FRAME = 1
+
+/** Creates a GIF encoder. After the first frame, the pixels that have not changed are transparent. */
 function createGifEncoder(canvas: HTMLCanvasElement): VideoFileEncoder {
   const { width, height } = canvas
   const encoder = GIFEncoder()
@@ -154,11 +164,12 @@ function createGifEncoder(canvas: HTMLCanvasElement): VideoFileEncoder {
       const current = new Uint32Array(pixels.buffer)
       const { palette, indexes } = indexChangedPixels(current, previous)
       encoder.writeFrame(indexes, width, height, {
+        // The extra color is a placeholder for the transparent index.
         palette: [...palette, [0, 0, 0]],
         delay: 1000 / VIDEO_FRAME_RATES.gif,
         transparent: previous !== null,
         transparentIndex: palette.length,
-        dispose: 1,
+        dispose: GIF_KEEP_FRAME,
       })
       previous = current
     },
