@@ -3,7 +3,11 @@ import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { useIsCommandOffered } from '#ui/extensions/command-table.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 
-/** Opens the dialog. Renders nothing unless the current view offers it and there is a running server to recover from. */
+/**
+ * The "Force recovery…" button of a cluster that has lost its majority. It opens the dialog that makes the surviving
+ * servers the only members. Renders nothing if the view does not offer that dialog, the run has ended, or no server
+ * is up.
+ */
 export function ForceConfigurationButton() {
   const run = useRun()
   const isPossible = useRunState(

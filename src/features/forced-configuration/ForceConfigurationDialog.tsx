@@ -1,3 +1,7 @@
+// The dialog for an operator's last resort after a majority of the servers is permanently lost: declaring the survivors
+// to be the whole cluster, like etcd's `--force-new-cluster`. That bypasses Raft and can lose committed entries, so the
+// dialog previews the loss first. A `frame` is the cluster's state at the displayed position.
+
 import { useEffect, useState } from 'react'
 import {
   describeForcedConfigurationRisks,
@@ -30,12 +34,9 @@ export function ForceConfigurationDialog() {
     .map(({ id }) => id)
   const preview = usePreview(frame, survivors)
   if (frame === null) return null
-  const obstacle =
-    frame.end !== null
-      ? t('The run has ended. Go back to an earlier moment first.')
-      : survivors.length === 0
-        ? t('Choose at least one running server.')
-        : null
+  const disabledReason = getDisabledReason(frame, survivors)
+  const setSurvives = (server: ServerId, survives: boolean) =>
+    setExcluded(survives ? excluded.filter((id) => id !== server) : [...excluded, server])
   const confirm = () => {
     addIntervention(run, { kind: 'ForceConfiguration', survivors })
     closeDialog()
@@ -50,7 +51,7 @@ export function ForceConfigurationDialog() {
       footer={
         <div className="button-row">
           <Button onClick={closeDialog}>{t('Cancel')}</Button>
-          <Button variant="primary" disabled={obstacle !== null || preview === null} onClick={confirm}>
+          <Button variant="primary" disabled={disabledReason !== null || preview === null} onClick={confirm}>
             {t('Force configuration')}
           </Button>
         </div>
@@ -64,25 +65,28 @@ export function ForceConfigurationDialog() {
               type="checkbox"
               checked={survivors.includes(server.id)}
               disabled={server.state !== 'up'}
-              onChange={({ target }) =>
-                setExcluded(
-                  target.checked ? excluded.filter((id) => id !== server.id) : [...excluded, server.id],
-                )
-              }
+              onChange={({ target }) => setSurvives(server.id, target.checked)}
             />
             <b>{formatNodeName(server.id)}</b> {describeServer(server)}
           </label>
         ))}
       </fieldset>
       <div className="force-outcome" role="status">
-        {obstacle !== null ? (
-          <p>{obstacle}</p>
+        {disabledReason !== null ? (
+          <p>{disabledReason}</p>
         ) : (
           preview !== null && <Outcome frame={frame} survivors={survivors} preview={preview} />
         )}
       </div>
     </DialogFrame>
   )
+}
+
+/** Returns why the configuration cannot be forced, or `null` if it can. */
+function getDisabledReason(frame: Frame, survivors: readonly ServerId[]): string | null {
+  if (frame.end !== null) return t('The run has ended. Go back to an earlier moment first.')
+  if (survivors.length === 0) return t('Choose at least one running server.')
+  return null
 }
 
 function describeServer({ state, lastIndex }: ServerViewModel): string {
@@ -92,9 +96,11 @@ function describeServer({ state, lastIndex }: ServerViewModel): string {
     : t('{count, plural, one {# entry} other {# entries}}', { count: lastIndex })
 }
 
-/** Asks the worker what the survivors would lose. Returns `null` until the answer matches the arguments. */
+/** Asks the simulation's worker what the survivors would lose. Returns `null` until it has answered for them. */
 function usePreview(frame: Frame | null, survivors: readonly ServerId[]): ForcedConfigurationPreview | null {
   const run = useRun()
+  // This object keeps its identity while its contents are equal. `epoch` changes when the scenario is edited, and is
+  // included only so that an edit asks again.
   const question = useDeepValue({
     epoch: frame?.epoch,
     eventCount: frame?.eventCount ?? 0,
@@ -121,6 +127,7 @@ interface OutcomeProps {
   readonly preview: ForcedConfigurationPreview
 }
 
+/** Says whose log the cluster would continue from (`source`), which committed entries would be lost, and the risks. */
 function Outcome({ frame, survivors, preview: { source, lost } }: OutcomeProps) {
   const server = formatNodeName(source)
   return (

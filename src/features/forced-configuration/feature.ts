@@ -13,6 +13,7 @@ export const forcedConfigurationFeatureModule: FeatureModule = {
         t('forced reconfiguration'),
         t('quorum loss'),
         t('unsafe recovery'),
+        // What etcd and Consul call this operation.
         'force-new-cluster',
         'peers.json',
       ],
