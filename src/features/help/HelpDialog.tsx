@@ -16,8 +16,9 @@ const HELP_TABS = [
 ] as const
 
 /**
- * The dialog behind both `help` and `shortcuts`, which choose its first tab. A touch screen gets only the legend,
- * unless the user asked for the shortcuts.
+ * The Help dialog, with one tab for the legend of the cluster's diagram and one for the keyboard shortcuts. It opens
+ * under two dialog IDs, `help` and `shortcuts`, and starts on the tab with that ID. A touch screen gets only the
+ * legend, unless the user asked for the shortcuts.
  */
 export function HelpDialog() {
   const [firstTab] = useState<'help' | 'shortcuts'>(
@@ -28,17 +29,17 @@ export function HelpDialog() {
   return (
     <DialogFrame title={t('Help')} shape={tab === 'help' ? 'small' : 'wide'} footer={<About />}>
       {isTouchScreen && firstTab === 'help' ? (
-        <PictureHelp />
+        <LegendPanel />
       ) : (
         <Tabs name={t('Help')} tabs={HELP_TABS} open={tab} onOpen={setTab}>
-          {tab === 'help' ? <PictureHelp /> : <KeyboardShortcuts />}
+          {tab === 'help' ? <LegendPanel /> : <KeyboardShortcuts />}
         </Tabs>
       )}
     </DialogFrame>
   )
 }
 
-const PictureHelp = () => (
+const LegendPanel = () => (
   <>
     <RingLegend />
     <p className="help-actions">

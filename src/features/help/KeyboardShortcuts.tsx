@@ -1,3 +1,5 @@
+// The Help dialog's "Keyboard shortcuts" tab. The list is generated from the app's commands and their keys.
+
 import { Fragment, useId } from 'react'
 import { useStore } from 'zustand'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -15,20 +17,15 @@ interface ShortcutRow {
   readonly shortcuts: readonly (readonly string[])[]
 }
 
+/** Returns a row for each command that has a group and keys. A command's `helpKeys` are listed in place of its keys. */
 function listShortcutRows(): readonly ShortcutRow[] {
   return listUiCommands()
     .toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0))
-    .flatMap(({ group, label, keys = [], helpKeys = keys }) =>
-      group === undefined || helpKeys.length === 0
-        ? []
-        : [
-            {
-              group: UI_COMMAND_GROUP_LABELS[group],
-              description: label,
-              shortcuts: helpKeys.map((key) => getKeyCapLabels(key, IS_APPLE_DEVICE)),
-            },
-          ],
-    )
+    .flatMap(({ group, label, keys = [], helpKeys = keys }) => {
+      if (group === undefined || helpKeys.length === 0) return []
+      const shortcuts = helpKeys.map((key) => getKeyCapLabels(key, IS_APPLE_DEVICE))
+      return [{ group: UI_COMMAND_GROUP_LABELS[group], description: label, shortcuts }]
+    })
 }
 
 /** Lists all keyboard shortcuts, with a switch that turns off single-key shortcuts. */
@@ -79,16 +76,17 @@ function SingleKeySwitch() {
   )
 }
 
+const MAX_LISTED_SHORTCUTS = 3
+
+/** Shows a command's shortcuts as "A or B". A longer list is shown as a range from its first to its last: "1 to 9". */
 function ShortcutList({ shortcuts }: Pick<ShortcutRow, 'shortcuts'>) {
-  const shown =
-    shortcuts.length > 3
-      ? [shortcuts[0], shortcuts.at(-1)].filter((shortcut) => shortcut !== undefined)
-      : shortcuts
-  return shown.map((shortcut, i) => (
+  const isRange = shortcuts.length > MAX_LISTED_SHORTCUTS
+  const listed = isRange
+    ? [shortcuts[0], shortcuts.at(-1)].filter((shortcut) => shortcut !== undefined)
+    : shortcuts
+  return listed.map((shortcut, i) => (
     <Fragment key={shortcut.join()}>
-      {i > 0 && (
-        <span className="keys-or">{shortcuts.length > 3 ? tInContext('range of keys', 'to') : t('or')}</span>
-      )}
+      {i > 0 && <span className="keys-or">{isRange ? tInContext('range of keys', 'to') : t('or')}</span>}
       {shortcut.map((cap) => (
         <kbd className="keys-cap" key={cap}>
           {cap}
