@@ -15,7 +15,10 @@ interface Props {
   readonly onOpen: (scenario: Scenario) => void
 }
 
-/** A library scenario's card. Each of its variants has a row, which opens it alone or beside this scenario. */
+/**
+ * The card of a built-in example in the Scenarios dialog. Clicking it opens the example. Below it is a row for each
+ * variant, a related example to compare it with, whose buttons open the variant alone or the two side by side.
+ */
 export function LibraryCard({ entry, onOpen }: Props) {
   const run = useRun()
   const { title, description, scenario, isNarrated, violatesSafety } = entry

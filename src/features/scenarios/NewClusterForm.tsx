@@ -16,8 +16,8 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
   const run = useRun()
   const id = useId()
   const [servers, setServers] = useState(() => run.state.getState().scenario.servers)
-  const [text, setText] = useState(() => `${randomSeed()}`)
-  const seed = parseSeedInput(text)
+  const [seedText, setSeedText] = useState(() => `${randomSeed()}`)
+  const seed = parseSeedInput(seedText)
   const start = (event: FormEvent) => {
     event.preventDefault()
     if (seed !== null) onStart(createBlankScenario(servers, seed))
@@ -41,12 +41,12 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
           className="field mono"
           inputMode="numeric"
           autoComplete="off"
-          value={text}
+          value={seedText}
           aria-invalid={seed === null}
           aria-describedby={`${id}-bad`}
-          onChange={({ currentTarget }) => setText(currentTarget.value)}
+          onChange={({ currentTarget }) => setSeedText(currentTarget.value)}
         />
-        <Button label={t('Pick a random seed')} onClick={() => setText(`${randomSeed()}`)}>
+        <Button label={t('Pick a random seed')} onClick={() => setSeedText(`${randomSeed()}`)}>
           <Dices aria-hidden="true" />
         </Button>
       </div>
@@ -60,20 +60,19 @@ export function NewClusterForm({ onStart }: { onStart: (scenario: Scenario) => v
   )
 }
 
-/** An icon with one dot per server, arranged in a circle. */
+/** Angle 0 points to the right, so the top of the circle is a quarter turn earlier. */
+const QUARTER_TURN = 0.25
+
+/** An icon with one dot per server, arranged clockwise in a circle from the top. A single dot is centered. */
 export function ClusterSizeIcon({ servers }: { servers: number }) {
-  const angles = Array.from({ length: servers }, (_, i) => (i / servers - 0.25) * 2 * Math.PI)
+  const angles = Array.from({ length: servers }, (_, i) => (i / servers - QUARTER_TURN) * 2 * Math.PI)
   const radius = servers === 1 ? 0 : 9
+  const dotRadius = servers > 6 ? 2.4 : 3
   return (
     <svg className="ring" viewBox="-13 -13 26 26" aria-hidden="true">
       {servers > 1 && <circle className="ring-line" r={radius} />}
       {angles.map((angle) => (
-        <circle
-          key={angle}
-          cx={radius * Math.cos(angle)}
-          cy={radius * Math.sin(angle)}
-          r={servers > 6 ? 2.4 : 3}
-        />
+        <circle key={angle} cx={radius * Math.cos(angle)} cy={radius * Math.sin(angle)} r={dotRadius} />
       ))}
     </svg>
   )

@@ -4,7 +4,10 @@ import { NOT_A_LINK_MESSAGE, parsePastedLink } from '#services/routing/pasted-li
 import { Button } from '#ui/components/Button.tsx'
 import { openPastedLink } from '#ui/sharing/open-pasted-link.ts'
 
-/** Opens a link from any copy of the app. Pasting one outside any field also opens it. */
+/**
+ * The Scenarios dialog's field for a shared link. The link opens in this page, even if it was made by a copy of the app
+ * at another address. While the form is shown, pasting a link outside any text field opens it too.
+ */
 export function OpenLinkForm() {
   const id = useId()
   const [text, setText] = useState('')

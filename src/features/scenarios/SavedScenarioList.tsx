@@ -1,3 +1,6 @@
+// The Scenarios dialog's two lists of the user's own work: scenarios saved in this browser, and undone versions of the
+// open scenario. Both count a scenario's *interventions*, the actions in its script, such as crashes and commands.
+
 import { Trash2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
@@ -17,7 +20,6 @@ import type { SavedScenario } from '#services/persistence/scenario-repository.ts
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
-
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 
 const EMPTY_CONTENTS: StoredDocumentListing<SavedScenario> = { records: [], unreadable: [], isPartial: false }
@@ -28,6 +30,7 @@ export function SavedScenarioList() {
   const run = useRun()
   const [{ records, unreadable, isPartial }, setContents] = useState(EMPTY_CONTENTS)
   const [isExpanded, setExpanded] = useState(false)
+  // If storage is slow, the promise resolves to a partial list, and the callback delivers the full one later.
   useEffect(() => void listSavedScenariosExceptOpen(run, setContents).then(setContents), [run])
   if (records.length + unreadable.length === 0 && !isPartial) return null
   return (
@@ -53,6 +56,7 @@ export function SavedScenarioList() {
   )
 }
 
+/** One saved scenario. Delete turns the row into an Undo button at once, and turns it back if the deletion fails. */
 function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
   const run = useRun()
   const [isRemoved, setRemoved] = useState(false)
@@ -137,11 +141,11 @@ export function UndoneScenarioVersionList() {
       <ul className="saved-list">
         {versions.map((version) => {
           const { script } = version.scenario
-          const last = script.at(-1)
+          const lastIntervention = script.at(-1)
           return (
             <li key={JSON.stringify(script)}>
               <button type="button" className="saved-open" onClick={() => open(version)}>
-                <b>{last && formatInterventionLabel(last.act)}</b>
+                <b>{lastIntervention && formatInterventionLabel(lastIntervention.act)}</b>
                 <span>
                   {t('{count, plural, one {# intervention} other {# interventions}}', {
                     count: script.length,

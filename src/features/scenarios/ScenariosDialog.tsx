@@ -1,5 +1,8 @@
+// The Scenarios dialog. One column has the library of built-in examples, and the other has the user's own scenarios.
+
 import { Download, FolderOpen } from 'lucide-react'
 import { useId, useState } from 'react'
+import type { LibraryEntry } from '#content/library/library.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
@@ -21,7 +24,7 @@ import { OpenLinkForm } from './OpenLinkForm.tsx'
 import { SavedScenarioList, UndoneScenarioVersionList } from './SavedScenarioList.tsx'
 import './scenarios-dialog.css'
 
-/** Closes the dialog and opens `scenario`. Playback starts at once unless the scenario has steps. */
+/** Closes the dialog and opens `scenario`. It plays at once, unless it has narrated steps to page through. */
 function openAndClose(run: Run, scenario: Scenario): void {
   closeDialog()
   void openScenario(run, scenario)
@@ -39,15 +42,13 @@ export function ScenariosDialog() {
             <section key={name} aria-label={name}>
               <h3>{name}</h3>
               <div className="scenarios-cards">
-                {entries
-                  .filter(({ id, variantGroup }) => variantGroup === null || variantGroup.baselineId === id)
-                  .map((entry) => (
-                    <LibraryCard
-                      key={entry.id}
-                      entry={entry}
-                      onOpen={(scenario) => openAndClose(run, scenario)}
-                    />
-                  ))}
+                {entries.filter(hasOwnCard).map((entry) => (
+                  <LibraryCard
+                    key={entry.id}
+                    entry={entry}
+                    onOpen={(scenario) => openAndClose(run, scenario)}
+                  />
+                ))}
               </div>
             </section>
           ))}
@@ -64,6 +65,10 @@ export function ScenariosDialog() {
   )
 }
 
+/** In a group of related examples, only the baseline gets a card. The others are listed on that card as variants. */
+const hasOwnCard = ({ id, variantGroup }: LibraryEntry): boolean =>
+  variantGroup === null || variantGroup.baselineId === id
+
 /** Controls to rename the open scenario, save it to a file or open another file. */
 function CurrentScenarioSection() {
   const run = useRun()
@@ -71,10 +76,10 @@ function CurrentScenarioSection() {
   const id = useId()
   const name = useRunState(({ scenario }) => translateStoredName(scenario.name))
   /** The scenario name being typed, or `null` when not editing. */
-  const [text, setText] = useState<string | null>(null)
+  const [draftName, setDraftName] = useState<string | null>(null)
   const commit = () => {
-    if (text !== null && text !== name) renameScenario(run, sanitizeNameInput(text))
-    setText(null)
+    if (draftName !== null && draftName !== name) renameScenario(run, sanitizeNameInput(draftName))
+    setDraftName(null)
   }
   return (
     <section className="card user-scenario-section" aria-label={t('This scenario')}>
@@ -86,8 +91,8 @@ function CurrentScenarioSection() {
         maxLength={MAX_SCENARIO_NAME_LENGTH}
         autoComplete="off"
         placeholder={t('Unnamed')}
-        value={text ?? name}
-        onChange={({ currentTarget }) => setText(currentTarget.value)}
+        value={draftName ?? name}
+        onChange={({ currentTarget }) => setDraftName(currentTarget.value)}
         onBlur={commit}
         onKeyDown={({ key }) => key === 'Enter' && commit()}
       />
