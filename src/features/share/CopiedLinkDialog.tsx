@@ -12,12 +12,16 @@ import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
 import { LinkField } from '#ui/sharing/LinkField.tsx'
 import { LocalLinkNotice } from '#ui/sharing/LocalLinkNotice.tsx'
 
-/** Shows a link that was copied with one click, if it works only on this computer or the browser refused to copy it. */
+/**
+ * Shows the link of a one-click "Copy link" button, which normally needs no dialog. It opens if the browser refused to
+ * copy the link, so that the user can do so by hand. If the link works only on this computer, the toast that confirms
+ * the copy also offers this dialog, which explains how to reach others.
+ */
 export function CopiedLinkDialog() {
   useEffect(() => onNavigation(closeDialog), [])
-  const reach = useLinkReach()
+  const isLocalOnly = useLinkReach().kind === 'local'
   const url = buildPublicUrl(useStore(copiedLinkStore))
-  const notice = <LocalLinkNotice startsOpen={reach.kind === 'local'} offersWebPage={false} />
+  const notice = <LocalLinkNotice startsOpen={isLocalOnly} offersWebPage={false} />
   return (
     <DialogFrame title={t('Share')} shape="small">
       <LinkField url={url} notice={notice}>

@@ -1,3 +1,7 @@
+// The Share dialog. A link carries the whole scenario and the playback position in its URL fragment, so it can get too
+// long to send. The dialog therefore also offers a file and a standalone web page, as well as slides and embed code. A
+// link's *introduction* is its optional title, note and lead-in (starting early and playing up to the position).
+
 import { dequal } from 'dequal'
 import { Check, Copy, Download, GalleryVerticalEnd, ListPlus, QrCode } from 'lucide-react'
 import { useEffect, useState } from 'react'
@@ -39,23 +43,23 @@ const SHARE_TABS = [
 ] as const
 
 /**
- * The dialog behind both `share` and `export`, which choose its first tab. Lessons and comparisons have links of
- * their own, so there it only exports.
+ * Opens under two dialog IDs, `share` and `export`, and starts on the tab with that ID. Lessons and comparisons have
+ * their own ways to share a link, so on their pages the dialog has only the export panel.
  */
 export function ShareDialog() {
   const run = useRun()
   const [tab, setTab] = useState<'share' | 'export'>(
     uiStore.getState().dialog === 'export' ? 'export' : 'share',
   )
-  const [hasLink] = useState(
+  const [hasLinkTab] = useState(
     () =>
       tab === 'share' ||
       (canOpenDialog('share') && listUiCommandStates(run).some(({ id }) => id === 'dialog.share')),
   )
   const panel = tab === 'share' ? <LinkPanel /> : <FeatureSlot name="imageExport" />
   return (
-    <DialogFrame title={hasLink ? t('Share') : t('Export')} shape={tab === 'share' ? 'small' : 'wide'}>
-      {hasLink ? (
+    <DialogFrame title={hasLinkTab ? t('Share') : t('Export')} shape={tab === 'share' ? 'small' : 'wide'}>
+      {hasLinkTab ? (
         <Tabs name={t('Share')} tabs={SHARE_TABS} open={tab} onOpen={setTab}>
           {panel}
         </Tabs>
@@ -71,6 +75,7 @@ function LinkPanel() {
   const run = useRun()
   const [fragment, setFragment] = useState<string>()
   const [draft, setDraft] = useState(NO_INTRODUCTION)
+  // Re-render when the address that `buildPublicUrl` uses changes.
   useLinkReach()
   const url = fragment && buildPublicUrl(fragment)
   const isTooLong = url !== undefined && !fitsShareUrlLimit(url)
@@ -104,12 +109,16 @@ function LinkPanel() {
   )
 }
 
-/** A hosted web page links to itself while it shows what was saved, unless the link needs an introduction of its own. */
+/**
+ * Resolves to the link's URL fragment, which normally encodes the scenario. But the app may be running as a web page
+ * that was saved with this very scenario and position, and then published. The link is then that page's own, unless it
+ * has to carry an introduction.
+ */
 async function findLinkFragment(run: Run, draft: LinkIntroductionDraft): Promise<string> {
-  const onPage = dequal(draft, NO_INTRODUCTION)
+  const pageLink = dequal(draft, NO_INTRODUCTION)
     ? await findPageScenario(await waitForScenarioToExport(run))
     : null
-  return onPage?.isSameMoment ? onPage.fragment : encodeRunLink(run, draft)
+  return pageLink?.isSameMoment ? pageLink.fragment : encodeRunLink(run, draft)
 }
 
 function getSharedTitle(run: Run, draft: LinkIntroductionDraft): string {
@@ -117,6 +126,7 @@ function getSharedTitle(run: Run, draft: LinkIntroductionDraft): string {
   return draft.title.trim() || (name === '' ? t('A Raft cluster') : formatScenarioTitle(name))
 }
 
+/** Resolves to the contents of a standalone web page that opens this scenario. */
 async function createScenarioPage(run: Run, draft: LinkIntroductionDraft): Promise<WebPageDocument> {
   return {
     title: getSharedTitle(run, draft),
@@ -125,6 +135,7 @@ async function createScenarioPage(run: Run, draft: LinkIntroductionDraft): Promi
   }
 }
 
+/** The link and the buttons below it. `url` is `undefined` while the link is being encoded. */
 function ScenarioLinkField({ url }: { url: string | undefined }) {
   const run = useRun()
   return (
@@ -161,15 +172,19 @@ const LinkLength = ({ url }: { url: string }) => (
 
 function CopyButton({ url }: { url: string | undefined }) {
   const [copiedUrl, setCopiedUrl] = useState<string | null>(null)
-  const copied = url === copiedUrl
+  const isCopied = url === copiedUrl
   const fits = fitsShareUrlLimit(url ?? '')
   const copy = async () => {
     if (url !== undefined && (await copyLink(url))) setCopiedUrl(url)
   }
+  const getLabel = () => {
+    if (isCopied) return t('Copied')
+    return fits ? t('Copy link') : t('Copy anyway')
+  }
   return (
     <Button variant={fits ? 'primary' : 'plain'} disabled={url === undefined} onClick={() => void copy()}>
-      {copied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}
-      {copied ? t('Copied') : fits ? t('Copy link') : t('Copy anyway')}
+      {isCopied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}
+      {getLabel()}
     </Button>
   )
 }

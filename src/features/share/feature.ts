@@ -11,7 +11,11 @@ const ShareDialog = lazyDialog(() => import('./ShareDialog.tsx').then((module) =
 
 const SHARING_KEYWORDS = [t('send to a friend, give to students, copy the URL')]
 
-/** Registers the dialog that shares the scenario as a link, a file, embed code or an image, and the commands that share a lesson and play a link's walkthrough. */
+/**
+ * Registers the dialog that shares the scenario as a link, a file, embed code or an image. Also registers the command
+ * that shares a lesson, and the one for a link's *walkthrough*, which plays its run from the start to the position
+ * that was shared.
+ */
 export const shareFeatureModule: FeatureModule = {
   commands: [
     { ...createDialogCommand('share', t('Share a link')), keywords: SHARING_KEYWORDS },
@@ -25,7 +29,7 @@ export const shareFeatureModule: FeatureModule = {
           notifyChunkLoadError,
         ),
     },
-    // The pages that show a lesson supply the handler and the dialog.
+    // This command has no `run` here: each page that shows a lesson supplies the handler and the dialog.
     {
       id: 'dialog.shareLesson',
       label: t('Share this lesson'),
