@@ -1,6 +1,6 @@
 import type { SlideLink } from './links.ts'
 
-/** The link in the corner of a still slide. Renders nothing without one. */
+/** The link in the corner of a printed or exported slide, which opens the live version. Renders nothing for `null`. */
 export function CornerLink({ link }: { readonly link: SlideLink | null }) {
   if (link === null) return null
   return (

@@ -1,3 +1,7 @@
+// The Print / PDF page. It draws each slide of a lesson off screen, shows copies of them on sheets of paper, and leaves
+// the rest to the browser's print dialog. The *deck* is the lesson together with the addresses that its slides link to.
+// `deck.page` is set if the lesson has been published as a web page, which the slides then link to.
+
 import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -100,7 +104,10 @@ type DeckState =
   | { readonly kind: 'failed'; readonly message: string }
   | { readonly kind: 'ready'; readonly deck: PrintedDeck }
 
-/** Prepares the slides, and starts over when the hosted copy's address changes, because their links start with it. */
+/**
+ * Prepares the slides. When the app runs on a local address, the slides link to a hosted copy of the app, whose address
+ * the user can set on this page. A change of that address therefore prepares them again.
+ */
 function usePrintedDeck(fragment: string): DeckState {
   const mainRun = useRun()
   const [state, setState] = useState<DeckState>({ kind: 'loading', done: 0 })
@@ -126,7 +133,9 @@ function startPreparingDeck(
 ): () => void {
   const controller = new AbortController()
   const { signal } = controller
-  const report = (state: DeckState) => signal.aborted || onChange(state)
+  const report = (state: DeckState) => {
+    if (!signal.aborted) onChange(state)
+  }
   const onProgress = (done: number) => report({ kind: 'loading', done })
   onProgress(0)
   prepareDeck(fragment, mainRun, { signal, onProgress }).then(report, () =>
@@ -140,7 +149,7 @@ async function prepareDeck(
   mainRun: Run,
   options: { signal: AbortSignal; onProgress: (done: number) => void },
 ): Promise<DeckState> {
-  // The page shows its progress while the pictures' code downloads.
+  // These are imported here, so that the page can already show its progress bar while the drawing code downloads.
   const [{ loadDeck }, { renderSlides }, { PrintTitleSlide }] = await Promise.all([
     import('./deck.ts'),
     import('./render-slides.tsx'),
@@ -152,7 +161,10 @@ async function prepareDeck(
   return { kind: 'ready', deck: { ...deck, slides } }
 }
 
-/** The copy has no event handlers, so its controls are only illustrations. */
+/**
+ * Clones a drawn slide for the preview. The clone has no event handlers and never changes, so its controls are taken
+ * out of the tab order, and its live regions are turned off.
+ */
 function copySlide(drawn: HTMLElement, slide: DeckSlide | null): PrintedSlide {
   const element = drawn.cloneNode(true) as HTMLElement
   for (const control of element.querySelectorAll('button, [tabindex]')) control.setAttribute('tabindex', '-1')

@@ -7,14 +7,17 @@ import { LessonSources } from '#ui/lesson/step/LessonSources.tsx'
 import type { Deck } from './deck.ts'
 import { findDeckUrl, getLessonLinkLabel } from './links.ts'
 
-/** The title slide with what paper needs in place of links: the addresses of the sources, and a QR code. */
+/**
+ * The first slide of a printed lesson. Links cannot be clicked on paper, so it spells out the addresses of the lesson's
+ * sources, and has a QR code that opens the lesson.
+ */
 export function PrintTitleSlide({ deck }: { readonly deck: Deck }) {
-  const { lesson, page } = deck
+  const { lesson, page: hostedPage } = deck
+  // A QR code is useless if the lesson can be opened only on this computer.
+  const isReachable = Boolean(hostedPage) || getLinkReach().kind !== 'local'
   return (
     <TitleSlide {...lesson} heading="h2" footnote={<LessonSources sources={lesson.sources} />}>
-      {(page || getLinkReach().kind !== 'local') && (
-        <LessonQrCode url={findDeckUrl(deck)} label={getLessonLinkLabel(deck)} />
-      )}
+      {isReachable && <LessonQrCode url={findDeckUrl(deck)} label={getLessonLinkLabel(deck)} />}
     </TitleSlide>
   )
 }
@@ -28,6 +31,7 @@ function LessonQrCode({ url, label }: { readonly url: string | null; readonly la
         {t(/* id: printHasNoQrCode */ 'This is too long for a QR code, so the title slide has none.')}
       </p>
     )
+  // `code.width` counts modules, the small squares of a QR code. The style sheet sizes the code by that count.
   return (
     <a className="print-qr-code" href={url} style={{ '--modules': code.width } as CSSProperties}>
       <svg

@@ -15,7 +15,11 @@ const EXPORT_FAILED = t(
   /* id: powerPointFailed */ 'The PowerPoint file could not be created. Check your connection and reload the page, or print the slides instead.',
 )
 
-/** The buttons of a Share dialog that save slides as PowerPoint or print them. Closing it cancels the export. */
+/**
+ * The buttons of a Share dialog that save slides as PowerPoint or print them. Closing the dialog cancels the export.
+ * `getSource` returns the URL fragment of the lesson or scenario. `hasHostedPage` says that the lesson is published as
+ * a web page, which the slides can link to even if the app runs on a local address.
+ */
 export function SlideExportPanel({ getSource, hasHostedPage }: FeatureSlotProps['slideExport']) {
   const mainRun = useRun()
   const { status, start, cancel } = useExport(EXPORT_FAILED, async (signal, onProgress) => {
@@ -24,6 +28,7 @@ export function SlideExportPanel({ getSource, hasHostedPage }: FeatureSlotProps[
       import('./export-powerpoint.tsx'),
     ])
     const deck = await loadDeck(getSource(), mainRun)
+    // A string is an error message, which `useExport` shows.
     if (typeof deck === 'string') return deck
     const file = await exportPowerPoint(deck, { signal, onProgress })
     return new File([file], `${toFileNameStem(deck.lesson.title) ?? 'lesson'}.pptx`, { type: file.type })

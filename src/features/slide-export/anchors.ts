@@ -1,8 +1,9 @@
 import { buildPublicUrl, getLinkReach } from '#services/sharing/public-address.ts'
 
 /**
- * Points the links to the app's pages in `container` at the address that others can reach, since a file would otherwise
- * get this page's. If there is no such address, they become plain text. Links to other sites stay.
+ * Prepares the links in `container` for a PDF or PowerPoint file. A link within the app (`#…`) would resolve against
+ * this page's address, which others may not be able to reach, so it is rewritten to the app's public address. If the
+ * app has no such address, the link becomes plain text. Links to other sites are left alone.
  */
 export function makeAnchorsPublic(container: ParentNode): void {
   for (const anchor of container.querySelectorAll<HTMLAnchorElement>('a[href^="#"]')) {

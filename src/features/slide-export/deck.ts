@@ -1,3 +1,6 @@
+// Loads a *deck*: a lesson that is about to be printed or saved as PowerPoint. Each step (page) of the lesson becomes
+// one slide, or two if it asks a question. A scenario that has steps is first converted to a lesson.
+
 import { BLANK_STEP, hasLink, type Lesson } from '#content/lessons/lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -15,7 +18,7 @@ export interface Deck {
   readonly lesson: Lesson
   /** The URL fragment that opens the lesson in any browser, or `null` if it has none. */
   readonly fragment: string | null
-  /** The lesson's hosted web page, which its links then lead to. */
+  /** The web page as which the lesson has been published, if any. The slides then link to that page. */
   readonly page?: HostedPage | null
   /** How the lesson may differ from what the link's author saw, or an empty string. */
   readonly notice: string
@@ -25,22 +28,25 @@ export interface Deck {
 export type DeckSlide = SlidePosition
 
 /**
- * Loads the lesson or the scenario's steps that a URL fragment names. The simulator's own address stands for the
- * scenario in `mainRun`. Resolves to an error message if there is none, and rejects if a download fails.
+ * Loads the deck for the lesson or scenario that a URL fragment names. The simulator's bare address names no scenario,
+ * and means the one that is open in `mainRun`. Resolves to an error message if there is nothing to make slides of, and
+ * rejects if a download fails.
  */
 export async function loadDeck(fragment: string, mainRun: Run): Promise<Deck | string> {
   const route = parseRoute(fragment)
   if (route.kind === 'cluster' && route.link === null) {
     // After a reload, the scenario may still be loading.
     await new Promise((resolve) => mainRun.withSettledFrame(resolve))
-    return fromScenario(mainRun.state.getState().scenario, (await getQrCodeTargetForRun(mainRun)).to)
+    const { scenario } = mainRun.state.getState()
+    const { to: scenarioFragment } = await getQrCodeTargetForRun(mainRun)
+    return fromScenario(scenario, scenarioFragment)
   }
   const content = await loadRouteContent(route)
   if (typeof content === 'string') return content
   if (content.kind === 'scenario') return fromScenario(content.scenario, fragment, content.notice)
   const { lesson, notice } = content
-  const link = hasLink(lesson) ? lessonUrlFragment(lesson.id) : null
-  return { lesson, notice, fragment: link, page: findHostedPage(lesson) }
+  const lessonFragment = hasLink(lesson) ? lessonUrlFragment(lesson.id) : null
+  return { lesson, notice, fragment: lessonFragment, page: findHostedPage(lesson) }
 }
 
 function fromScenario(scenario: Scenario, fragment: string | null, notice = ''): Deck | string {
@@ -50,7 +56,7 @@ function fromScenario(scenario: Scenario, fragment: string | null, notice = ''):
   return { lesson: { ...lesson, title: lesson.title || t('Untitled lesson') }, fragment, notice }
 }
 
-/** Adds the recap as a text step, if present mode would show it. */
+/** Appends the lesson's closing recap as a text-only step, if presenting the lesson would show a recap. */
 export function withRecapStep(lesson: Lesson): Lesson {
   const text = getRecapText(lesson)
   if (text === '') return lesson

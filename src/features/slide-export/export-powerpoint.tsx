@@ -2,7 +2,7 @@ import { parseMarkup } from '#content/narration/markup.ts'
 import { activeCatalog } from '#core/i18n/translate.ts'
 import { TitleSlide } from '#ui/lesson/layout/TitleSlide.tsx'
 import { CornerLink } from './CornerLink.tsx'
-import { type Deck, withRecapStep } from './deck.ts'
+import { type Deck, type DeckSlide, withRecapStep } from './deck.ts'
 import { findDeckLink } from './links.ts'
 import { SlideRasterizer } from './powerpoint/rasterize-slide.ts'
 import { readSlide } from './powerpoint/read-slide.ts'
@@ -10,7 +10,10 @@ import type { PowerPointSlide } from './powerpoint/shapes.ts'
 import { writePowerPoint } from './powerpoint/write-powerpoint.ts'
 import { type ExportProgress, renderSlides } from './render-slides.tsx'
 
-/** Resolves to a deck as a `.pptx` file. Rejects if that fails or is canceled. */
+/**
+ * Converts a lesson's slides to a `.pptx` file. Each slide is drawn off screen as HTML and read back as PowerPoint
+ * shapes, so that its text stays editable. Rejects if that fails or is canceled.
+ */
 export async function exportPowerPoint(deck: Deck, progress: ExportProgress): Promise<Blob> {
   const { lesson } = deck
   const rasterizer = new SlideRasterizer()
@@ -20,21 +23,16 @@ export async function exportPowerPoint(deck: Deck, progress: ExportProgress): Pr
       <CornerLink link={findDeckLink(deck)} />
     </>
   )
-  const slides = await renderSlides(
-    deck,
-    titleSlide,
-    async (element, slide): Promise<PowerPointSlide> => {
-      const { section = '', notes = '' } = (slide && withRecapStep(lesson).steps[slide.index]) ?? {}
-      return {
-        shapes: await readSlide(element, rasterizer),
-        section: section || lesson.title,
-        notes: parseMarkup(notes)
-          .map(({ text }) => text)
-          .join(''),
-      }
-    },
-    progress,
-  )
+  const convertSlide = async (element: HTMLElement, slide: DeckSlide | null): Promise<PowerPointSlide> => {
+    // `slide` is `null` for the title slide, which shows no step of the lesson.
+    const step = slide === null ? undefined : withRecapStep(lesson).steps[slide.index]
+    return {
+      shapes: await readSlide(element, rasterizer),
+      section: step?.section || lesson.title,
+      notes: toPlainText(step?.notes ?? ''),
+    }
+  }
+  const slides = await renderSlides(deck, titleSlide, convertSlide, progress)
   const file = await writePowerPoint(slides, {
     title: lesson.title,
     language: activeCatalog().locale,
@@ -43,3 +41,8 @@ export async function exportPowerPoint(deck: Deck, progress: ExportProgress): Pr
     type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
   })
 }
+
+const toPlainText = (markup: string): string =>
+  parseMarkup(markup)
+    .map(({ text }) => text)
+    .join('')

@@ -1,3 +1,7 @@
+// The links that lead from printed or exported slides back to the live lesson. They are opened from a file on someone
+// else's computer, so they need a public address, and must be short enough for PowerPoint. A `Deck` is the lesson being
+// exported. If it has been published as a web page (`deck.page`), links lead there instead of to the app.
+
 import { getStepAddress, listImages } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { lessonUrlFragment, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'
@@ -14,8 +18,10 @@ export interface SlideLink {
 }
 
 /**
- * Resolves to the best link that shows a step live and works from a file: to the step in its lesson, to the built-in
- * step that it includes, whose words may differ, or else only to its picture. Resolves to `null` if there is none.
+ * Resolves to the link for the slide of the lesson's step at `index`. It is the first usable one of these, or `null`:
+ * 1. The step itself, in this lesson.
+ * 2. The built-in step that this step was taken from, whose text may differ.
+ * 3. Only the step's simulation or experiment, without its text.
  */
 export async function findStepLink(deck: Deck, index: number): Promise<SlideLink | null> {
   const step = deck.lesson.steps[index]
@@ -33,27 +39,31 @@ export const findDeckLink = (deck: Deck): SlideLink | null =>
 
 /** Returns the URL of a deck's lesson, however long it is, or `null` if it has none that others can reach. */
 export const findDeckUrl = ({ page, fragment }: Deck): string | null =>
-  page ? buildPageUrl(page, null, FOR_AUDIENCE) : toUrl(fragment)
+  page ? buildPageUrl(page, null, URL_OPTIONS) : toUrl(fragment)
 
-/** Returns the label of a link or QR code to a deck's lesson. Only a web page has the lesson's images. */
+/** Returns the label of a link or QR code to a deck's lesson. A plain link cannot carry the lesson's images. */
 export const getLessonLinkLabel = ({ lesson, page }: Deck): string =>
   !page && listImages(lesson).length > 0 ? t('See it run (no images)') : tInContext('link', 'See it run')
 
-const FOR_AUDIENCE = { keepsLanguage: true }
+/** The links open in the language of the slides. */
+const URL_OPTIONS = { keepsLanguage: true }
 
 const createLink = (label: string, url: string | null): SlideLink | null =>
   url !== null && isUsableUrl(url) ? { label, url } : null
 
+/** Returns a fragment's public URL, or `null` if there is no fragment or the app is reachable only on this computer. */
 const toUrl = (fragment: string | null): string | null =>
-  fragment === null || getLinkReach().kind === 'local' ? null : buildPublicUrl(fragment, FOR_AUDIENCE)
+  fragment === null || getLinkReach().kind === 'local' ? null : buildPublicUrl(fragment, URL_OPTIONS)
 
+/** Returns the URL of a step within its own lesson or scenario, or `null` if the step has none. */
 function findStepUrl({ lesson, fragment, page }: Deck, index: number): string | null {
   if (page) {
-    const step = findPageStep(page, lesson, index)
-    return step === null ? null : buildPageUrl(page, step, FOR_AUDIENCE)
+    const stepKey = findPageStep(page, lesson, index)
+    return stepKey === null ? null : buildPageUrl(page, stepKey, URL_OPTIONS)
   }
   const route = parseRoute(fragment ?? '')
   if (route.kind !== 'cluster') return toUrl(lessonUrlFragment(lesson.id, getStepAddress(lesson, index)))
+  // The deck was made from a scenario. Link to its step only if the scenario is from the built-in library.
   const source = route.link?.source
   return source?.kind === 'library' ? toUrl(scenarioUrlFragment(source.id, index + 1)) : null
 }

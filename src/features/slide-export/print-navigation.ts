@@ -1,4 +1,5 @@
-// The way to the print page and back. A lesson can be printed from its editor, so its address does not say where Back leads.
+// Opens and leaves the Print / PDF page. That page's URL names the lesson, but not where the user came from, which may
+// be the lesson's editor. So opening the page is noted in session storage, and Back then uses the browser's history.
 
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { navigate, navigateBack } from '#services/routing/navigation.ts'

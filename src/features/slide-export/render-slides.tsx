@@ -1,3 +1,7 @@
+// Draws a lesson's slides off screen, for printing and for the PowerPoint export. For each slide, it simulates the
+// step's scenario up to the step's position, renders the same `Slide` component as present mode on a frozen copy of
+// that run, waits until the drawing has stopped changing, and hands the element to the caller.
+
 import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
@@ -21,10 +25,12 @@ export interface ExportProgress {
 }
 
 /**
- * Draws a deck's slides off screen in the light theme, and resolves to what `read` makes of each finished one. They
- * are drawn one at a time, because each scene can name its servers differently. Rejects if that fails or is canceled.
+ * Draws a deck's slides in the light theme, and resolves to the results of calling `read` on each. The slides are drawn
+ * one at a time, because each scenario can name its servers differently, and those names are global to the page.
+ * Rejects if drawing fails or is canceled.
  * @param titleSlide What the first slide shows.
- * @param read The element that it gets is 1280 × 720 pixels, and is removed afterward. The title slide has no `slide`.
+ * @param read Gets the drawn element, which is 1280 × 720 pixels and is removed afterward. `slide` is `null` for the
+ * title slide.
  */
 export async function renderSlides<Result>(
   deck: Deck,
@@ -37,18 +43,20 @@ export async function renderSlides<Result>(
   container.className = 'export-offscreen'
   container.inert = true
   document.body.append(container)
+  // Holds the first error from React or from a download, which the loop below then throws.
   const failure = new AbortController()
   const root = createRoot(container, { onUncaughtError: (error) => failure.abort(error) })
-  // A part that cannot be downloaded leaves a notice or a gap, which must not end up on a slide.
+  // Fail if a component's code cannot be downloaded. Otherwise, an error notice or a gap would end up on a slide.
   const onLoadError = ({ payload }: VitePreloadErrorEvent) => failure.abort(payload)
   addEventListener('vite:preloadError', onLoadError)
   const simulator = startRunToFreeze()
-  // A slide's server names also apply to the page, so a canceled one must not stay until `read` has finished.
+  // While a slide is mounted, the rest of the page uses its server names too. So on cancellation, unmount the slide at
+  // once instead of waiting for `read` to finish.
   const removeSlide = () => root.render(null)
   signal.addEventListener('abort', removeSlide)
-  const complete = withRecapStep(deck.lesson)
+  const lesson = withRecapStep(deck.lesson)
   const prepareStep = async (slide: DeckSlide): Promise<ReactNode> => {
-    const run = await freezeSlide(simulator, complete, slide)
+    const run = await freezeSlide(simulator, lesson, slide)
     const link = await findStepLink(deck, slide.index)
     signal.throwIfAborted()
     return (
@@ -61,7 +69,7 @@ export async function renderSlides<Result>(
     )
   }
   try {
-    const slides = [null, ...listDeckSlides(complete)]
+    const slides = [null, ...listDeckSlides(lesson)]
     const results: Result[] = []
     for (const [i, slide] of slides.entries()) {
       const content = slide === null ? titleSlide : await prepareStep(slide)
@@ -90,26 +98,32 @@ export async function renderSlides<Result>(
   }
 }
 
-/** A picture is measured in one frame and drawn in the next. */
+/**
+ * A slide is finished after this many animation frames without a change. One is not enough, because a picture is
+ * measured in one frame and drawn in the next.
+ */
 const QUIET_FRAMES = 2
 
 /** Resolves once a slide has its code, fonts and results, and has stopped changing. */
 async function waitUntilDrawn(container: HTMLElement, signal: AbortSignal): Promise<void> {
-  for (let quietFrames = 0, previous = ''; quietFrames < QUIET_FRAMES; ) {
+  let quietFrames = 0
+  let previousMarkup = ''
+  while (quietFrames < QUIET_FRAMES) {
     await new Promise(requestAnimationFrame)
     signal.throwIfAborted()
     const isBusy =
       hasPendingWork() || document.fonts.status === 'loading' || container.querySelector('[aria-busy=true]')
     const markup = container.innerHTML
-    quietFrames = isBusy || markup !== previous ? 0 : quietFrames + 1
-    previous = markup
+    if (isBusy || markup !== previousMarkup) quietFrames = 0
+    else quietFrames++
+    previousMarkup = markup
   }
 }
 
 const MIN_TEXT_SCALE = 0.05
 const TEXT_SCALE_FACTOR = 0.9
 
-/** Shrinks text that would scroll on screen, since paper cannot. */
+/** Shrinks overflowing text until it fits, since paper cannot scroll. Styles multiply font sizes by `--fit`. */
 function shrinkOverflowingText(container: HTMLElement): void {
   const selector = '.text-slide, .slide-words .slide-caption, .title-slide-words'
   for (const box of container.querySelectorAll<HTMLElement>(selector)) {
@@ -122,7 +136,10 @@ function shrinkOverflowingText(container: HTMLElement): void {
   }
 }
 
-/** `scrollHeight` would also count tall glyphs and a link's touch area, which stick out at any size. */
+/**
+ * Whether a box's content is too wide or too tall for it. The height is judged by the children's edges, because
+ * `scrollHeight` would also count tall glyphs and a link's touch area, which stick out at any font size.
+ */
 function overflows(box: HTMLElement): boolean {
   const getBottom = (element: Element) => Math.round(element.getBoundingClientRect().bottom)
   return (

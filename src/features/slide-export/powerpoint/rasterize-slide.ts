@@ -7,10 +7,12 @@ import type { Box } from './shapes.ts'
 const SCALE = 2
 
 /**
- * Takes pictures of slides by drawing their HTML, with the page's style sheets, inside an SVG image. `ImageRenderer`
- * cannot, because it reads only SVG, and close-ups are partly HTML.
+ * Turns the diagrams of a slide into PNG images for the PowerPoint export. It wraps the slide's HTML and the page's
+ * style sheets in an SVG image, and draws that on a canvas. The image export's `ImageRenderer` cannot be used here,
+ * because it reads only SVG elements, and some of a lesson's diagrams are partly HTML.
  */
 export class SlideRasterizer {
+  /** Caches the CSS of each `<style>` or `<link>` element, with its fonts inlined. */
   private readonly styleSheets = new Map<Element, Promise<string>>()
 
   /** Resolves to a PNG data URL of a part of a slide. Rejects if a style sheet or font cannot be downloaded. */
@@ -29,7 +31,7 @@ export class SlideRasterizer {
   }
 
   private async toSvg(slide: HTMLElement): Promise<string> {
-    // A picture's styles load with its code, so there can be more for each slide.
+    // Look for style sheets again each time, because a diagram's styles are loaded on demand, along with its code.
     const css = await Promise.all(
       [...document.querySelectorAll('style, link[rel=stylesheet]')].map((element) =>
         this.readStyleSheet(element),
@@ -53,15 +55,14 @@ export class SlideRasterizer {
 
 const FONT_URL = /url\(["']?([^"')]+\.woff2)["']?\)/g
 
-/** Resolves to the text of a style sheet with its fonts in it, because an image cannot load anything. */
+/** Resolves to the text of a style sheet with its fonts as data URLs, because an SVG image cannot load files. */
 async function inlineStyleSheet(element: Element): Promise<string> {
-  const base = element instanceof HTMLLinkElement ? element.href : null
-  let css = base === null ? element.textContent : await (await download(base)).text()
-  for (const [reference, path = ''] of css.matchAll(FONT_URL))
-    css = css.replace(
-      reference,
-      `url(${await readAsDataUrl(await download(new URL(path, base ?? location.href)))})`,
-    )
+  const sheetUrl = element instanceof HTMLLinkElement ? element.href : null
+  let css = sheetUrl === null ? element.textContent : await (await download(sheetUrl)).text()
+  for (const [reference, path = ''] of css.matchAll(FONT_URL)) {
+    const font = await download(new URL(path, sheetUrl ?? location.href))
+    css = css.replace(reference, `url(${await readAsDataUrl(font)})`)
+  }
   return css
 }
 

@@ -1,27 +1,38 @@
+// Reads a slide that has been drawn as HTML, and describes it as PowerPoint shapes. Text and tables stay editable, with
+// the positions and styles that the browser computed for them, and diagrams become pictures. As in PowerPoint, a *run*
+// here is a piece of text in one style.
+
 import { normalizeColor } from '#ui/images/svg-attributes.ts'
 import { describePicture } from './alt-text.ts'
 import type { SlideRasterizer } from './rasterize-slide.ts'
 import type { Box, Paragraph, Shape, TableShape, TextRun, TextShape } from './shapes.ts'
 
-/** What is drawn, and so becomes a picture. */
+/** Selects the diagrams, which become pictures. */
 const DRAWINGS =
   '.slide-picture, .majority-legend, .lesson-image-missing, .title-slide-picture:not(:has(img))'
+/** Selects the elements that each become a text box with a single paragraph. */
 const LINES =
   '.slide-heading, .title-slide-title, .slide-option, .lesson-sources li, .slide-position, .still-slide-link'
+/** Selects everything that becomes a shape. */
 const PARTS = `${DRAWINGS}, ${LINES}, .slide-text, .title-slide-words > p, img`
 
-/** Converts a still slide to shapes that have the same words and pictures, in the same places and sizes. */
+/** Converts a drawn slide to shapes that have the same words and pictures, in the same places and sizes. */
 export async function readSlide(slide: HTMLElement, rasterizer: SlideRasterizer): Promise<Shape[]> {
   const shapes: Shape[] = []
+  // A spacer is an invisible copy of a caption, which only reserves space.
   for (const part of slide.querySelectorAll(PARTS))
     if (part.closest('.slide-spacer') === null) shapes.push(...(await readPart(part, rasterizer)))
-  const body = shapes.find((shape): shape is TextShape => shape.kind === 'body')
-  return shapes.map((shape) => (shape.kind === 'body' && shape !== body ? { ...shape, kind: 'text' } : shape))
+  // A PowerPoint slide has only one body placeholder, so any further body text becomes an ordinary text box.
+  const firstBody = shapes.find((shape): shape is TextShape => shape.kind === 'body')
+  return shapes.map((shape) =>
+    shape.kind === 'body' && shape !== firstBody ? { ...shape, kind: 'text' } : shape,
+  )
 }
 
 async function readPart(part: Element, rasterizer: SlideRasterizer): Promise<Shape[]> {
   const box = measure(part)
-  // The picture of a text step is its text. Its image is a part of its own.
+  // A text-only slide has its text where the diagram would be, so look for text inside the part too. If that slide
+  // also has an image, `PARTS` selects the image separately.
   const text = part.matches('.slide-text') ? part : part.querySelector('.text-slide p')
   if (text !== null) return readMarkup(text, box)
   if (part instanceof HTMLImageElement)
@@ -39,34 +50,48 @@ function getLineKind(part: Element): TextShape['kind'] {
   return part.matches('[data-correct]') ? 'correct option' : 'option'
 }
 
+/** Reads an element as one paragraph. The correct option of a question gets a check mark. */
 function readLine(part: Element, kind: TextShape['kind']): TextShape {
   const mark = kind === 'correct option' ? [{ ...readTextStyle(part), text: '✓ ' }] : []
   return { kind, box: measure(part), paragraphs: [{ runs: [...mark, ...readRuns(part)] }] }
 }
 
-/** Reads what `MarkupText` has rendered. A table or code is a shape of its own, and the text between them is another. */
-function readMarkup(container: Element, room: Box): Shape[] {
-  const groups: Node[][] = []
-  for (const node of container.childNodes) {
-    const last = groups.at(-1)
-    if (last === undefined || standsAlone(node) || standsAlone(last[0])) groups.push([node])
-    else last.push(node)
-  }
+/**
+ * Reads a lesson's formatted text, as the `MarkupText` component has rendered it. Each table and code block becomes a
+ * shape, and so does each stretch of text between them. A stretch of text extends down to the next shape, or to the
+ * bottom of `bounds`.
+ */
+function readMarkup(container: Element, bounds: Box): Shape[] {
+  const groups = groupNodesByShape(container)
   const { x, width } = measure(container)
   const isCentered = getComputedStyle(container).textAlign === 'center'
-  const tops = groups.map(([first]) => measure(isBlock(first) || standsAlone(first) ? first : container).y)
+  const tops = groups.map(([first]) => {
+    const startsWithBlock = isBlock(first) || isTableOrCode(first)
+    return measure(startsWithBlock ? first : container).y
+  })
   return groups.map((nodes, i) => {
     const [first] = nodes
-    if (standsAlone(first))
+    if (isTableOrCode(first))
       return first.matches('.markup-table') ? readTable(first) : readPlainText(first, 'code')
-    const y = tops[i] ?? room.y
-    const height = (tops[i + 1] ?? room.y + room.height) - y
+    const y = tops[i] ?? bounds.y
+    const height = (tops[i + 1] ?? bounds.y + bounds.height) - y
     const paragraphs = readParagraphs(nodes).map((paragraph) => ({ ...paragraph, isCentered }))
     return { kind: 'body', box: { x, y, width, height }, paragraphs }
   })
 }
 
-const standsAlone = (node: Node | undefined): node is Element =>
+/** Splits an element's children into groups: each table or code block alone, and the nodes between them together. */
+function groupNodesByShape(container: Element): Node[][] {
+  const groups: Node[][] = []
+  for (const node of container.childNodes) {
+    const lastGroup = groups.at(-1)
+    if (lastGroup === undefined || isTableOrCode(node) || isTableOrCode(lastGroup[0])) groups.push([node])
+    else lastGroup.push(node)
+  }
+  return groups
+}
+
+const isTableOrCode = (node: Node | undefined): node is Element =>
   node instanceof Element && node.matches('.markup-table, .markup-code-block')
 
 const isBlock = (node: Node | undefined): node is Element =>
@@ -74,30 +99,39 @@ const isBlock = (node: Node | undefined): node is Element =>
 
 function readParagraphs(nodes: readonly Node[]): Paragraph[] {
   // The first paragraph has no element of its own.
-  const lead = nodes.filter((node) => !isBlock(node)).flatMap(readRuns)
-  const blocks = nodes
+  const leadingRuns = readInlineRuns(nodes)
+  const paragraphs = nodes
     .filter(isBlock)
     .flatMap((block) =>
       block.matches('.markup-list') ? [...block.querySelectorAll('.markup-listitem')] : block,
     )
-    .map((block): Paragraph => {
-      const own = [...block.childNodes].filter((node) => !isBlock(node)).flatMap(readRuns)
-      return {
-        runs: own.map((run, i) => (i === 0 ? { ...run, text: run.text.trimStart() } : run)),
-        spaceBefore: Number.parseFloat(getComputedStyle(block).marginTop),
-        ...(block.matches('.markup-listitem') && { list: readListStyle(block) }),
-      }
-    })
-  return lead.length === 0 ? blocks : [{ runs: lead }, ...blocks]
+    .map(readParagraph)
+  return leadingRuns.length === 0 ? paragraphs : [{ runs: leadingRuns }, ...paragraphs]
 }
+
+/** Reads a paragraph or a list item, without any list that is nested in it. */
+function readParagraph(block: Element): Paragraph {
+  const runs = readInlineRuns([...block.childNodes])
+  return {
+    runs: runs.map((run, i) => (i === 0 ? { ...run, text: run.text.trimStart() } : run)),
+    spaceBefore: Number.parseFloat(getComputedStyle(block).marginTop),
+    ...(block.matches('.markup-listitem') && { list: readListStyle(block) }),
+  }
+}
+
+const readInlineRuns = (nodes: readonly Node[]): TextRun[] =>
+  nodes.filter((node) => !isBlock(node)).flatMap(readRuns)
 
 function readListStyle(item: Element): NonNullable<Paragraph['list']> {
   const { display, paddingLeft } = getComputedStyle(item)
   const hasMarker = display === 'list-item' || getComputedStyle(item, '::before').content !== 'none'
+  const markerKind = item.matches('[data-ordered] > *') ? 'number' : 'bullet'
+  const isNested = item.matches('.markup-listitem *')
+  const textLeft = measure(item).x + Number.parseFloat(paddingLeft)
   return {
-    marker: !hasMarker ? 'none' : item.matches('[data-ordered] > *') ? 'number' : 'bullet',
-    level: item.matches('.markup-listitem *') ? 1 : 0,
-    indent: measure(item).x + Number.parseFloat(paddingLeft) - measure(item.closest('p') ?? item).x,
+    marker: hasMarker ? markerKind : 'none',
+    level: isNested ? 1 : 0,
+    indent: textLeft - measure(item.closest('p') ?? item).x,
   }
 }
 
@@ -110,11 +144,13 @@ function readPlainText(element: Element, kind: TextShape['kind']): TextShape {
 
 function readTable(table: Element): TableShape {
   const rows = [...table.children]
-  const longest = rows.reduce((a, b) => (b.children.length > a.children.length ? b : a))
+  const longestRow = rows.reduce((longest, row) =>
+    row.children.length > longest.children.length ? row : longest,
+  )
   return {
     kind: 'table',
     box: measure(table),
-    columnWidths: [...longest.children].map((cell) => measure(cell).width),
+    columnWidths: [...longestRow.children].map((cell) => measure(cell).width),
     rows: rows.map((row) => ({ height: measure(row).height, cells: [...row.children].map(readRuns) })),
   }
 }
@@ -132,9 +168,11 @@ const MIN_BOLD_WEIGHT = 600
 
 function readTextStyle(element: Element): Omit<TextRun, 'text'> {
   const { fontSize, fontWeight, fontStyle, color } = getComputedStyle(element)
+  // Text in the slide's default color gets no color of its own, so that it follows the presentation's theme.
+  const hasDefaultColor = color === getComputedStyle(getSlide(element)).color
   return {
     fontSize: Number.parseFloat(fontSize),
-    color: color === getComputedStyle(getSlide(element)).color ? undefined : normalizeColor(color)[0],
+    color: hasDefaultColor ? undefined : normalizeColor(color)[0],
     isBold: Number(fontWeight) >= MIN_BOLD_WEIGHT,
     isItalic: fontStyle === 'italic',
     isCode: element.closest('code') !== null,

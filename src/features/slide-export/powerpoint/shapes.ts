@@ -33,6 +33,7 @@ export interface Paragraph {
 
 /** Editable text. `title` and `body` are placeholders, which PowerPoint's outline view and screen readers rely on. */
 export interface TextShape {
+  /** An `option` is one of a question's possible answers, and `position` says where the slide is in the lesson. */
   readonly kind: 'title' | 'body' | 'text' | 'code' | 'option' | 'correct option' | 'position'
   readonly box: Box
   readonly paragraphs: readonly Paragraph[]

@@ -1,3 +1,7 @@
+// Writes slides, given as lists of shapes, to a PowerPoint file with the PptxGenJS library. Shapes are measured in CSS
+// pixels, while the library takes positions in inches and text sizes in points. As in PowerPoint, a *run* is a piece of
+// text in one style, and a *placeholder* is the title or body box that a slide inherits from its layout.
+
 import PptxGenJS from 'pptxgenjs'
 import { repairPackage } from './repair-package.ts'
 import type { Box, Paragraph, PowerPointSlide, Shape, TableShape, TextRun, TextShape } from './shapes.ts'
@@ -8,6 +12,8 @@ const FONT = 'Arial'
 const CODE_FONT = 'Courier New'
 const PIXELS_PER_INCH = 96
 const POINTS_PER_PIXEL = 72 / PIXELS_PER_INCH
+/** PowerPoint's name for the text color of the presentation's theme. */
+const THEME_TEXT_COLOR = 'tx1'
 
 /**
  * Resolves to the bytes of a 16:9 `.pptx` file.
@@ -25,16 +31,18 @@ export async function writePowerPoint(
     title: 'Title and text',
     objects: [definePlaceholder('title'), definePlaceholder('body')],
   })
-  const sections: string[] = []
+  const sectionTitles: string[] = []
+  let sectionTitle = ''
   for (const [i, { shapes, section, notes }] of slides.entries()) {
     if (section !== slides[i - 1]?.section) {
-      // The library finds a section by its title.
-      sections.push(sections.includes(section) ? `${section} (${sections.length + 1})` : section)
-      pptx.addSection({ title: sections.at(-1) ?? '' })
+      // The library finds a section by its title, so a repeated title gets a number to make it unique.
+      sectionTitle = sectionTitles.includes(section) ? `${section} (${sectionTitles.length + 1})` : section
+      sectionTitles.push(sectionTitle)
+      pptx.addSection({ title: sectionTitle })
     }
     const slide = pptx.addSlide({
       masterName: shapes.some(({ kind }) => kind === 'body') ? 'Title and text' : 'Title only',
-      sectionTitle: sections.at(-1) ?? '',
+      sectionTitle,
     })
     for (const shape of shapes) addShape(slide, shape)
     slide.addNotes(notes)
@@ -43,6 +51,7 @@ export async function writePowerPoint(
   return repairPackage(file, slides, language)
 }
 
+/** The layouts' default boxes and styles. `repairPackage` then moves each slide's placeholders to their own boxes. */
 const PLACEHOLDERS = {
   title: {
     ...toPosition({ x: 52, y: 16, width: 1176, height: 80 }),
@@ -62,7 +71,7 @@ function definePlaceholder(type: 'title' | 'body') {
     align: 'left',
     margin: 0,
     fit: 'shrink',
-    color: 'tx1',
+    color: THEME_TEXT_COLOR,
   } as const
   return { placeholder: { options, text: '' } }
 }
@@ -83,24 +92,25 @@ function addShape(slide: PptxGenJS.Slide, shape: Shape): void {
   if (shape.kind === 'picture') slide.addImage({ ...frame, data: shape.dataUrl, altText: shape.altText })
   else if (shape.kind === 'table') addTable(slide, shape)
   else {
-    // The library writes into the options that it is given.
+    // Copy the style, because the library modifies the options that it is given.
     const style = structuredClone(TEXT_STYLES[shape.kind])
     slide.addText(shape.paragraphs.flatMap(toTextProps), { ...frame, margin: 0, fit: 'shrink', ...style })
   }
 }
 
 function addTable(slide: PptxGenJS.Slide, { box, columnWidths, rows }: TableShape): void {
-  const none = { type: 'none' } as const
+  const noLine = { type: 'none' } as const
+  // Margins and borders are listed as top, right, bottom, left. The gap is a third of the header row's height.
   const columnGap = (rows[0]?.height ?? 0) / 3 / PIXELS_PER_INCH
   const cells = rows.map((row) =>
-    // PowerPoint rejects a row that is shorter than the others.
+    // Give every row a cell for each column, because PowerPoint rejects a row that is shorter than the others.
     columnWidths.map(
       (_, i): PptxGenJS.TableCell => ({
         text: toTextProps({ runs: row.cells[i] ?? [] }),
         options: {
           margin: [0, columnGap, 0, 0],
           valign: 'middle',
-          border: [none, none, { pt: 1, color: 'dfe3ea' }, none],
+          border: [noLine, noLine, { pt: 1, color: 'dfe3ea' }, noLine],
         },
       }),
     ),
@@ -113,33 +123,36 @@ function addTable(slide: PptxGenJS.Slide, { box, columnWidths, rows }: TableShap
   })
 }
 
-/** An item without a marker gets a no-break space, because only an item with one can be indented. */
+/** A list item needs a marker in order to be indented, so an unmarked item gets a no-break space as its marker. */
 const MARKERS = { number: { type: 'number' }, bullet: {}, none: { characterCode: '00A0' } } as const
 
-/** The library takes a paragraph's style from its first run, and ends it after a run with `breakLine`. */
+/**
+ * Converts a paragraph to the library's flat list of runs. The library takes a paragraph's style from its first run,
+ * and ends the paragraph after a run with `breakLine`.
+ */
 function toTextProps(
   { runs, list, spaceBefore = 0, isCentered }: Paragraph,
-  index = 0,
+  paragraphIndex = 0,
 ): PptxGenJS.TextProps[] {
   const paragraphStyle = {
-    paraSpaceBefore: index === 0 ? 0 : spaceBefore * POINTS_PER_PIXEL,
+    paraSpaceBefore: paragraphIndex === 0 ? 0 : spaceBefore * POINTS_PER_PIXEL,
     ...(list && {
-      // The library indents once for each level.
+      // The library applies the indent once for each level, so divide the total among the levels.
       bullet: { ...MARKERS[list.marker], indent: (list.indent * POINTS_PER_PIXEL) / (list.level + 1) },
       indentLevel: list.level,
     }),
   }
-  const filled = runs.filter(({ text }) => text !== '')
-  if (filled.length === 0)
+  const nonEmptyRuns = runs.filter(({ text }) => text !== '')
+  if (nonEmptyRuns.length === 0)
     return [{ text: '', options: { ...(runs[0] && toRunStyle(runs[0])), breakLine: true } }]
-  return filled.map((run, i) => ({
+  return nonEmptyRuns.map((run, i) => ({
     text: run.text,
     options: {
       ...(i === 0 && paragraphStyle),
-      // A run with another alignment would start a paragraph.
+      // Align every run, because the library starts a new paragraph wherever the alignment changes.
       ...(isCentered && { align: 'center' }),
       ...toRunStyle(run),
-      breakLine: i === filled.length - 1,
+      breakLine: i === nonEmptyRuns.length - 1,
     },
   }))
 }
@@ -152,15 +165,18 @@ const toRunStyle = ({
   isCode,
   url = '',
 }: TextRun): PptxGenJS.TextPropsOptions => ({
-  // PowerPoint rejects text below one point.
-  fontSize: Math.max(1, Math.round(fontSize * POINTS_PER_PIXEL * 2) / 2),
-  color: color?.slice(1) ?? 'tx1',
+  fontSize: toFontPoints(fontSize),
+  color: color?.slice(1) ?? THEME_TEXT_COLOR,
   ...(isBold && { bold: true }),
   ...(isItalic && { italic: true }),
   ...(isCode && { fontFace: CODE_FONT }),
   ...(isUsableUrl(url) && { hyperlink: { url } }),
 })
 
+/** Converts a font size to points, rounded to half a point. PowerPoint rejects text below one point. */
+const toFontPoints = (pixels: number): number => Math.max(1, Math.round(pixels * POINTS_PER_PIXEL * 2) / 2)
+
+/** Converts a box in pixels to the library's position in inches. */
 function toPosition({ x, y, width, height }: Box) {
   return {
     x: x / PIXELS_PER_INCH,
