@@ -1,3 +1,7 @@
+// The "Ask about this moment" panel: questions about the cluster at the current playback position, such as "Who can
+// win an election now?". A question is answered by simulating possible futures from that position. The panel reads the
+// cluster's state from the `Frame`, the snapshot that is on screen.
+
 import { Check, ChevronRight, Play, X } from 'lucide-react'
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
@@ -20,7 +24,7 @@ import { t } from '#core/i18n/translate.ts'
 import { isSamePayload } from '#core/raft/model/commands.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
-import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
@@ -41,10 +45,7 @@ import {
 } from './ask-store.ts'
 import './ask-panel.css'
 
-/**
- * Offers questions about the current cluster state, such as who can win an election, and answers them by
- * simulating possible futures.
- */
+/** Lists the questions about the whole cluster, and those about one log entry that the user selects. */
 export function ClusterQuestionsPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const selectedEntry = useStore(getClusterQuestionsStore(useRun()), ({ entry }) => entry)
@@ -88,6 +89,7 @@ export function ClusterQuestionsPanel() {
   )
 }
 
+/** A question that expands to show its answer. `entry` is `null` for a question about the whole cluster. */
 function QuestionRow({
   topic,
   entry,
@@ -99,7 +101,8 @@ function QuestionRow({
 }) {
   const run = useRun()
   const { answer } = useStore(getClusterQuestionsStore(run))
-  // The time can change without a new frame, so listen to the player.
+  // The question collapses as soon as the playback time changes. The time can change without a new frame, so this
+  // subscribes to the player's clock.
   const subscribe = useCallback((onChange: () => void) => run.player.onTick(onChange), [run])
   const isOpen = useSyncExternalStore(subscribe, () => getExpandedQuestion(run) === topic)
   return (
@@ -149,25 +152,32 @@ function formatEntryOption({ index, term, command }: LogEntry): string {
 
 /** Returns the distinct entries of all logs, sorted by index and then term. */
 function listDistinctEntries({ servers }: Frame): readonly LogEntry[] {
-  const found: LogEntry[] = []
-  for (const item of servers.flatMap(({ entries }) => entries))
-    if (!found.some((other) => isSameEntry(other, item))) found.push(item)
-  return found.sort((a, b) => a.index - b.index || a.term - b.term)
+  const distinct: LogEntry[] = []
+  for (const entry of servers.flatMap(({ entries }) => entries))
+    if (!includesEntry(distinct, entry)) distinct.push(entry)
+  return distinct.sort((a, b) => a.index - b.index || a.term - b.term)
 }
 
 /** Picks the first entry that is neither committed nor on every server, or else the last entry. */
-const pickDefaultEntry = ({ committed, servers }: Frame, entries: readonly LogEntry[]): LogEntry | null =>
-  entries.find((item) => item.index > committed && !servers.every((server) => storesEntry(server, item))) ??
-  entries.at(-1) ??
-  null
+function pickDefaultEntry({ committed, servers }: Frame, entries: readonly LogEntry[]): LogEntry | null {
+  const isOnEveryServer = (entry: LogEntry) => servers.every((server) => includesEntry(server.entries, entry))
+  const firstAtRisk = entries.find((entry) => entry.index > committed && !isOnEveryServer(entry))
+  return firstAtRisk ?? entries.at(-1) ?? null
+}
 
-const storesEntry = ({ entries }: ServerViewModel, item: LogEntry): boolean =>
-  entries.some((other) => isSameEntry(other, item))
+const includesEntry = (entries: readonly LogEntry[], entry: LogEntry): boolean =>
+  entries.some((candidate) => isSameEntry(candidate, entry))
 
-const isSameEntry = (a: LogEntry, b: LogEntryRef | null): boolean =>
-  a.index === b?.index && a.term === b.term && isSamePayload(a.command, b.command ?? a.command)
+/**
+ * Whether `reference` refers to `entry`. Index and term normally suffice (§5.3), but a deliberate bug can violate Log
+ * Matching, so the commands are compared too if the reference has one.
+ */
+function isSameEntry(entry: LogEntry, reference: LogEntryRef | null): boolean {
+  if (reference === null || entry.index !== reference.index || entry.term !== reference.term) return false
+  return isSamePayload(entry.command, reference.command ?? entry.command)
+}
 
-/** Dialog with questions about the current cluster state. In present mode, it opens beside the ring. */
+/** Dialog with questions about the current cluster state. In present mode, it opens beside the servers. */
 export function ClusterQuestionsDialog() {
   const presenting = useUiState(isPresenting)
   return (
@@ -198,19 +208,21 @@ interface TextAnswerProps {
   readonly answer: Exclude<ClusterQuestionResult, { kind: 'winners' | 'election' }>
 }
 
+/** An answer in prose, with the number of runs simulated and a button that plays an example, if one was found. */
 function TextAnswer({ description, answer }: TextAnswerProps) {
   const run = useRun()
-  const { tried } = answer
+  const simulatedRunCount = answer.tried
   const example = answer.kind === 'loss' ? answer.lossExample : answer.recoveryPlan
   const { reasons, rule } = description
+  const isProgressImpossible = answer.kind === 'progress' && answer.isRuledOut
   return (
     <div className="ask-panel-answer" ref={revealQuestion}>
       <p>
         <b>{description.answer}</b> {joinSentences(...reasons)}{' '}
         {rule !== null && <PaperSectionLink rule={rule} />}
       </p>
-      {answer.kind === 'progress' && answer.isRuledOut && <FeatureSlot name="quorumLossActions" />}
-      {tried > 0 && (
+      {isProgressImpossible && <FeatureSlot name="quorumLossActions" />}
+      {simulatedRunCount > 0 && (
         <p className="ask-panel-footer">
           {example !== null && (
             <Button
@@ -221,36 +233,40 @@ function TextAnswer({ description, answer }: TextAnswerProps) {
               {t('Show example')}
             </Button>
           )}
-          <span>{formatSimulatedRunCount(tried)}</span>
+          <span>{formatSimulatedRunCount(simulatedRunCount)}</span>
         </p>
       )}
     </div>
   )
 }
 
+/** Lists for each server whether it would win an election that it started now. */
 function WinnersAnswer({ electionForecasts }: { electionForecasts: readonly ElectionForecast[] }) {
   const run = useRun()
-  const tried = electionForecasts.filter(
+  const simulatedForecasts = electionForecasts.filter(
     ({ noElectionReason }) => noElectionReason !== 'down' && noElectionReason !== 'paused',
   )
+  const isWinningImpossible = electionForecasts.every(({ isRuledOut }) => isRuledOut)
   return (
     <div className="ask-panel-answer" ref={revealQuestion}>
       <p>
         <b>{describeElectionWinners(electionForecasts)}</b>
       </p>
       <ul className="ask-panel-servers">
-        {electionForecasts.map((candidacy) => {
-          const { server, wins, noElectionReason } = candidacy
+        {electionForecasts.map((forecast) => {
+          const { server, wins, noElectionReason } = forecast
           const name = formatServerName(server)
+          // A server that `waits` times out but declines to become a candidate, which the user can watch too.
+          const canWatch = noElectionReason === null || noElectionReason === 'waits'
           return (
             <li key={server}>
               <span className={wins ? 'ask-panel-mark good' : 'ask-panel-mark'}>
                 {wins ? <Check aria-hidden="true" /> : <X aria-hidden="true" />}
               </span>
               <span>
-                <b>{name}</b> {describeElectionForecast(candidacy)}
+                <b>{name}</b> {describeElectionForecast(forecast)}
               </span>
-              {(noElectionReason === null || noElectionReason === 'waits') && (
+              {canWatch && (
                 <Button
                   small
                   variant="quiet"
@@ -264,9 +280,9 @@ function WinnersAnswer({ electionForecasts }: { electionForecasts: readonly Elec
           )
         })}
       </ul>
-      {electionForecasts.every(({ isRuledOut }) => isRuledOut) && <FeatureSlot name="quorumLossActions" />}
+      {isWinningImpossible && <FeatureSlot name="quorumLossActions" />}
       <p className="ask-panel-footer">
-        <span>{formatSimulatedRunCount(tried.length)}</span>
+        <span>{formatSimulatedRunCount(simulatedForecasts.length)}</span>
       </p>
     </div>
   )

@@ -1,3 +1,7 @@
+// The state and actions of the "Ask about this moment" panel. The user expands one question at a time, and the run's
+// worker answers it by simulating possible futures from the current playback position. An example from an answer can
+// be played beside the actual run, in the *What if* view.
+
 import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.ts'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { ForkedSimulationScript } from '#analysis/ask/forked-simulation.ts'
@@ -28,27 +32,32 @@ export type ClusterQuestionResult =
 
 /** The cluster question that the user has expanded, and its answer. */
 interface ClusterQuestionsState {
+  /** The question that was asked last, or `null` if there is none or the user has collapsed it. */
   readonly topic: ClusterQuestionTopic | null
   /** The selected log entry, or `null` until the user selects one. */
   readonly entry: LogEntryRef | null
   /** The answer to the expanded question, or `null` until it has been computed. */
   readonly answer: ClusterQuestionResult | null
-  /** The scenario that was open when the question was asked. */
-  readonly scenario: Scenario | null
-  readonly eventCount: number
-  /** The playback time at which the question was asked, in µs. */
-  readonly now: number
+  /** Where the question was asked, or `null` until playback has come to a stop there. */
+  readonly askedAt: QuestionPosition | null
   /** Incremented for each question, so that an answer to an earlier one can be discarded. */
   readonly requestId: number
+}
+
+/** The playback position to which an answer applies. */
+interface QuestionPosition {
+  readonly scenario: Scenario
+  /** The number of events that had been simulated. */
+  readonly eventCount: number
+  /** The playback time, in µs. */
+  readonly now: number
 }
 
 const INITIAL_STATE: ClusterQuestionsState = {
   topic: null,
   entry: null,
   answer: null,
-  scenario: null,
-  eventCount: 0,
-  now: 0,
+  askedAt: null,
   requestId: 0,
 }
 
@@ -57,13 +66,18 @@ export const getClusterQuestionsStore = memoizePerRun(() =>
   createErrorIsolatingStore<ClusterQuestionsState>(INITIAL_STATE),
 )
 
-/** Returns the expanded question, if any. An answer is valid only at the position where it was computed. */
+/**
+ * Returns the expanded question, or `null` if there is none. An answer is valid only at the position where it was
+ * computed, so a question counts as collapsed at any other position, and after an edit of the scenario.
+ */
 export function getExpandedQuestion(run: Run): ClusterQuestionTopic | null {
-  const { topic, scenario, eventCount, now } = getClusterQuestionsStore(run).getState()
-  const shown = run.state.getState()
-  const isHere =
-    scenario === shown.scenario && eventCount === shown.frame?.eventCount && now === run.player.now
-  return scenario === null || isHere ? topic : null
+  const { topic, askedAt } = getClusterQuestionsStore(run).getState()
+  return askedAt === null || isAtPosition(run, askedAt) ? topic : null
+}
+
+function isAtPosition(run: Run, { scenario, eventCount, now }: QuestionPosition): boolean {
+  const current = run.state.getState()
+  return scenario === current.scenario && eventCount === current.frame?.eventCount && now === run.player.now
 }
 
 /** Selects the log entry to ask about. If a question about an entry is expanded, answers it again. */
@@ -79,6 +93,7 @@ export const collapseClusterQuestion = (run: Run): void =>
 
 /**
  * Pauses playback, answers a question about the cluster, and stores the answer unless it has been superseded.
+ * @param entry The entry that a `loss` or `commit` question is about. The other questions ignore it.
  */
 export async function submitClusterQuestion(
   run: Run,
@@ -89,11 +104,12 @@ export async function submitClusterQuestion(
   const store = getClusterQuestionsStore(run)
   const requestId = store.getState().requestId + 1
   const isCurrent = () => store.getState().requestId === requestId && store.getState().topic !== null
-  store.setState({ topic, answer: null, scenario: null, requestId })
+  store.setState({ topic, answer: null, askedAt: null, requestId })
+  // Wait for any pending seek, so that the question is about the position at which playback stops.
   await run.player.settled()
   const { frame, scenario } = run.state.getState()
   if (frame === null || !isCurrent()) return
-  store.setState({ scenario, eventCount: frame.eventCount, now: run.player.now })
+  store.setState({ askedAt: { scenario, eventCount: frame.eventCount, now: run.player.now } })
   const answer = await computeAnswer(run, topic, entry)
   if (isCurrent()) store.setState({ answer })
 }
@@ -105,8 +121,8 @@ async function computeAnswer(
 ): Promise<ClusterQuestionResult | null> {
   const position = toRunPosition(getViewStateToSave(run))
   if (topic === 'winners') {
-    const found = await run.request({ kind: 'winners', position })
-    return found && { kind: 'winners', ...found }
+    const forecasts = await run.request({ kind: 'winners', position })
+    return forecasts && { kind: 'winners', ...forecasts }
   }
   if (topic === 'progress') return queryFutures(run, { kind: 'progress' })
   return entry && queryFutures(run, { kind: topic, entry })
@@ -115,7 +131,10 @@ async function computeAnswer(
 const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterQuestionAnswer | null> =>
   run.request({ kind: 'futures', position: toRunPosition(getViewStateToSave(run)), asked })
 
-/** Shows the run side by side with an alternative future, in which the given interventions happen next. */
+/**
+ * Shows the run side by side with an alternative future. The alternative keeps the interventions (crashes, partitions
+ * and so on) that have already happened, and replaces the later ones with `script`.
+ */
 export function openWhatIfScriptComparison(
   run: Run,
   { script, until }: ForkedSimulationScript,
@@ -123,8 +142,8 @@ export function openWhatIfScriptComparison(
 ): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null) return
-  const past = scenario.script.slice(0, frame.scriptDone)
-  const future = { ...scenario, script: [...past, ...script], steps: [] }
+  const pastScript = scenario.script.slice(0, frame.scriptDone)
+  const future = { ...scenario, script: [...pastScript, ...script], steps: [] }
   startComparison({ scenario: future, title, until })
 }
 

@@ -22,9 +22,11 @@ export const clusterQuestionsFeatureModule: FeatureModule = {
       import('./ClusterQuestionsPanel.tsx').then((module) => module.ClusterQuestionsPanel),
     ),
   },
+  // While the questions are visible, a click on a log entry selects it as the entry to ask about. Returning true
+  // prevents the click's usual effect. Runs of a program that the user wrote keep the usual effect.
   onLogEntryClick(run, entry) {
     if (run.hasProgram || !isClusterQuestionsPanelVisible(run)) return false
-    // The visible panel has already loaded this module.
+    // The dynamic import keeps the store out of the startup bundle. The visible panel has already downloaded it.
     trackWork(import('./ask-store.ts')).then(
       ({ selectLogEntryForQuestion }) => selectLogEntryForQuestion(run, entry),
       notifyChunkLoadError,
@@ -36,6 +38,7 @@ export const clusterQuestionsFeatureModule: FeatureModule = {
 /** Whether the Inspect tab currently shows the questions about the cluster. */
 function isClusterQuestionsPanelVisible(run: Run): boolean {
   const { panel } = uiStore.getState()
+  // The details panel shows the questions while nothing is selected.
   const isChosen = panel === 'ask' || (panel === 'details' && run.state.getState().selection === null)
   return isChosen && isDebuggerOpen(run) && !isPresenting() && activeComparison() === null
 }
