@@ -1,3 +1,6 @@
+// The bar below an experiment's results, with which the user changes its conditions. An experiment compares several
+// variants of a scenario, called series, and simulates each of them with many seeds.
+
 import { minIndex, range } from 'd3-array'
 import { SlidersHorizontal } from 'lucide-react'
 import { micros, millis } from '#core/base/ids.ts'
@@ -14,7 +17,7 @@ interface Props {
   readonly definition: ExperimentDefinition
 }
 
-/** The sliders of the open experiment, and its progress. Every change runs it again. */
+/** The sliders of the open experiment, and its progress. Every change restarts the experiment. */
 export function ExperimentControls({ definition }: Props) {
   return (
     <section className="experiment-controls" aria-label={t('Setup')}>
@@ -44,38 +47,46 @@ export const SetupButton = ({
   </Button>
 )
 
+/** Message loss is stored in parts per million. */
+const PPM_PER_PERCENT = 10_000
+
+// The values that the sliders snap to: latency in µs, loss from 0% to 50%, and commands per second.
 const LATENCY_STOPS = [0.2, 0.5, ...range(1, 10), 10, 12, 15, 20, 25, 30, 40, 50, 75, 100].map(millis)
-const LOSS_STOPS = range(0, 51).map((percent) => percent * 10_000)
+const LOSS_STOPS = range(0, 51).map((percent) => percent * PPM_PER_PERCENT)
 const CLIENT_RATE_STOPS = [0, 1, 2, 5, 10, 20, 30, 50, 75, 100, 150, 200]
 
-/** Sliders for the conditions that all series share. */
+/** Sliders for the conditions that all series share. A setting that differs between the series has no slider. */
 function SettingSliders({ definition }: Props) {
   const { latencyMin, latencyMax, loss, clientRate } = definition.scenario.settings
   const varied = listVariedKeys(definition.vary)
   const change = (settings: Partial<Settings>) => setExperiment(withSettings(definition, settings))
+  const variesLatency = varied.has('latencyMin') || varied.has('latencyMax')
+  // If the servers are placed in sites (data centers), the latencies between the sites apply instead of this setting.
+  const showsLatency = !variesLatency && !startsWithSites(definition.scenario)
+  const involvesCommands = METRICS[definition.metric].needsCommands || clientRate > 0
+  // The latency slider moves both ends of the range, and keeps the distance between them.
+  const latencySpread = Math.abs(latencyMax - latencyMin)
   return (
     <>
-      {!varied.has('latencyMin') && !varied.has('latencyMax') && !startsWithSites(definition.scenario) && (
+      {showsLatency && (
         <Slider
           label={t('One-way latency')}
           text={`${latencyMin / 1000}–${latencyMax / 1000} ms`}
           stops={LATENCY_STOPS}
           value={latencyMin}
-          onChange={(min) =>
-            change({ latencyMin: micros(min), latencyMax: micros(min + Math.abs(latencyMax - latencyMin)) })
-          }
+          onChange={(min) => change({ latencyMin: micros(min), latencyMax: micros(min + latencySpread) })}
         />
       )}
       {!varied.has('loss') && (
         <Slider
           label={t('Message loss')}
-          text={`${loss / 10_000}%`}
+          text={`${loss / PPM_PER_PERCENT}%`}
           stops={LOSS_STOPS}
           value={loss}
           onChange={(next) => change({ loss: next })}
         />
       )}
-      {!varied.has('clientRate') && (METRICS[definition.metric].needsCommands || clientRate > 0) && (
+      {!varied.has('clientRate') && involvesCommands && (
         <Slider
           label={t('Steady commands')}
           text={t('{count} per second', { count: clientRate })}
@@ -99,6 +110,7 @@ interface SliderProps {
 }
 
 function Slider({ label, text, stops, value, onChange }: SliderProps) {
+  const nearestStopIndex = minIndex(stops, (stop) => Math.abs(stop - value))
   return (
     <label className="experiment-slider">
       {label} <span aria-hidden="true">{text}</span>
@@ -106,7 +118,7 @@ function Slider({ label, text, stops, value, onChange }: SliderProps) {
         type="range"
         min={0}
         max={stops.length - 1}
-        value={minIndex(stops, (stop) => Math.abs(stop - value))}
+        value={nearestStopIndex}
         aria-valuetext={text}
         onChange={({ currentTarget }) => onChange(stops[currentTarget.valueAsNumber] ?? value)}
       />
@@ -114,6 +126,7 @@ function Slider({ label, text, stops, value, onChange }: SliderProps) {
   )
 }
 
+/** Shows how many of the `total` runs have completed, with a button to cancel or resume the rest. */
 function Progress({ total }: { total: number }) {
   const status = useExperimentState((state) => state.status)
   const completed = useExperimentState((state) => state.completed)

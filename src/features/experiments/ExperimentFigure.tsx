@@ -18,19 +18,29 @@ const WIDTH_PX = 650
 const HEIGHT_PX = 300
 const FONT_SIZE_PX = 12
 
-/** The plot and table of an experiment, without controls, for an exported slide or the speaker window. */
+type Outcome =
+  | { readonly kind: 'measured'; readonly results: ExperimentResults }
+  | { readonly kind: 'failed'; readonly message: string }
+
+/**
+ * Runs an experiment and shows its plot and table without controls, for an exported slide or the speaker window.
+ * `source` is the ID of a built-in experiment, or an experiment encoded as in a link.
+ */
 export function ExperimentFigure({ source }: FeatureSlotProps['experimentFigure']) {
-  const [outcome, setOutcome] = useState<ExperimentResults | string | null>(null)
+  const [outcome, setOutcome] = useState<Outcome | null>(null)
 
   useEffect(() => {
-    const closed = new AbortController()
-    void measureInTurn(source, closed.signal).then((settled) => closed.signal.aborted || setOutcome(settled))
-    return () => closed.abort()
+    const controller = new AbortController()
+    void enqueueExperiment(source, controller.signal).then((result) => {
+      if (!controller.signal.aborted) setOutcome(result)
+    })
+    return () => controller.abort()
   }, [source])
   if (outcome === null) return <p aria-busy="true">{t('Running the experiment…')}</p>
-  if (typeof outcome === 'string') return <p role="alert">{outcome}</p>
-  const data = toPlotData(outcome)
-  const { runs, limit } = outcome.experiment
+  if (outcome.kind === 'failed') return <p role="alert">{outcome.message}</p>
+  const { results } = outcome
+  const data = toPlotData(results)
+  const { runs, limit } = results.experiment
   return (
     <figure className="experiment-still">
       <svg
@@ -40,7 +50,7 @@ export function ExperimentFigure({ source }: FeatureSlotProps['experimentFigure'
       >
         <PlotDrawing layout={layOutPlot(data, WIDTH_PX, HEIGHT_PX, FONT_SIZE_PX)} />
       </svg>
-      <ResultsTable results={outcome} />
+      <ResultsTable results={results} />
       <figcaption className="experiment-footnote">
         {t('Runs per series: {runs}. Time limit: {limit} ms.', {
           runs: formatInteger(runs),
@@ -51,20 +61,20 @@ export function ExperimentFigure({ source }: FeatureSlotProps['experimentFigure'
   )
 }
 
+/** Resolves when every experiment that a figure has requested so far has ended. */
 let queue: Promise<unknown> = Promise.resolve()
 
-/**
- * Runs an experiment after those requested earlier, because each one occupies every worker. Resolves to an error
- * message for the user if it fails.
- */
-function measureInTurn(source: string, signal: AbortSignal): Promise<ExperimentResults | string> {
-  const measure = async () => {
+/** Runs an experiment after those requested earlier, because each one occupies every worker. Never rejects. */
+function enqueueExperiment(source: string, signal: AbortSignal): Promise<Outcome> {
+  const measure = async (): Promise<Outcome> => {
     const definition = await loadExperimentSource(source)
     const experiment = resolveExperiment(definition)
     const measurements = await runExperiment(experiment, { signal, onProgress() {} })
-    return { definition, experiment, measurements }
+    return { kind: 'measured', results: { definition, experiment, measurements } }
   }
-  const outcome = queue.then(measure).catch(getErrorMessage)
+  const outcome = queue
+    .then(measure)
+    .catch((error): Outcome => ({ kind: 'failed', message: getErrorMessage(error) }))
   queue = outcome
   return outcome
 }

@@ -12,9 +12,13 @@ import type { ExperimentDefinition } from './model/definition.ts'
 import { withOriginalSettings } from './state/edits.ts'
 import { findUneditedBuiltIn } from './state/persistence.ts'
 
-/** Links to the built-in experiments, marking the one that `definition` came from, and opens the user's own. */
+/**
+ * The sidebar of the Experiments page: a link to each built-in experiment, and a button that opens an experiment file.
+ * `definition` is the open experiment, whose link is marked as the current one.
+ */
 export function ExperimentList({ definition }: { definition: ExperimentDefinition }) {
   const openFile = useFilePicker()
+  // Ignore changes made with the sliders, so that a built-in experiment stays marked while the user adjusts it.
   const current = findUneditedBuiltIn(withOriginalSettings(definition))
   return (
     <nav className="experiment-list" aria-label={t('Experiments')}>
@@ -38,6 +42,7 @@ export function ExperimentList({ definition }: { definition: ExperimentDefinitio
   )
 }
 
+/** Offers for download any experiments that an earlier version of the app left in the browser's storage. */
 function Drafts() {
   const [drafts] = useState(listExperimentDrafts)
   if (drafts.length === 0) return null

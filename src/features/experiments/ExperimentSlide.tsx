@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
-
 import type { FeatureSlotProps } from '#ui/extensions/registry.ts'
 import { ExperimentControls, SetupButton } from './ExperimentControls.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
@@ -11,11 +10,16 @@ import { useExperimentState } from './state/store.ts'
 import './experiments.css'
 import './experiment-step.css'
 
-/** An experiment as one step of a lesson. The presenter can move the sliders, which does not change the lesson. */
+/**
+ * Runs an experiment and shows its results as one page of a lesson. The presenter can move the sliders, which does not
+ * change the lesson. `source` is the ID of a built-in experiment, or an experiment encoded as in a link.
+ */
 export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimentView']) {
   const { definition, error } = useExperimentFromSource(source)
   const presenting = useUiState(isPresenting)
   const [showsControls, setShowsControls] = useState(false)
+  // The controls have a run count of their own, except in present mode, which hides it.
+  const showsRunCount = presenting || !showsControls
   return (
     <div className="experiments experiment-slide" data-presenting={presenting || undefined}>
       {error !== null && (
@@ -32,7 +36,7 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
             {showsControls && <ExperimentControls definition={definition} />}
           </div>
           <section className="experiment-presenter presenter-only" aria-label={t('Experiment')}>
-            {(presenting || !showsControls) && <RunCount total={definition.runs * definition.vary.length} />}
+            {showsRunCount && <RunCount total={definition.runs * definition.vary.length} />}
             <SetupButton isPressed={showsControls} onChange={setShowsControls} />
           </section>
         </>
@@ -41,7 +45,10 @@ export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimen
   )
 }
 
-/** Keeps a worker ready for the experiments of a lecture. Rendering it also downloads `ExperimentSlide`. */
+/**
+ * Prepares for the experiments of a lecture, and draws nothing. It keeps a worker running while it is mounted. Since it
+ * shares this lazily loaded module with `ExperimentSlide`, rendering it also downloads that component ahead of time.
+ */
 export function ExperimentPreloader() {
   useEffect(reserveTrialWorker, [])
   return null

@@ -36,7 +36,8 @@ import { encodeExperimentSource, useRoutedExperiment } from './state/persistence
 import { experimentStore, useExperimentState } from './state/store.ts'
 import './experiments.css'
 
-const BINDINGS: readonly ViewCommandHandler[] = [
+/** The handlers of the commands that are available only while this page is shown. */
+const COMMAND_HANDLERS: readonly ViewCommandHandler[] = [
   { id: 'experiment.share', run: () => void copyExperimentLink() },
   { id: 'experiment.lesson', run: () => void addExperimentToLesson(null) },
   ...EXPORT_FORMATS.map((format) => ({
@@ -53,23 +54,24 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
   const definition = useExperimentState((state) => state.definition)
   const presenting = useUiState(isPresenting)
   const isBlank = useUiState(isScreenBlank)
-  const [presentsControls, setPresentsControls] = useState(false)
+  const [showsControlsWhilePresenting, setShowsControlsWhilePresenting] = useState(false)
   const openFile = useContext(FileOpenerContext)
   const openInSimulator = useOpenInSimulator()
-  const watch = (scenario: Scenario) => {
+  const watchRun = (scenario: Scenario) => {
     openInSimulator(scenario)
-    // The first step says what is measured, and Next plays the run.
+    // Start paused, so that the user can read the scenario's first page, which says what is measured. Its Next button
+    // plays the run.
     pausePlayback(run)
   }
   const panes = useRef<HTMLDivElement>(null)
-  // The sliders keep the series, so they change only with the experiment.
+  // Scroll to the top when another experiment opens, because on a small screen the list of experiments is below the
+  // results. The effect depends on the list of series, which a slider leaves alone, so a slider does not scroll.
   const series = definition?.vary
   useEffect(() => {
-    // On a small screen, the list from which it was chosen is below the results.
     if (series !== undefined && panes.current !== null) panes.current.scrollTop = 0
   }, [series])
   useRoutedExperiment(route)
-  useKeyboardCommands({ only: ['presentation.toggle', 'dialog.qrCode'], bindings: BINDINGS })
+  useKeyboardCommands({ only: ['presentation.toggle', 'dialog.qrCode'], bindings: COMMAND_HANDLERS })
   useFocusRecovery()
   usePageTitle(t('Experiments'))
   return (
@@ -77,14 +79,14 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
       {presenting ? <ToastRegion /> : <ExperimentsHeader />}
       {definition !== null && (
         <div className="experiment-panes" ref={panes}>
-          <ResultsView definition={definition} onWatch={watch} />
-          {(!presenting || presentsControls) && <ExperimentControls definition={definition} />}
+          <ResultsView definition={definition} onWatch={watchRun} />
+          {(!presenting || showsControlsWhilePresenting) && <ExperimentControls definition={definition} />}
           {!presenting && <ExperimentList definition={definition} />}
         </div>
       )}
       {presenting && (
         <footer className="experiment-presenter">
-          <SetupButton isPressed={presentsControls} onChange={setPresentsControls} />
+          <SetupButton isPressed={showsControlsWhilePresenting} onChange={setShowsControlsWhilePresenting} />
           <CommandButton command="presentation.toggle" variant="quiet" label={t('Leave present mode')}>
             <X aria-hidden="true" />
           </CommandButton>
@@ -114,6 +116,7 @@ function ExperimentsHeader() {
   )
 }
 
+/** Copies a link to the open experiment. If the experiment is too large for a link, offers to save a file instead. */
 async function copyExperimentLink(): Promise<void> {
   const { definition } = experimentStore.getState()
   if (definition === null) return

@@ -2,7 +2,10 @@ import { t } from '#core/i18n/translate.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyComponent, lazyPane } from '#ui/lazy/lazy-component.tsx'
 
-/** Registers the commands of experiments. The page supplies their handlers, and is loaded on demand. */
+/**
+ * Registers the commands of the Experiments page, and the components that show an experiment inside a lesson. The
+ * commands have no handlers here: the page, which is loaded on demand, supplies them while it is shown.
+ */
 export const experimentsFeatureModule: FeatureModule = {
   commands: [
     { id: 'experiment.share', label: t('Copy a link to the experiment'), keywords: [t('share')] },

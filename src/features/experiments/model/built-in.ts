@@ -1,9 +1,13 @@
+// The experiments that the Experiments page lists. Each one names a scenario, the variants of it to compare (`vary`,
+// one per series of the plot), the metric to measure, the number of runs per series, and each run's time limit.
+
 import { type BuiltInExperimentId, EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
-import { clientId, millis, serverId } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import { msg } from '#core/i18n/translate.ts'
 import { buildScenario, type ScenarioOptions } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import {
   crashServer,
   cutLink,
@@ -12,15 +16,19 @@ import {
 } from '#core/simulation/model/script-builders.ts'
 import type { ExperimentDefinition, Variation } from './definition.ts'
 
-/** An experiment that ships with Whitewater. Its title, labels and scenario are stored in English (see stored-text.ts). */
+/** An experiment that ships with Whitewater. Its title and labels are stored in English and translated for display. */
 export interface BuiltInExperiment extends ExperimentDefinition {
-  /** Never change it, because links and lessons refer to it. */
+  /** Never change an ID, because links and lessons refer to it. */
   readonly id: string
-  /** What the results show, as long as the experiment is not edited. The tests check each claim. */
+  /** What the results show, as long as the experiment is not edited. The tests check each statement in it. */
   readonly finding: string
 }
 
+/** Returns the `id`, `title` and `finding` of an experiment. */
 const withSummary = (id: BuiltInExperimentId) => ({ id, ...EXPERIMENT_SUMMARIES[id] })
+
+/** Message loss is stored in parts per million. */
+const PPM_PER_PERCENT = 10_000
 
 const FIVE_EMPTY_LOGS = ['', '', '', '', '']
 
@@ -69,6 +77,7 @@ export const figure16Variation = (min: number, max: number): Variation => ({
   },
 })
 
+/** The options shared by the experiments that measure how long it takes to replace a crashed leader. */
 const FAILOVER = {
   scenario: FIGURE_16_SCENARIO,
   metric: 'time-without-leader',
@@ -78,6 +87,7 @@ const FAILOVER = {
   randomizeLastIntervention: true,
 } as const
 
+/** The defaults of the other experiments, which plot their series side by side. */
 const SHORT_RUNS = {
   plot: 'sweep',
   runs: 200,
@@ -93,11 +103,17 @@ const FLAKY_LINKS = [1, 2, 3, 4].map((from) =>
     kind: 'SetLink',
     from: serverId(from),
     to: serverId(5),
-    settings: { latencyMin: millis(10), latencyMax: millis(20), loss: 700_000, duplicate: 0, reorder: 0 },
+    settings: {
+      latencyMin: millis(10),
+      latencyMax: millis(20),
+      loss: 70 * PPM_PER_PERCENT,
+      duplicate: 0,
+      reorder: 0,
+    },
   }),
 )
 
-/** More commands than one AppendEntries per round trip can carry. */
+/** Compares batching and pipelining under more commands than one AppendEntries per round trip can carry. */
 const HEAVY_LOAD = {
   ...SHORT_RUNS,
   scenario: ledByS1(msg('Heavy load, two entries per message'), {
@@ -115,7 +131,7 @@ const HEAVY_LOAD = {
 
 const { layout: REGIONS } = SITE_PRESETS.threeRegions
 
-/** One server per region. The timeouts exceed the longest round trip, so the leader stays and nothing is sent twice. */
+/** One server per region. The timeouts exceed the longest round trip, so there are no elections and no retries. */
 const THREE_REGIONS = ledByS1(
   msg('Three regions, with the client in Virginia'),
   {
@@ -130,7 +146,7 @@ const THREE_REGIONS = ledByS1(
       scriptItemAtMs(0, { kind: 'SetSites', ...REGIONS }),
       scriptItemAtMs(0, {
         kind: 'PlaceClient',
-        client: clientId(12),
+        client: WORKLOAD_CLIENT_ID,
         place: { kind: 'site', site: 'Virginia' },
       }),
     ],
@@ -173,7 +189,7 @@ export const BUILT_IN_EXPERIMENTS: readonly BuiltInExperiment[] = [
     metric: 'commands-answered',
     vary: [0, 1, 5, 10, 20, 30].map((percent) => ({
       label: `${percent}%`,
-      settings: { loss: percent * 10_000 },
+      settings: { loss: percent * PPM_PER_PERCENT },
     })),
   },
   {

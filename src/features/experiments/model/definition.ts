@@ -1,3 +1,6 @@
+// An experiment compares variants of one scenario, called series, by simulating each with many seeds. This file defines
+// the form in which users write an experiment, and expands that form into one complete, validated scenario per series.
+
 import { type ServerId, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -24,10 +27,12 @@ export interface ExperimentDefinition extends Omit<Experiment, 'series' | 'origi
   readonly title: string
   readonly scenario: Scenario
   /**
-   * The earlier values of the settings that were changed after the script was written. They tell which server was
-   * the leader at each intervention.
+   * The original values of any settings that were changed after the scenario's script was written. A run with these
+   * values shows which server was the leader at each scripted intervention, so that a crash of the leader, for example,
+   * can still be aimed at the leader under the new settings.
    */
   readonly originalSettings?: Partial<Settings>
+  /** One variation per series. */
   readonly vary: readonly Variation[]
   /** Whether the results are shown as one cumulative curve per series, or with the series side by side. */
   readonly plot: 'distribution' | 'sweep'
@@ -52,6 +57,15 @@ export class InvalidExperimentError extends Error {}
  */
 export function resolveExperiment(definition: ExperimentDefinition): Experiment {
   const { metric, runs, limit, randomizeLastIntervention, scenario, vary } = definition
+  assertNotTooLong(definition)
+  assertScriptEndsInTime(definition)
+  const series = vary.map((variation) => buildSeries(scenario, variation))
+  if (METRICS[metric].needsCommands) assertAllSendCommands(series)
+  const original = { ...scenario, settings: { ...scenario.settings, ...definition.originalSettings } }
+  return { metric, runs, limit, randomizeLastIntervention, series, original }
+}
+
+function assertNotTooLong({ vary, runs, limit }: ExperimentDefinition): void {
   const seconds = Math.ceil((vary.length * runs * limit) / 1_000_000)
   if (seconds > MAX_TOTAL_SECONDS)
     throw new InvalidExperimentError(
@@ -60,6 +74,9 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
         { seconds, limit: MAX_TOTAL_SECONDS },
       ),
     )
+}
+
+function assertScriptEndsInTime({ scenario, limit }: ExperimentDefinition): void {
   const lastAt = scenario.script.at(-1)?.at ?? 0
   if (lastAt > limit)
     throw new InvalidExperimentError(
@@ -70,8 +87,10 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
         },
       ),
     )
-  const series = vary.map((variation) => buildSeries(scenario, variation))
-  const idle = series.find((each) => METRICS[metric].needsCommands && !sendsCommands(each.scenario))
+}
+
+function assertAllSendCommands(series: readonly ExperimentSeries[]): void {
+  const idle = series.find(({ scenario }) => !sendsCommands(scenario))
   if (idle !== undefined)
     throw new InvalidExperimentError(
       t(
@@ -79,8 +98,6 @@ export function resolveExperiment(definition: ExperimentDefinition): Experiment 
         { label: translateStoredName(idle.label) },
       ),
     )
-  const original = { ...scenario, settings: { ...scenario.settings, ...definition.originalSettings } }
-  return { metric, runs, limit, randomizeLastIntervention, series, original }
 }
 
 /** Whether a client sends any command in the scenario. */
@@ -90,14 +107,15 @@ const sendsCommands = ({ settings, script }: Scenario): boolean =>
     ({ act }) => act.kind === 'Command' || (act.kind === 'Change' && (act.settings.clientRate ?? 0) > 0),
   )
 
+/** Applies one variation to the `base` scenario, and validates the result. */
 function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
   const { label, servers = base.servers, leader, settings } = variation
-  const invalid = (reason: string) =>
+  const invalidSeriesError = (reason: string) =>
     new InvalidExperimentError(
       joinSentences(t('The series “{label}” is invalid.', { label: translateStoredName(label) }), reason),
     )
   if (leader !== undefined && leader > servers)
-    throw invalid(
+    throw invalidSeriesError(
       t(
         '{server} cannot be the leader of a cluster of {servers, plural, one {# server} other {# servers}}.',
         {
@@ -107,30 +125,33 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
       ),
     )
   const initial = resizeInitialState(base.initial, servers)
-  const read = validateScenario({
+  const validation = validateScenario({
     ...base,
     servers,
     initial: leader === undefined ? initial : withInitialLeader(initial, servers, leader),
     script: servers < base.servers ? base.script.filter((item) => !isLinkBeyond(item, servers)) : base.script,
     settings: { ...base.settings, ...settings },
-    // The steps and the selection may refer to servers that a smaller cluster lacks.
+    // Drop the selection and the explanatory steps, which may refer to servers that a smaller cluster lacks.
     view: { ...base.view, selection: null },
     steps: [],
   })
-  if (!read.ok) throw invalid(read.sentence)
-  return { label, scenario: read.scenario }
+  if (!validation.ok) throw invalidSeriesError(validation.sentence)
+  return { label, scenario: validation.scenario }
 }
 
 /** Whether an intervention only changes a link that a cluster of this size does not have. */
 const isLinkBeyond = ({ act }: ScriptItem, servers: number): boolean =>
   'from' in act && 'to' in act && Math.max(act.from, act.to) > servers
 
-/** Drops the last servers, or adds followers that start like the last one. */
+/**
+ * Fits the servers' initial states to a cluster of another size: drops the last servers, or adds followers that start
+ * like the last one. Returns `null` if the scenario specifies no initial states.
+ */
 function resizeInitialState(initial: Scenario['initial'], servers: number): Scenario['initial'] {
   const last = initial?.at(-1)
   if (initial === null || last === undefined) return null
-  const { name: _name, isDown: _isDown, ...added } = asFollower(last)
-  return Array.from({ length: servers }, (_, i) => initial[i] ?? added)
+  const { name: _name, isDown: _isDown, ...addedFollower } = asFollower(last)
+  return Array.from({ length: servers }, (_, i) => initial[i] ?? addedFollower)
 }
 
 const asFollower = ({ isLeader: _, ...follower }: InitialServerState): InitialServerState => follower

@@ -1,4 +1,6 @@
-// The JSON format of experiments, which docs/experiments.md describes. A link holds the same JSON, compressed.
+// Reads and writes experiments as JSON files, in the format that docs/experiments.md describes. A link holds the same
+// JSON, compressed. A file has one `scenario`, a list `vary` that says how each series of the plot differs from that
+// scenario, and options such as the `metric` to measure.
 
 import { MAX_SERVERS, millis } from '#core/base/ids.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
@@ -30,7 +32,10 @@ import {
 import { METRICS, type MetricId } from './metrics.ts'
 
 const MAX_LABEL_LENGTH = 40
+/** The letter that marks the content of a link as an experiment. */
 const LINK_PREFIX = 'e'
+const DEFAULT_RUNS = 1000
+const DEFAULT_LIMIT_MS = 10_000
 
 const boundedTextCodec = (min: number, max: number) =>
   stringCodec(
@@ -53,6 +58,7 @@ const VARIATION_CODECS = {
   leader: integerCodec(1, MAX_SERVERS),
 }
 
+/** The object type whose fields have the types that `Codecs` validate. */
 type Decoded<Codecs> = { [Name in keyof Codecs]: Codecs[Name] extends Codec<infer T> ? T : never }
 
 function fail(sentence: string): never {
@@ -71,20 +77,23 @@ export function parseExperimentFile(
   const { scenario: source, vary, originalSettings = {}, ...options } = parseJsonObject(text)
   const issue = validateFields(options, OPTION_CODECS, ['metric'])
   if (issue !== null) fail(joinSentences(t('The experiment is invalid.'), formatValidationIssue(issue)))
-  const given = options as Partial<Decoded<typeof OPTION_CODECS>> & { metric: MetricId }
-  const { title = '', metric, runs = 1000, limitMs = 10_000, randomizeLastIntervention = false } = given
+  const validOptions = options as Partial<Decoded<typeof OPTION_CODECS>> & { metric: MetricId }
+  const {
+    title = '',
+    metric,
+    runs = DEFAULT_RUNS,
+    limitMs = DEFAULT_LIMIT_MS,
+    randomizeLastIntervention = false,
+  } = validOptions
   if (!Array.isArray(vary) || vary.length === 0 || vary.length > MAX_SERIES)
     fail(t('"vary" must list 1 to {limit} series.', { limit: MAX_SERIES }))
   const scenario = readScenario(source, findScenario)
-  if (
-    !isJsonObject(originalSettings) ||
-    SCENARIO_FIELD_CODECS.settings.validate({ ...scenario.settings, ...originalSettings }) !== null
-  )
+  if (!isJsonObject(originalSettings) || validateSettingOverrides(scenario, originalSettings) !== null)
     fail(t('"originalSettings" must be a JSON object of valid settings.'))
   return {
     title: sanitizeDisplayName(title),
     metric,
-    plot: given.plot ?? 'distribution',
+    plot: validOptions.plot ?? 'distribution',
     runs,
     limit: millis(limitMs),
     randomizeLastIntervention,
@@ -105,6 +114,11 @@ function parseJsonObject(text: string) {
   return isJsonObject(json) ? json : fail(t('This file is not an experiment: it is not a JSON object.'))
 }
 
+/** Returns what is wrong with the scenario's settings once `overrides` are applied, or `null` if they are valid. */
+const validateSettingOverrides = ({ settings }: Scenario, overrides: object) =>
+  SCENARIO_FIELD_CODECS.settings.validate({ ...settings, ...overrides })
+
+/** Reads the `scenario` field, which is the name of a built-in scenario or the contents of a scenario file. */
 function readScenario(value: unknown, findScenario: (id: string) => Scenario | undefined): Scenario {
   if (typeof value === 'string')
     return (
@@ -117,25 +131,25 @@ function readScenario(value: unknown, findScenario: (id: string) => Scenario | u
     )
   if (!isJsonObject(value))
     fail(t('"scenario" must be the name of a built-in scenario or the contents of a scenario file.'))
-  const read = scenarioFromJson(value)
-  return read.ok ? read.scenario : fail(joinSentences(t('The scenario is invalid.'), read.sentence))
+  const parsed = scenarioFromJson(value)
+  return parsed.ok ? parsed.scenario : fail(joinSentences(t('The scenario is invalid.'), parsed.sentence))
 }
 
+/** Reads one item of `vary`. `position` counts from 1, and names the series in error messages. */
 function readVariation(value: unknown, position: number, base: Scenario): Variation {
   if (!isJsonObject(value)) fail(t('Series {position} must be a JSON object.', { position }))
   const { settings = {}, ...fields } = value
   if (!isJsonObject(settings))
     fail(t('The settings of series {position} must be a JSON object.', { position }))
   const issue =
-    validateFields(fields, VARIATION_CODECS, ['label']) ??
-    SCENARIO_FIELD_CODECS.settings.validate({ ...base.settings, ...settings })
+    validateFields(fields, VARIATION_CODECS, ['label']) ?? validateSettingOverrides(base, settings)
   if (issue !== null)
     fail(joinSentences(t('Series {position} is invalid.', { position }), formatValidationIssue(issue)))
   const variation = value as unknown as Variation
   return { ...variation, label: sanitizeDisplayName(variation.label) || t('Series {position}', { position }) }
 }
 
-/** Formats an experiment as a self-contained file. The scenario's steps are left out, since no run uses them. */
+/** Formats an experiment as a self-contained file, without the scenario's explanatory steps, which no run uses. */
 export function serializeExperiment(definition: ExperimentDefinition, indent = 2): string {
   const { title, metric, plot, runs, limit, randomizeLastIntervention, vary, originalSettings } = definition
   const scenario: unknown = JSON.parse(
@@ -155,8 +169,9 @@ export function serializeExperiment(definition: ExperimentDefinition, indent = 2
 export async function encodeExperimentLink(definition: ExperimentDefinition): Promise<string | null> {
   const payload = new ByteWriter().text(serializeExperiment(definition, 0)).toBytes()
   const fragment = await encodeUrlFragment(LINK_PREFIX, payload)
+  // The decoder enforces the size limits, so try it. It returns a string, the reason, if it fails.
   const canBeDecoded = typeof (await decodeUrlFragment(LINK_PREFIX, fragment)) !== 'string'
-  return canBeDecoded ? fragment.slice(1) : null
+  return canBeDecoded ? fragment.slice('#'.length) : null
 }
 
 /**
@@ -178,6 +193,7 @@ export async function decodeExperimentLink(encoded: string): Promise<ExperimentD
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
   }
+  // The link failed to decode for another reason, or its bytes are not text.
   return fail(
     t(
       /* id: noSuchExperiment */ 'There is no experiment at this address. It may have been typed or copied incorrectly.',

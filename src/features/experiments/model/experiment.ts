@@ -1,6 +1,11 @@
+// An experiment in the form in which it is run, and the statistics of its results. It has several series, each a
+// variant of one scenario, and simulates each series once per seed. A scenario's script lists its interventions: timed
+// outside actions, such as crashes and partitions.
+
 import type { Micros } from '#core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { followLeader } from './follow-leader.ts'
 import type { Measurement, MetricId } from './metrics.ts'
 
@@ -21,16 +26,17 @@ export interface Experiment {
   readonly original?: Scenario
 }
 
-/** One value of whatever an experiment varies. */
+/** One of the variants that an experiment compares, such as "5 servers". */
 export interface ExperimentSeries {
   readonly label: string
   readonly scenario: Scenario
 }
 
-/** The distribution of a series, in its metric's unit. It includes the unfinished runs. */
+/** The distribution of a series, in its metric's unit. The statistics include the unfinished runs. */
 export interface SeriesSummary {
   readonly label: string
   readonly runs: number
+  /** The number of runs that were stopped before the metric had a final value. */
   readonly unfinished: number
   readonly median: number
   readonly mean: number
@@ -38,12 +44,15 @@ export interface SeriesSummary {
   readonly max: number
 }
 
-/** Returns the seed of one run (0-based). Every series uses the same seeds, counting up from the scenario's own. */
+/**
+ * Returns the seed of one run (0-based). Every series uses the same seeds, which count up from the scenario's own and
+ * wrap around at 32 bits.
+ */
 export const getRunSeed = ({ seed }: Scenario, run: number): number => (seed + run) >>> 0
 
 /**
- * Returns the scenario of one run (0-based) of a series, which replays that run when opened. It may simulate
- * the run up to its last intervention.
+ * Returns the scenario of one run (0-based) of a series, which replays that run when opened. This can be slow:
+ * to find out which server leads at each intervention, it may simulate the run up to the last one.
  */
 export function buildRunScenario(
   experiment: Experiment,
@@ -52,25 +61,39 @@ export function buildRunScenario(
 ): Scenario {
   const { original, limit, randomizeLastIntervention } = experiment
   const seeded = { ...scenario, seed: getRunSeed(scenario, run), steps: [] }
-  const last = scenario.script.at(-1)
-  if (last === undefined) return seeded
+  if (scenario.script.length === 0) return seeded
   const script = original === undefined ? [...scenario.script] : followLeader(original, seeded, limit)
-  if (randomizeLastIntervention) {
-    const { heartbeatInterval } = scenario.settings
-    const delay = randomIntBetween(seeded.seed, RandomPurpose.Experiment, 0, 0, 0, heartbeatInterval - 1)
-    const item = script.pop() ?? last
-    script.push({ ...item, at: (item.at + delay) as Micros })
-  }
-  return { ...seeded, script }
+  return { ...seeded, script: randomizeLastIntervention ? delayLastIntervention(script, seeded) : script }
+}
+
+/** Delays the script's last item by less than one heartbeat interval. The run's seed determines the delay. */
+function delayLastIntervention(
+  script: readonly ScriptItem[],
+  { seed, settings }: Scenario,
+): readonly ScriptItem[] {
+  const last = script.at(-1)
+  if (last === undefined) return script
+  const stream = 0
+  const drawNumber = 0
+  const delay = randomIntBetween(
+    seed,
+    RandomPurpose.Experiment,
+    stream,
+    drawNumber,
+    0,
+    settings.heartbeatInterval - 1,
+  )
+  return [...script.slice(0, -1), { ...last, at: (last.at + delay) as Micros }]
 }
 
 /**
  * Returns the index of the run at a quantile (0 to 1) of the values. It uses the nearest-rank method, so that
- * every percentile is the value of an actual run.
+ * every percentile is the value of an actual run. Like `findIndex`, it returns -1 if there are no runs.
  */
 export function findRunAtQuantile(measurements: readonly Measurement[], quantile: number): number {
   const ranked = measurements.map(({ value }, run) => ({ value, run })).sort((a, b) => a.value - b.value)
-  return ranked[Math.max(0, Math.ceil(quantile * ranked.length) - 1)]?.run ?? -1
+  const rank = Math.max(1, Math.ceil(quantile * ranked.length))
+  return ranked[rank - 1]?.run ?? -1
 }
 
 /** Summarizes the measurements of a series. The statistics are NaN if there are none. */

@@ -9,8 +9,9 @@ import { formatMetricValue, METRIC_TEXT } from './metric-text.ts'
 import type { Measurement } from './metrics.ts'
 
 /**
- * Returns the scenario that replays one run (0-based) of an experiment. It has one step where the
- * measurement starts and one where it ends.
+ * Returns the scenario that opens when the user picks one run (0-based) of an experiment to watch. The scenario replays
+ * that run, and has two steps, or pages of explanation. The first appears where the measurement starts and defines the
+ * metric. The second appears where the measurement ends and states the result.
  */
 export function explainRun(
   experiment: Experiment,
@@ -20,7 +21,11 @@ export function explainRun(
 ): Scenario {
   const { name, definition } = METRIC_TEXT[experiment.metric]
   const formattedValue = formatMetricValue(experiment.metric, value)
-  const result = isFinished
+  const startText = joinSentences(
+    t(/* id: measurementStarts */ 'The measurement starts here. **{metric}.**', { metric: name }),
+    definition,
+  )
+  const endText = isFinished
     ? t(/* id: measurementEnds */ 'The measurement ends here. {metric}: **{value}**.', {
         metric: name,
         value: formattedValue,
@@ -29,7 +34,7 @@ export function explainRun(
         metric: name,
         value: formattedValue,
       })
-  const step = (at: Micros, text: string): ScenarioStep => ({
+  const createStep = (at: Micros, text: string): ScenarioStep => ({
     ...afterEventsAt(at),
     text,
     targets: [],
@@ -45,15 +50,6 @@ export function explainRun(
       value: formattedValue,
     }).slice(0, MAX_SCENARIO_NAME_LENGTH),
     view: { ...afterEventsAt(from), selection: null },
-    steps: [
-      step(
-        from,
-        joinSentences(
-          t(/* id: measurementStarts */ 'The measurement starts here. **{metric}.**', { metric: name }),
-          definition,
-        ),
-      ),
-      step(until, result),
-    ],
+    steps: [createStep(from, startText), createStep(until, endText)],
   }
 }

@@ -1,9 +1,12 @@
+// Figure 16 of the Raft paper (§9.3) plots how long a cluster takes to replace a crashed leader. When an experiment
+// reproduces it, the results show the paper's numbers beside ours, and explain why they differ.
+
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { FIGURE_16_SCENARIO } from './built-in.ts'
 import type { ExperimentDefinition } from './definition.ts'
 
-/** The figures that the text of §9.3 gives, by range of election timeouts in milliseconds. */
+/** The results that the text of §9.3 gives, by range of election timeouts in milliseconds. */
 const PAPER_RESULTS: Readonly<Record<string, string>> = {
   '150-150': t('over 10,000 ms'),
   '150-155': t('median 287 ms'),
@@ -17,11 +20,12 @@ export const isFigure16Setup = ({ metric, scenario }: ExperimentDefinition): boo
   scenario.name === FIGURE_16_SCENARIO.name &&
   scenario.script.length === FIGURE_16_SCENARIO.script.length
 
-/** Returns what the paper reports for a series of a Figure 16 setup, or `null` if it gives no figure. */
-export const findPaperResult = ({ servers, settings }: Scenario): string | null =>
-  (servers === FIGURE_16_SCENARIO.servers &&
-    PAPER_RESULTS[`${settings.electionTimeoutMin / 1000}-${settings.electionTimeoutMax / 1000}`]) ||
-  null
+/** Returns what the paper reports for a series of a Figure 16 setup, or `null` if it reports nothing. */
+export function findPaperResult({ servers, settings }: Scenario): string | null {
+  if (servers !== FIGURE_16_SCENARIO.servers) return null
+  const timeoutRangeMs = `${settings.electionTimeoutMin / 1000}-${settings.electionTimeoutMax / 1000}`
+  return PAPER_RESULTS[timeoutRangeMs] ?? null
+}
 
 /** Explains how our setup differs from the paper's, in paragraphs. docs/experiments.md has the measurements. */
 export const FIGURE_16_NOTES: readonly string[] = [

@@ -1,5 +1,6 @@
-// A script names servers by number, but its author means roles: "crash S3" was written because S3 was the
-// leader. With another seed, another server leads. This file rewrites a script so that it keeps its meaning.
+// An experiment runs one script of interventions (crashes, partitions and so on) with many seeds. The script names
+// servers by number, but its author means roles: "crash S3" was written because S3 was the leader. With another seed,
+// another server leads. This file rewrites a script so that it keeps its meaning.
 
 import { findLeaderHost } from '#analysis/queries/world.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
@@ -20,37 +21,40 @@ export const EXPERIMENT_RUN_LIMITS: RunLimits = { ...DEFAULT_RUN_LIMITS, events:
  * Returns the script of `run`, adapted so that each intervention treats the leader as it did in `original`.
  *
  * - Where another server leads, the two swap names for the rest of the script, so a later restart reaches the
- *   server that crashed. A server keeps its name between two changes to its links, site, disk or clock.
+ *   server that crashed. There is no swap between two changes to either server's links, site, disk or clock, because
+ *   the second change may build on the first or undo it.
  * - If the first fault struck a cluster with a leader, and this run has none yet, the rest of the script waits
  *   until one heartbeat interval after the election. It does not wait if there is no leader by `limit` (µs).
  *
  * Interventions at time 0 are part of the setup and stay as they are.
  */
 export function followLeader(original: SimulationConfig, run: SimulationConfig, limit: Micros): ScriptItem[] {
-  const leaders = findLeadersAtInterventions(original)
-  if (leaders.size === 0) return [...run.script]
+  const originalLeaders = findLeadersAtInterventions(original)
+  if (originalLeaders.size === 0) return [...run.script]
+  // The world reads this array as it grows, so it simulates each intervention in its adapted form.
   const script: ScriptItem[] = []
   const world = new World({ ...run, script }, EXPERIMENT_RUN_LIMITS)
   const names = new ServerNames(run.script)
-  const firstFault = run.script.findIndex(({ at, act }) => at > 0 && isFault(act))
+  const firstFaultIndex = run.script.findIndex(({ at, act }) => at > 0 && isFault(act))
   let delay = 0
-  let canWait = true
+  let hasGivenUp = false
   for (const [i, item] of run.script.entries()) {
-    const wanted = leaders.get(item.at)
-    if (wanted !== undefined && canWait && item.at + delay <= limit) {
+    const originalLeader = originalLeaders.get(item.at)
+    if (originalLeader !== undefined && !hasGivenUp && item.at + delay <= limit) {
       advanceWorldTo(world, (item.at + delay) as Micros, item.skip)
-      if (i === firstFault && findLeaderHost(world.hosts) === null) {
-        canWait = advanceToLeader(world, limit)
-        if (canWait) delay = world.now + world.settings.heartbeatInterval - item.at
+      if (i === firstFaultIndex && findLeaderHost(world.hosts) === null) {
+        if (advanceToLeader(world, limit)) delay = world.now + world.settings.heartbeatInterval - item.at
+        else hasGivenUp = true
       }
-      const actual = findLeaderHost(world.hosts)
-      if (actual !== null) names.assign(wanted, actual.id, i)
+      const leader = findLeaderHost(world.hosts)
+      if (leader !== null) names.assign(originalLeader, leader.id, i)
     }
     script.push({ ...item, at: (item.at + delay) as Micros, act: names.apply(item.act) })
   }
   return script
 }
 
+/** Simulates until a server leads. Returns false if none does by `limit` (µs). */
 function advanceToLeader(world: World, limit: Micros): boolean {
   while (findLeaderHost(world.hosts) === null) {
     if (world.nextAt() > limit) return false
@@ -68,6 +72,7 @@ function findLeadersAtInterventions(config: SimulationConfig): ReadonlyMap<Micro
   const leaders = new Map<Micros, ServerId>()
   const script: ScriptItem[] = []
   const world = new World({ ...config, script }, EXPERIMENT_RUN_LIMITS)
+  // Add each item to the world's script only after looking at the cluster, so that the item has had no effect yet.
   for (const item of config.script) {
     advanceWorldTo(world, item.at, item.skip)
     const leader = findLeaderHost(world.hosts)
@@ -80,32 +85,51 @@ function findLeadersAtInterventions(config: SimulationConfig): ReadonlyMap<Micro
 
 /** A one-to-one mapping from the servers that a script names to those of a run. */
 class ServerNames {
-  private readonly actual = new Map<ServerId, ServerId>()
-  /** For each name, the indexes of the first and last script items that give it a lasting property. */
-  private readonly spans = new Map<ServerId, { readonly first: number; readonly last: number }>()
+  /** A name that is missing here refers to the server with the same ID. */
+  private readonly serverByName = new Map<ServerId, ServerId>()
+  /** For each name, the indexes of the first and last script items with a lasting effect on it, such as a slow disk. */
+  private readonly lastingChanges = new Map<ServerId, { readonly first: number; readonly last: number }>()
 
   constructor(script: readonly ScriptItem[]) {
-    for (const [i, { act }] of script.entries())
-      if (INTERVENTION_TRAITS[act.kind].isLasting)
-        renameServers(act, (id) => {
-          this.spans.set(id, { first: this.spans.get(id)?.first ?? i, last: i })
-          return id
-        })
+    for (const [i, { act }] of script.entries()) {
+      if (!INTERVENTION_TRAITS[act.kind].isLasting) continue
+      // This renames nothing. It only visits each server that the intervention names.
+      renameServers(act, (name) => {
+        this.lastingChanges.set(name, { first: this.lastingChanges.get(name)?.first ?? i, last: i })
+        return name
+      })
+    }
   }
 
-  /** Makes `name` refer to `server` from script item `index` on, unless either of them must keep its name. */
+  /**
+   * Makes `name` refer to `server` from script item `index` on, by swapping it with the name that the server has now.
+   * Does nothing if either name is between two lasting changes.
+   */
   assign(name: ServerId, server: ServerId, index: number): void {
-    const other = [...this.actual].find(([, id]) => id === server)?.[0] ?? server
-    if (other === name || this.isFixed(name, index) || this.isFixed(other, index)) return
-    this.actual.set(other, this.actual.get(name) ?? name).set(name, server)
+    const currentName = this.nameOf(server)
+    if (currentName === name) return
+    if (this.isBetweenLastingChanges(name, index) || this.isBetweenLastingChanges(currentName, index)) return
+    this.serverByName.set(currentName, this.serverNamed(name))
+    this.serverByName.set(name, server)
   }
 
-  apply(act: Intervention): Intervention {
-    return this.actual.size === 0 ? act : (renameServers(act, (id) => this.actual.get(id) ?? id) ?? act)
+  /** Returns the intervention with each name replaced by the server that it refers to. */
+  apply(intervention: Intervention): Intervention {
+    if (this.serverByName.size === 0) return intervention
+    return renameServers(intervention, (name) => this.serverNamed(name)) ?? intervention
   }
 
-  private isFixed(name: ServerId, index: number): boolean {
-    const span = this.spans.get(name)
-    return span !== undefined && span.first < index && index <= span.last
+  private serverNamed(name: ServerId): ServerId {
+    return this.serverByName.get(name) ?? name
+  }
+
+  private nameOf(server: ServerId): ServerId {
+    for (const [name, id] of this.serverByName) if (id === server) return name
+    return server
+  }
+
+  private isBetweenLastingChanges(name: ServerId, index: number): boolean {
+    const changes = this.lastingChanges.get(name)
+    return changes !== undefined && changes.first < index && index <= changes.last
   }
 }

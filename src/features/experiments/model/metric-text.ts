@@ -1,3 +1,5 @@
+// How the results of an experiment present each metric, the quantity that is measured in every simulated run.
+
 import { t } from '#core/i18n/translate.ts'
 import { METRICS, type MetricId } from './metrics.ts'
 
@@ -7,7 +9,7 @@ interface MetricText {
   readonly definition: string
   /** Whether the worst run is the one with the lowest value. */
   readonly isHigherBetter?: true
-  /** Whether an unfinished run's value could only have grown with more time. */
+  /** Whether the value of a run that was stopped early could only have grown with more time. */
   readonly isLowerBoundIfUnfinished?: true
 }
 

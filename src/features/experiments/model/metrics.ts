@@ -1,7 +1,11 @@
 // The quantities that an experiment can measure. Each reduces one simulated run to one number.
+//
+// A metric is given a `World`, the simulated cluster, at time 0, and advances it event by event. The world's script
+// lists its interventions, such as crashes and client commands, and `scriptDone` counts those applied so far. A world
+// halts if it cannot go on, for example after a safety violation. Times are in µs, but results are reported in ms.
 
 import { logHasEntry } from '#analysis/queries/world.ts'
-import { isServer, type Micros } from '#core/base/ids.ts'
+import { type ClientId, isServer, type Micros } from '#core/base/ids.ts'
 import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
@@ -47,45 +51,49 @@ export const METRICS = {
 /** Identifies a metric. */
 export type MetricId = keyof typeof METRICS
 
-/** The time up to which a run that has no further events before `limit` was observed. */
+/** Returns the end of a run that has no more events before `limit`: the time at which it halted, or else `limit`. */
 const observedUntil = (world: World, limit: Micros): Micros => world.halted?.at ?? limit
 
 /**
  * Adds up the time without a leader that can exchange messages with a quorum.
  *
- * The wait for the first leader counts only from the last fault, so it is left out if a fault follows it. If there
- * is no leader when the script ends, the run ends with the next one, as in §9.3. Otherwise it is observed until the
- * limit, because an intervention can cost the leader its role much later.
+ * Startup, the wait for the first leader, is not what a fault costs. So each fault, such as a crash, discards the
+ * startup time that has been counted so far.
+ *
+ * If there is no leader when the script ends, the measurement ends as soon as one is elected, as in §9.3. Otherwise, it
+ * continues until the limit, because an intervention can cost the leader its role much later.
  */
 function measureTimeWithoutLeader(world: World, limit: Micros): Measurement {
   const { script } = world.setup
   const connectivity = new Connectivity(world)
   let gaps: LeaderlessGap[] = []
   let hasLeader = connectivity.findLeader() !== null
-  // A leader that loses its quorum at the instant at which it starts leading does not end the startup.
-  let startupEnd = Infinity
+  let startupEnd: Micros | null = null
   let endsWithNextLeader = !hasLeader && script.length === 0
   while (!(hasLeader && endsWithNextLeader)) {
     if (world.nextAt() > limit) {
       if (!hasLeader) addGap(gaps, world.now, observedUntil(world, limit))
       break
     }
-    const { now: before, scriptDone } = world
+    const { now: previousTime, scriptDone: nextItemIndex } = world
     world.advance()
-    if (!hasLeader) addGap(gaps, before, world.now)
-    else if (world.now > before) startupEnd = Math.min(startupEnd, before)
+
+    // Account for the time since the previous event. Startup ends only once a leader has lasted for some time, and not
+    // if the leader loses its quorum at the instant at which it starts leading.
+    if (!hasLeader) addGap(gaps, previousTime, world.now)
+    else if (world.now > previousTime) startupEnd ??= previousTime
     hasLeader = connectivity.findLeader() !== null
-    const item = world.scriptDone > scriptDone ? script[scriptDone] : undefined
-    if (item === undefined) continue
-    if (isFault(item.act)) gaps = gaps.filter(({ from }) => from > startupEnd)
+
+    const appliedItem = world.scriptDone > nextItemIndex ? script[nextItemIndex] : undefined
+    if (appliedItem === undefined) continue
+    if (isFault(appliedItem.act)) gaps = dropStartupGaps(gaps, startupEnd)
     endsWithNextLeader = !hasLeader && world.scriptDone === script.length
   }
-  const value = gaps.reduce((sum, { from, until }) => sum + until - from, 0) / 1000
   const isFinished = hasLeader && world.halted === null && world.scriptDone === script.length
-  const [first, last] = [gaps[0], gaps.at(-1)]
-  return first && last ? { value, isFinished, from: first.from, until: last.until } : { value, isFinished }
+  return sumGaps(gaps, isFinished)
 }
 
+/** A period during which no leader could reach a quorum. */
 interface LeaderlessGap {
   readonly from: Micros
   until: Micros
@@ -98,9 +106,20 @@ function addGap(gaps: LeaderlessGap[], from: Micros, until: Micros): void {
   else gaps.push({ from, until })
 }
 
+/** Returns the gaps that began after startup. `startupEnd` is `null` while the cluster is still starting up. */
+const dropStartupGaps = (gaps: readonly LeaderlessGap[], startupEnd: Micros | null): LeaderlessGap[] =>
+  startupEnd === null ? [] : gaps.filter(({ from }) => from > startupEnd)
+
+function sumGaps(gaps: readonly LeaderlessGap[], isFinished: boolean): Measurement {
+  const value = gaps.reduce((sum, { from, until }) => sum + until - from, 0) / 1000
+  const first = gaps[0]
+  const last = gaps.at(-1)
+  return first && last ? { value, isFinished, from: first.from, until: last.until } : { value, isFinished }
+}
+
 /**
  * Counts the terms in which a server becomes a candidate before the time limit. Rival candidates in one term are
- * one election (§5.2), and a pre-vote is none (Thesis §9.6).
+ * one election (§5.2), and a pre-vote is not an election (Thesis §9.6).
  */
 function countElections(world: World, limit: Micros): Measurement {
   const terms = new Set<number>()
@@ -120,26 +139,28 @@ function countElections(world: World, limit: Micros): Measurement {
  */
 function measureRepairTime(world: World, limit: Micros): Measurement {
   const { script } = world.setup
-  const lastIntervention = script.findLastIndex(({ act }) => act.kind !== 'Command')
-  const from = Math.min(limit, script[lastIntervention]?.at ?? 0) as Micros
+  const lastInterventionIndex = script.findLastIndex(({ act }) => act.kind !== 'Command')
+  const from = Math.min(limit, script[lastInterventionIndex]?.at ?? 0) as Micros
   const connectivity = new Connectivity(world)
-  const result = (until: Micros, isFinished: boolean): Measurement => {
+  const measureUntil = (until: Micros, { isFinished }: { isFinished: boolean }): Measurement => {
     const start = Math.min(from, until) as Micros
     return { value: (until - start) / 1000, isFinished, from: start, until }
   }
-  let goal = { term: -1, index: 0 }
+  /** The index that the followers must reach: the end of the leader's log when it was first seen in this term. */
+  let goal: { readonly term: number; readonly index: number } | null = null
   for (;;) {
-    const leader = world.scriptDone > lastIntervention ? connectivity.findLeader() : null
+    const leader = world.scriptDone > lastInterventionIndex ? connectivity.findLeader() : null
     if (leader !== null) {
       const { currentTerm, log } = leader.server
-      if (goal.term !== currentTerm) goal = { term: currentTerm, index: lastIndex(log) }
-      const isDone = (host: Host) =>
-        isLogRepaired(host, leader, goal.index) ||
+      if (goal === null || goal.term !== currentTerm) goal = { term: currentTerm, index: lastIndex(log) }
+      const goalIndex = goal.index
+      const needsNoRepair = (host: Host) =>
+        isLogRepaired(host, leader, goalIndex) ||
         wasRemoved(host, leader) ||
         !connectivity.areConnected(leader, host)
-      if (world.hosts.every(isDone)) return result(world.now, true)
+      if (world.hosts.every(needsNoRepair)) return measureUntil(world.now, { isFinished: true })
     }
-    if (world.nextAt() > limit) return result(observedUntil(world, limit), false)
+    if (world.nextAt() > limit) return measureUntil(observedUntil(world, limit), { isFinished: false })
     world.advance()
   }
 }
@@ -157,14 +178,26 @@ function isLogRepaired({ server: { log } }: Host, leader: Host, index: number): 
 const wasRemoved = ({ id, server }: Host, leader: Host): boolean =>
   findPeer(leader.server, id) === undefined && currentConfiguration(server).voters.length > 0
 
-/**
- * Runs until the time limit. Returns how long each `answered`, `abandoned` and `pending` command has waited, in µs.
- * The `overdue` ones are among the pending. `messages` counts those between servers.
- */
-function observeCommands(world: World, limit: Micros) {
+/** What became of the clients' commands in one run. Each array holds how long each of its commands waited, in µs. */
+interface CommandOutcomes {
+  readonly answered: readonly number[]
+  /** The commands that their client gave up on, or whose session was lost. */
+  readonly abandoned: readonly number[]
+  /** The commands that were still waiting for a reply when the run ended. */
+  readonly pending: readonly number[]
+  /** The pending commands that had waited longer than the client timeout. The others might still have been in time. */
+  readonly overdue: readonly number[]
+  /** The number of commands that the workload client, which sends at a steady rate, was due to send but could not. */
+  readonly unsentCount: number
+  /** The number of messages between servers, not counting duplicates made by the network. */
+  readonly messageCount: number
+}
+
+/** Runs until the time limit, and records the outcome of every command. Requests to open a session do not count. */
+function observeCommands(world: World, limit: Micros): CommandOutcomes {
   const answered: number[] = []
   const abandoned: number[] = []
-  let messages = 0
+  let messageCount = 0
   let finishedWorkloadCount = 0
   world.observer = {
     fact(fact) {
@@ -172,12 +205,13 @@ function observeCommands(world: World, limit: Micros) {
       if (fact.kind === 'ClientAnswered') answered.push(fact.took)
       else if (fact.kind === 'ClientGaveUp') abandoned.push(fact.waited)
       else if (fact.kind === 'ClientLostSession')
-        abandoned.push(world.now - (world.client(fact.client).done.at(-1)?.issuedAt ?? world.now))
+        abandoned.push(waitOfLastFinishedCommand(world, fact.client))
       else return
       if (fact.client === WORKLOAD_CLIENT_ID) finishedWorkloadCount++
     },
     sent({ name, message: { from, to } }) {
-      if (isServer(from) && isServer(to) && name.copy === 0) messages++
+      const isDuplicate = name.copy > 0
+      if (isServer(from) && isServer(to) && !isDuplicate) messageCount++
     },
   }
   advanceWorldTo(world, limit)
@@ -185,30 +219,35 @@ function observeCommands(world: World, limit: Micros) {
     .flatMap(({ open }) => open)
     .filter(({ command }) => command.kind !== 'OpenSession')
     .map(({ issuedAt }) => observedUntil(world, limit) - issuedAt)
-  // A command that is still within the client timeout has had no fair chance of an answer.
   const overdue = pending.filter((wait) => wait > world.settings.clientTimeout)
-  const { tickCount, open } = world.client(WORKLOAD_CLIENT_ID)
-  const unsentCount =
-    tickCount - finishedWorkloadCount - open.filter(({ command }) => command.kind !== 'OpenSession').length
-  return { answered, abandoned, overdue, pending, unsentCount, messages }
+  const { tickCount: dueWorkloadCount, open } = world.client(WORKLOAD_CLIENT_ID)
+  const pendingWorkloadCount = open.filter(({ command }) => command.kind !== 'OpenSession').length
+  const unsentCount = dueWorkloadCount - finishedWorkloadCount - pendingWorkloadCount
+  return { answered, abandoned, overdue, pending, unsentCount, messageCount }
 }
+
+/** Returns how long ago a client issued the command that it finished last, in µs. */
+const waitOfLastFinishedCommand = (world: World, client: ClientId): number =>
+  world.now - (world.client(client).done.at(-1)?.issuedAt ?? world.now)
 
 /**
  * Measures the mean time from sending a command to its reply, as the client sees it, including retries. A command
  * that is abandoned or overdue counts with the time that it has waited. The run is unfinished if a command was
- * abandoned, or has waited longer than any answered one took, because the true mean could then be far higher.
+ * abandoned, or an overdue one has waited longer than every answered one, because the true mean could be far higher.
  */
 function measureCommitLatency(world: World, limit: Micros): Measurement {
   const { answered, abandoned, overdue, pending } = observeCommands(world, limit)
-  const times = [...answered, ...abandoned, ...(answered.length > 0 ? overdue : pending)]
+  // If nothing was answered, every pending command counts, however short its wait.
+  const countedPending = answered.length > 0 ? overdue : pending
+  const times = [...answered, ...abandoned, ...countedPending]
   const mean = times.length > 0 ? times.reduce((sum, time) => sum + time, 0) / times.length : limit
   const isStuck = abandoned.length > 0 || overdue.some((wait) => answered.every((took) => took < wait))
   return { value: mean / 1000, isFinished: world.halted === null && answered.length > 0 && !isStuck }
 }
 
 /**
- * Measures the percentage of commands that are answered within the client timeout. Commands that are still
- * within it when the run ends are left out. Those that the steady client could not send, because it had too many
+ * Measures the percentage of commands that are answered within the client timeout. Pending commands that are not
+ * yet overdue when the run ends are left out. Commands that the workload client could not send, because it had too many
  * open, count as unanswered. Otherwise, a long outage would weigh no more than a short one.
  */
 function measureShareAnswered(world: World, limit: Micros): Measurement {
@@ -223,7 +262,7 @@ function measureShareAnswered(world: World, limit: Micros): Measurement {
  * answered. Copies made by the network do not count.
  */
 function countMessagesPerCommand(world: World, limit: Micros): Measurement {
-  const { answered, messages } = observeCommands(world, limit)
+  const { answered, messageCount } = observeCommands(world, limit)
   const isFinished = world.halted === null && answered.length > 0
-  return { value: messages / Math.max(1, answered.length), isFinished }
+  return { value: messageCount / Math.max(1, answered.length), isFinished }
 }

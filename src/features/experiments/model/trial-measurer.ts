@@ -1,3 +1,7 @@
+// Runs the trials of an experiment within a budget of simulation events, so that an oversized experiment fails quickly
+// with advice instead of running for hours. A trial is one simulated run: one series (a variant of the scenario) with
+// one seed. Each trial adds an equal share of the total to the budget, and then spends the events that it needs.
+
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
@@ -14,7 +18,7 @@ const SPARE_EVENTS = 2_000_000
 
 /**
  * Simulates the trials of an experiment, and gives up early if they are on course to need too many events. The
- * settings alone cannot tell, because a run may end long before its time limit.
+ * settings alone do not determine the cost, because a run may end long before its time limit.
  */
 export class TrialMeasurer {
   private readonly experiment: Experiment
@@ -26,26 +30,28 @@ export class TrialMeasurer {
 
   /**
    * Simulates one trial. Trials are numbered from 0 by run and then by series, so that the first trials cover
-   * every series.
+   * every series: with three series, trials 0 to 2 are the first run of each.
    * @throws InvalidExperimentError if this run, or the experiment at its rate so far, needs too many events.
    */
   measure(trial: number): Measurement {
     const { metric, limit, series, runs } = this.experiment
     const variant = series[trial % series.length] as ExperimentSeries
-    const scenario = buildRunScenario(this.experiment, variant, Math.floor(trial / series.length))
+    const run = Math.floor(trial / series.length)
+    const scenario = buildRunScenario(this.experiment, variant, run)
     this.eventsLeft += MAX_TOTAL_EVENTS / (runs * series.length)
-    const eventCount = Math.min(this.eventsLeft, EXPERIMENT_RUN_LIMITS.events)
-    const world = createTrialWorld(scenario, { ...EXPERIMENT_RUN_LIMITS, events: eventCount })
+    const eventLimit = Math.min(this.eventsLeft, EXPERIMENT_RUN_LIMITS.events)
+    const world = createTrialWorld(scenario, { ...EXPERIMENT_RUN_LIMITS, events: eventLimit })
     const measurement = METRICS[metric].measure(world, limit)
-    if (world.eventCount >= eventCount) {
+    if (world.eventCount >= eventLimit) {
       const problem = t(
         'This experiment would take too long, because the series “{label}” has too many messages and timers to simulate.',
         { label: translateStoredName(variant.label) },
       )
-      const advice =
-        eventCount < this.eventsLeft
-          ? t('Lower the time limit, or use longer heartbeat intervals and timeouts.')
-          : t('Lower the time limit or the number of runs, or use longer heartbeat intervals and timeouts.')
+      // Fewer runs would not help if a single run exceeds its own limit.
+      const isSingleRunTooLong = eventLimit < this.eventsLeft
+      const advice = isSingleRunTooLong
+        ? t('Lower the time limit, or use longer heartbeat intervals and timeouts.')
+        : t('Lower the time limit or the number of runs, or use longer heartbeat intervals and timeouts.')
       throw new InvalidExperimentError(joinSentences(problem, advice))
     }
     this.eventsLeft -= world.eventCount

@@ -1,8 +1,23 @@
-import { line, symbol, symbolsFill } from 'd3'
+// Draws the plot of an experiment's results, without any interaction. Each point is one simulated run, and each series
+// is one variant of the scenario. A `distribution` plot has a cumulative curve per series, and a `sweep` has a column
+// of dots per series. A run that was stopped before it had a final value is unfinished, and is drawn as ×.
+
+import { line, symbol, symbolCross, symbolsFill } from 'd3'
 import { memo } from 'react'
 import { termColor } from '#ui/components/format.ts'
 import type { PlotLayout, PlotPoint } from './plot-layout.ts'
 import './plot.css'
+
+// Lengths in em are multiples of the plot's font size.
+/** The baseline of the vertical axis's title, below the top of the plot. */
+const Y_TITLE_BASELINE_EM = 1.1
+/** The baselines of the horizontal axis's labels and title, below the axis. */
+const X_LABEL_BASELINE_EM = 1.4
+const X_TITLE_BASELINE_EM = 2.9
+/** The area of a series' symbol, as a fraction of the square of its size. */
+const SYMBOL_AREA_RATIO = 0.62
+/** The opacity of the other series while one is emphasized. */
+const DIMMED_OPACITY = 0.35
 
 /** Draws a plot's axes and series as an SVG group. `emphasized` is the index of a series to bring forward. */
 export const PlotDrawing = memo(function PlotDrawing({
@@ -13,6 +28,9 @@ export const PlotDrawing = memo(function PlotDrawing({
   readonly emphasized?: number | null
 }) {
   const medians = series.flatMap(({ median }): [number, number][] => (median ? [[median.x, median.y]] : []))
+  const dotDiameter = fontSize / 3.2
+  const curveWidth = fontSize / 5.5
+  const crossRadius = fontSize / 3.5
   return (
     <g className="plot-drawing" data-kind={kind} fontSize={fontSize}>
       {yAxis.ticks.map(({ at, label }) => (
@@ -26,21 +44,30 @@ export const PlotDrawing = memo(function PlotDrawing({
       {xAxis.ticks.map(({ at, label }) => (
         <g key={at}>
           <line className="plot-grid" x1={at} x2={at} y1={frame.top} y2={frame.bottom} />
-          <text x={at} y={frame.bottom + 1.4 * fontSize} textAnchor="middle">
+          <text x={at} y={frame.bottom + X_LABEL_BASELINE_EM * fontSize} textAnchor="middle">
             {label}
           </text>
         </g>
       ))}
-      <text className="plot-title" x={0} y={1.1 * fontSize}>
+      <text className="plot-title" x={0} y={Y_TITLE_BASELINE_EM * fontSize}>
         {yAxis.title}
       </text>
-      <text className="plot-title" x={frame.right} y={frame.bottom + 2.9 * fontSize} textAnchor="end">
+      <text
+        className="plot-title"
+        x={frame.right}
+        y={frame.bottom + X_TITLE_BASELINE_EM * fontSize}
+        textAnchor="end"
+      >
         {xAxis.title}
       </text>
       {series.map(({ points, path }, i) => (
-        <g key={i} color={seriesColor(i)} opacity={emphasized === null || emphasized === i ? 1 : 0.35}>
-          <path className="plot-series" d={path} strokeWidth={fontSize / (kind === 'sweep' ? 3.2 : 5.5)} />
-          <path className="plot-unfinished" d={traceCrosses(points, fontSize / 3.5)} />
+        <g
+          key={i}
+          color={seriesColor(i)}
+          opacity={emphasized === null || emphasized === i ? 1 : DIMMED_OPACITY}
+        >
+          <path className="plot-series" d={path} strokeWidth={kind === 'sweep' ? dotDiameter : curveWidth} />
+          <path className="plot-unfinished" d={traceCrosses(points, crossRadius)} />
         </g>
       ))}
       {kind === 'sweep' && <path className="plot-medians" d={line()(medians) ?? ''} />}
@@ -58,8 +85,8 @@ export const seriesColor = (series: number): string => termColor(series + 1)
 /** The shape that marks a series' median and its legend entry, so that color is not the only cue. */
 export function SeriesSymbol({ series, x, y, size }: { series: number; x: number; y: number; size: number }) {
   // The cross is left out, because it resembles the mark of an unfinished run.
-  const shapes = symbolsFill.filter((_, i) => i !== 1)
-  const path = symbol(shapes[series % shapes.length], 0.62 * size * size)()
+  const shapes = symbolsFill.filter((shape) => shape !== symbolCross)
+  const path = symbol(shapes[series % shapes.length], SYMBOL_AREA_RATIO * size * size)()
   return (
     <path
       className="plot-symbol"
@@ -70,17 +97,18 @@ export function SeriesSymbol({ series, x, y, size }: { series: number; x: number
   )
 }
 
-/** Returns path data with an × for the unfinished runs, leaving out those that would overlap another. */
+/** Returns SVG path data with an × for the unfinished runs. To limit overlap, it draws one per cell of a grid. */
 function traceCrosses(points: readonly PlotPoint[], radius: number): string {
-  const cellOf = ({ x, y }: PlotPoint) => [x, y].map((at) => Math.round(at / (3 * radius))).join()
-  const byCell = new Map(
-    points.filter(({ isFinished }) => !isFinished).map((point) => [cellOf(point), point]),
-  )
+  const cellSize = 3 * radius
+  const cellOf = ({ x, y }: PlotPoint) => `${Math.round(x / cellSize)},${Math.round(y / cellSize)}`
+  const unfinished = points.filter(({ isFinished }) => !isFinished)
+  const pointByCell = new Map(unfinished.map((point) => [cellOf(point), point]))
+  return [...pointByCell.values()].map((point) => traceCross(point, radius)).join('')
+}
+
+function traceCross({ x, y }: PlotPoint, radius: number): string {
   const side = (2 * radius).toFixed(1)
-  return [...byCell.values()]
-    .map(
-      ({ x, y }) =>
-        `M${(x - radius).toFixed(1)} ${(y - radius).toFixed(1)}l${side} ${side}m0 -${side}l-${side} ${side}`,
-    )
-    .join('')
+  const fromTopLeft = `M${(x - radius).toFixed(1)} ${(y - radius).toFixed(1)}l${side} ${side}`
+  const fromTopRight = `m0 -${side}l-${side} ${side}`
+  return fromTopLeft + fromTopRight
 }

@@ -1,3 +1,6 @@
+// The interactive plot of an experiment's results. Each point is one simulated run, and belongs to a series, one of the
+// variants that the experiment compares. Picking a point shows its value in a tooltip, and opening it replays the run.
+
 import { least } from 'd3-array'
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
@@ -9,10 +12,11 @@ import { PlotDrawing, seriesColor } from './PlotDrawing.tsx'
 import { layOutPlot, type PlotData, type PlotLayout, type PlotPoint } from './plot-layout.ts'
 
 interface Props {
-  /** Must be memoized, because a new value is laid out again. */
+  /** Must be memoized, because the plot is laid out again whenever this object changes. */
   readonly data: PlotData
   /** The index of a series to bring forward. */
   readonly emphasized: number | null
+  /** Called with the indexes of the series and the run that the user opened. */
   readonly onWatch: (series: number, run: number) => void
 }
 
@@ -27,6 +31,7 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(box, {})
   const [fontSize, setFontSize] = useState(12)
+  // The layout depends on the font size, which CSS sets and present mode changes, so read it after every render.
   useLayoutEffect(() => {
     if (box.current !== null && width > 0)
       setFontSize(Number.parseFloat(getComputedStyle(box.current).fontSize))
@@ -48,13 +53,19 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
     else return
     event.preventDefault()
   }
+  const onClick = (event: MouseEvent) => {
+    const point = findNearestPoint(layout, event)
+    if (isTouch) select(point)
+    else watch(point)
+  }
+  const maxValue = Math.max(0, ...layout.series.map(({ points }) => points.at(-1)?.value ?? 0))
   return (
     <div className="plot" ref={box}>
       <div
         className="plot-area"
         role="slider"
         aria-valuenow={picked?.value ?? 0}
-        aria-valuemax={Math.max(0, ...layout.series.map(({ points }) => points.at(-1)?.value ?? 0))}
+        aria-valuemax={maxValue}
         aria-valuetext={
           picked ? joinPhrases(describeValue(picked), describeRun(picked)) : t('No run selected')
         }
@@ -68,7 +79,7 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
         onPointerDown={({ pointerType }) => setTouch(pointerType === 'touch')}
         onPointerMove={(event) => event.pointerType !== 'touch' && select(findNearestPoint(layout, event))}
         onPointerLeave={({ pointerType }) => pointerType !== 'touch' && select(undefined)}
-        onClick={(event) => (isTouch ? select : watch)(findNearestPoint(layout, event))}
+        onClick={onClick}
       >
         <svg width={width} height={height} aria-hidden="true">
           {width > 0 && <PlotDrawing layout={layout} emphasized={picked?.series ?? emphasized} />}
@@ -87,14 +98,7 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
         <div
           className="plot-tooltip"
           data-touch={isTouch || undefined}
-          style={{
-            ...(picked.x < width / 2
-              ? { left: picked.x + fontSize }
-              : { right: width - picked.x + fontSize }),
-            ...(picked.y < height / 2
-              ? { top: picked.y + fontSize }
-              : { bottom: height - picked.y + fontSize }),
-          }}
+          style={placeTooltip(picked, { width, height }, fontSize)}
         >
           <b>{describeValue(picked)}</b>
           <span>{describeRun(picked)}</span>
@@ -107,6 +111,18 @@ export function RunPlot({ data, emphasized, onWatch }: Props) {
   )
 }
 
+/** Returns the CSS offsets that put the tooltip `gap` pixels from a point, on the side toward the plot's center. */
+function placeTooltip(
+  { x, y }: PlotPoint,
+  { width, height }: { width: number; height: number },
+  gap: number,
+) {
+  const horizontal = x < width / 2 ? { left: x + gap } : { right: width - x + gap }
+  const vertical = y < height / 2 ? { top: y + gap } : { bottom: height - y + gap }
+  return { ...horizontal, ...vertical }
+}
+
+/** Returns the point nearest to the pointer, or `undefined` if none is close enough. */
 function findNearestPoint({ series }: PlotLayout, { currentTarget, clientX, clientY }: MouseEvent) {
   const { left, top } = currentTarget.getBoundingClientRect()
   const distance = ({ x, y }: PlotPoint) => Math.hypot(left + x - clientX, top + y - clientY)
@@ -117,13 +133,24 @@ function findNearestPoint({ series }: PlotLayout, { currentTarget, clientX, clie
   return nearest !== undefined && distance(nearest) <= PICK_RADIUS_PX ? nearest : undefined
 }
 
-/** The keys that move by a percentile within a series, and those that move between series. */
+/**
+ * What each arrow key does in each kind of plot. Values grow to the right in a distribution, and upward in a sweep, so
+ * the keys along that axis move within a series, and the other two move between series.
+ */
 const ARROW_KEYS = {
-  distribution: { within: ['ArrowLeft', 'ArrowRight'], between: ['ArrowUp', 'ArrowDown'] },
-  sweep: { within: ['ArrowDown', 'ArrowUp'], between: ['ArrowLeft', 'ArrowRight'] },
+  distribution: {
+    lower: 'ArrowLeft',
+    higher: 'ArrowRight',
+    previousSeries: 'ArrowUp',
+    nextSeries: 'ArrowDown',
+  },
+  sweep: { lower: 'ArrowDown', higher: 'ArrowUp', previousSeries: 'ArrowLeft', nextSeries: 'ArrowRight' },
 }
 
-/** Returns the point that a key moves to, or `undefined` if it is not a navigation key. */
+/**
+ * Returns the point that a key moves to, or `undefined` if it is not a navigation key. A move within a series covers
+ * one percentile. A move between series wraps around, and goes to the median.
+ */
 function movePoint(
   { kind, series }: PlotLayout,
   from: PlotPoint | undefined,
@@ -131,11 +158,22 @@ function movePoint(
 ): PlotPoint | undefined {
   if (!/^(Arrow|Home|End)/.test(key)) return undefined
   if (from === undefined) return series[0]?.median
-  const { within, between } = ARROW_KEYS[kind]
+  const keys = ARROW_KEYS[kind]
   const points = series[from.series]?.points ?? []
-  if (between.includes(key))
-    return series.at((from.series + (key === between[0] ? -1 : 1)) % series.length)?.median
-  if (!within.includes(key)) return points.at(key === 'Home' ? 0 : -1)
-  const step = Math.ceil(points.length / 100) * (key === within[0] ? -1 : 1)
-  return points[Math.max(0, Math.min(points.length - 1, points.indexOf(from) + step))]
+  const index = points.indexOf(from)
+  const pointsPerPercentile = Math.ceil(points.length / 100)
+  switch (key) {
+    case keys.previousSeries:
+      return series.at(from.series - 1)?.median
+    case keys.nextSeries:
+      return series[(from.series + 1) % series.length]?.median
+    case keys.lower:
+      return points[Math.max(0, index - pointsPerPercentile)]
+    case keys.higher:
+      return points[Math.min(points.length - 1, index + pointsPerPercentile)]
+    case 'Home':
+      return points[0]
+    default: // End
+      return points.at(-1)
+  }
 }

@@ -1,4 +1,6 @@
-// Computes the geometry of a plot in which every point is one simulated run. All positions are in pixels.
+// Computes the geometry of the plot of an experiment's results. Every point is one simulated run, and every series is
+// one variant of the scenario. A run is unfinished if it was stopped before it had a final value. Positions are in
+// pixels, and lengths in em are multiples of the font size.
 
 import {
   curveStepAfter,
@@ -38,6 +40,7 @@ export interface PlotPoint extends Measurement {
 
 interface Axis {
   readonly title: string
+  /** `at` is the tick's coordinate along the axis. */
   readonly ticks: readonly { readonly at: number; readonly label: string }[]
 }
 
@@ -45,6 +48,7 @@ interface Axis {
 export interface PlotLayout {
   readonly kind: PlotData['kind']
   readonly fontSize: number
+  /** The rectangle inside the axes. */
   readonly frame: {
     readonly left: number
     readonly right: number
@@ -68,84 +72,124 @@ const MAX_POINTS_PER_SERIES = 2000
 const MIN_LOG_SCALE_RATIO = 30
 /** The typical width of a character, as a fraction of the font size. */
 const CHARACTER_WIDTH = 0.6
-/** Multiples of this number spread evenly over [0, 1), which keeps a sweep's dots apart. */
+/** The fractional parts of this number's multiples spread evenly over [0, 1), which keeps a sweep's dots apart. */
 const GOLDEN_RATIO = 0.618_034
+/** The space for the vertical axis's title. */
+const TOP_MARGIN_EM = 2.4
+/** The space for the horizontal axis's labels and title. */
+const BOTTOM_MARGIN_EM = 3.3
+const VERTICAL_TICK_SPACING_EM = 3
+/** The greatest width of a sweep's column of dots. */
+const MAX_COLUMN_WIDTH_EM = 6
+/** A logarithmic axis extends beyond the extreme values by this factor. */
+const LOG_SCALE_PADDING = 1.15
+const MAX_TICK_COUNT = 8
+/** d3 may return more ticks than it is asked for, so it is asked for fewer by this factor. */
+const TICK_COUNT_SAFETY_FACTOR = 1.5
+
+type ValueScale = ScaleContinuousNumeric<number, number>
+type AxesAndSeries = Pick<PlotLayout, 'xAxis' | 'yAxis' | 'series'>
+
+/** What both kinds of plot start from. `valueScale` maps a measured value to its coordinate along `valueAxis`. */
+interface PlotBasis {
+  readonly frame: PlotLayout['frame']
+  readonly valueScale: ValueScale
+  readonly valueAxis: Axis
+}
 
 /** Lays out a plot of the given size. `fontSize` determines the margins and the number of ticks. */
 export function layOutPlot(data: PlotData, width: number, height: number, fontSize: number): PlotLayout {
-  const { kind, formatValue } = data
+  const { kind } = data
+  const basis = layOutBasis(data, width, height, fontSize)
+  const axesAndSeries =
+    kind === 'sweep' ? layOutSweep(data, basis, fontSize) : layOutDistribution(data, basis)
+  return { kind, fontSize, frame: basis.frame, ...axesAndSeries }
+}
+
+/** Lays out the margins and the axis of the measured value, which is vertical in a sweep and otherwise horizontal. */
+function layOutBasis(data: PlotData, width: number, height: number, fontSize: number): PlotBasis {
+  const isVertical = data.kind === 'sweep'
   const [low = 0, high = 1] = extent(
-    data.series.flatMap((each) => extent(each.measurements, ({ value }) => value) as number[]),
+    data.series.flatMap(({ measurements }) => extent(measurements, ({ value }) => value) as number[]),
   )
   const isLog = low > 0 && high / low >= MIN_LOG_SCALE_RATIO
-  const valueTitle = isLog ? t('{valueTitle} (log scale)', { valueTitle: data.valueTitle }) : data.valueTitle
-  const valueLabelWidth = (formatValue(Math.ceil(high)).length + 1) * CHARACTER_WIDTH * fontSize
+  const valueLabelWidth = (data.formatValue(Math.ceil(high)).length + 1) * CHARACTER_WIDTH * fontSize
+  const percentLabelWidth = '100%'.length * CHARACTER_WIDTH * fontSize
   const frame = {
-    left: fontSize + (kind === 'sweep' ? valueLabelWidth : 4 * CHARACTER_WIDTH * fontSize),
+    left: fontSize + (isVertical ? valueLabelWidth : percentLabelWidth),
     right: width - fontSize,
-    top: 2.4 * fontSize,
-    bottom: height - 3.3 * fontSize,
+    top: TOP_MARGIN_EM * fontSize,
+    bottom: height - BOTTOM_MARGIN_EM * fontSize,
   }
-  const horizontal = [frame.left, frame.right]
-  const vertical = [frame.bottom, frame.top]
-  const valueScale = createValueScale(low, high, isLog).range(kind === 'sweep' ? vertical : horizontal)
-  const tickSpacing = kind === 'sweep' ? 3 * fontSize : valueLabelWidth + fontSize
-  const valueAxis = {
-    title: valueTitle,
-    ticks: listTicks(valueScale, isLog, tickSpacing)
-      .map((value) => ({ at: valueScale(value), label: formatValue(value) }))
-      .filter(({ at }) => kind === 'sweep' || at + valueLabelWidth / 2 - fontSize / 2 <= width),
-  }
-  if (kind === 'distribution') {
-    const share = scaleLinear().range(vertical)
-    return {
-      kind,
-      fontSize,
-      frame,
-      xAxis: valueAxis,
-      yAxis: {
-        title: t('Runs at or below this value'),
-        ticks: [0, 25, 50, 75, 100].map((percent) => ({ at: share(percent / 100), label: `${percent}%` })),
-      },
-      series: data.series.map(({ measurements }, series) => {
-        const located = locateRuns(measurements, series, ({ value }, _, rank) => [
-          valueScale(value),
-          share((rank + 1) / measurements.length),
-        ])
-        return { ...located, path: traceCurve(located.points, frame.bottom) }
-      }),
-    }
-  }
-  const column = scalePoint<number>().domain(range(data.series.length)).range(horizontal).padding(0.5)
-  const spread = Math.min(column.step() / 2, 6 * fontSize)
-  const labelsPerTick = Math.ceil(
-    (Math.max(...data.series.map(({ label }) => label.length)) * CHARACTER_WIDTH * fontSize) / column.step(),
-  )
+
+  const pixelRange = isVertical ? [frame.bottom, frame.top] : [frame.left, frame.right]
+  const valueScale = createValueScale(low, high, isLog).range(pixelRange)
+  const tickSpacing = isVertical ? VERTICAL_TICK_SPACING_EM * fontSize : valueLabelWidth + fontSize
+  const values = isLog ? listLogTicks(valueScale, tickSpacing) : listLinearTicks(valueScale, tickSpacing)
+  const doesLabelFit = (x: number) => x + valueLabelWidth / 2 - fontSize / 2 <= width
+  const ticks = values
+    .map((value) => ({ at: valueScale(value), label: data.formatValue(value) }))
+    .filter(({ at }) => isVertical || doesLabelFit(at))
+  const title = isLog ? t('{valueTitle} (log scale)', { valueTitle: data.valueTitle }) : data.valueTitle
+  return { frame, valueScale, valueAxis: { title, ticks } }
+}
+
+/** Lays out one cumulative curve per series: a run's value across, and the share of runs at or below it upward. */
+function layOutDistribution(data: PlotData, { frame, valueScale, valueAxis }: PlotBasis): AxesAndSeries {
+  const shareScale = scaleLinear().range([frame.bottom, frame.top])
   return {
-    kind,
-    fontSize,
-    frame,
-    xAxis: {
-      title: data.seriesTitle,
-      ticks: data.series.map(({ label }, i) => ({
-        at: column(i) ?? 0,
-        label: i % labelsPerTick === 0 ? label : '',
-      })),
+    xAxis: valueAxis,
+    yAxis: {
+      title: t('Runs at or below this value'),
+      ticks: [0, 25, 50, 75, 100].map((percent) => ({ at: shareScale(percent / 100), label: `${percent}%` })),
     },
-    yAxis: valueAxis,
     series: data.series.map(({ measurements }, series) => {
-      const located = locateRuns(measurements, series, ({ value }, run, _, isMedian) => [
-        (column(series) ?? 0) + (isMedian ? 0 : (((run * GOLDEN_RATIO) % 1) - 0.5) * spread),
-        valueScale(value),
-      ])
-      const dots = located.points.filter(({ isFinished }) => isFinished)
-      return { ...located, path: dots.map(({ x, y }) => `M${x.toFixed(1)} ${y.toFixed(1)}h0`).join('') }
+      const { points, median } = locateRuns(measurements, series, ({ value, rank }) => ({
+        x: valueScale(value),
+        y: shareScale((rank + 1) / measurements.length),
+      }))
+      return { points, median, path: traceCurve(points, frame.bottom) }
     }),
   }
 }
 
-function createValueScale(low: number, high: number, isLog: boolean): ScaleContinuousNumeric<number, number> {
-  if (isLog) return scaleLog().domain([low / 1.15, high * 1.15])
+/** Lays out one column of dots per series. The median is centered, and the other runs are scattered sideways. */
+function layOutSweep(
+  data: PlotData,
+  { frame, valueScale, valueAxis }: PlotBasis,
+  fontSize: number,
+): AxesAndSeries {
+  const columnScale = scalePoint<number>()
+    .domain(range(data.series.length))
+    .range([frame.left, frame.right])
+    .padding(0.5)
+  const columnWidth = Math.min(columnScale.step() / 2, MAX_COLUMN_WIDTH_EM * fontSize)
+  const scatter = (run: number) => (((run * GOLDEN_RATIO) % 1) - 0.5) * columnWidth
+  // If the labels are wider than the distance between columns, only every nth column is labeled.
+  const labelWidth = Math.max(...data.series.map(({ label }) => label.length)) * CHARACTER_WIDTH * fontSize
+  const columnsPerLabel = Math.ceil(labelWidth / columnScale.step())
+  return {
+    xAxis: {
+      title: data.seriesTitle,
+      ticks: data.series.map(({ label }, i) => ({
+        at: columnScale(i) ?? 0,
+        label: i % columnsPerLabel === 0 ? label : '',
+      })),
+    },
+    yAxis: valueAxis,
+    series: data.series.map(({ measurements }, series) => {
+      const centerX = columnScale(series) ?? 0
+      const { points, median } = locateRuns(measurements, series, ({ value, run, isMedian }) => ({
+        x: isMedian ? centerX : centerX + scatter(run),
+        y: valueScale(value),
+      }))
+      return { points, median, path: traceDots(points) }
+    }),
+  }
+}
+
+function createValueScale(low: number, high: number, isLog: boolean): ValueScale {
+  if (isLog) return scaleLog().domain([low / LOG_SCALE_PADDING, high * LOG_SCALE_PADDING])
   // Starting at zero keeps small differences from looking large.
   return scaleLinear()
     .domain([0, high || 1])
@@ -153,11 +197,16 @@ function createValueScale(low: number, high: number, isLog: boolean): ScaleConti
 }
 
 /** Returns round values that are at least about `spacing` pixels apart. */
-function listTicks(scale: ScaleContinuousNumeric<number, number>, isLog: boolean, spacing: number): number[] {
+function listLinearTicks(scale: ValueScale, spacing: number): number[] {
   const [start = 0, end = 0] = scale.range()
-  const count = Math.max(1, Math.min(8, Math.abs(end - start) / spacing / 1.5))
+  const countThatFits = Math.abs(end - start) / spacing / TICK_COUNT_SAFETY_FACTOR
+  const count = Math.max(1, Math.min(MAX_TICK_COUNT, countThatFits))
   // Values are shown with one decimal, so finer ticks would repeat their labels.
-  if (!isLog) return scale.ticks(count).filter((value) => Number(value.toFixed(1)) === value)
+  return scale.ticks(count).filter((value) => Number(value.toFixed(1)) === value)
+}
+
+/** Returns those of 0.1, 1, 10, … that are on the axis, and also 0.3, 3, 30, … if that leaves `spacing` pixels. */
+function listLogTicks(scale: ValueScale, spacing: number): number[] {
   const [low = 0, high = 0] = scale.domain()
   const multiples = Math.abs(scale(3) - scale(1)) >= spacing ? [1, 3] : [1]
   return range(-1, Math.log10(high))
@@ -165,14 +214,24 @@ function listTicks(scale: ScaleContinuousNumeric<number, number>, isLog: boolean
     .filter((value) => value >= low && value <= high)
 }
 
-type Locator = (
-  measurement: Measurement,
-  run: number,
-  rank: number,
-  isMedian: boolean,
-) => [x: number, y: number]
+interface RankedRun {
+  readonly value: number
+  /** The run's index among the measurements of its series. */
+  readonly run: number
+  /** The run's index after sorting: finished runs come first, and each group is ordered by value. */
+  readonly rank: number
+  readonly isMedian: boolean
+}
 
-function locateRuns(measurements: readonly Measurement[], series: number, locate: Locator) {
+/**
+ * Returns the points of a series in order of rank, at the positions that `locate` gives them. Thinning a large series
+ * always keeps the median, the last finished run and the last unfinished one.
+ */
+function locateRuns(
+  measurements: readonly Measurement[],
+  series: number,
+  locate: (run: RankedRun) => { x: number; y: number },
+) {
   const medianRun = findRunAtQuantile(measurements, 0.5)
   const stride = Math.ceil(measurements.length / MAX_POINTS_PER_SERIES)
   const ranked = sort(
@@ -181,13 +240,23 @@ function locateRuns(measurements: readonly Measurement[], series: number, locate
     ([, { value }]) => value,
   )
   const points = ranked.flatMap(([run, measurement], rank): PlotPoint[] => {
-    const isLastOfItsKind = ranked[rank + 1]?.[1].isFinished !== measurement.isFinished
-    if (rank % stride !== 0 && run !== medianRun && !isLastOfItsKind) return []
-    const [x, y] = locate(measurement, run, rank, run === medianRun)
+    const nextMeasurement = ranked[rank + 1]?.[1]
+    const isLastOfGroup = nextMeasurement?.isFinished !== measurement.isFinished
+    const isMedian = run === medianRun
+    const isKept = rank % stride === 0 || isMedian || isLastOfGroup
+    if (!isKept) return []
+    const { x, y } = locate({ value: measurement.value, run, rank, isMedian })
     return [{ ...measurement, series, run, x, y }]
   })
   return { points, median: points.find(({ run }) => run === medianRun) }
 }
+
+/** Traces each finished run as a line of zero length, which a round line cap turns into a dot. */
+const traceDots = (points: readonly PlotPoint[]): string =>
+  points
+    .filter(({ isFinished }) => isFinished)
+    .map(({ x, y }) => `M${x.toFixed(1)} ${y.toFixed(1)}h0`)
+    .join('')
 
 /** Traces the finished runs only, so that the curve of a series with unfinished runs stays below 100%. */
 function traceCurve(points: readonly PlotPoint[], bottom: number): string {

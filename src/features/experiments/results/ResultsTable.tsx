@@ -13,29 +13,38 @@ interface Props {
   readonly results: ExperimentResults
   /** Called with the index of the series that the pointer or the focus is on, or with `null`. */
   readonly onEmphasize?: (series: number | null) => void
-  /** Without it, the table offers no runs to watch. */
+  /** Called with the indexes of a series and a run to replay. If it is omitted, the table has no buttons. */
   readonly onWatch?: (series: number, run: number) => void
 }
 
-/** The percentiles of each series, with its typical and worst runs. The table is also the plot's legend. */
+/**
+ * The table below an experiment's plot, which is also the plot's legend. Each row gives the statistics of one series (a
+ * variant of the scenario), with buttons that replay its median and worst runs. Two columns appear only when needed:
+ * the number of runs that were stopped unfinished, and the result that the Raft paper reports for the same setup.
+ */
 export const ResultsTable = memo(function ResultsTable({ results, onEmphasize, onWatch }: Props) {
   const { definition, experiment } = results
   const { series, seriesTitle, valueTitle } = toPlotData(results)
-  const unfinished = series.map(
+  const unfinishedCounts = series.map(
     ({ measurements }) => measurements.filter(({ isFinished }) => !isFinished).length,
   )
-  const paper = experiment.series.map(({ scenario }) =>
+  const paperResults = experiment.series.map(({ scenario }) =>
     isFigure16Setup(definition) ? findPaperResult(scenario) : null,
   )
-  const [hasUnfinished, hasPaper] = [unfinished.some(Boolean), paper.some(Boolean)]
-  const shortcuts = [
-    [t('Typical'), 0.5, (series: string) => t('Typical run of {series}', { series })],
-    [
-      t('Worst'),
-      getWorstQuantile(experiment.metric),
-      (series: string) => t('Worst run of {series}', { series }),
-    ],
-  ] as const
+  const hasUnfinished = unfinishedCounts.some((count) => count > 0)
+  const hasPaper = paperResults.some((result) => result !== null)
+  const watchButtons = [
+    {
+      name: t('Typical'),
+      quantile: 0.5,
+      describe: (series: string) => t('Typical run of {series}', { series }),
+    },
+    {
+      name: t('Worst'),
+      quantile: getWorstQuantile(experiment.metric),
+      describe: (series: string) => t('Worst run of {series}', { series }),
+    },
+  ]
   return (
     <div className="experiment-table">
       <table
@@ -74,11 +83,11 @@ export const ResultsTable = memo(function ResultsTable({ results, onEmphasize, o
                   {formatStatistic(experiment.metric, measurements, quantile)}
                 </td>
               ))}
-              {hasUnfinished && <td>{formatInteger(unfinished[i] ?? 0)}</td>}
-              {hasPaper && <td className="experiment-paper">{paper[i]}</td>}
+              {hasUnfinished && <td>{formatInteger(unfinishedCounts[i] ?? 0)}</td>}
+              {hasPaper && <td className="experiment-paper">{paperResults[i]}</td>}
               {onWatch && (
                 <td>
-                  {shortcuts.map(([name, quantile, describe]) => (
+                  {watchButtons.map(({ name, quantile, describe }) => (
                     <button
                       key={name}
                       type="button"

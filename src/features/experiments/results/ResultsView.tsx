@@ -25,12 +25,18 @@ const PLOT_KINDS = [
   { value: 'sweep', label: t('Sweep') },
 ] as const
 
-/** The open experiment's title, plot and table. */
+/**
+ * The main pane of the Experiments page: the open experiment's title, what it finds or measures, and the plot and table
+ * of the runs that have been simulated so far.
+ */
 export function ResultsView({ definition, onWatch }: Props) {
   const results = useExperimentState((state) => state.results)
   const error = useExperimentState((state) => state.error)
   const isStopped = useExperimentState((state) => state.status === 'stopped')
   const isOutdated = results?.definition !== definition
+  // After an edit, the old results stay until new ones arrive, so that the plot does not flicker while a slider is
+  // dragged. If the runs have stopped, no new ones are coming, and the old ones are hidden.
+  const hidesOutdatedResults = isOutdated && isStopped
   return (
     <main className="experiment-results">
       <div className="experiment-heading">
@@ -57,8 +63,7 @@ export function ResultsView({ definition, onWatch }: Props) {
       {results === null && !isStopped && (
         <p className="experiment-pending">{t('Starting the first runs…')}</p>
       )}
-      {/* Earlier results stay only until new ones arrive, which keeps the plot from flickering under a slider. */}
-      {results !== null && !(isOutdated && isStopped) && (
+      {results !== null && !hidesOutdatedResults && (
         <Results results={results} isOutdated={isOutdated} onWatch={onWatch} />
       )}
       {isFigure16Setup(definition) && (
@@ -78,18 +83,22 @@ function describeMetric({ metric }: ExperimentDefinition): string {
   return t('{metric}: {definition}', { metric: name, definition })
 }
 
-function Results({
-  results,
-  isOutdated,
-  onWatch,
-}: { results: ExperimentResults; isOutdated: boolean } & Pick<Props, 'onWatch'>) {
+interface ResultsProps extends Pick<Props, 'onWatch'> {
+  readonly results: ExperimentResults
+  /** Whether the experiment has been changed since these results were measured. */
+  readonly isOutdated: boolean
+}
+
+/** The plot and the table. Pointing at a row of the table emphasizes its series in the plot. */
+function Results({ results, isOutdated, onWatch }: ResultsProps) {
   const [emphasized, setEmphasized] = useState<number | null>(null)
   const data = useMemo(() => toPlotData(results), [results])
   const { definition, experiment, measurements } = results
   const watch = useCallback(
-    (index: number, run: number) => {
-      const [series, measurement] = [experiment.series[index], measurements[index]?.[run]]
-      const label = listSeriesNames(definition)[index] ?? ''
+    (seriesIndex: number, run: number) => {
+      const series = experiment.series[seriesIndex]
+      const measurement = measurements[seriesIndex]?.[run]
+      const label = listSeriesNames(definition)[seriesIndex] ?? ''
       if (series && measurement) onWatch(explainRun(experiment, { ...series, label }, run, measurement))
     },
     [definition, experiment, measurements, onWatch],

@@ -1,3 +1,6 @@
+// The Export menu's downloads: an experiment's definition as JSON, its measurements as CSV, or an SVG or PNG image. The
+// image has a heading, the plot, and a table with one row per series (one variant of the experiment's scenario).
+
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -30,7 +33,13 @@ const PLOT_HEIGHT_PX = 420
 const ROW_HEIGHT_PX = 24
 const COLUMN_WIDTH_PX = 112
 const FONT_SIZE_PX = 14
+const TITLE_FONT_SIZE_PX = 22
+const TITLE_BASELINE_PX = 42
+const SUBTITLE_BASELINE_PX = 66
+/** The PNG has this many pixels per pixel of the SVG, in each direction. */
 const PNG_SCALE = 2
+/** Message loss is stored in parts per million. */
+const PPM_PER_PERCENT = 10_000
 
 /** Downloads the open experiment's definition, its results or its plot, and reports the outcome in a toast. */
 export async function exportExperiment(format: 'file' | 'csv' | 'svg' | 'png'): Promise<void> {
@@ -57,6 +66,7 @@ export async function exportExperiment(format: 'file' | 'csv' | 'svg' | 'png'): 
 
 /** Renders the title, plot and table as a standalone image in the light theme. */
 function renderFigure(results: ExperimentResults): SvgImage {
+  // The figure is mounted offscreen, because serializing it reads the styles that the page gives it.
   const container = document.createElement('div')
   container.className = 'export-offscreen'
   container.dataset['theme'] = 'light'
@@ -64,7 +74,9 @@ function renderFigure(results: ExperimentResults): SvgImage {
   const root = createRoot(container)
   try {
     flushSync(() => root.render(<Figure results={results} />))
-    const height = HEADING_HEIGHT_PX + PLOT_HEIGHT_PX + (results.measurements.length + 2) * ROW_HEIGHT_PX
+    // One row per series, one for the column headings, and one as the bottom margin.
+    const rowCount = results.measurements.length + 2
+    const height = HEADING_HEIGHT_PX + PLOT_HEIGHT_PX + rowCount * ROW_HEIGHT_PX
     return toSvgImage(
       [...container.children].map((child) => serializeSvgElement(child)),
       { width: WIDTH_PX, height, title: getExperimentTitle(results.definition) },
@@ -85,7 +97,8 @@ function Figure({ results }: { results: ExperimentResults }) {
     tInContext('count', 'Runs'),
     `${t('Unfinished')} ×`,
   ]
-  const row = (cells: readonly string[]) =>
+  // The cells are right-aligned, and the last one ends at the right margin.
+  const renderCells = (cells: readonly string[]) =>
     cells.map((cell, i) => (
       <text key={columns[i]} x={width - (cells.length - 1 - i) * COLUMN_WIDTH_PX} textAnchor="end">
         {cell}
@@ -94,10 +107,10 @@ function Figure({ results }: { results: ExperimentResults }) {
   return (
     <svg aria-hidden="true" fontSize={FONT_SIZE_PX} fill="var(--ink)">
       <g transform={`translate(${MARGIN_PX} 0)`}>
-        <text y={42} fontSize={22} fontWeight={650}>
+        <text y={TITLE_BASELINE_PX} fontSize={TITLE_FONT_SIZE_PX} fontWeight={650}>
           {getExperimentTitle(definition)}
         </text>
-        <text y={66} fill="var(--ink-2)">
+        <text y={SUBTITLE_BASELINE_PX} fill="var(--ink-2)">
           {joinSentences(
             t('Scenario: {name}. Time limit: {limit} ms.', {
               name: formatScenarioTitle(name),
@@ -112,7 +125,7 @@ function Figure({ results }: { results: ExperimentResults }) {
         <g transform={`translate(0 ${HEADING_HEIGHT_PX + PLOT_HEIGHT_PX + ROW_HEIGHT_PX})`}>
           <g fontWeight={650}>
             <text>{data.seriesTitle}</text>
-            {row(columns)}
+            {renderCells(columns)}
           </g>
           {data.series.map(({ label, measurements }, i) => (
             <g key={seriesColor(i) + label} transform={`translate(0 ${(i + 1) * ROW_HEIGHT_PX})`}>
@@ -120,7 +133,7 @@ function Figure({ results }: { results: ExperimentResults }) {
               <text x={20} fontWeight={650} fill={seriesColor(i)}>
                 {label}
               </text>
-              {row([
+              {renderCells([
                 ...STATISTICS.map(({ quantile }) =>
                   formatStatistic(experiment.metric, measurements, quantile),
                 ),
@@ -135,16 +148,21 @@ function Figure({ results }: { results: ExperimentResults }) {
   )
 }
 
-/** States the settings that the page's sliders change, if every series has the same ones. */
+/**
+ * Describes the latency and message loss. Returns an empty string if they differ between the series, or if the servers
+ * are placed in sites (data centers), whose latencies apply instead.
+ */
 function describeNetwork({ definition, experiment }: ExperimentResults): string {
   const descriptions = new Set(
     experiment.series.map(({ scenario: { settings } }) =>
       t('One-way latency: {min}–{max} ms. Message loss: {loss}%.', {
         min: settings.latencyMin / 1000,
         max: settings.latencyMax / 1000,
-        loss: settings.loss / 10_000,
+        loss: settings.loss / PPM_PER_PERCENT,
       }),
     ),
   )
-  return descriptions.size === 1 && !startsWithSites(definition.scenario) ? [...descriptions].join('') : ''
+  if (descriptions.size > 1 || startsWithSites(definition.scenario)) return ''
+  const [description = ''] = descriptions
+  return description
 }

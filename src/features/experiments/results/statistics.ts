@@ -1,3 +1,7 @@
+// Turns an experiment's measurements into the figures of its table, the input of its plot, and CSV. A series is one
+// variant of the experiment's scenario, with one measurement per run. A run is unfinished if it was stopped before its
+// metric had a final value.
+
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import { formatCsv } from '#services/persistence/csv.ts'
@@ -28,24 +32,31 @@ export function formatStatistic(
   measurements: readonly Measurement[],
   quantile: number | null,
 ): string {
-  const statistic = (runs: readonly Measurement[]) =>
-    quantile === null
-      ? summarizeSeries('', runs).mean
-      : (runs[findRunAtQuantile(runs, quantile)]?.value ?? NaN)
-  const value = statistic(measurements)
+  const value = computeStatistic(measurements, quantile)
   const isLowerBound =
     METRIC_TEXT[metric].isLowerBoundIfUnfinished &&
     measurements.some(({ isFinished }) => !isFinished) &&
-    statistic(
-      measurements.map((run) => (run.isFinished ? run : { ...run, value: Number.MAX_SAFE_INTEGER })),
-    ) > value
+    computeStatistic(measurements.map(assumeWorstIfUnfinished), quantile) > value
   return `${isLowerBound ? '≥ ' : ''}${formatMetricValue(metric, value)}`
 }
 
+/** Returns the value at `quantile`, or the mean if that is `null`. Returns NaN if there are no runs. */
+function computeStatistic(runs: readonly Measurement[], quantile: number | null): number {
+  if (quantile === null) return summarizeSeries('', runs).mean
+  return runs[findRunAtQuantile(runs, quantile)]?.value ?? NaN
+}
+
+/** Larger than any measurement. It is finite, because sorting subtracts one value from another. */
+const HUGE_VALUE = Number.MAX_SAFE_INTEGER
+
+const assumeWorstIfUnfinished = (run: Measurement): Measurement =>
+  run.isFinished ? run : { ...run, value: HUGE_VALUE }
+
 /** Returns an experiment's title for display, or else one that names its metric and what it varies. */
 export function getExperimentTitle(definition: ExperimentDefinition): string {
-  const [metric, parameter] = [METRIC_TEXT[definition.metric].name, findParameter(definition)?.name]
   if (definition.title !== '') return translateStoredName(definition.title)
+  const metric = METRIC_TEXT[definition.metric].name
+  const parameter = findParameter(definition)?.name
   return parameter === undefined ? metric : t('{parameter}: {metric}', { parameter, metric })
 }
 

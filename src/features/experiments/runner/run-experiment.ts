@@ -1,3 +1,7 @@
+// Runs an experiment in parallel on Web Workers. A trial is one simulated run: one series (a variant of the scenario)
+// with one seed. Trials are numbered by run and then by series, and are handed to the workers in batches of consecutive
+// numbers. A worker gets another batch whenever it finishes one, and the measurements are put back in order.
+
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
 import { InvalidExperimentError } from '../model/definition.ts'
 import type { Experiment } from '../model/experiment.ts'
@@ -20,8 +24,8 @@ const PROGRESS_INTERVAL_MS = 100
  * `onProgress` is called at most ten times per second, and not for the final results. It gets new arrays that hold
  * the first runs of every series, equally many of each and at least one, so partial results are an unbiased sample.
  *
- * `earlier` holds the first runs of every series, if they are already known. Only the rest are simulated, and there
- * must be at least one.
+ * `earlier` holds the first runs of every series, if they are already known. Only the remaining runs are simulated,
+ * and at least one must remain.
  *
  * Rejects with `signal.reason` when aborted, or with an error whose message is for the user if no worker can
  * complete the experiment or it needs too many events. Aborting and starting again is cheap, because the
@@ -39,7 +43,7 @@ export function runExperiment(
     signal.throwIfAborted()
     const trials = new ExperimentTrials(experiment, earlier)
     /** The unanswered batches, oldest first, of each worker that has loaded the experiment. */
-    const assigned = new Map<number, TrialRequest[]>()
+    const batchesByWorker = new Map<number, TrialRequest[]>()
     let pool: WorkerPool<TrialRequest> | undefined
     let reportedRuns = 0
     const progressTimer = setInterval(() => {
@@ -58,10 +62,11 @@ export function runExperiment(
       reject(reason)
     }
     const abort = () => fail(signal.reason)
+    // Fill the workers' queues in rounds, so that every worker has one batch before any has two.
     const assignBatches = () => {
-      for (let depth = 0; depth < BATCHES_PER_WORKER; depth++)
-        for (const [worker, batches] of assigned) {
-          if (batches.length > depth) continue
+      for (let queueLength = 0; queueLength < BATCHES_PER_WORKER; queueLength++)
+        for (const [worker, batches] of batchesByWorker) {
+          if (batches.length > queueLength) continue
           const batch = trials.nextBatch()
           if (batch === null) return
           batches.push(batch)
@@ -78,15 +83,16 @@ export function runExperiment(
         if (response.kind === 'refused') return fail(new InvalidExperimentError(response.message))
         if (response.kind === 'measured')
           trials.add(response.first, response.measurements, response.elapsedMs)
-        assigned.set(worker, assigned.get(worker)?.slice(1) ?? [])
+        // A `measured` response answers the worker's oldest batch. A `loaded` response starts its queue, empty.
+        batchesByWorker.set(worker, batchesByWorker.get(worker)?.slice(1) ?? [])
         if (!trials.isComplete) return assignBatches()
         stop()
         resolve(trials.results())
       },
       onFail(message, worker, workersLeft) {
         if (workersLeft === 0) return fail(new Error(message))
-        trials.orphaned.push(...(assigned.get(worker) ?? []))
-        assigned.delete(worker)
+        trials.orphaned.push(...(batchesByWorker.get(worker) ?? []))
+        batchesByWorker.delete(worker)
         assignBatches()
       },
     })
@@ -100,26 +106,28 @@ class ExperimentTrials {
   private readonly total: number
   private readonly bySeries: Measurement[][]
   /** Batches that finished before an earlier one, by their first trial. */
-  private readonly early = new Map<number, readonly Measurement[]>()
-  private handedOut: number
+  private readonly outOfOrder = new Map<number, readonly Measurement[]>()
+  /** The first trial that has not been handed to a worker. */
+  private nextTrial: number
   /** The number of trials in `bySeries`. */
-  private collected: number
-  private measured = 0
+  private collectedCount: number
+  /** The number of trials that the workers have measured, and the time that they took. These give their speed. */
+  private measuredCount = 0
   private elapsedMs = 0
 
   constructor({ series, runs }: Experiment, earlier: Results) {
-    const known = Math.min(...series.map((_, i) => earlier[i]?.length ?? 0))
+    const knownRuns = Math.min(...series.map((_, i) => earlier[i]?.length ?? 0))
     this.total = series.length * runs
-    this.bySeries = series.map((_, i) => earlier[i]?.slice(0, known) ?? [])
-    this.collected = known * series.length
-    this.handedOut = this.collected
+    this.bySeries = series.map((_, i) => earlier[i]?.slice(0, knownRuns) ?? [])
+    this.collectedCount = knownRuns * series.length
+    this.nextTrial = this.collectedCount
   }
 
   get isComplete(): boolean {
-    return this.collected === this.total
+    return this.collectedCount === this.total
   }
 
-  /** The number of runs that every series has. */
+  /** The number of runs that every series has. The series are filled in turn, so the last has the fewest. */
   get completeRuns(): number {
     return this.bySeries.at(-1)?.length ?? 0
   }
@@ -128,26 +136,45 @@ class ExperimentTrials {
     return this.bySeries.map((measurements) => measurements.slice(0, this.completeRuns))
   }
 
+  /** Returns the next batch to hand to a worker, or `null` if every trial has been handed out. */
   nextBatch(): TrialRequest | null {
     const orphan = this.orphaned.shift()
     if (orphan !== undefined) return orphan
-    const first = this.handedOut
+    const first = this.nextTrial
     if (first === this.total) return null
-    // The first trials may be untypical, or too quick for a coarse clock, so batches grow gradually.
-    const affordable = Math.min(this.measured, (TARGET_BATCH_MS * this.measured) / (this.elapsedMs + 1))
-    const count = Math.min(this.total - first, Math.max(1, Math.floor(affordable)))
-    this.handedOut += count
+    const count = Math.min(this.total - first, this.chooseBatchSize())
+    this.nextTrial += count
     return { kind: 'measure', first, count }
   }
 
+  /** Returns a number of trials, at least one, that should take about `TARGET_BATCH_MS` or less. */
+  private chooseBatchSize(): number {
+    // The extra millisecond avoids dividing by zero.
+    const trialsInTargetTime = (TARGET_BATCH_MS * this.measuredCount) / (this.elapsedMs + 1)
+    // The first trials may be atypical, or too quick for a coarse clock. So batches grow gradually: none is larger than
+    // the number of trials measured so far.
+    const size = Math.floor(Math.min(this.measuredCount, trialsInTargetTime))
+    return Math.max(1, size)
+  }
+
+  /** Records the measurements of the batch that starts with trial `first`, and took `elapsedMs`. */
   add(first: number, measurements: readonly Measurement[], elapsedMs: number): void {
-    this.measured += measurements.length
+    this.measuredCount += measurements.length
     this.elapsedMs += elapsedMs
-    this.early.set(first, measurements)
-    for (let batch = this.early.get(this.collected); batch; batch = this.early.get(this.collected)) {
-      this.early.delete(this.collected)
-      for (const measurement of batch)
-        this.bySeries[this.collected++ % this.bySeries.length]?.push(measurement)
+    this.outOfOrder.set(first, measurements)
+    this.collectBatchesInOrder()
+  }
+
+  /** Moves finished batches to `bySeries`, up to the first trial that is still missing. */
+  private collectBatchesInOrder(): void {
+    for (;;) {
+      const batch = this.outOfOrder.get(this.collectedCount)
+      if (batch === undefined) return
+      this.outOfOrder.delete(this.collectedCount)
+      for (const measurement of batch) {
+        this.bySeries[this.collectedCount % this.bySeries.length]?.push(measurement)
+        this.collectedCount++
+      }
     }
   }
 }

@@ -1,17 +1,23 @@
+// The edits that the sliders and the Reset button make to an experiment. Each returns a new definition.
+
 import { diffSettings } from '#core/scenario/settings/definition.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ExperimentDefinition } from '../model/definition.ts'
 
-/** Changes settings of the scenario, and so of every series that does not vary them. */
+/**
+ * Changes settings of the experiment's scenario, and so of every variant that does not override them. For each
+ * setting that now differs from its unedited value, the result keeps that value in `originalSettings`.
+ */
 export function withSettings(
   definition: ExperimentDefinition,
   settings: Partial<Settings>,
 ): ExperimentDefinition {
-  const { scenario, originalSettings: earlier, ...rest } = definition
+  const { scenario, originalSettings: earlierOriginals, ...otherFields } = definition
+  const unedited = { ...scenario.settings, ...earlierOriginals }
   const changed = { ...scenario.settings, ...settings }
-  const originalSettings = diffSettings(changed, { ...scenario.settings, ...earlier })
+  const originalSettings = diffSettings(changed, unedited)
   return {
-    ...rest,
+    ...otherFields,
     scenario: { ...scenario, settings: changed },
     ...(Object.keys(originalSettings).length > 0 && { originalSettings }),
   }

@@ -1,4 +1,5 @@
-// Recognizes what an experiment varies, in order to name its series and their axis.
+// An experiment compares variants of a scenario, called series. This file recognizes which parameter differs between
+// them, such as the election timeout, in order to name the series and their axis in the plot and the table.
 
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -22,6 +23,7 @@ const displayRange = (label: string) =>
 
 const TIMEOUT_KEYS = ['electionTimeoutMin', 'electionTimeoutMax'] as const
 const LATENCY_KEYS = ['latencyMin', 'latencyMax'] as const
+/** The settings that are one end of a range, and so are not a parameter by themselves. */
 const RANGE_KEYS: readonly SettingKey[] = [...TIMEOUT_KEYS, ...LATENCY_KEYS]
 
 const PARAMETERS: readonly Parameter[] = [
@@ -47,8 +49,11 @@ export const listVariedKeys = (vary: readonly Variation[]): Set<string> =>
 export function findParameter({ vary }: Pick<ExperimentDefinition, 'vary'>): Parameter | undefined {
   const varied = [...listVariedKeys(vary)]
   if (varied.length === 0) return undefined
-  // Searching from the end finds the heartbeat interval by itself before the election timeout, which includes it.
-  return PARAMETERS.findLast(({ keys }) => varied.every((key) => keys.some((own) => own === key)))
+  // The heartbeat interval is a parameter of its own, and also one of the election timeout's keys. Search from the end,
+  // so that an experiment that varies only the heartbeat interval is named after that.
+  return PARAMETERS.findLast(({ keys }) =>
+    varied.every((key) => keys.some((parameterKey) => parameterKey === key)),
+  )
 }
 
 /** Returns the display name of each series. */
@@ -57,6 +62,9 @@ export function listSeriesNames(definition: Pick<ExperimentDefinition, 'vary'>):
   return definition.vary.map(({ label }) => display?.(label) ?? translateStoredName(label))
 }
 
-/** Whether sites determine the latencies from the start, so that the latency settings have no effect. */
+/**
+ * Whether the script places the servers in sites (data centers) at time 0. The latencies between the sites then apply
+ * to the servers instead of the latency settings.
+ */
 export const startsWithSites = ({ script }: Scenario): boolean =>
   script.some(({ at, act }) => at === 0 && act.kind === 'SetSites' && act.sites.length > 0)

@@ -1,4 +1,6 @@
-// Keeps the open experiment in the URL, and in session storage because the URL has a size limit.
+// Opens experiments from the URL, a lesson or a file. Keeps the open one in the URL, and also in session storage,
+// because the URL has a size limit. A "source" is the text that identifies an experiment in a URL or a lesson: the ID
+// of a built-in experiment, or the whole experiment, encoded.
 
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
@@ -22,25 +24,36 @@ import { loadExperimentSource } from '../model/experiment-source.ts'
 import { experimentStore, resumeRuns, setExperiment, suspendRuns, useExperimentState } from './store.ts'
 
 const STORAGE_KEY = 'whitewater:experiment'
-/** Safari limits how often the URL may change, and a slider changes the experiment many times per second. */
+/**
+ * The URL is updated only after this pause in editing. Safari limits how often the URL may change, and a slider changes
+ * the experiment many times per second.
+ */
 const URL_UPDATE_DELAY_MS = 300
 
-/** The source in the URL that the open experiment was loaded from or last written to. */
+/** The open experiment's source, as it was loaded or as it was last written to the URL. `null` if it has none. */
 let openSource: string | null = null
 
 /** Opens the experiment that a route names, runs it while the page is shown, and writes edits back to the URL. */
 export function useRoutedExperiment(route: RouteOfKind<'experiments'>): void {
   const definition = useExperimentState((state) => state.definition)
-  useNotice(definition === null ? '' : describeOlderEngine(definition.scenario))
+  useOlderEngineNotice(definition)
   useEffect(() => {
-    const left = new AbortController()
-    void openSourceOrLast(route.source, left.signal)
+    const controller = new AbortController()
+    void openSourceOrLast(route.source, controller.signal)
     resumeRuns()
     return () => {
-      left.abort()
+      controller.abort()
       suspendRuns()
     }
   }, [route])
+  useSavedExperiment(definition, route)
+}
+
+/** Writes each new `definition` to session storage at once, and to the URL after a delay. */
+function useSavedExperiment(
+  definition: ExperimentDefinition | null,
+  route: RouteOfKind<'experiments'>,
+): void {
   useEffect(() => {
     if (definition === null) return
     safeSessionStorage.set(STORAGE_KEY, serializeExperiment(definition, 0))
@@ -66,6 +79,7 @@ export function useExperimentFromSource(source: string): {
   definition: ExperimentDefinition | null
   error: string | null
 } {
+  // `null` until loading has succeeded or failed.
   const [status, setStatus] = useState<{ error: string | null } | null>(null)
   const definition = useExperimentState((state) => state.definition)
   useEffect(() => {
@@ -73,7 +87,8 @@ export function useExperimentFromSource(source: string): {
     loadExperimentSource(source).then(
       (loaded) => {
         if (!isCurrent) return
-        // Returning from one of its runs keeps the results and the presenter's edits.
+        // If this experiment is already open, as it is after the presenter has watched one of its runs, keep its
+        // results and edits.
         if (source === openSource) resumeRuns()
         else setExperiment(loaded)
         openSource = source
@@ -87,10 +102,19 @@ export function useExperimentFromSource(source: string): {
     }
   }, [source])
   const loaded = status?.error === null ? definition : null
-  useNotice(loaded === null ? '' : describeOlderEngine(loaded.scenario))
+  useOlderEngineNotice(loaded)
   return { definition: loaded, error: status?.error ?? null }
 }
 
+/** Shows a toast if the experiment was saved by an older simulator, in which it may have run differently. */
+function useOlderEngineNotice(definition: ExperimentDefinition | null): void {
+  useNotice(definition === null ? '' : describeOlderEngine(definition.scenario))
+}
+
+/**
+ * Opens the experiment that `source` names. If `source` is `null` or cannot be loaded, keeps the open experiment, or
+ * else opens this tab's last one. A failure is reported in a toast.
+ */
 async function openSourceOrLast(source: string | null, signal: AbortSignal): Promise<void> {
   const isOpen = experimentStore.getState().definition !== null
   if (isOpen && (source === null || source === openSource)) return
@@ -100,6 +124,7 @@ async function openSourceOrLast(source: string | null, signal: AbortSignal): Pro
     openSource = source
     setExperiment(definition)
   } catch (error) {
+    // The link may need a newer version of the app. If there is one, this reloads the page.
     if (!signal.aborted) await retryLinkInNewerVersion()
     if (signal.aborted) return
     showToast(getErrorMessage(error), 'bad')

@@ -1,4 +1,6 @@
-// The open experiment and its results. They outlive the page, so that returning from a run shows them at once.
+// The open experiment, its results so far, and the functions that start and stop its simulations. An experiment has
+// several series (variants of a scenario), each with many runs. The state outlives the Experiments page, so that a user
+// who leaves to watch one run finds the results again on returning.
 
 import { dequal } from 'dequal'
 import { useStore } from 'zustand'
@@ -21,6 +23,7 @@ interface ExperimentState {
   readonly definition: ExperimentDefinition | null
   /** The latest results. After an edit, they belong to an earlier definition until new ones arrive. */
   readonly results: ExperimentResults | null
+  /** It stays `running` while the runs are only suspended, which is how `resumeRuns` knows to continue. */
   readonly status: 'running' | 'stopped' | 'done'
   /** The number of runs completed, over all series. */
   readonly completed: number
@@ -44,6 +47,7 @@ export const useExperimentState = <T>(selector: (state: ExperimentState) => T): 
 /** Partial results are shown when they have grown by this factor, since drawing them takes longer as they grow. */
 const REDRAW_GROWTH = 1.2
 
+/** Aborts the simulations that were started last. */
 let controller = new AbortController()
 
 /** Replaces the open experiment and runs it. */
@@ -75,24 +79,10 @@ export async function startRuns(): Promise<void> {
   if (definition === null) return
   try {
     const experiment = resolveExperiment(definition)
-    const earlier = previous !== null && dequal(previous.experiment, experiment) ? previous.measurements : []
-    let drawnRuns = 0
-    const report = (measurements: ExperimentResults['measurements']) => {
-      const runs = measurements[0]?.length ?? 0
-      const isDone = runs === experiment.runs
-      const completed = measurements.reduce((sum, { length }) => sum + length, 0)
-      const shouldDraw = isDone || runs >= drawnRuns * REDRAW_GROWTH
-      if (shouldDraw) drawnRuns = runs
-      latest = { definition, experiment, measurements }
-      experimentStore.setState({
-        status: isDone ? 'done' : 'running',
-        completed,
-        ...(shouldDraw && { results: latest }),
-      })
-    }
-    let latest: ExperimentResults | undefined
-    // Whatever stops the runs, the results must then match the reported progress.
-    signal.addEventListener('abort', () => latest && experimentStore.setState({ results: latest }))
+    // Measurements can be reused if only the presentation changed, or if the runs were stopped and are now resumed.
+    const canReuse = previous !== null && dequal(previous.experiment, experiment)
+    const earlier = canReuse ? previous.measurements : []
+    const report = createProgressReporter(definition, experiment, signal)
     experimentStore.setState({ status: 'running', completed: 0, error: null })
     const isComplete = earlier[0]?.length === experiment.runs
     report(isComplete ? earlier : await runExperiment(experiment, { signal, onProgress: report, earlier }))
@@ -103,6 +93,36 @@ export async function startRuns(): Promise<void> {
       status: 'stopped',
       error: getErrorMessage(error),
       ...(isInvalid && { completed: 0 }),
+    })
+  }
+}
+
+/**
+ * Returns a function that publishes the measurements so far. Every call updates the progress, but the results, which
+ * redraw the plot, are replaced only when they are complete or have grown by `REDRAW_GROWTH`.
+ */
+function createProgressReporter(
+  definition: ExperimentDefinition,
+  experiment: Experiment,
+  signal: AbortSignal,
+) {
+  let latest: ExperimentResults | null = null
+  let drawnRuns = 0
+  // When the runs are stopped, publish any results that were held back, so that the plot matches the progress.
+  signal.addEventListener('abort', () => {
+    if (latest !== null) experimentStore.setState({ results: latest })
+  })
+  return (measurements: ExperimentResults['measurements']): void => {
+    const runs = measurements[0]?.length ?? 0
+    const isDone = runs === experiment.runs
+    const completed = measurements.reduce((sum, { length }) => sum + length, 0)
+    const shouldDraw = isDone || runs >= drawnRuns * REDRAW_GROWTH
+    if (shouldDraw) drawnRuns = runs
+    latest = { definition, experiment, measurements }
+    experimentStore.setState({
+      status: isDone ? 'done' : 'running',
+      completed,
+      ...(shouldDraw && { results: latest }),
     })
   }
 }

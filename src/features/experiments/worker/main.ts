@@ -1,3 +1,5 @@
+// The message loop of a Web Worker that simulates an experiment's runs (its trials). Each request gets one response.
+
 import { type TrialRequest, TrialWorkerSession } from './session.ts'
 
 const session = new TrialWorkerSession()

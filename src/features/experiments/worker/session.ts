@@ -1,4 +1,6 @@
-// A trial is one of many simulations that differ only in their seed. Every request gets exactly one response.
+// The messages between the page and a worker that simulates an experiment, and the worker's handling of them. The page
+// loads an experiment and then asks for batches of trials. A trial is one simulated run: one variant of the scenario
+// with one seed. Every request gets exactly one response.
 
 import { assert } from '#core/base/assert.ts'
 import { InvalidExperimentError } from '../model/definition.ts'
@@ -12,7 +14,7 @@ export type TrialRequest =
   /** Measures `count` consecutive trials, numbered as in `TrialMeasurer`. */
   | { readonly kind: 'measure'; readonly first: number; readonly count: number }
 
-/** A trial worker's response, in the order of the kinds of `TrialRequest`. */
+/** A trial worker's response: `loaded` answers `load`, and `measured` or `refused` answers `measure`. */
 export type TrialResponse =
   | { readonly kind: 'loaded' }
   | {
@@ -29,9 +31,9 @@ export type TrialResponse =
 export class TrialWorkerSession {
   private measurer: TrialMeasurer | null = null
 
-  handle(job: TrialRequest): TrialResponse {
-    if (job.kind === 'measure') return this.measure(job.first, job.count)
-    this.measurer = new TrialMeasurer(job.experiment)
+  handle(request: TrialRequest): TrialResponse {
+    if (request.kind === 'measure') return this.measure(request.first, request.count)
+    this.measurer = new TrialMeasurer(request.experiment)
     return { kind: 'loaded' }
   }
 
