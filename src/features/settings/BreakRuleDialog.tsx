@@ -15,23 +15,27 @@ import { useDraftSettings, useRevealSetting } from './use-draft-settings.ts'
 import './settings-dialog.css'
 import './bugs.css'
 
-/** Side dialog that lists every way to break a rule on purpose, under the sections of the Algorithm panel. */
+/**
+ * Side dialog in which the user breaks rules of Raft on purpose, to see what goes wrong. Each way to break a rule is
+ * called a bug. The bugs are grouped like the rules in the Algorithm panel, which shows Figure 2 and its extensions.
+ */
 export function BreakRuleDialog() {
   const editor = useDraftSettings()
   const { settings, clockRates, commit, disabled } = editor
-  const broken = listActiveBugs(settings, clockRates)
-  const restoreAll = () => commit(Object.assign({}, ...broken.map(({ safeSettings }) => safeSettings)))
-  const focused = useUiState((state) => state.focusedSetting)
-  useRevealSetting(focused, '.bug[data-broken]')
+  const activeBugs = listActiveBugs(settings, clockRates)
+  const restoreAll = () => commit(Object.assign({}, ...activeBugs.map(({ safeSettings }) => safeSettings)))
+  const focusedSetting = useUiState((state) => state.focusedSetting)
+  useRevealSetting(focusedSetting, '.bug[data-broken]')
   const [query, setQuery] = useState('')
   const sections = listBugSections(query)
   const isSearching = query.trim() !== ''
-  // Restoring a rule must not close its section, so this is decided only once.
-  const [initiallyOpen] = useState(() => {
-    const wanted = sections.filter(({ bugs }) =>
-      bugs.some((bug) => bug.key === focused || broken.includes(bug)),
+  // Open the sections that have an active bug or the setting that the dialog was opened for, or else the first section.
+  // This is decided only once, so that restoring a rule does not close its section.
+  const [initiallyOpenTitles] = useState(() => {
+    const relevant = sections.filter(({ bugs }) =>
+      bugs.some((bug) => bug.key === focusedSetting || activeBugs.includes(bug)),
     )
-    return (wanted.length > 0 ? wanted : sections.slice(0, 1)).map(({ title }) => title)
+    return (relevant.length > 0 ? relevant : sections.slice(0, 1)).map(({ title }) => title)
   })
   return (
     <DialogFrame
@@ -43,7 +47,7 @@ export function BreakRuleDialog() {
       footer={
         <div className="settings-footer">
           <FeatureSlot name="safetyActions" />
-          <Button small disabled={disabled || broken.length === 0} onClick={restoreAll}>
+          <Button small disabled={disabled || activeBugs.length === 0} onClick={restoreAll}>
             <RotateCcw aria-hidden="true" /> {t('Enforce all')}
           </Button>
         </div>
@@ -60,13 +64,13 @@ export function BreakRuleDialog() {
       />
       <p role="status">{sections.length === 0 && t('No rule matches your search. Try fewer words.')}</p>
       {sections.map(({ title, bugs }) => {
-        const count = bugs.filter((bug) => broken.includes(bug)).length
+        const count = bugs.filter((bug) => activeBugs.includes(bug)).length
         return (
           <details
             // A new key discards what the user has opened or closed, so that every match is visible.
             key={title + query.trim()}
             className="bug-section"
-            open={isSearching || initiallyOpen.includes(title)}
+            open={isSearching || initiallyOpenTitles.includes(title)}
           >
             <summary>
               {title} <small>{bugs.length}</small>

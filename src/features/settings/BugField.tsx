@@ -10,7 +10,7 @@ import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { playDemonstration, useCanPlayDemonstration } from './play-demonstration.ts'
 import { SettingDescription } from './SettingField.tsx'
-import type { useDraftSettings } from './use-draft-settings.ts'
+import type { DraftSettings } from './use-draft-settings.ts'
 import './settings-dialog.css'
 import './bugs.css'
 
@@ -22,44 +22,52 @@ const HARM_LABELS: Readonly<Record<BugHarm, string>> = {
 
 interface BugFieldProps {
   readonly bug: Bug
-  readonly editor: ReturnType<typeof useDraftSettings>
+  readonly editor: DraftSettings
 }
 
-/** One way to break a rule: a switch, the harm that it does, and a button that demonstrates it. */
+/**
+ * The controls for one bug, a deliberate way to break a rule of Raft: a switch that enforces or breaks the rule, the
+ * harm that breaking it does, and a button that plays a demonstration.
+ */
 export function BugField({ bug, editor }: BugFieldProps) {
   const run = useRun()
   const id = useId()
   const canPlay = useCanPlayDemonstration()
   const { settings, clockRates, commit, disabled } = editor
   const { key, about, harm, section, safeSettings, unsafeSettings, needsClockDrift } = bug
-  const isOn = isBugActive(bug, settings, clockRates)
-  const isBroken = isOn && key !== 'sessions'
-  const warning =
-    isBroken &&
-    findSettingsWarnings(settings, clockRates).find(
-      ({ unsafe = false, keys }) => unsafe === (harm === 'safety') && keys.includes(key),
-    )
+  const isActive = isBugActive(bug, settings, clockRates)
+  // Client sessions are optional in the paper, so turning them off does not count as breaking a rule.
+  const isOptional = key === 'sessions'
+  const isBroken = isActive && !isOptional
+  const harmsSafety = harm === 'safety'
+  // Some bugs also need clocks that drift apart. A switch can turn such a bug off, but cannot turn it on.
+  const hasSwitch = needsClockDrift === undefined || isActive
+  // Several warnings may involve this setting. Show the first whose severity matches the bug's harm.
+  const warning = isBroken
+    ? findSettingsWarnings(settings, clockRates).find(
+        ({ unsafe = false, keys }) => unsafe === harmsSafety && keys.includes(key),
+      )
+    : undefined
   return (
     <div
-      className={isBroken && harm === 'safety' ? 'setting bug unsafe' : 'setting bug'}
+      className={isBroken && harmsSafety ? 'setting bug unsafe' : 'setting bug'}
       data-setting={key}
       data-broken={isBroken || undefined}
     >
       <div className="setting-name">
         <span id={id}>{bug.requirement}</span>
-        {/* A switch can restore this rule, but breaking it also takes a change to a server's clock. */}
-        {(needsClockDrift === undefined || isOn) && (
+        {hasSwitch && (
           <OnOffSwitch
             labelId={id}
-            labels={{ on: t('Enforced'), off: key === 'sessions' ? t('Off') : t('Broken') }}
-            value={!isOn}
+            labels={{ on: t('Enforced'), off: isOptional ? t('Off') : t('Broken') }}
+            value={!isActive}
             disabled={disabled}
             onCommit={(isEnforced) => commit(isEnforced ? safeSettings : unsafeSettings)}
           />
         )}
       </div>
       <SettingDescription about={joinSentences(t('If broken:'), about)} rule={section} />
-      {key === 'sessions' && (
+      {isOptional && (
         <p className="setting-description">
           {t('Sessions are optional in the paper, so a run without them is not marked as unsafe.')}
         </p>

@@ -8,7 +8,10 @@ import type { DialogPage } from './dialog-page.ts'
 import { SettingField } from './SettingField.tsx'
 import type { DraftSettings } from './use-draft-settings.ts'
 
-/** Builds a page of the settings dialog that has a field for each of its settings, such as Raft options. */
+/**
+ * Builds a page of the settings dialog that has a field for each of its settings, such as Raft options. Of
+ * `allWarnings`, the page shows those that belong below one of its fields.
+ */
 export function buildFieldsPage(
   page: SettingsPage,
   form: DraftSettings,
@@ -38,7 +41,7 @@ interface Props {
 function FieldsPage({ sections, form, warnings }: Props) {
   const { settings, clockRates, draft, commit, disabled } = form
   const hasSites = useRunState(({ frame }) => frame !== null && frame.topology.sites.length > 0)
-  const unsafe = findUnsafeSettingKeys(settings, clockRates)
+  const unsafeKeys = findUnsafeSettingKeys(settings, clockRates)
   return sections.map(({ name, rows }) => (
     <section key={name} className="settings-group" aria-label={t(name)}>
       <h3>{t(name)}</h3>
@@ -56,7 +59,7 @@ function FieldsPage({ sections, form, warnings }: Props) {
           value={settings[definition.key]}
           defaultValue={DEFAULT_SCENARIO_SETTINGS[definition.key]}
           disabled={disabled}
-          unsafe={unsafe.includes(definition.key)}
+          unsafe={unsafeKeys.includes(definition.key)}
           warned={warnings.some((warning) => warning.keys.includes(definition.key))}
           warnings={listWarningsBelow(definition.key, warnings)}
           onDraft={draft}
@@ -69,6 +72,7 @@ function FieldsPage({ sections, form, warnings }: Props) {
 
 const listKeys = ({ sections }: SettingsPage) => sections.flatMap(({ rows }) => rows.map(({ key }) => key))
 
+/** Every setting, in the order in which the dialog shows them. */
 const SETTING_ORDER = SETTINGS_PAGES.flatMap(listKeys)
 
 /**

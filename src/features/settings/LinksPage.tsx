@@ -1,3 +1,7 @@
+// The Links page of the settings dialog, where the user gives a pair of servers a latency of their own. The table shows
+// the links as they are in the `Frame`, the state of the cluster on screen. An edit is added to the run's script as an
+// intervention, so it takes effect at the current time and can be undone.
+
 import { type KeyboardEvent, useId, useState } from 'react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -31,6 +35,7 @@ export function useLinksPage(): DialogPage {
   }
 }
 
+/** Removes the settings of every link that has its own. `withSettledFrame` waits for any pending seek first. */
 function resetLinks(run: Run): void {
   run.withSettledFrame(({ links }) => {
     const resets = links.map(({ from, to }) => ({ kind: 'SetLink', from, to, settings: null }) as const)
@@ -46,6 +51,9 @@ function LinksPage() {
   const ids = frame.servers.map(({ id }) => id)
   if (ids.length === 1)
     return <p className="notice neutral settings-fixed">{t('There is no other server.')}</p>
+  // Each pair needs only one cell, so the table is a triangle without the last row and the first column.
+  const rowIds = ids.slice(0, -1)
+  const columnIds = ids.slice(1)
   const setInvalid = (link: string, isInvalid: boolean) =>
     setInvalidLinks((links) => [...links.filter((other) => other !== link), ...(isInvalid ? [link] : [])])
   return (
@@ -56,7 +64,7 @@ function LinksPage() {
           <thead>
             <tr>
               <td />
-              {ids.slice(1).map((id) => (
+              {columnIds.map((id) => (
                 <th key={id} scope="col">
                   {formatNodeName(id)}
                 </th>
@@ -64,13 +72,19 @@ function LinksPage() {
             </tr>
           </thead>
           <tbody>
-            {ids.slice(0, -1).map((a) => (
-              <tr key={a}>
-                <th scope="row">{formatNodeName(a)}</th>
-                {ids.slice(1).map((b) => (
-                  <td key={b}>
-                    {a < b && (
-                      <LatencyCell frame={frame} a={a} b={b} errorsId={errorsId} onValidate={setInvalid} />
+            {rowIds.map((from) => (
+              <tr key={from}>
+                <th scope="row">{formatNodeName(from)}</th>
+                {columnIds.map((to) => (
+                  <td key={to}>
+                    {from < to && (
+                      <LatencyCell
+                        frame={frame}
+                        from={from}
+                        to={to}
+                        errorsId={errorsId}
+                        onValidate={setInvalid}
+                      />
                     )}
                   </td>
                 ))}
@@ -116,63 +130,70 @@ const TABLE_TITLE = t('One-way latency of each link, in ms')
 
 interface CellProps {
   readonly frame: Frame
-  readonly a: ServerId
-  readonly b: ServerId
+  /** The server of the cell's row. */
+  readonly from: ServerId
+  /** The server of the cell's column. */
+  readonly to: ServerId
+  /** The ID of the element that holds the table's error messages. */
   readonly errorsId: string
+  /** Called with the link's name, such as "S1–S2", whenever its text is checked or discarded. */
   readonly onValidate: (link: string, isInvalid: boolean) => void
 }
 
-function LatencyCell({ frame, a, b, errorsId, onValidate }: CellProps) {
+/** Edits the latency between two servers. Enter or leaving the cell applies the text, and Escape discards it. */
+function LatencyCell({ frame, from, to, errorsId, onValidate }: CellProps) {
   const run = useRun()
-  const shown = formatLinkLatencies(frame, a, b)
+  const appliedText = formatLinkLatencies(frame, from, to)
   /** The text being typed, or `null` when not editing. */
   const [draft, setDraft] = useState<string | null>(null)
   const [isInvalid, setInvalid] = useState(false)
-  const link = `${formatNodeName(a)}–${formatNodeName(b)}`
-  const mark = (invalid: boolean) => {
+  const link = `${formatNodeName(from)}–${formatNodeName(to)}`
+  const markInvalid = (invalid: boolean) => {
     setInvalid(invalid)
     onValidate(link, invalid)
   }
+  /** Applies the typed text, if any. Returns false if it is invalid. */
   const commit = (): boolean => {
     if (draft === null) return true
     const latencies = parseLinkLatencies(draft)
-    mark(latencies === null)
+    markInvalid(latencies === null)
     if (latencies === null) return false
     setDraft(null)
     run.withSettledFrame((settled) => {
-      const interventions = listLatencyInterventions(settled, [a, b], latencies)
+      const interventions = listLatencyInterventions(settled, [from, to], latencies)
       if (interventions.length > 0) addInterventions(run, interventions)
     })
     return true
   }
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.key === 'Enter') {
-      const cells = [...(event.currentTarget.closest('table')?.querySelectorAll('input') ?? [])]
-      const next = cells[cells.indexOf(event.currentTarget) + (event.shiftKey ? -1 : 1)]
+      const next = findAdjacentCell(event.currentTarget, event.shiftKey ? -1 : 1)
       if (commit()) next?.focus()
     } else if (event.key === 'Escape' && draft !== null) {
       // The first Escape only discards the text, and leaves the dialog open.
       event.stopPropagation()
       setDraft(null)
-      mark(false)
+      markInvalid(false)
     }
   }
-  const inherited = formatLatencyRange(getInheritedLinkSettings(frame, a, b))
+  const defaultText = formatLatencyRange(getInheritedLinkSettings(frame, from, to))
+  const textLength = Math.max(appliedText.length, defaultText.length)
+  const areBothRunning = [from, to].every((id) => frame.servers[id - 1]?.state !== 'down')
   return (
     <input
       className="field"
-      style={{ minWidth: `calc(${Math.max(shown.length, inherited.length)}ch + 10px)` }}
+      style={{ minWidth: `calc(${textLength}ch + 10px)` }}
       autoComplete="off"
       enterKeyHint="next"
-      data-running={[a, b].every((id) => frame.servers[id - 1]?.state !== 'down') ? '' : undefined}
+      data-running={areBothRunning ? '' : undefined}
       disabled={frame.end !== null}
-      aria-label={t('Link between {a} and {b}', { a: formatNodeName(a), b: formatNodeName(b) })}
+      aria-label={t('Link between {a} and {b}', { a: formatNodeName(from), b: formatNodeName(to) })}
       aria-invalid={isInvalid}
       aria-describedby={isInvalid ? errorsId : undefined}
-      placeholder={inherited}
-      value={draft ?? shown}
+      placeholder={defaultText}
+      value={draft ?? appliedText}
       onFocus={({ currentTarget }) => {
-        // All values that are typed in one go then take effect at the same time.
+        // Pause, so that the values that the user types into several cells take effect at the same simulated time.
         pausePlayback(run)
         currentTarget.select()
       }}
@@ -181,4 +202,10 @@ function LatencyCell({ frame, a, b, errorsId, onValidate }: CellProps) {
       onKeyDown={onKeyDown}
     />
   )
+}
+
+/** Returns the next (1) or previous (-1) cell of the table in reading order, if there is one. */
+function findAdjacentCell(cell: HTMLInputElement, direction: 1 | -1): HTMLInputElement | undefined {
+  const cells = [...(cell.closest('table')?.querySelectorAll('input') ?? [])]
+  return cells[cells.indexOf(cell) + direction]
 }

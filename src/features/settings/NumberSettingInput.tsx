@@ -12,7 +12,9 @@ import {
 
 interface Props {
   readonly definition: NumericSettingDefinition
+  /** The ID of the element with the setting's help text. */
   readonly descriptionId: string
+  /** In the stored unit, such as µs. It includes any change that has only been drafted. */
   readonly value: number
   readonly disabled: boolean
   /** Called with each intermediate value while the user drags the slider or types. */
@@ -49,6 +51,7 @@ export function NumberSettingInput(props: Props) {
   )
 }
 
+/** The text field. Valid text is drafted as it is typed, and committed on Enter or blur. ↑ and ↓ adjust the value. */
 function NumberField({ definition, descriptionId, value, disabled, onDraft, onCommit }: Props) {
   /** The text being typed, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
@@ -59,8 +62,8 @@ function NumberField({ definition, descriptionId, value, disabled, onDraft, onCo
   }
   const draft = (next: string) => {
     setText(next)
-    const found = parseSettingInput(definition, next)
-    if (found !== null) onDraft(found)
+    const parsed = parseSettingInput(definition, next)
+    if (parsed !== null) onDraft(parsed)
   }
   const commit = () => {
     if (text !== null && !isInvalid) onCommit(value)
@@ -70,12 +73,8 @@ function NumberField({ definition, descriptionId, value, disabled, onDraft, onCo
     if (event.key === 'Enter') commit()
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return
     event.preventDefault()
-    draft(
-      formatSettingNumber(
-        definition,
-        getAdjacentSettingValue(definition, value, event.key === 'ArrowUp' ? 1 : -1),
-      ),
-    )
+    const adjacent = getAdjacentSettingValue(definition, value, event.key === 'ArrowUp' ? 1 : -1)
+    draft(formatSettingNumber(definition, adjacent))
   }
   return (
     <>

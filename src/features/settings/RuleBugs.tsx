@@ -4,7 +4,10 @@ import { listBugsBreakingRule } from '#core/scenario/bugs/catalog.ts'
 import { BugField } from './BugField.tsx'
 import { useDraftSettings } from './use-draft-settings.ts'
 
-/** Lists the ways to break one rule, under its row in the Algorithm panel. */
+/**
+ * Lists the deliberate bugs that break one rule of Raft, each with a switch. The list opens under the rule's row in the
+ * Algorithm panel, and scrolls its first item into view.
+ */
 export function RuleBugs({ rule }: { rule: RuleId }) {
   const editor = useDraftSettings()
   const list = useRef<HTMLDivElement>(null)

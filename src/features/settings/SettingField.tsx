@@ -28,10 +28,14 @@ interface Props {
   readonly onCommit: (settings: Partial<Settings>) => void
 }
 
-/** Renders one setting with its label, input, description, reset button and warnings. */
+/**
+ * Renders one setting of the settings dialog with its label, input, description, reset button and warnings. Its props
+ * are compared deeply, because `warnings` is a new array whenever the dialog renders.
+ */
 export const SettingField = memo(function SettingField(props: Props) {
-  const { definition, value, defaultValue, disabled, unsafe, warned, warnings, onDraft, onCommit } = props
+  const { definition, value, defaultValue, disabled, unsafe, warned, warnings, onCommit } = props
   const id = useId()
+  const descriptionId = `${id}-about`
   const reset = () => onCommit({ [definition.key]: defaultValue })
   return (
     <div
@@ -40,7 +44,7 @@ export const SettingField = memo(function SettingField(props: Props) {
     >
       <div className="setting-name">
         <span id={id}>{definition.label}</span>
-        {/* The label of replyBeforeFsync already says that it is unsafe. */}
+        {/* The setting replyBeforeFsync needs no badge, because its label already says that it is unsafe. */}
         {unsafe && definition.key !== 'replyBeforeFsync' && (
           <span className="setting-unsafe">{t('unsafe')}</span>
         )}
@@ -60,32 +64,41 @@ export const SettingField = memo(function SettingField(props: Props) {
           />
         )}
       </div>
-      {definition.kind === 'switch' ? null : definition.kind === 'choice' ? (
-        <Segments
-          className="setting-choice"
-          aria-labelledby={id}
-          options={definition.choices.map(({ value, label }) => ({ value, label: t(label) }))}
-          value={value as string}
-          disabled={disabled}
-          onChange={(next) => onCommit({ [definition.key]: next })}
-        />
-      ) : (
-        <NumberSettingInput
-          definition={definition}
-          descriptionId={`${id}-about`}
-          value={value as number}
-          disabled={disabled}
-          onDraft={(next) => onDraft({ [definition.key]: next })}
-          onCommit={(next) => onCommit({ [definition.key]: next })}
-        />
-      )}
-      <SettingDescription id={`${id}-about`} about={definition.about} rule={definition.rule} />
+      <InputBelowLabel {...props} labelId={id} descriptionId={descriptionId} />
+      <SettingDescription id={descriptionId} about={definition.about} rule={definition.rule} />
       {warnings.map((sentence) => (
         <WarningNotice key={sentence} sentence={sentence} />
       ))}
     </div>
   )
 }, dequal)
+
+/** The buttons of a choice, or the slider and text field of a number. A switch is beside its label instead. */
+function InputBelowLabel(props: Props & { readonly labelId: string; readonly descriptionId: string }) {
+  const { definition, value, disabled, labelId, descriptionId, onDraft, onCommit } = props
+  if (definition.kind === 'switch') return null
+  if (definition.kind === 'choice')
+    return (
+      <Segments
+        className="setting-choice"
+        aria-labelledby={labelId}
+        options={definition.choices.map(({ value, label }) => ({ value, label: t(label) }))}
+        value={value as string}
+        disabled={disabled}
+        onChange={(next) => onCommit({ [definition.key]: next })}
+      />
+    )
+  return (
+    <NumberSettingInput
+      definition={definition}
+      descriptionId={descriptionId}
+      value={value as number}
+      disabled={disabled}
+      onDraft={(next) => onDraft({ [definition.key]: next })}
+      onCommit={(next) => onCommit({ [definition.key]: next })}
+    />
+  )
+}
 
 /** A setting's help text, with a reference to the paper or the thesis. */
 export function SettingDescription({

@@ -31,10 +31,12 @@ export const LinksDialog = () => <SettingsPages initialPage={LINKS_PAGE_TITLE} /
 function SettingsPages({ initialPage }: { initialPage: string }) {
   const form = useDraftSettings()
   const pages = usePages(form)
-  const focused = useUiState((state) => state.focusedSetting)
-  const [shownTitle, setShownTitle] = useState(() => findPageWithSetting(focused)?.title ?? initialPage)
+  const focusedSetting = useUiState((state) => state.focusedSetting)
+  const [shownTitle, setShownTitle] = useState(
+    () => findPageWithSetting(focusedSetting)?.title ?? initialPage,
+  )
   const page = pages.find(({ title }) => title === shownTitle) as DialogPage
-  useRevealSetting(focused)
+  useRevealSetting(focusedSetting)
   return (
     <DialogFrame
       title={t('Settings')}
@@ -46,15 +48,15 @@ function SettingsPages({ initialPage }: { initialPage: string }) {
       }
     >
       <nav className="tabs" aria-label={t('Settings')}>
-        {pages.map((each) => (
+        {pages.map((tab) => (
           <button
-            key={each.title}
+            key={tab.title}
             type="button"
             className="tabs-tab"
-            aria-current={each === page ? 'page' : undefined}
-            onClick={() => setShownTitle(each.title)}
+            aria-current={tab === page ? 'page' : undefined}
+            onClick={() => setShownTitle(tab.title)}
           >
-            {each.title}
+            {tab.title}
           </button>
         ))}
       </nav>

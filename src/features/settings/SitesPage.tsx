@@ -1,6 +1,10 @@
+// The Sites page of the settings dialog. A site is a group of servers that are close together, such as a data center.
+// The page shows the sites as they are in the `Frame`, the state of the cluster on screen. An edit is added to the
+// run's script as an intervention, so it takes effect at the current time and can be undone.
+
+import { dequal } from 'dequal'
 import { type KeyboardEvent, useState } from 'react'
-import type { ClientId } from '#core/base/ids.ts'
-import { formatNodeName, type Micros, micros } from '#core/base/ids.ts'
+import { type ClientId, formatNodeName, type Micros, micros } from '#core/base/ids.ts'
 import { parseTypedNumber } from '#core/base/parse-number.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { SettingsWarning } from '#core/scenario/settings/warnings.ts'
@@ -10,6 +14,7 @@ import {
   CLIENT_IDS,
   findSiteIndex,
   MAX_SITE_LATENCY,
+  type SiteLayout,
   type Topology,
 } from '#core/simulation/model/topology.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -37,11 +42,22 @@ export function useSitesPage(topology: Topology, allWarnings: readonly SettingsW
   }
 }
 
+const LAYOUT_CHOICES = [
+  { label: t('No sites'), layout: { sites: [], latencies: [] } },
+  ...Object.values(SITE_PRESETS),
+]
+
+const listSiteNames = ({ sites }: Pick<SiteLayout, 'sites'>): string[] => sites.map(({ name }) => name)
+
 function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
   if (frame === null) return null
-  const names = frame.topology.sites.map(({ name }) => name).join()
+  const hasSites = frame.topology.sites.length > 0
+  const applyLayout = (layout: SiteLayout) => {
+    const changesNothing = !hasSites && layout.sites.length === 0
+    if (!changesNothing) addIntervention(run, { kind: 'SetSites', ...layout })
+  }
   return (
     <fieldset className="sites-page" disabled={frame.end !== null}>
       <section className="settings-group" aria-label={tInContext('sites', 'Layout')}>
@@ -52,24 +68,18 @@ function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }) {
           )}
         </p>
         <div className="sites-presets">
-          {[
-            { label: t('No sites'), layout: { sites: [], latencies: [] } },
-            ...Object.values(SITE_PRESETS),
-          ].map(({ label, layout }) => (
+          {LAYOUT_CHOICES.map(({ label, layout }) => (
             <Button
               key={label}
-              aria-pressed={layout.sites.map(({ name }) => name).join() === names}
-              onClick={() =>
-                (names !== '' || layout.sites.length > 0) &&
-                addIntervention(run, { kind: 'SetSites', ...layout })
-              }
+              aria-pressed={dequal(listSiteNames(layout), listSiteNames(frame.topology))}
+              onClick={() => applyLayout(layout)}
             >
               {label}
             </Button>
           ))}
         </div>
       </section>
-      {names !== '' && (
+      {hasSites && (
         <>
           <Latencies frame={frame} warnings={warnings} />
           <ServerSites frame={frame} />
@@ -97,16 +107,10 @@ function SitesPage({ warnings }: { warnings: readonly SettingsWarning[] }) {
 
 function Latencies({ frame, warnings }: { frame: Frame; warnings: readonly SettingsWarning[] }) {
   const run = useRun()
-  const { sites, latencies } = frame.topology
-  const pairs = sites
-    .flatMap(({ name: site }, i) =>
-      sites.slice(i).map(({ name: other }, k) => ({ site, other, latency: latencies[i]?.[i + k] ?? 0 })),
-    )
-    .sort((a, b) => Number(a.site === a.other) - Number(b.site === b.other))
   return (
     <section className="settings-group" aria-label={t('One-way latency')}>
       <h3>{t('One-way latency')}</h3>
-      {pairs.map(({ site, other, latency }) => (
+      {listSitePairs(frame.topology).map(({ site, other, latency }) => (
         <LatencyField
           key={`${site}\n${other}`}
           label={formatSitePair(site, other)}
@@ -124,6 +128,22 @@ function Latencies({ frame, warnings }: { frame: Frame; warnings: readonly Setti
   )
 }
 
+/** Lists each pair of different sites once, and then each site paired with itself, with their latencies in µs. */
+function listSitePairs({ sites, latencies }: Topology) {
+  const pairs = sites.flatMap(({ name: site }, row) =>
+    sites.map(({ name: other }, column) => ({
+      site,
+      other,
+      row,
+      column,
+      latency: latencies[row]?.[column] ?? 0,
+    })),
+  )
+  const betweenSites = pairs.filter(({ row, column }) => row < column)
+  const withinSites = pairs.filter(({ row, column }) => row === column)
+  return [...betweenSites, ...withinSites]
+}
+
 const formatSitePair = (site: string, other: string): string =>
   site === other
     ? t('Within {site}', { site: translateStoredName(site) })
@@ -139,11 +159,10 @@ interface LatencyFieldProps {
 function LatencyField({ label, value, onCommit }: LatencyFieldProps) {
   /** The text being typed, or `null` when not editing. */
   const [text, setText] = useState<string | null>(null)
-  const typed = micros(parseTypedNumber(text ?? '', 1000) ?? 0)
-  const isValid = typed >= 1 && typed <= MAX_SITE_LATENCY
-  const isInvalid = text !== null && !isValid
+  const typedLatency = text === null ? null : parseLatency(text)
+  const isInvalid = text !== null && typedLatency === null
   const commit = () => {
-    if (isValid && typed !== value) onCommit(typed)
+    if (typedLatency !== null && typedLatency !== value) onCommit(typedLatency)
     setText(null)
   }
   return (
@@ -172,6 +191,13 @@ function LatencyField({ label, value, onCommit }: LatencyFieldProps) {
   )
 }
 
+/** Converts text in milliseconds to a latency in µs. Returns `null` if the text is malformed or out of range. */
+function parseLatency(text: string): Micros | null {
+  const latency = parseTypedNumber(text, 1000)
+  return latency !== null && latency >= 1 && latency <= MAX_SITE_LATENCY ? micros(latency) : null
+}
+
+/** A menu for each server that moves it to another site. */
 function ServerSites({ frame: { servers, topology } }: { frame: Frame }) {
   const run = useRun()
   return (

@@ -1,3 +1,6 @@
+// Groups and searches the list in the "Break a rule" dialog. A bug is a deliberate way to break a rule of Raft. The
+// groups are the sections of the Algorithm panel, which shows the rules of Figure 2 and of Raft's extensions.
+
 import { groupRulesIntoSections, RULE_IDS, RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
@@ -8,10 +11,13 @@ export interface BugSection {
   readonly bugs: readonly Bug[]
 }
 
-/** Every bug, listed once under the first rule that it affects, in the order of the Algorithm panel. */
+/** Returns the first rule that a bug breaks or, if it breaks none directly, the first that it affects. */
+const getMainRule = ({ rules, alsoAffects }: Bug) => rules[0] ?? alsoAffects?.[0]
+
+/** Every bug, listed once under its main rule, in the order of the Algorithm panel. */
 const SECTIONS = groupRulesIntoSections(RULE_IDS, []).map(({ title, rules }) => ({
   title,
-  bugs: rules.flatMap((id) => BUGS.filter(({ rules, alsoAffects }) => (rules[0] ?? alsoAffects?.[0]) === id)),
+  bugs: rules.flatMap((id) => BUGS.filter((bug) => getMainRule(bug) === id)),
 }))
 
 const normalize = (text: string): string => text.toLowerCase().replaceAll('-', '')

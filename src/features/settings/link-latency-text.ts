@@ -1,4 +1,6 @@
-// The text of a cell in the table of link latencies, and the interventions that a new text stands for.
+// Formats and parses the text of a cell in the settings dialog's table of link latencies, and turns a new text into
+// interventions, the script items that change the simulation. Each direction of a link either has settings of its own
+// (an override), or inherits those of the cluster.
 
 import { dequal } from 'dequal'
 import { micros, type ServerId } from '#core/base/ids.ts'
@@ -18,47 +20,65 @@ import {
 export const LINK_LATENCY_LIMITS = { min: 100, max: 60_000_000 } as const
 
 /** The latencies of a link from its first end to its second, and back. `null` is the inherited latency. */
-export type LinkLatencies = readonly [LatencyRange | null, LatencyRange | null]
+export type LinkLatencies = readonly [forward: LatencyRange | null, backward: LatencyRange | null]
 
-/** Formats a link's latencies in ms: `25` or `10–20` for both directions, `25/40` if they differ, or `` if inherited. */
+/**
+ * Formats the latencies between servers `a` and `b` in ms: `25` or `10–20` if both directions are the same, and `25/40`
+ * if they differ. Returns an empty string if both are inherited.
+ */
 export function formatLinkLatencies(source: LinkSource, a: ServerId, b: ServerId): string {
   const [forward, backward] = [findOwnLatency(source, a, b), findOwnLatency(source, b, a)]
   if (dequal(forward, backward)) return forward === null ? '' : formatLatencyRange(forward)
   return [forward, backward]
-    .map((own) => formatLatencyRange(own ?? getInheritedLinkSettings(source, a, b)))
+    .map((latency) => formatLatencyRange(latency ?? getInheritedLinkSettings(source, a, b)))
     .join('/')
 }
 
 /** Parses the notation of `formatLinkLatencies`. Returns `null` if it is malformed or a latency is out of range. */
 export function parseLinkLatencies(text: string): LinkLatencies | null {
+  // NFKC normalization turns full-width digits and punctuation into ASCII.
   const parts = text.normalize('NFKC').replaceAll('ms', '').split('/')
-  const ranges = parts.map((part) => (part.trim() === '' ? null : parseRange(part)))
-  const [forward, backward = forward] = ranges
-  if (ranges.length > 2 || ranges.includes(undefined)) return null
-  return [forward ?? null, backward ?? null]
+  if (parts.length > 2) return null
+  const [forwardText = '', backwardText = forwardText] = parts
+  const forward = parseDirection(forwardText)
+  const backward = parseDirection(backwardText)
+  return forward === 'invalid' || backward === 'invalid' ? null : [forward, backward]
 }
 
-function parseRange(text: string): LatencyRange | undefined {
-  const bounds = text.split(/[-–~]/).map((bound) => parseTypedNumber(bound, 1000) ?? 0)
-  const [min = 0, max = min] = bounds
-  const isValid =
-    bounds.length <= 2 && LINK_LATENCY_LIMITS.min <= min && min <= max && max <= LINK_LATENCY_LIMITS.max
-  return isValid ? { latencyMin: micros(min), latencyMax: micros(max) } : undefined
+/** Parses `25` or `10-20`, in ms. Returns `null` for blank text, which stands for the inherited latency. */
+function parseDirection(text: string): LatencyRange | null | 'invalid' {
+  if (text.trim() === '') return null
+  const bounds = text.split(/[-–~]/).map((bound) => parseTypedNumber(bound, 1000))
+  const [min = null, max = min] = bounds
+  if (bounds.length > 2 || min === null || max === null) return 'invalid'
+  const isInRange = LINK_LATENCY_LIMITS.min <= min && min <= max && max <= LINK_LATENCY_LIMITS.max
+  return isInRange ? { latencyMin: micros(min), latencyMax: micros(max) } : 'invalid'
 }
 
-/** Lists the interventions that give a link these latencies and keep its fault rates, without any that changes nothing. */
+/**
+ * Lists the interventions that give the link between `a` and `b` these latencies. The link keeps its fault rates (loss,
+ * duplication and reordering). A direction that would not change gets no intervention.
+ */
 export function listLatencyInterventions(
   source: LinkSource,
   [a, b]: readonly [ServerId, ServerId],
-  latencies: LinkLatencies,
+  [forward, backward]: LinkLatencies,
 ): Intervention[] {
-  return [[a, b] as const, [b, a] as const].flatMap(([from, to], i) => {
-    const latency = latencies[i] ?? null
-    const own = findLinkOverride(source, from, to)
-    const inherited = getInheritedLinkSettings(source, from, to)
-    const { latencyMin, latencyMax } = latency ?? inherited
-    const changed = { ...(own ?? inherited), latencyMin, latencyMax }
-    const settings = latency === null && haveSameFaultRates(changed, inherited) ? null : changed
-    return dequal(settings, own) ? [] : { kind: 'SetLink', from, to, settings }
-  })
+  return [...listDirectionChanges(source, a, b, forward), ...listDirectionChanges(source, b, a, backward)]
+}
+
+function listDirectionChanges(
+  source: LinkSource,
+  from: ServerId,
+  to: ServerId,
+  latency: LatencyRange | null,
+): Intervention[] {
+  const override = findLinkOverride(source, from, to)
+  const inherited = getInheritedLinkSettings(source, from, to)
+  const { latencyMin, latencyMax } = latency ?? inherited
+  const changed = { ...(override ?? inherited), latencyMin, latencyMax }
+  // If neither the latency nor the fault rates need an override, `null` removes it.
+  const inheritsEverything = latency === null && haveSameFaultRates(changed, inherited)
+  const settings = inheritsEverything ? null : changed
+  return dequal(settings, override) ? [] : [{ kind: 'SetLink', from, to, settings }]
 }

@@ -1,3 +1,6 @@
+// A demonstration is a short scripted scenario that shows what happens when one rule of Raft is broken on purpose (a
+// bug). The button "Show the harm" beside the bug's switch plays it.
+
 import { t } from '#core/i18n/translate.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -23,19 +26,23 @@ export async function playDemonstration(run: Run, bug: Bug): Promise<void> {
   const { edited } = run.state.getState()
   closeDialog()
   pausePlayback(run)
-  const shown = openScenario(run, module.explainDemonstration(bug))
-  const id = getOpenScenarioId(run)
-  // Edited work is saved, and gets a notice of its own that leads back to it.
+  const opened = openScenario(run, module.explainDemonstration(bug))
+  const demonstrationId = getOpenScenarioId(run)
+  // Offer a way back. If the previous scenario was edited, saving it shows a notice that already does so.
   if (!edited)
     showToast(t(/* id: demonstrationOpened */ 'This demonstration is a separate scenario.'), 'plain', {
       label: t('Go back'),
       run: () => history.back(),
     })
-  await shown
-  if (getOpenScenarioId(run) === id) goToAdjacentStep(run, 1)
+  await opened
+  // Play on to the demonstration's next page of explanation, unless the user has opened something else meanwhile.
+  if (getOpenScenarioId(run) === demonstrationId) goToAdjacentStep(run, 1)
 }
 
-/** Whether a demonstration may replace the open scenario. It may not replace a lesson or a comparison. */
+/**
+ * Whether a demonstration may replace the open scenario. It may not in a lesson or an embedded simulator, during a
+ * side-by-side comparison, or while the scenario's steps are being presented as slides.
+ */
 export function useCanPlayDemonstration(): boolean {
   const isComparing = useUiState(({ mode }) => mode.comparison !== null)
   const presenting = useUiState(isPresenting)

@@ -1,3 +1,6 @@
+// Converts numeric settings between their stored values and what the settings dialog shows: text in the display unit,
+// and the stops of a slider.
+
 import { minIndex } from 'd3-array'
 import { parseTypedNumber } from '#core/base/parse-number.ts'
 import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
@@ -40,14 +43,15 @@ const ROUND_MULTIPLIERS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8]
  */
 export function listSliderValues(setting: NumericSettingDefinition): number[] {
   const scale = SCALES[setting.kind]
-  const found = new Set([setting.min, setting.max])
+  const values = new Set([setting.min, setting.max])
+  // Durations may be fractions of a millisecond. Percentages and counts are whole numbers in their display unit.
   const minPower = setting.kind === 'time' ? 0.1 : 1
   for (let power = minPower; power * scale <= setting.max; power *= 10) {
-    for (const round of ROUND_MULTIPLIERS) found.add(Math.round(round * power * scale))
+    for (const multiplier of ROUND_MULTIPLIERS) values.add(Math.round(multiplier * power * scale))
   }
   const granularity = setting.kind === 'time' ? 1 : scale
-  return [...found]
-    .filter((v) => v >= setting.min && v <= setting.max && v % granularity === 0)
+  return [...values]
+    .filter((value) => value >= setting.min && value <= setting.max && value % granularity === 0)
     .sort((a, b) => a - b)
 }
 

@@ -1,3 +1,5 @@
+// Hooks shared by the forms that edit the simulation's settings: the settings dialog and the switches that break rules.
+
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
@@ -7,7 +9,8 @@ import { useDeep } from '#ui/hooks/use-deep.ts'
 
 /**
  * Returns the current settings, including values still being edited, and the servers' clock rates.
- * `draft` previews a change in the form, and `commit` applies it to the simulation.
+ * `draft` previews a change in the form, and `commit` applies it to the simulation. `disabled` is true at the end of
+ * a run, where nothing can be changed.
  */
 export function useDraftSettings() {
   const run = useRun()
@@ -17,10 +20,10 @@ export function useDraftSettings() {
   )
   const disabled = useRunState(({ frame }) => frame !== null && frame.end !== null)
   const [drafted, setDrafted] = useState<Partial<Settings>>({})
-  const [seen, setSeen] = useState(current)
-  if (seen !== current) {
-    // Either the change was applied or the playhead moved, so the draft is obsolete.
-    setSeen(current)
+  const [draftBase, setDraftBase] = useState(current)
+  if (draftBase !== current) {
+    // The simulation's settings have changed, because the draft was applied or playback moved. Discard the draft.
+    setDraftBase(current)
     setDrafted({})
   }
   const settings = useMemo(() => ({ ...current, ...drafted }), [current, drafted])
@@ -48,7 +51,7 @@ export function useRevealSetting(key: SettingKey | null, fallbackSelector?: stri
   useEffect(() => {
     const selector = key === null ? fallbackSelector : `[data-setting="${key}"]`
     if (selector === undefined) return
-    // The dialog's portal mounts and takes the focus after this effect.
+    // Wait two animation frames, because the dialog's portal mounts and takes the focus only after this effect.
     let frameId = requestAnimationFrame(() => {
       frameId = requestAnimationFrame(() => {
         const field = document.querySelector(selector)
