@@ -1,7 +1,7 @@
 // The messages and the cache name that a page shares with the service worker, which makes the app work
 // offline. The two may be of different versions, so add to this protocol but never change what is here.
 
-/** A page's message to the service worker. The only other one is the string that `activateUpdate` sends. */
+/** A page's message to the service worker. The only other one is the string `take over` (see `activateUpdate`). */
 export type OfflineRequest =
   /** Caches files that the page has loaded, perhaps before the service worker could see the requests. */
   | { readonly kind: 'keep'; readonly urls: readonly string[] }

@@ -40,7 +40,7 @@ export interface StoredDocumentListing<T> {
 export interface DocumentSaveResult {
   /** The ID that the record was saved under. After a conflict with another tab, the ID of a new copy. */
   readonly id: string
-  /** Why the database rejected the save, or `null` on success. */
+  /** Why the database rejected the save, or `null` on success. `forbidden` is any failure other than `full`. */
   readonly problem: 'full' | 'forbidden' | null
 }
 
@@ -104,9 +104,9 @@ export class DocumentRepository<T extends StoredRecord> {
   }
 
   /**
-   * Saves a record, and resolves when the database has committed or rejected it. There is no timeout. If
-   * losing the update would be harmless, pass `hasEdits: false` to skip the write-ahead log.
+   * Saves a record, and resolves when the database has committed or rejected it. There is no timeout.
    * @param copyId The ID under which to save a copy if another tab has made conflicting edits.
+   * @param options.hasEdits Pass `false` to skip the write-ahead log, if losing the update would be harmless.
    */
   save(record: T, copyId: string, { hasEdits = true } = {}): Promise<DocumentSaveResult> {
     const key = this.tabKeyPrefix + record.id
@@ -190,9 +190,10 @@ export class DocumentRepository<T extends StoredRecord> {
     removal.isUndone = true
     const saves = removal.pending.map(({ record, copyId }) => this.save(record, copyId))
     if (this.schema.isValid(removal.stored)) {
-      // The log has one key per tab and record, so logging this version would overwrite the pending edits.
-      const hasEdits = removal.pending.length === 0
-      saves.push(this.save(removal.stored, createRandomId(), { hasEdits }))
+      // This tab has only one log entry per record. If the saves above have just put uncommitted edits in it,
+      // the database's version skips the log, where it would overwrite them.
+      const isLogEntryFree = removal.pending.length === 0
+      saves.push(this.save(removal.stored, createRandomId(), { hasEdits: isLogEntryFree }))
     }
     const [firstResult] = await Promise.all(saves)
     return firstResult ?? { id, problem: null }

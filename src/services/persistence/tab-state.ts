@@ -20,8 +20,8 @@ export interface SessionStorageScenario extends SavedScenario {
   readonly edited: boolean
   readonly playing: boolean
   /**
-   * The warning, if one was showing, that the run may differ from what its author saw. Existing tabs store it
-   * under this name.
+   * The run's `replayMismatchWarning`, which says that the run may differ from what its author saw. The field's
+   * name is part of the stored format.
    */
   readonly strayed: string | null
 }

@@ -1,6 +1,6 @@
-// The only module that reads or writes the URL fragment and the browser's history. The fragment selects the
-// page. A history entry's state can also hold the ID of the open scenario, under the key `whitewater`, so
-// that Back can return to a scenario that has no URL of its own.
+// Reads and writes the URL fragment and the browser's history. The fragment selects the page. A history
+// entry's state can also hold the ID of the open scenario, under the key `whitewater`, so that Back can
+// return to a scenario that has no URL of its own.
 //
 // A document that was saved as a standalone web page shows the short fragment `#/page` in place of its own
 // long one. This module converts between the two, so the rest of the app sees only the long one.

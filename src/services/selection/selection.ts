@@ -1,6 +1,6 @@
 // What a click does in the cluster diagram (the "ring"). By default it selects a server, a message, a network
 // link or a site (a location with several servers). With a tool active, a click on a server instead crashes
-// it, makes it time out, or moves it to another side of a partition. While an author edits a step (a page of
+// it, makes it time out, or moves it to another group of a partition. While an author edits a step (a page of
 // a lesson or scenario), clicks can also pick what that step highlights.
 
 import { unreachable } from '#core/base/assert.ts'
@@ -35,7 +35,7 @@ export function setSelection(run: Run, selection: SelectedServerOrMessage | null
   if (hadSelection && selection === null) leaveDetailsTab()
 }
 
-/** Selects a server without opening its panel; `null` clears the selection. */
+/** Like `setSelection` for a server, but leaves the side panel's tab and any selected link or site as they are. */
 export function selectServer(run: Run, id: number | null): void {
   run.state.setState({ selection: id === null ? null : { kind: 'server', server: serverId(id) } })
 }
@@ -50,7 +50,7 @@ export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMess
   if (isDebuggerOpen(run)) selectSidePanelTab('details')
 }
 
-/** A server, message or link in the picture. */
+/** A server, message or link in the cluster diagram. */
 export type PictureTarget = SelectedServerOrMessage | { readonly kind: 'link'; readonly link: ServerPair }
 
 /**
@@ -145,14 +145,14 @@ function cycleGroup(groups: readonly number[], id: number, serverCount: number):
 }
 
 /**
- * Lists the servers on each side of a partition, or returns `null` if there is only one side.
- * @param groups The side that each server is on, starting with S1.
+ * Lists the servers in each nonempty group of a draft partition, or returns `null` if all are in one group.
+ * @param groups Each server's group, starting with S1.
  */
 export function toPartitionGroups(groups: readonly number[]): readonly (readonly ServerId[])[] | null {
-  const listServersOn = (side: number) =>
-    groups.flatMap((group, i) => (group === side ? [serverId(i + 1)] : []))
-  const sides = PARTITION_GROUPS.map(listServersOn).filter((servers) => servers.length > 0)
-  return sides.length > 1 ? sides : null
+  const listServersIn = (group: number) =>
+    groups.flatMap((serverGroup, i) => (serverGroup === group ? [serverId(i + 1)] : []))
+  const nonemptyGroups = PARTITION_GROUPS.map(listServersIn).filter((servers) => servers.length > 0)
+  return nonemptyGroups.length > 1 ? nonemptyGroups : null
 }
 
 /** Partitions the network as drafted with the partition tool, or shows a hint if there is only one group. */

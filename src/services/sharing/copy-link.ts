@@ -1,5 +1,6 @@
-// What the Copy link buttons do: copy a link and report the outcome. If the clipboard is blocked or the link
-// works only on this computer, the `copiedLink` dialog shows the link and how to get it to others.
+// What the Copy link buttons do: copy a link and report the outcome. The `copiedLink` dialog shows the link and
+// how to get it to others. It opens if the clipboard is blocked, and is offered if the link works only on this
+// computer.
 
 import { createStore } from 'zustand/vanilla'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -41,7 +42,7 @@ export async function copyLink(
   return isCopied
 }
 
-/** Shows the toast for a copied link. That of a local link has a button for `openLinkDialog`, if given. */
+/** Shows the toast for a copied link. If the link is local, a button in the toast calls `openLinkDialog`, if given. */
 function confirmCopy(url: URL, note: string, openLinkDialog: (() => void) | null): void {
   if (isLocalAddress(url)) {
     const action = openLinkDialog === null ? null : { label: t('Reach others'), run: openLinkDialog }

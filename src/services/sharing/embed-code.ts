@@ -21,7 +21,8 @@ export function hasCompactPlayer(): boolean {
   if (import.meta.env.MODE === 'single-file') return false
   const reach = getLinkReach()
   if (reach.kind !== 'hosted') return true
-  // Links lead to an address that the user has entered. Only a folder or its index page is a full copy.
+  // The running page is local, so links lead to a copy on the web. If that copy's address names a file other
+  // than `index.html`, it is taken to be a single file.
   return /\/(index\.html)?$/.test(reach.address)
 }
 

@@ -63,10 +63,12 @@ export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState):
   const { view } = state.getState().scenario
   const isScenarioReplaced = () => state.getState().scenario.view !== view
   const hasEarlierKeyEvent = () => {
-    // A long run discards its oldest records. Assume that a key event was among them.
+    // A long run discards its oldest records of what happened ("facts"), so `keyEventGroups` may lack the
+    // earliest key events. In that case, assume that there was one.
     if (records.evicted.facts > 0) return true
     const firstAt = player.schedule.keyEventGroups[0]?.at
     if (firstAt === undefined) return false
+    // `skip` is how many of the events at exactly that time come before the shared position.
     const isBeforeEventsAtSameTime = sharedView.skip === 0
     return isBeforeEventsAtSameTime ? firstAt < sharedView.at : firstAt <= sharedView.at
   }

@@ -1,5 +1,6 @@
-// Opens a link to a scenario in the simulator. A link contains the scenario and a position in its run, which
-// the recipient's browser simulates again. A hash in the link reveals whether that gives the sender's state.
+// Opens a link to a scenario in the simulator. A link either names a built-in scenario, or contains a
+// scenario and a position in its run. The recipient's browser simulates up to that position. If the link has a
+// hash of the sender's state, the result is checked against it.
 //
 // A link can have a lead-in: it then opens a little earlier, and plays up to the shared position. The
 // recipient is also offered a walkthrough, which plays the run from its start up to that position.

@@ -67,8 +67,9 @@ export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
 }
 
 /**
- * Returns where a QR code for the open scenario should lead. An unedited built-in scenario is linked by its
- * ID, and that of a hosted web page by the page's address; any other is encoded in the link.
+ * Returns where a QR code for the open scenario should lead. An unedited built-in scenario with steps is linked
+ * by its ID. The scenario of a hosted page, at the position where the page opens, is linked by the page's
+ * address. Any other is encoded in the link.
  */
 export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   const scenario = await waitForScenarioToExport(run)

@@ -25,8 +25,8 @@ const FORMAT_VERSION = 1
 /** The pages that a document may open. `cluster` is the simulator, which shows a scenario. */
 const ROUTE_KINDS: readonly Route['kind'][] = ['cluster', 'lesson', 'assignment']
 /**
- * Matches the document's element, and captures its JSON. The copy of this pattern in the app's own code,
- * which is in the same file, cannot match, because the build escapes the end tags inside scripts.
+ * Matches the document's element, and captures its JSON. A saved page also contains the app's code, including
+ * this pattern. That cannot match, because the build escapes the end tags inside scripts.
  */
 const DOCUMENT_ELEMENT = new RegExp(`id="${DOCUMENT_ELEMENT_ID}">([^<]*)</script>`)
 /**
