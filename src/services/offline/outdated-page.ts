@@ -75,7 +75,7 @@ async function isOutdated(version: string): Promise<boolean> {
   if (!navigator.onLine) return false
   try {
     // The service worker's script lists the files of the host's current version, so look for this page's
-    // entry script in it. It is also the one file that the service worker never serves from its cache.
+    // entry script in it. The service worker never serves its own script from its cache.
     const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS)
     const response = await fetch('./service-worker.js', { cache: 'no-cache', signal })
     const isScript = response.ok && /javascript/.test(response.headers.get('content-type') ?? '')
