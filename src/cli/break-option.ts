@@ -1,4 +1,5 @@
-// The `--break NAME` option that `search` and `sim` share.
+// The `--break NAME` option that the `search` and `sim` commands share. It turns on a deliberate bug, which breaks one
+// rule of Raft, so that the user can see what the rule prevents.
 
 import { findSearchableBug, SEARCHABLE_BUGS, type SearchableBug } from '#analysis/search/bugs.ts'
 import type { BugHarm } from '#core/bugs/bugs.ts'
@@ -26,17 +27,22 @@ export function formatBugList(bugs: readonly SearchableBug[]): string {
 
 /** Looks up the argument of `--break`. Throws a `UsageError` that suggests similar names if there is no such bug. */
 export function parseBugName(name: string): SearchableBug {
-  const found = findSearchableBug(name)
-  if (found !== undefined) return found
-  const words = name.toLowerCase().split(/[^a-z]+/)
-  const similar = SEARCHABLE_BUGS.map((bug) => ({
-    name: bug.name,
-    shared: bug.name.split('-').filter((word) => words.includes(word)).length,
-  }))
-    .filter(({ shared }) => shared > 0)
-    .toSorted((a, b) => b.shared - a.shared)
-    .slice(0, MAX_SUGGESTIONS)
-    .map((bug) => bug.name)
+  const bug = findSearchableBug(name)
+  if (bug !== undefined) return bug
+  const similar = listSimilarBugNames(name)
   const hint = similar.length === 0 ? '' : ` Similar names: ${similar.join(', ')}.`
   throw new UsageError(`There is no rule "${name}" to break.${hint} Use --help to list all of them.`)
+}
+
+/** Returns a few bug names that share words with `input`, starting with the name that shares the most. */
+function listSimilarBugNames(input: string): string[] {
+  const inputWords = input.toLowerCase().split(/[^a-z]+/)
+  return SEARCHABLE_BUGS.map(({ name }) => ({
+    name,
+    sharedWordCount: name.split('-').filter((word) => inputWords.includes(word)).length,
+  }))
+    .filter(({ sharedWordCount }) => sharedWordCount > 0)
+    .toSorted((a, b) => b.sharedWordCount - a.sharedWordCount)
+    .slice(0, MAX_SUGGESTIONS)
+    .map(({ name }) => name)
 }

@@ -1,4 +1,6 @@
-// `whitewater build-raft`: runs the stages of Build Raft on learners' programs.
+// `whitewater build-raft`: checks learners' solutions to Build Raft, the exercise in which they implement Raft in
+// JavaScript. The exercise is a series of stages, each with its own tests. For each file, the command prints either
+// that all stages passed, or which stage failed and why.
 
 import { readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'
@@ -17,7 +19,7 @@ const USAGE = `Usage: build-raft FILE... [--json]
   --json  print one JSON object for each file
 The exit code is 1 if any program fails or cannot be read, and otherwise 0.`
 
-/** A test of a correct program takes a fraction of a second, and all of them about ten seconds. */
+// For a correct program, one test takes a fraction of a second, and all tests together about ten seconds.
 const TEST_TIMEOUT_MS = 15_000
 const PROGRAM_TIMEOUT_MS = 90_000
 
@@ -29,12 +31,13 @@ async function main(): Promise<void> {
   if (positionals.length === 0) throw new UsageError(USAGE)
   for (const file of positionals) {
     const verdict = await checkFile(file)
-    // A line break in a program's error must not forge the verdict of another file.
+    // Escape line breaks too. Otherwise, a program's error message could fake the verdict line of another file.
     printOutput(values.json ? JSON.stringify(verdict) : escapeControlChars(formatVerdict(file, verdict)))
     if (!verdict.passed) process.exitCode = 1
   }
 }
 
+/** Runs the stages' tests on the program in `file`. A file that cannot be read fails the first stage. */
 async function checkFile(file: string): Promise<ProgramVerdict> {
   let source: string
   try {
@@ -68,6 +71,7 @@ const createWatchdog =
     }
   }
 
+/** Returns a verdict as one line. A failure starts with `FILE:LINE:`, like a compiler's error. */
 function formatVerdict(file: string, verdict: ProgramVerdict): string {
   if (verdict.passed)
     return `${file}: All ${verdict.stage} stages passed. ${describePassedRuns(verdict.runs)}`

@@ -1,3 +1,5 @@
+// What every subcommand of the `whitewater` command line shares: argument parsing, error handling and safe output.
+
 import { inspect, type ParseArgsConfig, parseArgs } from 'node:util'
 import { escapeControlChars } from '#core/base/visible.ts'
 
@@ -47,7 +49,7 @@ export const formatCount = (count: number, noun: string): string =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 
 /** Formats a simulated time in µs as the milliseconds that begin a line of output. */
-export const formatTime = (at: number): string => (at / 1000).toFixed(3).padStart(10)
+export const formatTime = (micros: number): string => (micros / 1000).toFixed(3).padStart(10)
 
 /** Returns the message of anything that was thrown. */
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))

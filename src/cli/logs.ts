@@ -1,4 +1,9 @@
-// `whitewater logs`: gives the log board's answers about a set of logs.
+// `whitewater logs`: the command-line version of the log board, the page on which a user types in each server's log.
+// Given such a set of logs (a "board"), it says whether correct Raft can produce them, which servers could win an
+// election, which entries are committed, and which could still be overwritten.
+//
+// The user's logs may start at a later index than 1. The board then puts filler entries in front of every log. `hidden`
+// is their number, and the output leaves them out.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '#analysis/logs/board.ts'
@@ -40,42 +45,51 @@ Exits with 0 if the logs can occur, 1 if they cannot without more servers or at 
 2 if they could not be read, and 3 if undecided.`
 
 const EXIT_CODES = { possible: 0, impossible: 1, undecided: 3 } as const
+/** The value of `reachable` in the JSON output. */
+const REACHABLE = { possible: true, impossible: false, undecided: null } as const
+/** What follows an entry's term in the text output, depending on whether the entry is committed. */
+const COMMIT_MARKERS = { yes: '!', maybe: '?', no: '' } as const
+const LOG_COLUMN_WIDTH = 24
 
 interface Report {
   readonly board: LogBoardState
   readonly analysis: LogBoardAnalysis
   /** What was inferred from the input or is assumed. */
   readonly notes: readonly string[]
+  /** A link to a run that produces the logs, or `null` if none was found. */
   readonly link: string | null
+  /** Set if a run that produces the logs was found only after adding servers. */
   readonly largerCluster: LargerClusterReport | null
 }
 
 interface LargerClusterReport {
   readonly servers: number
-  /** The whole cluster, in the form of `readAs`. */
+  /** One line for each of the cluster's logs, in the log board's notation. */
   readonly logs: readonly string[]
-  /** A run that produces the logs. */
+  /** A link to a run that produces the logs. */
   readonly link: string
-  /** A run that starts from them. */
+  /** A link to a run that starts from the logs. */
   readonly playLink: string
 }
 
 async function main(): Promise<void> {
   const { values, positionals } = parseLogArguments()
-  const read = readBoard(positionals)
-  const board = withServersDown(read.board, values.down)
+  const input = readBoard(positionals)
+  const board = withServersDown(input.board, values.down)
   const analysis = analyzeLogBoard(board)
   const link =
     analysis.kind === 'possible'
       ? await encodeScenarioLink(buildScenarioProducingLogs(board, analysis.replay), null)
       : null
   const largerCluster = analysis.largerCluster ? await reportLargerCluster(analysis.largerCluster) : null
+  const hasSimulatorLink = link !== null || largerCluster !== null
   const notes = [
-    ...(read.notes ?? []),
+    ...(input.notes ?? []),
     describeEarlierEntries(board),
-    link === null && largerCluster === null ? '' : describeSimulatorDifferences(board),
+    hasSimulatorLink ? describeSimulatorDifferences(board) : '',
   ].filter((note) => note !== '')
-  printOutput((values.json ? formatJson : formatText)({ board, analysis, notes, link, largerCluster }))
+  const report = { board, analysis, notes, link, largerCluster }
+  printOutput(values.json ? formatJson(report) : formatText(report))
   process.exitCode = EXIT_CODES[analysis.kind]
 }
 
@@ -88,33 +102,41 @@ async function reportLargerCluster({ board, replay }: LargerCluster): Promise<La
   }
 }
 
+/** Parses the arguments, which are either lines of the log board's notation or one link to the log board. */
 function readBoard(args: readonly string[]) {
   if (args.length === 0) throw new UsageError(USAGE)
-  // The label keeps a first log such as 1,2,3 from being read as a row of indexes.
-  const text = args
-    .map((arg, i) => (arg.trim() === '' ? '-' : i === 0 && /^\d+(?:,\d+)+$/.test(arg) ? `S1: ${arg}` : arg))
-    .join('\n')
-  const linked = /^#\/board\/(?:ask\/)?(\S+)$/.exec(cleanUrlFragment(text.replace(/^[^#\s]*/, '')))?.[1]
-  const parsed = linked === undefined ? parseClusterLogs(text) : decodeClusterLogsFromUrl(linked)
+  const text = args.map(toBoardLine).join('\n')
+  const fragment = cleanUrlFragment(text.replace(/^[^#\s]*/, ''))
+  const linkedLogs = /^#\/board\/(?:ask\/)?(\S+)$/.exec(fragment)?.[1]
+  const parsed = linkedLogs === undefined ? parseClusterLogs(text) : decodeClusterLogsFromUrl(linkedLogs)
   if (parsed.ok) return parsed
-  const choices = (parsed.choices ?? []).map(
-    ({ label, text }) =>
-      `  ${label}: ${text
-        .trim()
-        .split('\n')
-        .map((line) => `'${line}'`)
-        .join(' ')}`,
-  )
+  // If the input is ambiguous, show each possible reading as arguments that the user can paste.
+  const choices = (parsed.choices ?? []).map((choice) => `  ${choice.label}: ${quoteLines(choice.text)}`)
   throw new UsageError([parsed.sentence, ...choices].join('\n'))
 }
 
+/** Converts an argument to a line of the log board's notation, in which `-` is an empty log. */
+function toBoardLine(arg: string, argIndex: number): string {
+  if (arg.trim() === '') return '-'
+  // Label a first log such as 1,2,3, which the parser would otherwise read as a row of indexes.
+  if (argIndex === 0 && /^\d+(?:,\d+)+$/.test(arg)) return `S1: ${arg}`
+  return arg
+}
+
+const quoteLines = (text: string): string =>
+  text
+    .trim()
+    .split('\n')
+    .map((line) => `'${line}'`)
+    .join(' ')
+
+/** Marks servers as down. Each of `lists` is the value of one `--down` option, such as `1,3` or `S1 S3`. */
 function withServersDown(board: LogBoardState, lists: readonly string[]): LogBoardState {
-  const labels = board.map((_, s) => getServerLabel(board, s + 1))
-  const names = lists.flatMap((list) =>
-    list
-      .split(',')
-      .flatMap((name) => (findServerByName(name, labels) === null ? (name.match(/\S+/g) ?? []) : name)),
-  )
+  const labels = board.map((_, serverIndex) => getServerLabel(board, serverIndex + 1))
+  // Spaces separate names too, unless the whole text is the name of one server.
+  const splitAtSpaces = (text: string): string[] =>
+    findServerByName(text, labels) === null ? (text.match(/\S+/g) ?? []) : [text]
+  const names = lists.flatMap((list) => list.split(',')).flatMap(splitAtSpaces)
   const ids = names.map((name) => {
     const id = findServerByName(name, labels)
     if (id !== null) return id
@@ -122,10 +144,15 @@ function withServersDown(board: LogBoardState, lists: readonly string[]): LogBoa
       `--down names "${name}", but there ${labels.length === 1 ? 'is only' : 'are'} ${labels.join(', ')}.`,
     )
   })
-  return board.map((server, s) => (ids.includes(serverId(s + 1)) ? { ...server, up: false } : server))
+  return board.map((server, serverIndex) =>
+    ids.includes(serverId(serverIndex + 1)) ? { ...server, up: false } : server,
+  )
 }
 
-/** Node's own advice about an argument that starts with a dash does not fit logs. */
+/**
+ * Parses the process's arguments. It replaces Node's error messages, because their advice about an argument that starts
+ * with a dash does not apply to logs.
+ */
 function parseLogArguments() {
   try {
     const options = {
@@ -136,9 +163,8 @@ function parseLogArguments() {
     return parseArgs({ options, allowPositionals: true })
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    throw new UsageError(
-      `${code?.endsWith('UNKNOWN_OPTION') ? describeUnknownOption(message) : INVALID_OPTION_MESSAGE}\n${USAGE}`,
-    )
+    const problem = code?.endsWith('UNKNOWN_OPTION') ? describeUnknownOption(message) : INVALID_OPTION_MESSAGE
+    throw new UsageError(`${problem}\n${USAGE}`)
   }
 }
 
@@ -147,12 +173,11 @@ const INVALID_OPTION_MESSAGE = '--down needs the numbers of servers, such as --d
 const describeUnknownOption = (message: string): string =>
   `There is no option ${/'(.+?)'/.exec(message)?.[1] ?? 'like that'}. An empty log is a single dash.`
 
-const REACHABLE = { possible: true, impossible: false, undecided: null } as const
-
 function formatJson({ board, analysis, notes, link, largerCluster }: Report): string {
   const { firstIndex, hidden } = getLogBoardNumbering(board)
   const details = analysis.kind === 'impossible' ? null : analysis
-  const losses = details === null ? [] : listLogEntryOverwritePlans(board)
+  // For each server and entry, a way in which the entry could be overwritten, or `null` if the entry is safe.
+  const overwritePlans = details === null ? [] : listLogEntryOverwritePlans(board)
   return JSON.stringify({
     readAs: formatClusterLogs(board).split('\n'),
     notes,
@@ -166,7 +191,7 @@ function formatJson({ board, analysis, notes, link, largerCluster }: Report): st
       .filter(({ wins }) => wins)
       .map(({ server }) => getServerLabel(board, server)),
     committed: (details?.commitStatuses ?? []).map((statuses) => statuses.slice(hidden)),
-    safe: losses.map((plans) => plans.slice(hidden).map((plan) => plan === null)),
+    safe: overwritePlans.map((plans) => plans.slice(hidden).map((plan) => plan === null)),
   })
 }
 
@@ -180,7 +205,10 @@ function formatText({ board, analysis, notes, link, largerCluster }: Report): st
     link === null ? [] : [link],
     largerCluster === null ? [] : listLargerCluster(largerCluster),
   ]
-  return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')
+  return paragraphs
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n')
 }
 
 const listLargerCluster = ({ servers, logs, link, playLink }: LargerClusterReport): string[] => [
@@ -190,36 +218,37 @@ const listLargerCluster = ({ servers, logs, link, playLink }: LargerClusterRepor
   `Play from here: ${playLink}`,
 ]
 
-type Details = Exclude<LogBoardAnalysis, { kind: 'impossible' }>
+/** The analysis of logs that may be possible. Only then does it cover elections and commitment. */
+type DetailedAnalysis = Exclude<LogBoardAnalysis, { kind: 'impossible' }>
 
-function listElections(board: LogBoardState, { candidates, commitStatuses }: Details): string[] {
-  const width = Math.max(...board.map((_, s) => getServerLabel(board, s + 1).length))
-  const rows = candidates.map((candidate, s) => {
-    const log = (board[s]?.log ?? [])
-      .map((term, i) => `${term}${COMMIT_MARKERS[commitStatuses[s]?.[i] ?? 'maybe']}`)
-      .slice(getLogBoardNumbering(board).hidden)
+/** Returns a row for each server, with its log and whether it could win an election, and then a legend. */
+function listElections(board: LogBoardState, { candidates, commitStatuses }: DetailedAnalysis): string[] {
+  const { hidden } = getLogBoardNumbering(board)
+  const width = Math.max(...board.map((_, serverIndex) => getServerLabel(board, serverIndex + 1).length))
+  const rows = candidates.map((candidate, serverIndex) => {
+    const log = (board[serverIndex]?.log ?? [])
+      .map((term, i) => `${term}${COMMIT_MARKERS[commitStatuses[serverIndex]?.[i] ?? 'maybe']}`)
+      .slice(hidden)
     const verdict = formatVerdict(describeElectionResultFromLogs(candidate, board))
-    return `${getServerLabel(board, s + 1).padEnd(width)}  ${log.join(' ').padEnd(24)}  ${verdict}`
+    return `${getServerLabel(board, serverIndex + 1).padEnd(width)}  ${log.join(' ').padEnd(LOG_COLUMN_WIDTH)}  ${verdict}`
   })
   return [...rows, '! is committed, ? may be']
 }
 
-/** Answers once for each distinct entry, in index order. */
-function listEntrySafety(board: LogBoardState, { commitStatuses }: Details): string[] {
-  const answers = listLogEntryOverwritePlans(board).flatMap((plans, s) =>
-    plans.slice(getLogBoardNumbering(board).hidden).map((loss, i) => {
-      const cell = { server: serverId(s + 1), index: getLogBoardNumbering(board).hidden + i + 1 }
-      const status = commitStatuses[s]?.[cell.index - 1] ?? null
-      const answer = describeWhetherEntryIsSafe(status, findServersWithEntry(board, cell).length, board, loss)
-      return {
-        i,
-        text: `${askWhetherEntryIsSafe(board, cell)} ${formatVerdict(answer)}`,
-      }
+/** Says for each entry whether it could still be overwritten, in index order. Identical lines appear only once. */
+function listEntrySafety(board: LogBoardState, { commitStatuses }: DetailedAnalysis): string[] {
+  const { hidden } = getLogBoardNumbering(board)
+  const answers = listLogEntryOverwritePlans(board).flatMap((plans, serverIndex) =>
+    plans.slice(hidden).map((overwritePlan, i) => {
+      const index = hidden + i + 1
+      const cell = { server: serverId(serverIndex + 1), index }
+      const status = commitStatuses[serverIndex]?.[index - 1] ?? null
+      const copyCount = findServersWithEntry(board, cell).length
+      const answer = describeWhetherEntryIsSafe(status, copyCount, board, overwritePlan)
+      return { index, text: `${askWhetherEntryIsSafe(board, cell)} ${formatVerdict(answer)}` }
     }),
   )
-  return [...new Set(answers.sort((a, b) => a.i - b.i).map(({ text }) => text))]
+  return [...new Set(answers.sort((a, b) => a.index - b.index).map(({ text }) => text))]
 }
-
-const COMMIT_MARKERS = { yes: '!', maybe: '?', no: '' } as const
 
 runCliCommand(USAGE, main)

@@ -1,3 +1,6 @@
+// Decides whether a simulated run was safe, and explains what went wrong, for the `sim` and `search` commands. There
+// are two sources: the notes of the safety checker, and the reason why the simulation halted early, if it did.
+
 import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import { findViolationCause } from '#analysis/causes/violation-causes.ts'
 import { summarizeSafetyChecks } from '#analysis/queries/safety.ts'
@@ -13,7 +16,7 @@ import type { FactKind } from '#core/simulation/model/facts.ts'
 
 /** What `sim` reports about a run's safety. */
 export interface RunVerdict {
-  /** `undecided` if nothing was violated, but the run reached a limit or a key could not be checked. */
+  /** `undecided` if nothing was violated, but the run reached a limit or linearizability could not be checked. */
   readonly verdict: 'safe' | 'violated' | 'undecided'
   /** The violations, the keys that could not be checked and the halt, in event order. */
   readonly findings: readonly Finding[]
@@ -22,6 +25,7 @@ export interface RunVerdict {
 interface Finding {
   readonly kind: NonFatalCheckerFinding['kind'] | FactKind
   readonly at: Micros
+  /** The index of the event at which it was found. */
   readonly event: number
   /** Whether this breaks a guarantee of Raft. A command without a session that is applied twice does not. */
   readonly breaksGuarantee: boolean
@@ -31,52 +35,74 @@ interface Finding {
 /** Reports what the page's Safety panel shows at the history's current position. Leaves the position as it is. */
 export function buildRunVerdict(history: SafetyCheckedSimulationHistory): RunVerdict {
   const { notes } = summarizeSafetyChecks(history)
-  const { setup, eventCount: position } = history.world
-  const factsUpTo = (event: number) => {
-    // A long run keeps the facts of only a part of it.
-    history.record(event + 1)
-    return history.recording.facts
+  const originalPosition = history.world.eventCount
+  const findings = notes.map((note) => describeCheckerNote(history, note, notes))
+  const halt = describeHalt(history, notes)
+  if (halt !== null) findings.push(halt)
+  // Looking for causes replays parts of the run, which moves the position.
+  history.seek(originalPosition)
+  return { verdict: decideVerdict(findings), findings }
+}
+
+function decideVerdict(findings: readonly Finding[]): RunVerdict['verdict'] {
+  if (findings.some(({ breaksGuarantee }) => breaksGuarantee)) return 'violated'
+  // A command that was applied twice without a session is allowed. Any other finding means that checking is incomplete.
+  return findings.every(({ kind }) => kind === 'ExactlyOnce') ? 'safe' : 'undecided'
+}
+
+/** Describes one of the checker's `notes`: a violation with its cause, or a key that could not be checked. */
+function describeCheckerNote(
+  history: SafetyCheckedSimulationHistory,
+  note: NonFatalCheckerFinding,
+  notes: readonly NonFatalCheckerFinding[],
+): Finding {
+  const { kind, at, event } = note
+  if (note.kind === 'UndecidedKey') {
+    const sentence = `Linearizability is undecided for ${note.key}: it was incremented, or had too many concurrent commands.`
+    return { kind, at, event, breaksGuarantee: false, sentence }
   }
-  const findings = notes.map((note): Finding => {
-    const { kind, at, event } = note
-    if (note.kind === 'UndecidedKey') {
-      const sentence = `Linearizability is undecided for ${note.key}: it was incremented, or had too many concurrent commands.`
-      return { kind, at, event, breaksGuarantee: false, sentence }
-    }
-    const breaksGuarantee = violatesRaftGuarantee(note)
-    const sentence = joinSentences(
-      describeViolationWithCause(
-        note,
-        factsUpTo(event),
-        notes,
-        findHarmlessFaults(setup, { at, event, violation: note }),
-      ),
-      breaksGuarantee ? '' : 'This property is not guaranteed with these settings.',
-    )
-    return { kind, at, event, breaksGuarantee, sentence }
-  })
+  const { setup } = history.world
+  const breaksGuarantee = violatesRaftGuarantee(note)
+  const facts = recordFactsAround(history, event)
+  const faultsNotToBlame = findHarmlessFaults(setup, { at, event, violation: note })
+  const sentence = joinSentences(
+    describeViolationWithCause(note, facts, notes, faultsNotToBlame),
+    breaksGuarantee ? '' : 'This property is not guaranteed with these settings.',
+  )
+  return { kind, at, event, breaksGuarantee, sentence }
+}
+
+/** Describes why the simulation halted, or returns `null` if it has not. */
+function describeHalt(
+  history: SafetyCheckedSimulationHistory,
+  notes: readonly NonFatalCheckerFinding[],
+): Finding | null {
   const { end } = history
-  if (history.hasEnded() && end?.fact) {
-    const { at, event, fact } = end
-    const breaksGuarantee = fact.kind === 'Impossible'
-    const cause = breaksGuarantee
-      ? findViolationCause(
-          factsUpTo(event),
-          null,
-          notes,
-          findHarmlessFaults(setup, { at, event, violation: null }),
-        )
-      : null
-    const sentence = joinSentences(
-      `${formatSimulationHaltTitle(fact)}.`,
-      breaksGuarantee
-        ? formatEventSentenceAsText({ ...describeFact(fact), rule: null })
-        : describeHaltReason(fact),
-      cause === null ? '' : describeViolationCause(cause),
-    )
-    findings.push({ kind: fact.kind, at, event, breaksGuarantee, sentence })
+  if (!history.hasEnded() || !end?.fact) return null
+  const { at, event, fact } = end
+  const title = `${formatSimulationHaltTitle(fact)}.`
+  if (fact.kind !== 'Impossible') {
+    const sentence = joinSentences(title, describeHaltReason(fact))
+    return { kind: fact.kind, at, event, breaksGuarantee: false, sentence }
   }
-  history.seek(position)
-  if (findings.some(({ breaksGuarantee }) => breaksGuarantee)) return { verdict: 'violated', findings }
-  return { verdict: findings.every(({ kind }) => kind === 'ExactlyOnce') ? 'safe' : 'undecided', findings }
+  // `Impossible` means that a server reached a state that correct Raft rules out.
+  const { setup } = history.world
+  const facts = recordFactsAround(history, event)
+  const faultsNotToBlame = findHarmlessFaults(setup, { at, event, violation: null })
+  const cause = findViolationCause(facts, null, notes, faultsNotToBlame)
+  const sentence = joinSentences(
+    title,
+    formatEventSentenceAsText({ ...describeFact(fact), rule: null }),
+    cause === null ? '' : describeViolationCause(cause),
+  )
+  return { kind: fact.kind, at, event, breaksGuarantee: true, sentence }
+}
+
+/**
+ * Returns the facts (the records of what happened in each event) around `event`. A long run keeps the facts of only one
+ * part, so this may replay that part, which moves the history's position.
+ */
+function recordFactsAround(history: SafetyCheckedSimulationHistory, event: number) {
+  history.record(event + 1)
+  return history.recording.facts
 }

@@ -1,5 +1,6 @@
-// `whitewater search`: searches random scenarios for a safety violation or a failure to recover, shrinks it and
-// prints a link.
+// `whitewater search`: simulates random scenarios until one violates safety, or fails to recover after its faults stop.
+// It then shrinks that scenario by removing the interventions (crashes, partitions, client commands and so on) that the
+// failure does not need, and prints what happens in the result, with a link that replays it.
 
 import {
   getSearchHints,
@@ -66,6 +67,8 @@ const HELP = `${USAGE}\n\n${formatBugList(SEARCHABLE_BUGS)}`
 
 /** Number of scenarios to try between checks of the time limit. */
 const BATCH_SIZE = 50
+const MAX_SEARCH_SECONDS = 24 * 60 * 60
+const MAX_SEED = 2 ** 32 - 1
 
 /**
  * The settings for correct Raft. Client sessions are on, so that no command is applied twice (Thesis §6.3).
@@ -75,6 +78,7 @@ const CORRECT_SETTINGS: Settings = { ...DEFAULT_SETTINGS, sessions: true }
 interface Options {
   readonly bugs: readonly SearchableBug[]
   readonly settings: Settings
+  /** What to look for: one of these kinds of violation, any violation (`null`), or a failure to recover. */
   readonly wanted: readonly SearchableViolationKind[] | null | typeof RECOVERY
   readonly optionalFaults: readonly OptionalFaultGroup[]
   readonly seconds: number
@@ -107,6 +111,7 @@ interface Report extends CounterexampleScenario {
 
 interface SearchResult {
   readonly stats: SearchStats
+  /** `null` if nothing was found in time. */
   readonly report: Report | null
 }
 
@@ -118,20 +123,20 @@ async function main(): Promise<void> {
     : findViolation(options, wanted))
   if (wanted === RECOVERY && report !== null) process.exitCode = 1
   if (options.json) return printOutput(formatJson(stats, optionalFaults, report))
-  const tried = describeOptionalFaults(optionalFaults)
-  if (report !== null) return printOutput(formatText(stats, tried, report, options.settings))
-  const missing = wanted === RECOVERY ? 'failure to recover' : 'violation'
+  const faultsSentence = describeOptionalFaults(optionalFaults)
+  if (report !== null) return printOutput(formatText(stats, faultsSentence, report, options.settings))
+  const target = wanted === RECOVERY ? 'failure to recover' : 'violation'
   printOutput(
     joinSentences(
-      `No ${missing} in ${formatStats(stats)}.`,
+      `No ${target} in ${formatStats(stats)}.`,
       'This does not prove that there is none.',
-      tried,
+      faultsSentence,
       explainEmptyResult(options),
     ),
   )
 }
 
-/** Says why a search may find nothing although a bug is on. */
+/** Says why a search may find nothing although a bug is on. Returns an empty string if there is nothing to add. */
 function explainEmptyResult({ bugs, wanted }: Options): string {
   if (bugs.length === 0) return ''
   if (bugs.every(({ harm }) => harm === 'none')) return 'No harm is expected from breaking this.'
@@ -153,10 +158,10 @@ async function findViolation(
   )
   if (found === null) return { stats, report: null }
   const { minimized, sizes } = measureShrinking(found, () => shrinkCounterexample(found, options))
-  const packaged = buildCounterexampleScenario(minimized, titleOf(options))
-  const link = await encodeCounterexampleLink(minimized, packaged)
+  const captioned = buildCounterexampleScenario(minimized, getScenarioTitle(options))
+  const link = await encodeCounterexampleLink(minimized, captioned)
   const { finding } = minimized
-  return { stats, report: { ...packaged, sizes, finding, findings: listFindings(minimized), link } }
+  return { stats, report: { ...captioned, sizes, finding, findings: listFindings(minimized), link } }
 }
 
 async function findRecoveryFailure(options: Options): Promise<SearchResult> {
@@ -165,8 +170,8 @@ async function findRecoveryFailure(options: Options): Promise<SearchResult> {
   const { minimized, sizes } = measureShrinking(found, () =>
     finishShrinking(shrinkRecoveryFailureStepwise(found, options)),
   )
-  const packaged = buildRecoveryScenario(minimized, titleOf(options))
-  const link = await encodeRecoveryLink(minimized, packaged)
+  const captioned = buildRecoveryScenario(minimized, getScenarioTitle(options))
+  const link = await encodeRecoveryLink(minimized, captioned)
   const { failure } = minimized
   const { stoppedAt, leftDown, timeLimit, obstacle } = failure
   const findings = [
@@ -181,7 +186,7 @@ async function findRecoveryFailure(options: Options): Promise<SearchResult> {
     { at: stoppedAt + timeLimit, sentence: describeRecoveryObstacle(obstacle) },
   ]
   const finding = { kind: RECOVERY, stoppedAt, leftDown, timeLimit, obstacle }
-  return { stats, report: { ...packaged, sizes, finding, findings, link } }
+  return { stats, report: { ...captioned, sizes, finding, findings, link } }
 }
 
 const toSearchOptions = ({ settings, seed, bugs, optionalFaults }: Options) => ({
@@ -191,16 +196,19 @@ const toSearchOptions = ({ settings, seed, bugs, optionalFaults }: Options) => (
   extraFaults: bugs.flatMap((bug) => getSearchHints(bug).extraFaults),
 })
 
-const titleOf = ({ bugs: [only, ...others] }: Options): string =>
-  only !== undefined && others.length === 0 ? only.label : ''
+/** Returns the label of the bug if exactly one is on, and otherwise an empty string. */
+const getScenarioTitle = ({ bugs: [firstBug, ...otherBugs] }: Options): string =>
+  firstBug !== undefined && otherBugs.length === 0 ? firstBug.label : ''
 
+/** Calls `shrink`, and returns its result with the time that it took and the number of interventions that it left. */
 function measureShrinking<Found extends { readonly setup: SimulationConfig }>(
   found: Found,
   shrink: () => Found,
 ): { readonly minimized: Found; readonly sizes: ShrinkStats } {
   const start = performance.now()
   const minimized = shrink()
-  const [before, after] = [found.setup.script.length, minimized.setup.script.length]
+  const before = found.setup.script.length
+  const after = minimized.setup.script.length
   return { minimized, sizes: { before, after, seconds: (performance.now() - start) / 1000 } }
 }
 
@@ -222,12 +230,13 @@ function readOptions(): Options {
     settings: applySettings(bugs.length === 0 ? CORRECT_SETTINGS : settingsWithBugs(bugs), values.set),
     optionalFaults: parseFaultGroups(values.faults),
     wanted: parseProperty(values.property, bugs),
-    seconds: parseInteger('--seconds', values.seconds, 1, 86_400),
-    seed: parseInteger('--seed', values.seed, 0, 4_294_967_295),
+    seconds: parseInteger('--seconds', values.seconds, 1, MAX_SEARCH_SECONDS),
+    seed: parseInteger('--seed', values.seed, 0, MAX_SEED),
     json: values.json,
   }
 }
 
+/** Parses `--property`. Without that option, chooses what best shows the harm of `bugs`. */
 function parseProperty(name: string | undefined, bugs: readonly SearchableBug[]): Options['wanted'] {
   if (name === undefined)
     return isOnlyProgressAtRisk(bugs) ? RECOVERY : listViolationKindsExpectedFromBugs(bugs)
@@ -251,7 +260,8 @@ function applySettings(base: Settings, assignments: readonly string[]): Settings
     const [, key = '', value = ''] = /^(\w+)=(.+)$/.exec(assignment) ?? []
     if (!Object.hasOwn(base, key))
       throw new UsageError(`--set needs a setting and a value, such as preVote=true, not "${assignment}".`)
-    return [key, /^(true|false|0|[1-9]\d*)$/.test(value) ? JSON.parse(value) : value]
+    const isBooleanOrInteger = /^(true|false|0|[1-9]\d*)$/.test(value)
+    return [key, isBooleanOrInteger ? JSON.parse(value) : value]
   })
   const result = validateScenario({
     ...DEFAULT_SCENARIO,
@@ -282,8 +292,13 @@ function runSearch<Found>(
 }
 
 function formatStats({ scenarioCount, eventCount, seconds }: SearchStats): string {
-  const count = (n: number) => Math.round(n).toLocaleString('en')
-  return `${formatCount(scenarioCount, 'scenario')}, ${count(eventCount)} events, ${count(scenarioCount / seconds)} a second, ${seconds.toFixed(1)} s`
+  const formatRounded = (value: number) => Math.round(value).toLocaleString('en')
+  return [
+    formatCount(scenarioCount, 'scenario'),
+    `${formatRounded(eventCount)} events`,
+    `${formatRounded(scenarioCount / seconds)} a second`,
+    `${seconds.toFixed(1)} s`,
+  ].join(', ')
 }
 
 function formatJson(
@@ -311,17 +326,22 @@ function formatJson(
   })
 }
 
-function formatText(stats: SearchStats, tried: string, report: Report, given: Settings): string {
+function formatText(
+  stats: SearchStats,
+  faultsSentence: string,
+  report: Report,
+  requestedSettings: Settings,
+): string {
   const { scenario, captions, findings, link } = report
-  const changed = diffSettings(given, scenario.settings)
+  const changedSettings = diffSettings(requestedSettings, scenario.settings)
   const { before, after, seconds } = report.sizes
 
   return [
-    joinSentences(`Found in ${formatStats(stats)}.`, tried),
+    joinSentences(`Found in ${formatStats(stats)}.`, faultsSentence),
     `Shrunk from ${before} interventions to ${after} in ${seconds.toFixed(2)} s.`,
-    ...(Object.keys(changed).length === 0
+    ...(Object.keys(changedSettings).length === 0
       ? []
-      : [`The search changed settings: ${describeSettingsChange(changed)}.`]),
+      : [`The search changed settings: ${describeSettingsChange(changedSettings)}.`]),
     '',
     scenario.name,
     ...captions.flatMap(({ at, sentences }) =>
@@ -333,7 +353,7 @@ function formatText(stats: SearchStats, tried: string, report: Report, given: Se
   ].join('\n')
 }
 
-/** Replays a counterexample to list all that the page reports about it, which may be more than was searched for. */
+/** Replays a counterexample and lists all of its safety findings, which may be more than the search looked for. */
 function listFindings({ setup, finding }: Counterexample): RunVerdict['findings'] {
   const history = createSafetyCheckedHistory(setup)
   history.seek(finding.event + 1)

@@ -1,4 +1,8 @@
 // `whitewater sim`: runs a scenario and prints its history and safety verdict as text, JSON or a trace.
+//
+// A scenario has a script of interventions, such as crashes, and a view, which is the position at which the page opens
+// it. A link may also carry a hash of the cluster's state at the view, which shows whether a replay matches the
+// original.
 
 import { existsSync, readFileSync } from 'node:fs'
 import { getSearchHints, SEARCHABLE_BUGS } from '#analysis/search/bugs.ts'
@@ -30,7 +34,10 @@ import { formatBugList, parseBugName } from './break-option.ts'
 import { formatTime, parseArguments, printError, printOutput, runCliCommand, UsageError } from './command.ts'
 import { buildRunVerdict, type RunVerdict } from './run-verdict.ts'
 
-/** The scenarios that can be run by name. Each outage has a run without and a run with its remedy. */
+/**
+ * The scenarios that can be run by name: those of the library, and two for each lesson about an outage, one without
+ * its remedy and one with it.
+ */
 const BUILT_IN = [
   ...SCENARIO_LIBRARY,
   ...OUTAGES.flatMap((lesson) => [
@@ -49,7 +56,10 @@ const USAGE = `Usage: sim WHAT [--break NAME]… [--until MS] [--all] [--json] [
   --trace  print a trace of the servers instead (docs/trace.md)
   --link   print only a link to the scenario
 Exits with 1 if a safety property is violated, and with 2 if the run could not be checked in full.`
-/** A bug that consists of faults is a matter of the script, not of the settings. */
+/**
+ * The bugs that `--break` can turn on, which it does by changing the settings. The others need faults in the script,
+ * such as a disk that loses data.
+ */
 const SWITCHABLE_BUGS = SEARCHABLE_BUGS.filter((bug) => getSearchHints(bug).extraFaults.length === 0)
 const HELP = `${USAGE}\n\n${formatBugList(SWITCHABLE_BUGS)}`
 
@@ -74,7 +84,7 @@ async function main(): Promise<void> {
   const hash = expectedHash !== null || values.link ? hashAtView(scenario) : null
   warnIfReplayDiffers(scenario, expectedHash, hash)
   if (values.link) return printOutput(await encodeScenarioLink({ ...scenario, engine: ENGINE_VERSION }, hash))
-  const until = parseEndTime(values.until, scenario)
+  const until = values.until === undefined ? getDefaultEndTime(scenario) : parseEndTime(values.until)
   if (values.trace) printRunAsTrace(scenario, until)
   else if (values.json) printRunAsJson(scenario, until)
   else printRunAsText(scenario, until, values.all)
@@ -107,7 +117,9 @@ function printRunAsTrace(scenario: Scenario, until: Micros): void {
   const { history, verdict } = runScenario(scenario, until)
   const { eventCount, scriptDone } = history.world
   printTrace(scenario, eventCount)
-  if (scenario.script.slice(0, scriptDone).some(({ act }) => isEditKind(act.kind))) printError(TRACE_OF_EDITS)
+  // An edit is an intervention that overwrites part of the state, such as a server's term.
+  const hasRunAnEdit = scenario.script.slice(0, scriptDone).some(({ act }) => isEditKind(act.kind))
+  if (hasRunAnEdit) printError(EDITS_IN_TRACE_WARNING)
   for (const line of formatFindings(verdict)) printError(line)
 }
 
@@ -128,7 +140,7 @@ const formatFindings = ({ findings }: RunVerdict): string[] =>
 
 const formatHash = (world: World): string => hashWorldState(world).toString(16).padStart(8, '0')
 
-const TRACE_OF_EDITS =
+const EDITS_IN_TRACE_WARNING =
   'A trace has no way to record an edit, so a trace checker may take its effects for bugs in the servers.'
 
 const EXIT_CODES: Readonly<Record<RunVerdict['verdict'], number>> = { safe: 0, violated: 1, undecided: 2 }
@@ -139,29 +151,38 @@ interface LoadedScenario {
   readonly expectedHash: number | null
 }
 
+/** Reads `source` as the name or address of a built-in scenario, or else as a share link, or else as a file's path. */
 async function loadScenario(source: string): Promise<LoadedScenario> {
-  const linked = /^#\/scenario\/([\w-]+)(?:\/\d+)?$/.exec(cleanUrlFragment(source.replace(/^[^#]*/, '')))?.[1]
-  const builtIn = BUILT_IN.find(({ id }) => id === (linked ?? source))
+  const route = cleanUrlFragment(source.replace(/^[^#]*/, ''))
+  const linkedId = /^#\/scenario\/([\w-]+)(?:\/\d+)?$/.exec(route)?.[1]
+  const builtIn = BUILT_IN.find(({ id }) => id === (linkedId ?? source))
   if (builtIn !== undefined) return { scenario: builtIn.scenario, expectedHash: null }
-  const fragment = /#w.*$/s.exec(source)?.[0] ?? (/^w\d+\./.test(source) ? source : null)
+  const fragment = findShareFragment(source)
   if (fragment !== null && !existsSync(source)) {
     const decoded = await decodeScenarioLink(cleanUrlFragment(fragment.replace(/\s/g, '')))
     if (!decoded.ok) throw new UsageError(decoded.sentence)
     return { scenario: decoded.scenario, expectedHash: decoded.stateHash }
   }
-  const read = parseScenarioFile(readScenarioFile(source))
-  if (!read.ok) throw new UsageError(`${source}: ${read.sentence}`)
-  return { scenario: read.scenario, expectedHash: null }
+  const parsed = parseScenarioFile(readScenarioFile(source))
+  if (!parsed.ok) throw new UsageError(`${source}: ${parsed.sentence}`)
+  return { scenario: parsed.scenario, expectedHash: null }
+}
+
+/** Returns the `#w1.…` part of a share link, or `null` if `source` has none. The part alone may omit its `#`. */
+function findShareFragment(source: string): string | null {
+  const fragment = /#w.*$/s.exec(source)?.[0]
+  if (fragment !== undefined) return fragment
+  return /^w\d+\./.test(source) ? source : null
 }
 
 /** Turns on the named bugs from the start. That changes the history, so a link's hash no longer applies. */
 function breakRules(loaded: LoadedScenario, names: readonly string[]): LoadedScenario {
   if (names.length === 0) return loaded
   const bugs = names.map(parseBugName)
-  const scripted = bugs.find((bug) => !SWITCHABLE_BUGS.includes(bug))
-  if (scripted !== undefined)
+  const bugNeedingFaults = bugs.find((bug) => !SWITCHABLE_BUGS.includes(bug))
+  if (bugNeedingFaults !== undefined)
     throw new UsageError(
-      `"${scripted.name}" needs faults, so only a scenario's script or a search can cause it.`,
+      `"${bugNeedingFaults.name}" needs faults, so only a scenario's script or a search can cause it.`,
     )
   const { scenario } = loaded
   const settings = Object.assign({ ...scenario.settings }, ...bugs.map((bug) => bug.unsafeSettings))
@@ -182,23 +203,29 @@ function hashAtView(scenario: Scenario): number {
   return hashWorldState(world)
 }
 
-/** Without `--until`: how long a run continues after its view and its last intervention, and its least length. */
-const DEFAULT_RUN_MICROS = { extra: 1_000_000, min: 2_000_000 } as const
+/** Without `--until`, a run continues for this long after its view and its last intervention. */
+const DEFAULT_EXTRA_MICROS = 1_000_000
+const MIN_DEFAULT_RUN_MICROS = 2_000_000
 const MAX_RUN_MICROS = 1_000_000_000_000
+const MICROS_PER_MS = 1000
 
-function parseEndTime(input: string | undefined, { view, steps, script }: Scenario): Micros {
-  if (input === undefined)
-    return Math.max(
-      Math.max(view.at, script.at(-1)?.at ?? 0) + DEFAULT_RUN_MICROS.extra,
-      steps.at(-1)?.at ?? 0,
-      DEFAULT_RUN_MICROS.min,
-    ) as Micros
-  const until = parseTypedNumber(input, 1000)
+/** Returns a time that covers the scenario's view, its interventions and the steps that narrate it. */
+function getDefaultEndTime({ view, steps, script }: Scenario): Micros {
+  const lastInterventionAt = script.at(-1)?.at ?? 0
+  const lastStepAt = steps.at(-1)?.at ?? 0
+  const afterViewAndScript = Math.max(view.at, lastInterventionAt) + DEFAULT_EXTRA_MICROS
+  return Math.max(afterViewAndScript, lastStepAt, MIN_DEFAULT_RUN_MICROS) as Micros
+}
+
+/** Parses the value of `--until`, which is in milliseconds. */
+function parseEndTime(input: string): Micros {
+  const until = parseTypedNumber(input, MICROS_PER_MS)
   if (until === null || until > MAX_RUN_MICROS)
     throw new UsageError(`--until needs a time in milliseconds, not "${input}".`)
   return until as Micros
 }
 
+/** Runs the scenario's first `eventCount` events again, and prints one line of JSON for each record of the trace. */
 function printTrace(scenario: Scenario, eventCount: number): void {
   const world = new World(scenario)
   const writer = new TraceWriter(world, (line) => printOutput(JSON.stringify(line)))
@@ -219,12 +246,15 @@ function flattenTrigger(trigger: SimulationEventTrigger): object {
   return trigger.kind === 'Act' ? { kind: 'Act', act: trigger.item.act } : trigger
 }
 
-function formatText({ at, facts }: ExecutedEvent, all: boolean): string[] {
-  const shown = facts.map(describeFact).filter(({ importance }) => all || importance !== 'quiet')
-  return shown.map((sentence) => {
-    const { name, rest } = splitLeadingName(sentence)
+/** Returns a line for each fact of an event, that is, for each thing that the simulator recorded during it. */
+function formatText({ at, facts }: ExecutedEvent, includesMinor: boolean): string[] {
+  const sentences = facts
+    .map(describeFact)
+    .filter(({ importance }) => includesMinor || importance !== 'quiet')
+  return sentences.map((sentence) => {
+    const { name, rest: remainder } = splitLeadingName(sentence)
     const citation = sentence.rule === null ? '' : `  ${sentence.rule}`
-    return `${formatTime(at)}  ${name.padEnd(2)}  ${formatSentenceParts(rest)}${citation}`
+    return `${formatTime(at)}  ${name.padEnd(2)}  ${formatSentenceParts(remainder)}${citation}`
   })
 }
 

@@ -1,4 +1,6 @@
-// `whitewater trace`: checks traces from a real Raft implementation against the protocol's rules.
+// `whitewater trace`: checks traces from a real Raft implementation against the protocol's rules, and prints a report
+// on each. A trace is a log of what the servers did. Implementations differ in their conventions for such logs, so the
+// checker infers them, and a mapping file can override what it infers.
 
 import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { escapeControlChars } from '#core/base/visible.ts'
@@ -48,17 +50,19 @@ async function main(): Promise<void> {
   const filesByTrace = values.merge ? [[...new Set(positionals)]] : positionals.map((file) => [file])
   let hasViolation = false
   let isIncomplete = false
-  for (const files of filesByTrace) {
-    const read = await readTrace(files, mapping)
-    const trace = read?.trace ?? new TraceParser().end()
+  for (const [traceIndex, files] of filesByTrace.entries()) {
+    const loaded = await readTrace(files, mapping)
+    // An unreadable file counts as an empty trace, so that `--json` still prints an object for it.
+    const trace = loaded?.trace ?? new TraceParser().end()
     const report = buildTraceReport(trace)
     if (values.json) printOutput(JSON.stringify(values.merge ? locateInFiles(trace, report) : report))
-    else if (read !== null) {
-      if (files !== filesByTrace[0]) printOutput('')
-      printOutput(formatReport(filesByTrace.length > 1 ? `${files[0]}: ` : '', trace, report))
+    else if (loaded !== null) {
+      if (traceIndex > 0) printOutput('')
+      const prefix = filesByTrace.length > 1 ? `${files[0]}: ` : ''
+      printOutput(formatReport(prefix, trace, report))
     }
     hasViolation ||= report.problems.length > 0
-    isIncomplete ||= report.events === 0 || !read?.isWhole
+    isIncomplete ||= report.events === 0 || !loaded?.isWhole
   }
   if (hasViolation) process.exitCode = EXIT_CODES.violated
   else process.exitCode = isIncomplete ? EXIT_CODES.incomplete : EXIT_CODES.passed
@@ -75,6 +79,7 @@ function readMapping(file: string): TraceMapping {
 
 /** Reads files as one trace. Prints an error and returns `null` if one of them cannot be read. */
 async function readTrace(files: readonly string[], mapping: TraceMapping) {
+  // Remember which file is being read, so that an error can name it.
   let lastOpened = ''
   const open = (name: string) => {
     lastOpened = name
@@ -120,16 +125,15 @@ function locateInFiles(trace: ParsedTrace, report: TraceReport): object {
 function formatReport(prefix: string, trace: ParsedTrace, report: TraceReport): string {
   const { servers, events, problems, warnings, progress, notChecked, unreadable, conventions } = report
   const runs = trace.runs.length > 1 ? `, ${formatCount(trace.runs.length, 'run')}` : ''
-  const listUnchecked = (areEssential: boolean) =>
-    notChecked
-      .filter(({ isEssential }) => isEssential === areEssential)
-      .flatMap(({ sentence, hint, lines, count }) => [
-        sentence,
-        ...indent([`${formatTraceLines(trace, lines, count)}.`, hint]),
-      ])
+  const missingFields = notChecked.filter(({ isEssential }) => isEssential)
+  const otherUnchecked = notChecked.filter(({ isEssential }) => !isEssential)
+  const formatUnchecked = ({ sentence, hint, lines, count }: TraceReport['notChecked'][number]) => [
+    sentence,
+    ...indent([`${formatTraceLines(trace, lines, count)}.`, hint]),
+  ]
   const lines = [
     `${prefix}${formatCount(servers, 'server')}, ${formatCount(events, 'event')}${runs}.`,
-    ...formatSection('Missing fields', listUnchecked(true)),
+    ...formatSection('Missing fields', missingFields.flatMap(formatUnchecked)),
     ...formatSection(
       'Problems',
       problems.flatMap((problem) => formatFinding(trace, problem)),
@@ -142,7 +146,7 @@ function formatReport(prefix: string, trace: ParsedTrace, report: TraceReport): 
       'Progress',
       progress.flatMap((run) => formatProgress(trace, run)),
     ),
-    ...formatSection('Not checked', listUnchecked(false)),
+    ...formatSection('Not checked', otherUnchecked.flatMap(formatUnchecked)),
     ...formatSection(
       'Unreadable lines',
       listFirstFew(unreadable, ({ line, why }) => `${formatTraceLines(trace, [line])}: ${why}`),
@@ -155,12 +159,13 @@ function formatReport(prefix: string, trace: ParsedTrace, report: TraceReport): 
     `${TRACE_OUTCOME_TEXT[getTraceOutcome(report)]}.`,
     ...(events === 0 ? ['docs/trace.md describes the format.'] : []),
   ]
-  // A line break in a server or file name must not forge a line of the report.
+  // Escape each line separately, so that a line break in a server or file name cannot fake a line of the report.
   return lines.map(escapeControlChars).join('\n')
 }
 
+/** Returns the lines for a problem or warning: where it first occurs, where it recurs, and what it led to. */
 function formatFinding(trace: ParsedTrace, finding: ReportedTraceProblem): string[] {
-  const { detail, hint, again, then } = finding
+  const { detail, hint, again: laterLines, then: consequences } = finding
   const headline = ({ line, sentence, section }: TraceProblemSummary) =>
     `${formatTraceLines(trace, [line])}: ${sentence} ${section}`
   return [
@@ -168,12 +173,13 @@ function formatFinding(trace: ParsedTrace, finding: ReportedTraceProblem): strin
     ...indent([
       detail,
       hint,
-      ...(again.length > 0 ? [`Later occurrences: ${formatTraceLines(trace, again)}.`] : []),
-      ...(then.length > 0 ? ['This led to:', ...indent(listFirstFew(then, headline))] : []),
+      ...(laterLines.length > 0 ? [`Later occurrences: ${formatTraceLines(trace, laterLines)}.`] : []),
+      ...(consequences.length > 0 ? ['This led to:', ...indent(listFirstFew(consequences, headline))] : []),
     ]),
   ]
 }
 
+/** Returns the lines on a lack of progress. `since` says where the cluster, or each server left behind, stopped. */
 function formatProgress(trace: ParsedTrace, { sentence, since, lastActions }: ReportedProgress): string[] {
   const formatNote = (note: (typeof since)[number]) =>
     `${formatTraceLines(trace, [note.line])}: ${note.sentence}`
@@ -190,14 +196,15 @@ function formatProgress(trace: ParsedTrace, { sentence, since, lastActions }: Re
 const MAX_LISTED_ITEMS = 10
 
 function listFirstFew<Item>(items: readonly Item[], format: (item: Item) => string): string[] {
-  const more = items.length - MAX_LISTED_ITEMS
+  const omittedCount = items.length - MAX_LISTED_ITEMS
   const lines = items.slice(0, MAX_LISTED_ITEMS).map(format)
-  return more > 0 ? [...lines, `… and ${more.toLocaleString('en')} more`] : lines
+  return omittedCount > 0 ? [...lines, `… and ${omittedCount.toLocaleString('en')} more`] : lines
 }
 
 const formatSection = (title: string, lines: readonly string[]) =>
   lines.length === 0 ? [] : ['', `${title}:`, ...lines]
 
+/** Indents the lines, and drops the empty ones. */
 const indent = (lines: readonly string[]) => lines.filter((line) => line !== '').map((line) => `  ${line}`)
 
 runCliCommand(USAGE, main)

@@ -1,4 +1,6 @@
 #!/usr/bin/env node
+// The `whitewater` executable. It runs the subcommand that its first argument names.
+
 import { runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: whitewater COMMAND …
@@ -23,11 +25,12 @@ const COMMANDS: Readonly<Record<string, () => Promise<unknown>>> = {
   experiment: () => import('./experiment.ts'),
 }
 
-const [, , name = ''] = process.argv
+const [name = ''] = process.argv.slice(2)
 const load = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
 if (load === undefined) {
   runCliCommand(USAGE, () => Promise.reject(new UsageError(USAGE)))
 } else {
+  // Remove the subcommand's name, so that the subcommand sees only its own arguments.
   process.argv.splice(2, 1)
   await load()
 }
