@@ -1,3 +1,9 @@
+// The benchmark (`npm run bench`). It measures the built app, mostly in Chromium, and prints a table that compares each
+// result with its budget. With `--baseline`, most sections also measure an older checkout and print the ratio.
+//
+// "Slow" in a result's name means a throttled CPU, and for page loads a throttled network too, like a phone in a
+// lecture hall. docs/performance.md discusses the results.
+
 import { existsSync } from 'node:fs'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { cpus, loadavg, tmpdir } from 'node:os'
@@ -35,31 +41,33 @@ import { measureTyping } from './editor-metrics.ts'
 import { measureHeapBytes, runExperimentHeadless, runExperimentOnPage } from './experiment-metrics.ts'
 import { gradeClassOnPage } from './grading-metrics.ts'
 
+/** The parts of the benchmark, by the name that selects each on the command line. */
 const SECTIONS = {
-  opening,
-  startup,
-  download,
-  frames,
-  cpu,
-  idle,
-  memory,
-  headless,
-  experiments,
-  grading,
-  editor,
+  opening: measureOpening,
+  startup: measureStartup,
+  download: measureDownloads,
+  frames: measureFrameRates,
+  cpu: measureCpu,
+  idle: measureIdleWork,
+  memory: measureMemory,
+  headless: measureHeadlessSpeed,
+  experiments: measureExperiments,
+  grading: measureGrading,
+  editor: measureEditor,
 }
 const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
   SECTION     ${Object.keys(SECTIONS).join(', ')}; all by default
   --baseline  a built checkout of the last release, measured alternately with this one
 Exits with status 1 if a budget is missed. Relative budgets are checked only with a baseline.`
 
+/** The length of the long run with which memory and the simulator's speed are measured. */
 const EVENT_COUNT = 1_000_000
 /** About how long playback at Auto speed takes from sending a command to committing it. */
 const COMMAND_VIEWING_MS = 6000
 const PHONE_VIEWPORT = { width: 390, height: 664 }
-/** A teacher's copy of a ready lecture. */
+/** The Markdown of a teacher's own lesson, which includes a built-in lecture. */
 const EDITED_LECTURE = '---\ntitle: Week 5\n---\n\n```include\nlesson: raft-in-45-minutes\n```\n'
-/** The ID of a step of that lecture. */
+/** The ID of a slide of that lecture that shows a cluster. */
 const SLIDE_WITH_CLUSTER = 'raft-in-45-minutes_two-leaders'
 /** The normal-load benchmark scenario: five servers and a client that sends 20 commands per second. */
 const STEADY: Scenario = {
@@ -83,10 +91,12 @@ const CROWDED: Scenario = {
   },
 }
 
+/** A built copy of the project that is being served: the current one, or the baseline. */
 interface Checkout {
   readonly folder: string
   /** The URL at which the checkout's `dist` folder is served. */
   readonly url: string
+  /** The requests that its server has answered so far. */
   readonly requests: readonly ServedRequest[]
   close(): void
 }
@@ -121,9 +131,9 @@ try {
   await Promise.all([browser, ...checkouts].map((resource) => resource.close()))
 }
 
-/** Measures how soon a visitor sees anything, at the app's address and at that of a hosted saved lesson. */
-async function opening(): Promise<void> {
-  const appTimes = await alternatePages(5, async (page, { url }) => {
+/** Measures how soon a visitor sees anything, both in the app and in a lesson that was saved as a web page. */
+async function measureOpening(): Promise<void> {
+  const appTimes = await compareInBrowser(5, async (page, { url }) => {
     await measureSlowStartupMs(page, url)
     return readFirstContentMs(page)
   })
@@ -134,19 +144,21 @@ async function opening(): Promise<void> {
   const pageName = (checkout: Checkout) => `lecture-${checkouts.indexOf(checkout)}.html`
   for (const checkout of checkouts) {
     await writeFile(resolve(folder, pageName(checkout)), await saveLectureAsPage(checkout))
-    // The server compresses a file at its first request, which a real host has done long before.
+    // Request the page once, so that the time that the server needs to compress it is not measured.
     await (await fetch(host.url + pageName(checkout))).arrayBuffer()
   }
   for (const language of ['en', 'zh-CN']) {
     const contentTimes = new Map(checkouts.map((checkout): [Checkout, number[]] => [checkout, []]))
-    const slideTimes = await alternatePages(3, async (page, checkout) => {
+    const slideTimes = await compareInBrowser(3, async (page, checkout) => {
       const url = `${host.url}${pageName(checkout)}?lang=${language}#/page/${SLIDE_WITH_CLUSTER}`
       const slideMs = await measureSlowStartupMs(page, url)
       contentTimes.get(checkout)?.push(await readFirstContentMs(page))
       return slideMs
     })
     const contentMedians = [...contentTimes.values()].map((times) => median(times) ?? Number.NaN)
-    const appLimitMs = Math.round((1 + TOLERANCE) * (appTimes[0] ?? Number.NaN))
+    // A saved lesson must show something about as soon as the current app does.
+    const [currentAppMs = Number.NaN] = appTimes
+    const appLimitMs = Math.round((1 + TOLERANCE) * currentAppMs)
     report(`saved lesson, ${language}, first content, slow, ms`, contentMedians, { max: appLimitMs })
     report('  first slide, ms', slideTimes, { max: 0.6, relative: true })
   }
@@ -165,11 +177,13 @@ async function saveLectureAsPage({ folder }: Checkout): Promise<string> {
 
 /** Returns the URL fragment of a link to `EDITED_LECTURE`. */
 async function encodeEditedLecture(): Promise<string> {
-  const encoded = await encodeUrlFragment('m', new TextEncoder().encode(EDITED_LECTURE))
-  return `#/learn/${encoded.slice(1)}`
+  const lessonLinkPrefix = 'm'
+  const encoded = await encodeUrlFragment(lessonLinkPrefix, new TextEncoder().encode(EDITED_LECTURE))
+  return `#/learn/${encoded.slice('#'.length)}`
 }
 
-async function startup(): Promise<void> {
+/** Measures how soon a cluster is running on three kinds of page, and how much has been requested by then. */
+async function measureStartup(): Promise<void> {
   const fragments = {
     'home page': async () => '',
     'shared link': (checkout: Checkout) => encodeLinkFor(checkout, STEADY, millis(1000)),
@@ -178,7 +192,7 @@ async function startup(): Promise<void> {
   for (const [name, fragmentFor] of Object.entries(fragments))
     for (const language of ['en', 'zh-CN']) {
       const kilobytes = new Map<Checkout, number>()
-      const times = await alternatePages(5, async (page, checkout) => {
+      const times = await compareInBrowser(5, async (page, checkout) => {
         const firstRequest = checkout.requests.length
         const url = `${checkout.url}?lang=${language}${await fragmentFor(checkout)}`
         const ms = await measureSlowStartupMs(page, url)
@@ -190,12 +204,13 @@ async function startup(): Promise<void> {
     }
 }
 
-async function download(): Promise<void> {
+/** Measures what a phone downloads in the first minute after it opens a link. */
+async function measureDownloads(): Promise<void> {
   const links = [
     { name: 'scenario', fragment: '#/scenario/figure-8', maxKilobytes: 800 },
-    // It has a close-up, which makes it one of the largest.
+    // This slide shows a close-up picture in place of the cluster, which makes it one of the largest downloads.
     { name: 'slide', fragment: '#/learn/raft-in-90-minutes/1', maxKilobytes: 800 },
-    // A teacher's own lesson also needs the parser, and the simulator on the page.
+    // A teacher's own lesson also needs the Markdown parser, and a copy of the simulator outside the worker.
     { name: 'edited slide', fragment: await encodeEditedLecture(), maxKilobytes: 900 },
   ]
   for (const { name, fragment, maxKilobytes } of links)
@@ -215,54 +230,61 @@ async function download(): Promise<void> {
     }
 }
 
-async function frames(): Promise<void> {
+/** Measures the frame rate with a throttled CPU: after a user's action, and under a steady load of commands. */
+async function measureFrameRates(): Promise<void> {
   for (const hasDebugger of [false, true]) {
-    const rates = await alternatePages(4, async (page, checkout) => {
-      await playSlowly(page, checkout, DEFAULT_SCENARIO, hasDebugger)
+    const rates = await compareInBrowser(4, async (page, checkout) => {
+      await playSlowly(page, checkout, DEFAULT_SCENARIO, { hasDebugger })
       await page.getByRole('button', { name: 'Send a command', exact: true }).click()
       return measureFrameRate(page, COMMAND_VIEWING_MS)
     })
     report(`frames/s, a command, ${hasDebugger ? 'debugger, ' : ''}slow`, rates, NO_LOWER)
   }
-  // On a phone, the panes trade room during a command, and a partition moves the servers.
+  // On a phone, the panes change size during a command, and a partition moves the servers.
   for (const [name, button] of [
     ['a command', 'Send a command'],
     ['a split', 'Split the network'],
   ] as const) {
-    const rates = await alternatePages(4, async (page, checkout) => {
+    const rates = await compareInBrowser(4, async (page, checkout) => {
       await page.setViewportSize(PHONE_VIEWPORT)
-      await playSlowly(page, checkout, DEFAULT_SCENARIO, false)
+      await playSlowly(page, checkout, DEFAULT_SCENARIO, { hasDebugger: false })
       await page.getByRole('button', { name: button, exact: true }).click()
       return measureFrameRate(page, COMMAND_VIEWING_MS)
     })
     report(`frames/s, ${name}, phone, slow`, rates, NO_LOWER)
   }
   for (const scenario of [STEADY, CROWDED]) {
-    const rates = await alternatePages(4, async (page, checkout) => {
-      await playSlowly(page, checkout, scenario, true)
+    const rates = await compareInBrowser(4, async (page, checkout) => {
+      await playSlowly(page, checkout, scenario, { hasDebugger: true })
       return measureFrameRate(page)
     })
     report(`frames/s, load, debugger, ${scenario.servers} servers, slow`, rates, NO_LOWER)
   }
 }
 
-/** Plays a scenario with the slow profile's CPU, from a time at which it has a leader. */
-async function playSlowly(page: Page, checkout: Checkout, scenario: Scenario, hasDebugger: boolean) {
+/** Plays a scenario with a throttled CPU, from a time at which it has a leader. */
+async function playSlowly(
+  page: Page,
+  checkout: Checkout,
+  scenario: Scenario,
+  { hasDebugger }: { hasDebugger: boolean },
+) {
   if (hasDebugger) await page.addInitScript(() => localStorage.setItem('whitewater.debugger', 'open'))
   await playFrom(page, checkout, scenario, millis(5000))
   if (hasDebugger) await page.getByRole('tabpanel', { name: 'Algorithm' }).waitFor()
   await throttleCpu(page)
 }
 
-async function cpu(): Promise<void> {
-  const percentages = await alternatePages(3, async (page, { url }) => {
+async function measureCpu(): Promise<void> {
+  const percentages = await compareInBrowser(3, async (page, { url }) => {
     await openUrlAndStartPlayback(page, url)
     return measureCpuPercent(browser)
   })
   report('CPU during playback, % of a core', percentages, NO_HIGHER)
 }
 
-async function idle(): Promise<void> {
+/** Checks that a paused or hidden page requests no animation frames. */
+async function measureIdleWork(): Promise<void> {
   for (const state of ['paused', 'hidden'] as const)
     await withFreshBrowserPage(browser, async (page) => {
       await openUrlAndStartPlayback(page, current.url)
@@ -270,69 +292,75 @@ async function idle(): Promise<void> {
     })
 }
 
-async function memory(): Promise<void> {
+/** Plays a run from its millionth event, and checks that the tab's memory is bounded and has stopped growing. */
+async function measureMemory(): Promise<void> {
   if (process.platform !== 'linux') return console.log('Memory is measured only on Linux.')
-  const { now } = simulate(World)
+  const endTime = simulateLongRun(World).now
   await withFreshBrowserPage(browser, async (page) => {
     const start = performance.now()
-    await playFrom(page, current, STEADY, now)
+    await playFrom(page, current, STEADY, endTime)
     report('open and play at a million events, s', [(performance.now() - start) / 1000])
     const samples = await sampleMemoryMb(browser)
     const peak = Math.max(...samples)
-    const earlierPeak = Math.max(...samples.slice(0, (2 * samples.length) / 3))
+    const peakOfFirstTwoThirds = Math.max(...samples.slice(0, (2 * samples.length) / 3))
     report('peak memory during that playback, MB', [peak], { max: 500 })
-    report('growth of the peak in its last third, %', [100 * (peak / earlierPeak - 1)], { max: 5 })
+    report('growth of the peak in its last third, %', [100 * (peak / peakOfFirstTwoThirds - 1)], { max: 5 })
   })
 }
 
-async function headless(): Promise<void> {
-  const rates = await alternate(5, async ({ folder }) => {
+/** Measures the speed of the simulator alone, in Node. */
+async function measureHeadlessSpeed(): Promise<void> {
+  const rates = await compareCheckouts(5, async ({ folder }) => {
     const core = await importCore<{ World: typeof World }>(folder, 'simulation/world.ts')
     const start = performance.now()
-    simulate(core.World)
+    simulateLongRun(core.World)
     return Math.round((1000 * EVENT_COUNT) / (performance.now() - start))
   })
   report('headless events/s', rates, NO_LOWER)
 }
 
-async function experiments(): Promise<void> {
+/** Compares an experiment's speed on the page with that in Node, and measures how memory grows with its runs. */
+async function measureExperiments(): Promise<void> {
   const withRuns = (total: number) => ({
     ...DEFAULT_EXPERIMENT,
     runs: Math.round(total / DEFAULT_EXPERIMENT.vary.length),
   })
-  const onPage = (total: number) =>
+  const measureOnPage = (total: number) =>
     withFreshBrowserPage(browser, async (page) => ({
       seconds: await runExperimentOnPage(page, current.url, withRuns(total)),
       heapBytes: await measureHeapBytes(page),
       tabMb: await measureTabMemoryMb(browser),
     }))
-  const [few, many] = [1000, 20_000]
-  const { eventCount, seconds } = runExperimentHeadless(withRuns(many))
-  const [small, large] = [await onPage(few), await onPage(many)]
+  const fewRuns = 1000
+  const manyRuns = 20_000
+  const { eventCount, seconds } = runExperimentHeadless(withRuns(manyRuns))
+  const small = await measureOnPage(fewRuns)
+  const large = await measureOnPage(manyRuns)
   report('experiment, headless events/s', [Math.round(eventCount / seconds)])
   report('on the page with one worker, events/s', [Math.round(eventCount / large.seconds)])
   report('the same, % of headless', [(100 * seconds) / large.seconds], { min: 50 })
   report('heap after 1,000 runs, MB', [small.heapBytes / 1e6])
   report('heap after 20,000 runs, MB', [large.heapBytes / 1e6])
-  report('heap per additional run, bytes', [(large.heapBytes - small.heapBytes) / (many - few)], {
+  report('heap per additional run, bytes', [(large.heapBytes - small.heapBytes) / (manyRuns - fewRuns)], {
     max: 1000,
   })
   report('tab with its workers after 1,000 runs, MB', [small.tabMb])
   report('the same after 20,000 runs, MB', [large.tabMb], { max: 500 })
 }
 
-async function grading(): Promise<void> {
+async function measureGrading(): Promise<void> {
   const seconds = await withFreshBrowserPage(browser, (page) => gradeClassOnPage(page, current.url, 200))
   report('grading 200 result files, s', [seconds], { max: 20 })
 }
 
-async function editor(): Promise<void> {
+async function measureEditor(): Promise<void> {
   const { slides, markdown } = await withFreshBrowserPage(browser, (page) => measureTyping(page, current.url))
   report('slowest key press, 80 steps, 10 images, ms', [slides], { max: 100 })
   report('the same in its Markdown, ms', [markdown], { max: 100 })
 }
 
-function simulate(WorldClass: typeof World): World {
+/** Runs `EVENT_COUNT` events of the normal load, with a checkout's version of the simulator. */
+function simulateLongRun(WorldClass: typeof World): World {
   const world = new WorldClass(STEADY)
   for (let i = 0; i < EVENT_COUNT; i++) world.advance()
   return world
@@ -351,7 +379,10 @@ async function playFrom(page: Page, checkout: Checkout, scenario: Scenario, at: 
   await openUrlAndStartPlayback(page, checkout.url + (await encodeLinkFor(checkout, scenario, at)), at / 1000)
 }
 
-/** A build refuses links from a newer engine and warns about older ones, so the link has the build's own version. */
+/**
+ * Returns a link that opens `scenario` at time `at`. The link carries the checkout's own engine version, because a
+ * build refuses links from a newer engine and warns about older ones.
+ */
 async function encodeLinkFor({ folder }: Checkout, scenario: Scenario, at: Micros): Promise<string> {
   const { ENGINE_VERSION: engine } = await importCore<{ ENGINE_VERSION: number }>(
     folder,
@@ -368,10 +399,10 @@ async function serve(folder: string): Promise<Checkout> {
 }
 
 /**
- * Measures each checkout `rounds` times and returns the medians. They take turns, and take turns going first, to even
- * out machine load and warm-up.
+ * Measures each checkout `rounds` times and returns their medians, the current checkout's first. The checkouts are
+ * measured alternately, in reverse order in every other round, to even out machine load and warm-up.
  */
-async function alternate(
+async function compareCheckouts(
   rounds: number,
   measure: (checkout: Checkout) => Promise<number>,
 ): Promise<number[]> {
@@ -384,24 +415,25 @@ async function alternate(
   return samples.map((series) => median(series) ?? Number.NaN)
 }
 
-function alternatePages(
+/** Like `compareCheckouts`, with a page in a new browser profile for each measurement. */
+function compareInBrowser(
   rounds: number,
   measure: (page: Page, checkout: Checkout) => Promise<number>,
 ): Promise<number[]> {
-  return alternate(rounds, (checkout) => withFreshBrowserPage(browser, (page) => measure(page, checkout)))
+  return compareCheckouts(rounds, (checkout) =>
+    withFreshBrowserPage(browser, (page) => measure(page, checkout)),
+  )
 }
 
-/** Prints one result, and sets the exit code if it misses its budget. */
+/** Prints the current value and any baseline's as a row, and sets the exit code if the value misses its budget. */
 function report(name: string, [value = Number.NaN, baseline]: readonly number[], budget?: Budget): void {
   const format = (number?: number) => number?.toLocaleString('en', { maximumFractionDigits: 1 }) ?? ''
   const ratio = baseline === undefined ? undefined : value / baseline
   const cells = [format(value), format(baseline), ratio?.toFixed(2) ?? '']
   const checked = budget?.relative ? ratio : value
   if (budget !== undefined && checked !== undefined) {
-    const [limit, isMet] =
-      'min' in budget
-        ? [`≥ ${budget.min}`, checked >= budget.min]
-        : [`≤ ${budget.max}`, checked <= budget.max]
+    const limit = 'min' in budget ? `≥ ${budget.min}` : `≤ ${budget.max}`
+    const isMet = 'min' in budget ? checked >= budget.min : checked <= budget.max
     cells.push(budget.relative ? `${limit} ×` : limit, isMet ? 'met' : 'MISSED')
     if (!isMet) process.exitCode = 1
   }

@@ -1,4 +1,5 @@
-// Measurements in Chromium. They use only links and accessible names, so that they also work on builds of older commits.
+// The benchmark's measurements in Chromium: startup time, frame rate, CPU and memory. They drive the app only through
+// links and accessible names, so that they also work on builds of older commits.
 
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -8,8 +9,9 @@ import { sum } from 'd3-array'
 const WARM_UP_MS = 1000
 const SAMPLE_MS = 4000
 const VISIT_MS = 60_000
-const MEMORY_SECONDS = 45
-/** A phone in a lecture hall. The benchmark's server compresses with gzip, and a fresh profile has an empty cache. */
+/** How many samples of memory are taken, at one a second. */
+const MEMORY_SAMPLE_COUNT = 45
+/** Throttling that imitates a phone in a lecture hall: a CPU that is four times slower, and 4 Mbit/s. */
 const SLOW_PROFILE = { cpuThrottling: 4, bytesPerSecond: 4e6 / 8, latencyMs: 80 }
 
 /** Runs `measure` on a page in a new browser profile, then closes the page. */
@@ -46,20 +48,26 @@ export async function throttleCpu(page: Page): Promise<void> {
   await session.send('Emulation.setCPUThrottlingRate', { rate: SLOW_PROFILE.cpuThrottling })
 }
 
-/** Opens `url` with the slow profile. Returns the milliseconds until the cluster shows the worker's first frame. */
+/**
+ * Opens `url` with the slow profile. Returns the milliseconds until the page shows the first state of the cluster that
+ * the simulation worker has sent. A script in the page watches for that, and reports the time through the console.
+ */
 export async function measureSlowStartupMs(page: Page, url: string): Promise<number> {
   await page.addInitScript(() => {
-    let replies = 0
+    let workerReplyCount = 0
     window.Worker = class extends Worker {
       constructor(...args: ConstructorParameters<typeof Worker>) {
         super(...args)
-        this.addEventListener('message', () => replies++)
+        this.addEventListener('message', () => workerReplyCount++)
       }
     }
     const check = () => {
+      // The label of server S1, in English or Chinese.
       const hasServer = document.querySelector('[aria-label^="S1,"], [aria-label^="S1，"]') !== null
-      // The first reply only acknowledges the scenario. The timeout fires after this frame is painted.
-      if (replies >= 2 && hasServer && document.querySelector('[aria-busy=true]') === null)
+      // The worker's first reply only acknowledges the scenario.
+      const hasClusterState = workerReplyCount >= 2
+      if (hasClusterState && hasServer && document.querySelector('[aria-busy=true]') === null)
+        // The timeout fires after this animation frame is painted.
         setTimeout(() => console.info(performance.now()))
       else requestAnimationFrame(check)
     }
@@ -74,7 +82,7 @@ export async function measureSlowStartupMs(page: Page, url: string): Promise<num
     uploadThroughput: SLOW_PROFILE.bytesPerSecond,
   })
   await throttleCpu(page)
-  // The browser is still busy setting up the new tab.
+  // Let the browser finish setting up the new tab, so that its work is not measured.
   await sleep(300)
   const ready = page.waitForEvent('console', {
     predicate: (message) => message.type() === 'info',
@@ -121,7 +129,7 @@ export async function countIdleAnimationFrames(page: Page, state: 'paused' | 'hi
   if (state === 'paused') await page.getByRole('button', { name: 'Pause', exact: true }).click()
   else await page.evaluate(() => void Object.defineProperty(document, 'hidden', { value: true }))
   await sleep(WARM_UP_MS)
-  const count = async () => {
+  const countRequests = async () => {
     const original = requestAnimationFrame
     let requests = 0
     globalThis.requestAnimationFrame = (callback) => {
@@ -132,7 +140,10 @@ export async function countIdleAnimationFrames(page: Page, state: 'paused' | 'hi
     return requests
   }
   return sum(
-    await Promise.all([page.evaluate(count), ...page.workers().map((worker) => worker.evaluate(count))]),
+    await Promise.all([
+      page.evaluate(countRequests),
+      ...page.workers().map((worker) => worker.evaluate(countRequests)),
+    ]),
   )
 }
 
@@ -148,7 +159,7 @@ export async function measureCpuPercent(browser: Browser): Promise<number> {
 /** Samples `measureTabMemoryMb` once a second. */
 export async function sampleMemoryMb(browser: Browser): Promise<number[]> {
   const samples: number[] = []
-  while (samples.length < MEMORY_SECONDS) {
+  while (samples.length < MEMORY_SAMPLE_COUNT) {
     samples.push(await measureTabMemoryMb(browser))
     await sleep(1000)
   }
@@ -158,16 +169,17 @@ export async function sampleMemoryMb(browser: Browser): Promise<number[]> {
 /** The memory (MB) of the browser tab that uses the most, workers included. It is 0 except on Linux. */
 export async function measureTabMemoryMb(browser: Browser): Promise<number> {
   const renderers = (await listProcesses(browser)).filter(({ type }) => type === 'renderer')
-  return Math.max(...renderers.map(({ id }) => privateMegabytes(id)))
+  return Math.max(...renderers.map(({ id }) => readPrivateMemoryMb(id)))
 }
 
-function privateMegabytes(pid: number): number {
+/** Returns a process's resident memory in MB, not counting mapped files, or 0 if it cannot be read. */
+function readPrivateMemoryMb(pid: number): number {
   try {
-    return (
-      (Number(/RssAnon:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) * 1024) / 1e6
-    )
+    const status = readFileSync(`/proc/${pid}/status`, 'utf8')
+    const kibibytes = Number(/RssAnon:\s*(\d+)/.exec(status)?.[1] ?? 0)
+    return (kibibytes * 1024) / 1e6
   } catch {
-    // The process has exited since it was listed.
+    // The process has exited since it was listed, or this is not Linux.
     return 0
   }
 }

@@ -1,3 +1,6 @@
+// The benchmark's measurement of the lesson editor: how quickly it responds to typing in a very long lesson. The editor
+// has two views, one of the lesson's steps as slides and one of its Markdown.
+
 import type { Page } from '@playwright/test'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { createImageId, embedImages } from '#content/lessons/image-text.ts'
@@ -8,19 +11,26 @@ const STEP_COUNT = 80
 const IMAGE_COUNT = 10
 const TYPED_STEP_NUMBER = 40
 const TYPED_TEXT = 'A leader needs the votes of a majority.'
-/** After each word, long enough for the Markdown view to start its check, which the next key must not wait for. */
+/**
+ * The pause after each word. The Markdown view starts checking the lesson during such a pause, so the next key press
+ * shows whether that check blocks typing.
+ */
 const PAUSES_MS = [380, 410, 440, 470, 500, 550, 600]
+/** The shortest duration that the Event Timing API reports. */
+const MIN_REPORTED_MS = 16
 
-/** Returns the longest lecture's first steps as a lesson's own, with all their scenes, claims and goals, and then the images. */
+/** Returns the Markdown of a lesson that has the first steps of the longest lecture, and a step for each image. */
 function formatLongLesson(imageUrls: readonly string[]): string {
   const steps = READY_LECTURES.at(-1)?.steps.slice(0, STEP_COUNT) ?? []
   if (steps.length < STEP_COUNT) throw new Error(`No lecture has ${STEP_COUNT} steps.`)
   const urls = new Map(imageUrls.map((url) => [createImageId(url), url]))
   const imageSteps = [...urls.keys()].map((id) => ({ ...BLANK_STEP, id, image: { id, alt: 'Noise' } }))
-  const own = steps.map(({ origin: _, ...step }): LessonStep => step)
-  // They follow the step that is typed in, so that some of their thumbnails are in view.
-  const all = own.toSpliced(TYPED_STEP_NUMBER, 0, ...imageSteps)
-  return embedImages(formatLesson({ ...BLANK_LESSON, title: 'Benchmark', steps: all }), (id) => urls.get(id))
+  // Without `origin`, a step is written out in full instead of as a reference to a built-in lesson.
+  const copiedSteps = steps.map(({ origin: _, ...step }): LessonStep => step)
+  // Put the images right after the step that is typed in, so that some of their thumbnails are in view.
+  const allSteps = copiedSteps.toSpliced(TYPED_STEP_NUMBER, 0, ...imageSteps)
+  const markdown = formatLesson({ ...BLANK_LESSON, title: 'Benchmark', steps: allSteps })
+  return embedImages(markdown, (id) => urls.get(id))
 }
 
 /** Returns JPEG data URLs of noise, each near the largest size that a lesson accepts. */
@@ -28,16 +38,17 @@ const drawImages = (page: Page): Promise<string[]> =>
   page.evaluate((count) => {
     const canvas = Object.assign(document.createElement('canvas'), { width: 1280, height: 720 })
     const noise = new ImageData(canvas.width, canvas.height)
+    const isAlphaByte = (i: number) => i % 4 === 3
     return Array.from({ length: count }, () => {
-      noise.data.set(noise.data.map((_, i) => (i % 4 === 3 ? 255 : 256 * Math.random())))
+      noise.data.set(noise.data.map((_, i) => (isAlphaByte(i) ? 255 : 256 * Math.random())))
       canvas.getContext('2d')?.putImageData(noise, 0, 0)
       return canvas.toDataURL('image/jpeg', 0.9)
     })
   }, IMAGE_COUNT)
 
 /**
- * Opens a lesson of 80 steps and ten images in the editor and types a sentence in each view. Returns the longest time from a key press
- * to the next paint, in milliseconds, as the Event Timing API reports it. Anything below 16 ms counts as 16.
+ * Opens a lesson of 80 steps and ten images in the editor and types a sentence in each view. Returns, for each view,
+ * the longest time from a key press to the next paint, in milliseconds. Anything below 16 ms counts as 16.
  */
 export async function measureTyping(page: Page, url: string): Promise<{ slides: number; markdown: number }> {
   await page.goto(`${url}#/teach`)
@@ -58,15 +69,16 @@ export async function measureTyping(page: Page, url: string): Promise<{ slides: 
   return { slides, markdown: await typeSentence(page) }
 }
 
+/** Types `TYPED_TEXT` into the focused field, and returns the milliseconds that the slowest key press took. */
 async function typeSentence(page: Page): Promise<number> {
   await page.waitForTimeout(1000)
-  const durations = await page.evaluateHandle(() => {
-    const durations = [16]
+  const durations = await page.evaluateHandle((minMs) => {
+    const durations = [minMs]
     new PerformanceObserver((list) => {
       for (const { name, duration } of list.getEntries()) if (name === 'keydown') durations.push(duration)
-    }).observe({ type: 'event', durationThreshold: 16 } as PerformanceObserverInit)
+    }).observe({ type: 'event', durationThreshold: minMs } as PerformanceObserverInit)
     return durations
-  })
+  }, MIN_REPORTED_MS)
   for (const [i, word] of TYPED_TEXT.split(' ').entries()) {
     await page.keyboard.type(` ${word}`, { delay: 80 })
     await page.waitForTimeout(PAUSES_MS[i] ?? 500)

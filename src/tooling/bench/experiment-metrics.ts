@@ -1,4 +1,6 @@
-// Measurements of one experiment, without a UI and on the Experiments page.
+// The benchmark's measurements of an experiment, which simulates a scenario with many seeds. It is timed both in Node,
+// without a UI, and on the Experiments page.
+
 import type { Page } from '@playwright/test'
 import { World } from '#core/simulation/world.ts'
 import { type ExperimentDefinition, resolveExperiment } from '#features/experiments/model/definition.ts'
@@ -32,6 +34,7 @@ export async function runExperimentOnPage(
   url: string,
   definition: ExperimentDefinition,
 ): Promise<number> {
+  // The page leaves one core to itself, so two cores give one worker.
   await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 2 }))
   await page.goto(`${url}#/experiments/${await encodeExperimentLink(definition)}`)
   const progress = await page.locator('progress').elementHandle()

@@ -1,3 +1,5 @@
+// The benchmark's measurement of the grading page, on which a teacher adds the result files that a class handed in.
+
 import type { Page } from '@playwright/test'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
@@ -22,14 +24,14 @@ const DEFINITION: AssignmentDefinition = {
  * Adds one complete result file per student to the grading page, and returns the seconds until the table appears.
  * @throws Error unless every student gets the full score.
  */
-export async function gradeClassOnPage(page: Page, url: string, students: number): Promise<number> {
+export async function gradeClassOnPage(page: Page, url: string, studentCount: number): Promise<number> {
   const assignment = resolveAssignment(DEFINITION)
-  const total = listQuestionIds(assignment).length + assignment.challenges.length
-  const files = Array.from({ length: students }, (_, i) => ({
+  const fullScore = listQuestionIds(assignment).length + assignment.challenges.length
+  const files = Array.from({ length: studentCount }, (_, i) => ({
     name: `${i}.result.json`,
     mimeType: 'application/json',
     buffer: Buffer.from(
-      serializeResultFile(assignment, buildPerfectSubmission(assignment, `Student ${i}`), total),
+      serializeResultFile(assignment, buildPerfectSubmission(assignment, `Student ${i}`), fullScore),
     ),
   }))
   await page.goto(`${url}#/grade/${await encodeAssignmentLink(DEFINITION)}`)
@@ -38,7 +40,8 @@ export async function gradeClassOnPage(page: Page, url: string, students: number
   await page.locator('input[type=file]').setInputFiles(files)
   await page.locator('table').first().waitFor({ timeout: 300_000 })
   const seconds = (performance.now() - start) / 1000
-  const perfect = await page.getByText(`${total} / ${total}`, { exact: true }).count()
-  if (perfect !== students) throw new Error(`Only ${perfect} of ${students} students got the full score.`)
+  const fullScoreCount = await page.getByText(`${fullScore} / ${fullScore}`, { exact: true }).count()
+  if (fullScoreCount !== studentCount)
+    throw new Error(`Only ${fullScoreCount} of ${studentCount} students got the full score.`)
   return seconds
 }

@@ -1,3 +1,9 @@
+// Lets Node run the project's TypeScript, and compiles its Markdown content at build time.
+//
+// The modules `tooling/content/*.compiled.ts` read lessons and other content from Markdown files. The app imports them
+// as `#compiled/…`. A page cannot read those files, so `compiledContentPlugin` runs each such module during the build,
+// and replaces its code with the data that it exports.
+
 import { createHash, randomUUID } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { mkdir, rename, writeFile } from 'node:fs/promises'
@@ -27,22 +33,9 @@ export async function bundle(root, name) {
     input,
     platform: 'node',
     checks: BUILD_CHECKS,
-    // Builtins, packages, and the catalogs, which only a page loads.
-    external: (id) => (!/^[./#]|\.loaded$/.test(id) && !/^[A-Za-z]:\\/.test(id)) || id.endsWith('.po'),
-    plugins: [
-      ...(isCompiledContent ? [] : [compiledContentPlugin(root)]),
-      {
-        // This module finds the content relative to itself, wherever the bundle is.
-        name: 'whitewater-content-folder',
-        transform: {
-          filter: { id: /tooling[\\/]content[\\/]files\.ts$/ },
-          handler: (code, id) => ({
-            code: code.replace('import.meta.url', JSON.stringify(pathToFileURL(id))),
-            map: null,
-          }),
-        },
-      },
-    ],
+    external: isExternal,
+    // A `.compiled` module is bundled in order to be run by the plugin, so the plugin must not replace it.
+    plugins: [...(isCompiledContent ? [] : [compiledContentPlugin(root)]), contentFolderPlugin()],
   })
   const { output } = await build.generate({
     file: path,
@@ -51,7 +44,7 @@ export async function bundle(root, name) {
     codeSplitting: false,
   })
   await build.close()
-  // Concurrent runs must never read a partial bundle.
+  // Write a temporary file and rename it, so that a concurrent run never reads a partial bundle.
   const tempPath = `${path}.${randomUUID()}`
   await mkdir(dirname(path), { recursive: true })
   await writeFile(tempPath, output[0].code)
@@ -60,8 +53,37 @@ export async function bundle(root, name) {
 }
 
 /**
- * Imports a TypeScript module that reads the Markdown content. Node caches a module by its URL, so this one is evaluated
- * again only if its code or the content has changed.
+ * Whether an import stays out of the bundle. That applies to Node's built-in modules, to packages, and to the
+ * translation catalogs, which only a page loads.
+ * @param {string} id
+ */
+function isExternal(id) {
+  const isProjectModule = /^[./#]|\.loaded$/.test(id)
+  const isWindowsPath = /^[A-Za-z]:\\/.test(id)
+  return (!isProjectModule && !isWindowsPath) || id.endsWith('.po')
+}
+
+/**
+ * `content/files.ts` finds the Markdown relative to its own URL. This plugin writes the URL of the source file into the
+ * code, because the bundle is in another folder.
+ * @returns {import('rolldown').Plugin}
+ */
+function contentFolderPlugin() {
+  return {
+    name: 'whitewater-content-folder',
+    transform: {
+      filter: { id: /tooling[\\/]content[\\/]files\.ts$/ },
+      handler: (code, id) => ({
+        code: code.replace('import.meta.url', JSON.stringify(pathToFileURL(id))),
+        map: null,
+      }),
+    },
+  }
+}
+
+/**
+ * Imports a TypeScript module that reads the Markdown content. Node caches a module by its URL, so the URL includes a
+ * hash of the code and the content. The module is then evaluated again exactly when either has changed.
  * @param {string} root The project's folder.
  * @param {string} name The module's path in `src` without `.ts`.
  * @returns {Promise<Record<string, unknown>>} its exports
@@ -86,8 +108,8 @@ export const listMarkdownPaths = (root) =>
  * Replaces each `#compiled/…` module with the data that it exports, for Vite and Rolldown. A mistake in a Markdown
  * file fails the build. Tools without this plugin evaluate the modules themselves.
  *
- * An export named `loaders` has the shape of `import.meta.glob`. What each of its functions resolves to becomes a module
- * of its own, named `KEY.loaded`, which is imported on demand.
+ * An export named `loaders` is special. Like the result of `import.meta.glob`, it maps keys to functions that load a
+ * value. Each value becomes a virtual module named `KEY.loaded`, which the page downloads only when it is needed.
  * @param {string} root The project's folder.
  * @returns {import('rolldown').Plugin}
  */
@@ -102,7 +124,7 @@ export function compiledContentPlugin(root) {
       async handler(id) {
         if (this.meta.watchMode) for (const path of listMarkdownPaths(root)) this.addWatchFile(path)
         const loaded = await allLoaders[basename(id, '.loaded')]?.()
-        // Unlike JSON, `uneval` keeps the scene that several steps share one object.
+        // Unlike JSON, `uneval` preserves identity: a scenario that several steps of a lesson share stays one object.
         if (loaded !== undefined) return `export default ${uneval(loaded.default)}`
         const { loaders = {}, ...exports } = await importFreshModule(
           root,

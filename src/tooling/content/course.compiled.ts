@@ -1,7 +1,11 @@
+// Reads the course's lessons from their Markdown files.
+// Runs at build time: the app imports only the resulting data, as `#compiled/course`.
+
 import { LESSON_CHAPTERS, type Lesson } from '#content/lessons/lesson.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
 import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
 
+/** The introductory lesson has no chapter (`null`), and comes first. */
 const CHAPTER_ORDER: readonly Lesson['chapter'][] = [null, ...LESSON_CHAPTERS, 'Outages']
 
 /** The lessons in English, sorted by chapter and `order`. */

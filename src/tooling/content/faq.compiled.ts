@@ -1,9 +1,16 @@
+// Reads the frequently asked questions from Markdown. Each is a heading, and a link to the lesson step that answers it:
+//
+//   ## Can there be two leaders at the same time?
+//   [Can there be two leaders?](course/elections/two-leaders.md#two-terms)
+//
+// Runs at build time: the app imports only the resulting data, as `#compiled/faq`.
+
 import { RECAP_ID } from '#content/lessons/markdown/fields.ts'
 import { readMap, textSyntax, unknownName } from '#content/lessons/markdown/syntax.ts'
 import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
 
-/** The IDs of each lesson's steps, by the lesson's ID. */
-const stepIds = new Map(
+/** The IDs of each lesson's steps, by the lesson's ID. Every section of a lesson but its recap is a step. */
+const stepIdsByLesson = new Map(
   listContentFiles(CONTENT_PATHS.course).map((path) =>
     readContentFile(path, ({ frontMatter, sections }) => [
       textSyntax.read(readMap(frontMatter).get('id') ?? frontMatter),
@@ -12,11 +19,13 @@ const stepIds = new Map(
   ),
 )
 
-/** The questions in English. A section's text links to the step that answers it, as in `[…](…/lesson.md#step)`. */
+/** The questions in English, each with a lesson's ID and the number of the step in that lesson, counted from 1. */
 export const faq = readContentFile(CONTENT_PATHS.faq, ({ sections }) =>
   sections.map(({ title, paragraphs, line }) => {
-    const [, lesson = '', step = ''] = /([\w-]+)\.md#([\w-]+)\)$/.exec(paragraphs[0] ?? '') ?? []
-    const ids = stepIds.get(lesson) ?? unknownName(line, lesson, [...stepIds.keys()])
-    return { text: title, lesson, step: ids.indexOf(step) + 1 || unknownName(line, step, ids) }
+    const [, lessonId = '', stepId = ''] = /([\w-]+)\.md#([\w-]+)\)$/.exec(paragraphs[0] ?? '') ?? []
+    // `unknownName` throws, so a broken link fails the build.
+    const stepIds = stepIdsByLesson.get(lessonId) ?? unknownName(line, lessonId, [...stepIdsByLesson.keys()])
+    if (!stepIds.includes(stepId)) unknownName(line, stepId, stepIds)
+    return { text: title, lesson: lessonId, step: stepIds.indexOf(stepId) + 1 }
   }),
 )

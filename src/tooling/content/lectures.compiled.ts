@@ -1,3 +1,6 @@
+// Reads the built-in lectures from Markdown. The shorter lectures include slides (steps) of the longest by reference.
+// Runs at build time: the app imports only the resulting data, as `#compiled/lectures`.
+
 import { parseLesson, readLesson } from '#content/lessons/markdown/parse-lesson.ts'
 import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
 
@@ -10,5 +13,6 @@ export const fullLecture = readContentFile(FULL_LECTURE_PATH, readLesson)
 export const shortLectures = listContentFiles(CONTENT_PATHS.lectures)
   .filter((path) => path !== FULL_LECTURE_PATH)
   .map((path) => readContentFile(path, (document) => parseLesson(document, () => fullLecture).lesson))
+  // Replace the parser's copy of each included step with the original, so that the build stores the step only once.
   .map((lecture) => ({ ...lecture, steps: lecture.steps.map((step) => step.origin?.step ?? step) }))
   .sort((a, b) => a.minutes - b.minutes)

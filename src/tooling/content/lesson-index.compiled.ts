@@ -1,19 +1,25 @@
+// Lists the built-in lessons, so that a page can look one up without downloading the text of all of them.
+// Runs at build time: the app imports only the resulting data, as `#compiled/lesson-index`.
+
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { challenges } from './challenges.compiled.ts'
 import { lessons } from './course.compiled.ts'
 import { fullLecture, shortLectures } from './lectures.compiled.ts'
 
-const listEntries = (kind: string, all: readonly Lesson[]) =>
-  all.map(({ id, formerIds = [], chapter }) => ({ kind, id, formerIds, chapter }))
+const listEntries = (kind: string, lessonsOfKind: readonly Lesson[]) =>
+  lessonsOfKind.map(({ id, formerIds = [], chapter }) => ({ kind, id, formerIds, chapter }))
 
-/** Every built-in lesson, without its text. */
+/** Every built-in lesson, without its text. `formerIds` are the IDs of the lessons that it has replaced. */
 export const index = [
   ...listEntries('course', lessons),
   ...listEntries('challenge', challenges),
   ...listEntries('lecture', [...shortLectures, fullLecture]),
 ]
 
-/** The course's lessons in English, by ID. The build makes a file of each. */
+/**
+ * A function that loads each of the course's lessons in English, by ID. The build turns each function into the dynamic
+ * import of a separate file (see `compiledContentPlugin`).
+ */
 export const loaders = Object.fromEntries(
   lessons.map((lesson) => [lesson.id, async () => ({ default: lesson })]),
 )

@@ -1,3 +1,7 @@
+// Reads an example scenario of the library from Markdown. The file is written as a lesson with one scene (the scenario
+// that its steps show) and a few more fields in its front matter. Either its steps narrate the run, or it has only an
+// overview and an `until` time, for which a final step is generated.
+
 import { BLANK_STEP, type LessonStep, listScenes } from '#content/lessons/lesson.ts'
 import type { MarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { MarkdownError } from '#content/lessons/markdown/error.ts'
@@ -28,13 +32,14 @@ interface LibraryFields {
   readonly lesson?: string
   /** For a scenario with only an overview, the time by which what it describes has happened. */
   readonly until?: Micros
-  /** The ID of the first scenario of its group of variants. */
+  /** For scenarios that are meant to be compared, such as a problem and its fix, the ID of the first of the group. */
   readonly baseline?: string
   /** The settings that differ within that group. */
   readonly varies?: readonly SettingKey[]
   readonly violatesSafety?: boolean
 }
 
+/** How to parse each of those fields. */
 const LIBRARY_FIELDS = {
   chapter: choiceSyntax(SCENARIO_LIBRARY_CHAPTERS),
   lesson: textSyntax,
@@ -53,20 +58,25 @@ export const getLibraryDescription = (introduction: string): string =>
  * @throws MarkdownError
  */
 export function readLibraryEntry(document: MarkdownDocument): { order: number; entry: ScenarioLibraryEntry } {
-  const pickFields = (isOwn: boolean) => ({
-    ...document.frontMatter,
-    value: new Map([...readMap(document.frontMatter)].filter(([name]) => name in LIBRARY_FIELDS === isOwn)),
+  const fields = objectSyntax<LibraryFields>(LIBRARY_FIELDS, ['chapter']).read(
+    filterFrontMatter(document, (name) => name in LIBRARY_FIELDS),
+  )
+  const asLesson = readLesson({
+    ...document,
+    frontMatter: filterFrontMatter(document, (name) => !(name in LIBRARY_FIELDS)),
   })
-  const fields = objectSyntax<LibraryFields>(LIBRARY_FIELDS, ['chapter']).read(pickFields(true))
-  const written = readLesson({ ...document, frontMatter: pickFields(false) })
-  const { id, title, order } = written
-  const [scene, otherScene] = listScenes(written)
-  const [first] = written.steps
-  if (otherScene || !scene || !first) throw new MarkdownError(1, 'A library scenario has one scene.')
-  const all =
-    fields.until === undefined ? written.steps : [...written.steps, createOutcomeStep(first, fields.until)]
-  const scenario = { ...scene, steps: all.map(pickScenarioStep) }
-  const steps = all.map(({ id, title, section, claims, rules, teaches, isPrediction }) => ({
+  const { id, title, order } = asLesson
+  const [scene, secondScene] = listScenes(asLesson)
+  const [firstStep] = asLesson.steps
+  if (secondScene || !scene || !firstStep) throw new MarkdownError(1, 'A library scenario has one scene.')
+
+  const lessonSteps =
+    fields.until === undefined
+      ? asLesson.steps
+      : [...asLesson.steps, createOutcomeStep(firstStep, fields.until)]
+  // A scenario stores only part of each step. The entry keeps the details that only a lesson's steps have.
+  const scenario = { ...scene, steps: lessonSteps.map(pickScenarioStep) }
+  const stepDetails = lessonSteps.map(({ id, title, section, claims, rules, teaches, isPrediction }) => ({
     id,
     title,
     section,
@@ -79,19 +89,27 @@ export function readLibraryEntry(document: MarkdownDocument): { order: number; e
   const entry = {
     id,
     title,
-    description: getLibraryDescription(first.text),
+    description: getLibraryDescription(firstStep.text),
     chapter,
     lessonFragment: lesson,
     isNarrated: fields.until === undefined,
     variantGroup: baseline === undefined ? null : { baselineId: baseline, settings: varies },
     violatesSafety,
-    scenario: { ...scenario, name: scenario.name || title, view: { ...scenario.view, at: first.at } },
-    steps,
+    scenario: { ...scenario, name: scenario.name || title, view: { ...scenario.view, at: firstStep.at } },
+    steps: stepDetails,
   }
   return { order, entry }
 }
 
-/** Returns a step that keeps the description up, so that Next plays the run wherever it is shown and pauses at `at`. */
+const filterFrontMatter = ({ frontMatter }: MarkdownDocument, isKept: (name: string) => boolean) => ({
+  ...frontMatter,
+  value: new Map([...readMap(frontMatter)].filter(([name]) => isKept(name))),
+})
+
+/**
+ * Returns the final step of a scenario that has only an overview. It gives the Next button somewhere to go: the run
+ * plays and pauses at `at`. The step repeats the description, so that the text stays on the screen.
+ */
 const createOutcomeStep = (overview: LessonStep, at: Micros): LessonStep => ({
   ...BLANK_STEP,
   ...pickScenarioStep(overview),

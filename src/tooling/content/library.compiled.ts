@@ -1,3 +1,6 @@
+// Reads the library of example scenarios, each of which is a Markdown file.
+// Runs at build time: the app imports only the resulting data, as `#compiled/library`.
+
 import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
 import { readLibraryEntry } from './library-entry.ts'
 

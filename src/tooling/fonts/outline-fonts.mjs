@@ -5,7 +5,9 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { convert } from 'fontverter'
 import { Blob, Face, Font, Variation } from 'harfbuzzjs'
 
-const CHARACTERS = `${Array.from({ length: 94 }, (_, i) => String.fromCharCode(33 + i)).join('')}←→↑↓§✓✗–—‘’“”×·…▲●≥≤≠µ±∞−«»`
+/** The 94 characters from `!` to `~`. */
+const VISIBLE_ASCII = Array.from({ length: 94 }, (_, i) => String.fromCharCode(33 + i)).join('')
+const CHARACTERS = `${VISIBLE_ASCII}←→↑↓§✓✗–—‘’“”×·…▲●≥≤≠µ±∞−«»`
 
 /** The font faces whose outlines are extracted. Text in any other weight uses the nearest one. */
 const FACES = [
@@ -19,6 +21,7 @@ const FACES = [
 const UNITS_PER_EM = 1000
 
 const fonts = new URL('../../ui/fonts/', import.meta.url)
+// The contours of each glyph, by the name of the face and then by character.
 /** @type {Record<string, Record<string, (string | number)[]>>} */
 const outlines = {}
 for (const { name, files, weight } of FACES) {
@@ -34,7 +37,7 @@ for (const { name, files, weight } of FACES) {
       if (glyph) glyphs[character] = parseContours(font.glyphToPath(glyph))
     }
   }
-  // Neither font has the deletion symbol.
+  // Neither font has the cross that marks a deletion, so the multiplication sign stands in for it.
   glyphs['✕'] = glyphs['×'] ?? []
   outlines[name] = glyphs
 }
@@ -48,20 +51,41 @@ await writeFile(new URL('outlines.json', fonts), `${JSON.stringify(outlines)}\n`
 function parseContours(path) {
   /** @type {(string | number)[]} */
   const contours = []
-  let [x, y] = [0, 0]
+  let penX = 0
+  let penY = 0
   for (const [, command = '', numbers = ''] of path.matchAll(/([MLQCZ])([^MLQCZ]*)/g)) {
-    const points = (numbers.match(/-?[\d.]+/g) ?? []).map(
-      (number, i) => Math.round(Number(number)) * (i % 2 ? -1 : 1),
-    )
+    const coordinates = (numbers.match(/-?[\d.]+/g) ?? [])
+      .map((number) => Math.round(Number(number)))
+      .map((value, i) => (isYCoordinate(i) ? -value : value))
     if (command === 'M') {
-      ;[x = 0, y = 0] = points
-      contours.push(x, y, '')
+      // A move starts a new contour, whose path is still empty.
+      penX = coordinates[0] ?? 0
+      penY = coordinates[1] ?? 0
+      contours.push(penX, penY, '')
       continue
     }
-    const deltas = points.map((at, i) => at - (i % 2 ? y : x))
-    const text = deltas.map((step, i) => (i > 0 && step >= 0 ? ` ${step}` : `${step}`)).join('')
-    contours.push(`${contours.pop()}${command.toLowerCase()}${text}`)
-    ;[x = x, y = y] = points.slice(-2)
+    // Append the command to the current contour's path. In lowercase, its coordinates are relative to the pen.
+    const deltas = coordinates.map((value, i) => value - (isYCoordinate(i) ? penY : penX))
+    contours.push(`${contours.pop()}${command.toLowerCase()}${joinPathNumbers(deltas)}`)
+    // The pen moves to the command's last point. `Z` has no points.
+    penX = coordinates.at(-2) ?? penX
+    penY = coordinates.at(-1) ?? penY
   }
   return contours
+}
+
+/**
+ * Whether the number at this index of a path command is a y coordinate. The numbers alternate between x and y.
+ * @param {number} index
+ */
+function isYCoordinate(index) {
+  return index % 2 === 1
+}
+
+/**
+ * Joins numbers as briefly as SVG allows: a minus sign needs no space before it.
+ * @param {number[]} numbers
+ */
+function joinPathNumbers(numbers) {
+  return numbers.map((value, i) => (i > 0 && value >= 0 ? ` ${value}` : `${value}`)).join('')
 }

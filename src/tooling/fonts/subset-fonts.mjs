@@ -6,20 +6,22 @@ import { createRequire } from 'node:module'
 import subsetFont from 'subset-font'
 
 /** @type {(first: number, last: number) => string} */
-const range = (first, last) =>
+const characterRange = (first, last) =>
   String.fromCharCode(...Array.from({ length: last - first + 1 }, (_, i) => first + i))
 
 /** ASCII, Latin-1 and Latin Extended-A. Other scripts, such as Chinese, use the system's fonts. */
-const LATIN = range(0x20, 0x7e) + range(0xa0, 0x17f)
-const EXTRA = '←→↑↓✓✗–—‘’“”…▲●≥≤≠↵∞⌘⇧\u2212'
+const LATIN = characterRange(0x20, 0x7e) + characterRange(0xa0, 0x17f)
+const SYMBOLS = '←→↑↓✓✗–—‘’“”…▲●≥≤≠↵∞⌘⇧\u2212'
 
+/** The symbols that the monospace font takes from a second file. */
 const ARROWS = '←→↑↓✓✗▲●≥≤≠↵∞'
 
+/** The fonts to write. `axes` limits the ranges of a variable font, and `features` lists OpenType features to keep. */
 const FONTS = [
   {
     source: 'inter-ui/variable/InterVariable.woff2',
     target: 'inter.woff2',
-    characters: LATIN + EXTRA,
+    characters: LATIN + SYMBOLS,
     axes: { wght: { min: 400, max: 700 }, opsz: 14 },
     features: ['kern', 'mark', 'mkmk', 'tnum', 'ccmp', 'locl'],
   },
@@ -27,7 +29,7 @@ const FONTS = [
     // No `calt`: ligatures for `->` or `>=` would misrepresent the text of log entries.
     source: '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2',
     target: 'jetbrains-mono.woff2',
-    characters: LATIN + EXTRA,
+    characters: LATIN + SYMBOLS,
     axes: { wght: { min: 400, max: 700 } },
     features: ['kern', 'mark', 'ccmp', 'locl', 'zero'],
   },

@@ -1,9 +1,13 @@
+// Reads and checks the translation catalogs. Each language has a gettext PO file, in which an entry has an English
+// message (`msgid`), an optional context (`msgctxt`) and a translation (`msgstr`). Messages use ICU MessageFormat.
+
 import {
   isLiteralElement,
   isPoundElement,
   type MessageFormatElement,
   parse,
 } from '@formatjs/icu-messageformat-parser'
+import { dequal } from 'dequal'
 import { type GetTextTranslation, type GetTextTranslations, po } from 'gettext-parser'
 import { messageKey } from '#core/i18n/translate.ts'
 
@@ -12,7 +16,7 @@ export const CATALOG_FOLDER = 'src/content/locales'
 
 /**
  * Reads the text of a PO file and returns its translations by message key. Leaves out empty ones, which the page
- * then shows in English. One that needs review is included if it still fits its message.
+ * then shows in English. A translation that needs review is included only if it passes `checkTranslation`.
  * @throws If the file is malformed, or a reviewed translation's syntax, placeholders or markup do not fit its message.
  */
 export function compileCatalog(text: string): Record<string, string> {
@@ -65,15 +69,17 @@ const needsReview = ({ comments }: GetTextTranslation): boolean => comments?.fla
 
 /** Returns how a translation fails to keep the placeholders, citations or bold markup of `message`, or `null`. */
 export function checkTranslation(message: string, translation: string): string | null {
-  if (`${listCitations(message)}` !== `${listCitations(translation)}`) return 'cites other sections'
+  if (!dequal(listCitations(message), listCitations(translation))) return 'cites other sections'
   if (boldMarkupOf(message) !== boldMarkupOf(translation)) return 'does not keep the **bold** markup'
-  const [expected, actual] = [listPlaceholders(message), listPlaceholders(translation)]
+  const expected = listPlaceholders(message)
+  const actual = listPlaceholders(translation)
   // The message is plain text that only looks like ICU syntax, such as a line of JSON.
   if (expected === null) return null
   if (actual === null) return 'is not valid ICU MessageFormat'
-  return `${actual}` === `${expected}` ? null : `has the placeholders [${actual}] instead of [${expected}]`
+  return dequal(actual, expected) ? null : `has the placeholders [${actual}] instead of [${expected}]`
 }
 
+/** Returns the distinct sections that a text cites, such as `§5.3`, sorted. */
 const listCitations = (text: string): string[] => [...new Set(text.match(/§\d+(\.\d+)*/g))].sort()
 
 function boldMarkupOf(text: string): 'none' | 'paired' | 'unpaired' {
@@ -87,6 +93,7 @@ export function listPlaceholders(message: string): string[] | null {
   const namesIn = (elements: readonly MessageFormatElement[]): string[] =>
     elements.flatMap((element) => {
       if (isLiteralElement(element) || isPoundElement(element)) return []
+      // A plural or select has nested elements in its branches, and a tag has them as its children.
       const branches =
         'options' in element ? Object.values(element.options).flatMap(({ value }) => value) : []
       return [element.value, ...namesIn('children' in element ? element.children : branches)]

@@ -1,4 +1,9 @@
-// Pairs the text of each Markdown file with that of its translation, by section ID, to add it to a catalog.
+// Lessons and other Markdown content are translated in a parallel file, such as `faq.zh-CN.md` next to `faq.md`. This
+// module pairs each piece of English text with its translation, so that the build can add them to the language's
+// catalog.
+//
+// Both files are broken into pieces with names that do not depend on the language, such as `title` or
+// `SECTION_ID hint 2`, and the pieces are paired by name.
 
 import type { MarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { MarkdownError } from '#content/lessons/markdown/error.ts'
@@ -22,12 +27,24 @@ export interface ContentMessage {
   /** The message's key in a catalog. */
   readonly key: string
   readonly message: string
-  /** An empty string if there is none. */
+  /** An empty string if the text has not been translated. */
   readonly translation: string
 }
 
-/** Text with its catalog context, by a name that is the same in every language. */
-type Texts = Map<string, { readonly context: string; readonly text: string; readonly line: number }>
+interface TextPiece {
+  /** The gettext context, which tells apart equal English texts in the catalog. Empty for none. */
+  readonly context: string
+  readonly text: string
+  /** The line that an error about this text points to. */
+  readonly line: number
+}
+
+/** A document's pieces of text, by a name that is the same in every language. */
+type Texts = Map<string, TextPiece>
+
+/** Marks the name of a piece that comes from a step's YAML fields. It is followed by the path to the value. */
+const YAML_FIELD_MARKER = '>'
+
 /** Lists the text of a document, which is either `english` or a translation of it. */
 type ListTexts = (document: MarkdownDocument, english: MarkdownDocument) => Texts
 
@@ -36,7 +53,7 @@ type ListTexts = (document: MarkdownDocument, english: MarkdownDocument) => Text
  * @throws If a translation has text that its original lacks, or does not keep its citations and markup.
  */
 export function listContentMessages(locale: string): ContentMessage[] {
-  const translated = new Set(listContentFiles('.', locale).map((path) => path.slice('./'.length)))
+  const translatedPaths = new Set(listContentFiles('.', locale).map((path) => path.slice('./'.length)))
   const files: (readonly [string, ListTexts])[] = [
     ...[CONTENT_PATHS.course, CONTENT_PATHS.challenges, CONTENT_PATHS.lectures]
       .flatMap((folder) => listContentFiles(folder))
@@ -49,18 +66,20 @@ export function listContentMessages(locale: string): ContentMessage[] {
     const english = readContentFile(file, (document) => document)
     const originals = listTexts(english, english)
     const path = file.replace(/\.md$/, `.${locale}.md`)
-    const translations: Texts = translated.has(path)
+    const translations: Texts = translatedPaths.has(path)
       ? readContentFile(path, (document) => checkTexts(listTexts(document, english), originals))
       : new Map()
     return [...originals].flatMap(([name, { context, text }]) => {
       const translation = translations.get(name)?.text ?? ''
-      // Most fields are not text, so they count only if they are translated.
-      if (text === '' || (name.includes('>') && translation === '')) return []
+      // Most YAML fields hold data instead of prose, so a field counts as a message only if it has a translation.
+      const isDataField = name.includes(YAML_FIELD_MARKER) && translation === ''
+      if (text === '' || isDataField) return []
       return [{ file, key: messageKey(text, context), message: text, translation }]
     })
   })
 }
 
+/** Returns `translations`. Throws a `MarkdownError` if a piece has no original, or does not fit its original. */
 function checkTexts(translations: Texts, originals: Texts): Texts {
   for (const [name, { text, line }] of translations) {
     if (text === '') continue
@@ -71,6 +90,7 @@ function checkTexts(translations: Texts, originals: Texts): Texts {
   return translations
 }
 
+/** Returns a field of a YAML map as text, with commas between the items of a list. A missing field is empty. */
 const readField = (node: YamlNode, name: string): string =>
   readItems(readMap(node).get(name) ?? { line: 0, value: '' })
     .map(textSyntax.read)
@@ -104,25 +124,29 @@ function listStepTexts(section: Section, hasQuestion: boolean): (readonly [name:
       [`reply ${i + 1}`, reply] as const,
     ]),
     ...hints.map((hint, i) => [`hint ${i + 1}`, hint] as const),
-    ...listScalars(fields, '>'),
+    ...listScalars(fields, YAML_FIELD_MARKER),
   ]
 }
 
+/** Returns every string in a YAML tree, each with `path` extended by the keys that lead to it. */
 function listScalars({ value }: YamlNode, path: string): (readonly [path: string, text: string])[] {
   if (typeof value === 'string') return [[path, value]]
   return [...value.entries()].flatMap(([key, child]) => listScalars(child, `${path}/${key}`))
 }
 
-/** A library scenario stores its name and steps in English, and they are looked up without a context (stored-text.ts). */
+/**
+ * Lists the text of a library scenario, which is written as a lesson. The scenario stores its name and the text of its
+ * steps in English, and stored-text.ts translates them without a context, so those pieces have none here either.
+ */
 function listLibraryTexts(document: MarkdownDocument, english: MarkdownDocument): Texts {
   const texts = listLessonTexts(document, english)
   for (const [name, entry] of texts)
     if (name === 'title' || name.endsWith(' text')) texts.set(name, { ...entry, context: '' })
-  const [first] = document.sections
-  const introduction = texts.get(`${first?.id} text`)
+  const [firstSection] = document.sections
+  const introduction = texts.get(`${firstSection?.id} text`)
   if (introduction)
     texts.set('description', { ...introduction, text: getLibraryDescription(introduction.text) })
-  const scenario = first?.scenarios[0]
+  const scenario = firstSection?.scenarios[0]
   if (scenario) texts.set('name', { context: '', text: readField(scenario, 'name'), line: scenario.line })
   return texts
 }

@@ -1,11 +1,18 @@
+// Finds the translatable messages in the source code, as gettext's `xgettext` does. A message is the English string
+// literal in a call such as `t('Send a command')`. `npm run messages` updates the catalogs from this list, and tests
+// use it to look up a message by its ID.
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
-import { parseSync, Visitor } from 'rolldown/utils'
+import { type ESTree, parseSync, Visitor } from 'rolldown/utils'
 import { messageKey } from '#core/i18n/translate.ts'
 import { MARKDOWN_MESSAGE_CONTEXT } from '#features/trace/markdown-section.ts'
 import { listMarkdownMessages } from './markdown.ts'
 
-/** The functions whose string literal argument is a message. `tInContext` takes a context first, and `claim` an ID. */
+/**
+ * The functions that take a message and then the values of its placeholders. Two take another argument first:
+ * `tInContext` takes a context, and `claim`, which builds a sentence of a caption, takes that sentence's ID.
+ */
 const MESSAGE_FUNCTIONS = new Set([
   't',
   'tInContext',
@@ -29,7 +36,7 @@ export interface MessageUse {
   readonly context: string
   /** The source file, relative to `src`. */
   readonly file: string
-  /** The name by which tests refer to the message: that in its ID comment, or else that of its claim, or `null`. */
+  /** The name by which tests refer to the message, from its ID comment or else from `claim`. `null` if it has none. */
   readonly id: string | null
   /** The function that was called. */
   readonly callee: string
@@ -47,13 +54,17 @@ export const extractAllMessages = (): MessageUse[] =>
 /** Returns the uses that have this ID. This is much faster than `extractAllMessages`. */
 export const extractMessagesWithId = (id: string): MessageUse[] =>
   readSourceFiles()
-    .filter(
-      ({ source }) =>
-        source.includes(`id: ${id} `) || (source.includes('claim(') && source.includes(`'${id}'`)),
-    )
+    .filter(({ source }) => mayContainId(source, id))
     .flatMap(({ file, source }) => extractMessages(file, source))
     .filter((use) => use.id === id)
 
+/** A quick text search that spares parsing most files. */
+function mayContainId(source: string, id: string): boolean {
+  const hasIdComment = source.includes(`id: ${id} `)
+  return hasIdComment || (source.includes('claim(') && source.includes(`'${id}'`))
+}
+
+/** The cache of `readSourceFiles`. */
 let sourceFiles: { file: string; source: string }[] | undefined
 
 function readSourceFiles() {
@@ -90,37 +101,41 @@ export function extractMessages(file: string, source: string): MessageUse[] {
   new Visitor({
     CallExpression({ callee, arguments: args }) {
       if (callee.type !== 'Identifier' || !MESSAGE_FUNCTIONS.has(callee.name)) return
-      const [context, message, values] =
-        callee.name === 'tInContext' ? args : [undefined, ...args.slice(callee.name === 'claim' ? 1 : 0)]
+      const context = callee.name === 'tInContext' ? (readLiteral(args[0]) ?? '') : ''
+      const claimId = callee.name === 'claim' ? readLiteral(args[0]) : null
+      const isMessageSecond = callee.name === 'tInContext' || callee.name === 'claim'
+      const [message, values] = isMessageSecond ? args.slice(1) : args
       if (message === undefined) return
       if (['TemplateLiteral', 'BinaryExpression', 'ConditionalExpression'].includes(message.type))
         throw new Error(
           `${file}: a message must be one string literal: ${source.slice(message.start, message.end)}`,
         )
-      if (message.type !== 'Literal') return
-      const text = {
-        message: `${message.value}`,
-        context: context?.type === 'Literal' ? `${context.value}` : '',
-      }
-      const names =
-        values?.type === 'ObjectExpression'
-          ? values.properties.map((p) =>
-              p.type === 'Property' && p.key.type === 'Identifier' ? p.key.name : null,
-            )
-          : values === undefined
-            ? []
-            : [null]
-      const valueNames = names.every((name) => name !== null) ? names : null
-      const claimId = callee.name === 'claim' && args[0]?.type === 'Literal' ? `${args[0].value}` : null
+      const text = readLiteral(message)
+      if (text === null) return
       uses.push({
-        ...text,
-        key: messageKey(text.message, text.context),
+        message: text,
+        context,
+        key: messageKey(text, context),
         file,
         id: ID_COMMENT.exec(source.slice(callee.end, message.start))?.[1] ?? claimId,
         callee: callee.name,
-        valueNames,
+        valueNames: listValueNames(values),
       })
     },
   }).visit(parseSync(file, source).program)
   return uses
+}
+
+/** Returns the value of a literal argument as text, or `null` if the argument is missing or is not a literal. */
+const readLiteral = (argument: ESTree.Argument | undefined): string | null =>
+  argument?.type === 'Literal' ? `${argument.value}` : null
+
+/** Returns the keys of a call's object of values, or `null` unless it is an object literal with only named keys. */
+function listValueNames(values: ESTree.Argument | undefined): string[] | null {
+  if (values === undefined) return []
+  if (values.type !== 'ObjectExpression') return null
+  const names = values.properties.map((property) =>
+    property.type === 'Property' && property.key.type === 'Identifier' ? property.key.name : null,
+  )
+  return names.every((name) => name !== null) ? names : null
 }

@@ -1,3 +1,6 @@
+// Parses a document from `docs` that the app also shows, such as the description of the trace format. Each heading,
+// paragraph, list item and table cell becomes one message, which the catalogs translate like any other text of the UI.
+
 import { lexer, type MarkedToken } from 'marked'
 import type { MarkdownBlock, MarkdownSection } from '#features/trace/markdown-section.ts'
 
@@ -43,7 +46,9 @@ const toMessage = ({ text }: { text: string }): string =>
 export const listMarkdownMessages = (text: string): string[] =>
   parseMarkdownSections(text)
     .flatMap(({ title, blocks }) => [title, ...blocks.flatMap(listTexts)])
-    .filter((message) => /\p{L}/u.test(message.replace(/`[^`]+`/g, '')))
+    .filter(hasLettersOutsideCode)
+
+const hasLettersOutsideCode = (message: string): boolean => /\p{L}/u.test(message.replace(/`[^`]+`/g, ''))
 
 function listTexts(block: MarkdownBlock): readonly string[] {
   switch (block.kind) {

@@ -1,7 +1,11 @@
-// Brings a catalog up to date with the source code, as gettext's `msgmerge` does. English is the key of a
-// translation, so a reworded message has to be recognized, or its translation would be lost.
+// Brings a translation catalog (a PO file) up to date with the source code, as gettext's `msgmerge` does.
+//
+// A translation is stored under its English text, so rewording a message would lose its translation. To prevent that,
+// each message that is new is compared with each message that was removed, by wording and by position in its source
+// file. The best matches inherit the old translation, flagged as `fuzzy` so that a translator reviews it.
 
 import { group } from 'd3'
+import { dequal } from 'dequal'
 import { distance } from 'fastest-levenshtein'
 import { type GetTextTranslation, type GetTextTranslations, po } from 'gettext-parser'
 import { messageKey } from '#core/i18n/translate.ts'
@@ -10,21 +14,27 @@ import type { MessageUse } from './extract.ts'
 
 /** How alike two wordings must be, from 0 to 1, if the message stays in its file, and if it moves to another. */
 const MIN_SIMILARITY = { sameFile: 0.5, otherFile: 0.8 }
+/** Added to the score of a pair with the same place and placeholders, so that it outranks any similarity alone. */
+const SAME_PLACE_BONUS = 1
+/** The lowest score. A pair with this score is never matched. */
+const NO_MATCH = 0
 
 /**
  * Returns the text of a PO file that lists exactly the messages in `uses`, with the translations and translator
  * comments of the `previous` text. Pass an empty string to start a new catalog.
  *
  * A reworded message keeps its translation, with the `fuzzy` flag and the English that it was translated from.
- * Any other translation that is no longer used is kept as an obsolete (`#~`) entry, and returns with its message.
+ * Any other translation that is no longer used is kept as an obsolete (`#~`) entry, in case its message comes back.
  */
 export function mergeCatalog(locale: string, previous: string, uses: readonly MessageUse[]): string {
   const old = po.parse(previous)
   const oldEntries = listEntries(old.translations)
-  const oldByKey = new Map([...listEntries(old.obsolete ?? {}), ...oldEntries].map((e) => [keyOf(e), e]))
+  const oldObsoleteEntries = listEntries(old.obsolete ?? {})
+  const oldByKey = new Map([...oldObsoleteEntries, ...oldEntries].map((entry) => [keyOf(entry), entry]))
   const current = listCurrentEntries(uses)
   const currentKeys = new Set(current.map(keyOf))
-  const isUnused = (entry: GetTextTranslation) => !currentKeys.has(keyOf(entry)) && entry.msgstr[0] !== ''
+  const isUnusedTranslation = (entry: GetTextTranslation) =>
+    !currentKeys.has(keyOf(entry)) && isTranslated(entry)
   const reworded = matchRewordings(current, oldEntries, (entry) => !oldByKey.has(keyOf(entry)))
 
   const merged = current.map((entry) => {
@@ -33,8 +43,11 @@ export function mergeCatalog(locale: string, previous: string, uses: readonly Me
     return { ...entry, msgstr, comments: { ...comments, ...entry.comments } }
   })
   const carriedOver = new Set(reworded.values())
-  const obsolete = [...oldByKey.values()].filter((entry) => isUnused(entry) && !carriedOver.has(entry))
+  const obsolete = [...oldByKey.values()].filter(
+    (entry) => isUnusedTranslation(entry) && !carriedOver.has(entry),
+  )
   const headers = { ...old.headers, 'Content-Type': 'text/plain; charset=utf-8', Language: locale }
+  // A PO file's header is the entry with no context and an empty message.
   const header = old.translations['']?.[''] ?? { msgid: '', msgstr: [''] }
   const catalog = {
     charset: 'utf-8',
@@ -46,6 +59,8 @@ export function mergeCatalog(locale: string, previous: string, uses: readonly Me
 }
 
 const keyOf = ({ msgid, msgctxt }: GetTextTranslation): string => messageKey(msgid, msgctxt)
+const isTranslated = ({ msgstr }: GetTextTranslation): boolean => msgstr[0] !== ''
+/** Returns the source files that use an entry's message. */
 const filesOf = ({ comments }: GetTextTranslation): string[] => comments?.reference?.split('\n') ?? []
 
 /** Returns an untranslated entry for each message, with the files that use it. */
@@ -61,7 +76,10 @@ function listCurrentEntries(uses: readonly MessageUse[]): GetTextTranslation[] {
 interface Change {
   readonly entry: GetTextTranslation
   readonly file: string
-  /** Equal for an addition and a removal that are between the same unchanged messages, at the same position. */
+  /**
+   * Where in the file the change is: the last unchanged message before it, and its position among the changes that
+   * follow that message. If A, B, C becomes A, X, C, then the removal of B and the addition of X have the same place.
+   */
   readonly place: string
 }
 
@@ -72,54 +90,66 @@ function matchRewordings(
   isNew: (entry: GetTextTranslation) => boolean,
 ): Map<GetTextTranslation, GetTextTranslation> {
   const additions = listChanges(current, old).filter(({ entry }) => isNew(entry))
-  const removals = listChanges(old, current).filter(({ entry }) => entry.msgstr[0] !== '')
+  const removals = listChanges(old, current).filter(({ entry }) => isTranslated(entry))
   const candidates = additions.flatMap((added) =>
-    removals.map((removed) => ({ added, removed, score: scoreRewording(added, removed) })),
+    removals.flatMap((removed) => {
+      const score = scoreRewording(added, removed)
+      return score > NO_MATCH ? [{ added, removed, score }] : []
+    }),
   )
   const matches = new Map<GetTextTranslation, GetTextTranslation>()
-  const taken = new Set<Change>()
-  for (const { added, removed, score } of candidates.sort((a, b) => b.score - a.score)) {
-    if (score === 0 || matches.has(added.entry) || taken.has(removed)) continue
+  const matchedRemovals = new Set<Change>()
+  for (const { added, removed } of candidates.sort((a, b) => b.score - a.score)) {
+    if (matches.has(added.entry) || matchedRemovals.has(removed)) continue
     matches.set(added.entry, removed.entry)
-    taken.add(removed)
+    matchedRemovals.add(removed)
   }
   return matches
 }
 
-/** Returns 0 if one message is not a rewording of the other, and otherwise a higher number for a likelier pair. */
+/** Scores how likely it is that the added message is a rewording of the removed one. Higher is likelier. */
 function scoreRewording(added: Change, removed: Change): number {
-  const [message, earlier] = [added.entry.msgid, removed.entry.msgid]
+  const message = added.entry.msgid
+  const earlier = removed.entry.msgid
   const similarity = similarityOf(message, earlier)
-  if (added.file !== removed.file) return similarity >= MIN_SIMILARITY.otherFile ? similarity : 0
+  if (added.file !== removed.file) return similarity >= MIN_SIMILARITY.otherFile ? similarity : NO_MATCH
   // However much its words changed, a message with the same place and placeholders is probably the same one.
-  const hasSamePlaceholders = `${listPlaceholders(message)}` === `${listPlaceholders(earlier)}`
-  if (hasSamePlaceholders && added.place === removed.place) return 1 + similarity
-  // A message that several files use is listed with the first, so its place in the others is unknown.
+  const hasSamePlaceholders = dequal(listPlaceholders(message), listPlaceholders(earlier))
+  if (hasSamePlaceholders && added.place === removed.place) return SAME_PLACE_BONUS + similarity
+  // The catalog lists a message among those of the first file that uses it, so its place in any other file is unknown.
+  // In that case, equal placeholders are enough.
   const isPlaceUnknown = filesOf(removed.entry)[0] !== removed.file
-  return similarity >= MIN_SIMILARITY.sameFile || (hasSamePlaceholders && isPlaceUnknown) ? similarity : 0
+  return similarity >= MIN_SIMILARITY.sameFile || (hasSamePlaceholders && isPlaceUnknown)
+    ? similarity
+    : NO_MATCH
 }
 
-/** Returns the uses of messages by files that `entries` lists and `others` does not. */
+/** Returns each pair of a message and a file that uses it, if the pair is in `entries` but not in `others`. */
 function listChanges(
   entries: readonly GetTextTranslation[],
   others: readonly GetTextTranslation[],
 ): Change[] {
   const otherFiles = new Map(others.map((entry) => [keyOf(entry), filesOf(entry)]))
-  const lastUnchanged = new Map<string, string>()
+  const lastUnchangedKeyByFile = new Map<string, string>()
   const changes: Change[] = []
   for (const entry of entries)
     for (const file of filesOf(entry)) {
-      if (otherFiles.get(keyOf(entry))?.includes(file)) lastUnchanged.set(file, keyOf(entry))
-      else changes.push({ entry, file, place: `${file} ${lastUnchanged.get(file)}` })
+      if (otherFiles.get(keyOf(entry))?.includes(file)) lastUnchangedKeyByFile.set(file, keyOf(entry))
+      else changes.push({ entry, file, place: `${file} ${lastUnchangedKeyByFile.get(file)}` })
     }
-  return [...group(changes, ({ place }) => place).values()].flatMap((run) =>
-    run.map((change, i) => ({ ...change, place: `${change.place} ${i} of ${run.length}` })),
+  // Number the consecutive changes that follow the same unchanged message.
+  return [...group(changes, ({ place }) => place).values()].flatMap((consecutive) =>
+    consecutive.map((change, i) => ({ ...change, place: `${change.place} ${i} of ${consecutive.length}` })),
   )
 }
 
+/** Returns 1 for equal texts, and less, down to 0, the more edits it takes to turn one into the other. */
 const similarityOf = (a: string, b: string): number => 1 - distance(a, b) / Math.max(a.length, b.length)
 
-/** After several rewordings, `previous` is still the English that the translator saw. */
+/**
+ * Flags an entry as `fuzzy`, and records in `previous` the English that it was translated from. An existing `previous`
+ * is kept, so that after several rewordings it is still the English that the translator saw.
+ */
 function markForReview(entry: GetTextTranslation): GetTextTranslation {
   const previous = entry.comments?.previous ?? `msgid ${JSON.stringify(entry.msgid)}`
   return { ...entry, comments: { ...entry.comments, flag: 'fuzzy', previous } }

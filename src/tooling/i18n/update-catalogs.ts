@@ -9,20 +9,25 @@ import { extractAllMessages } from './extract.ts'
 import { mergeCatalog } from './merge.ts'
 
 const uses = extractAllMessages()
-const total = new Set(uses.map(({ key }) => key)).size
-const existing = readdirSync(CATALOG_FOLDER).flatMap((name) =>
+const messageCount = new Set(uses.map(({ key }) => key)).size
+const existingLocales = readdirSync(CATALOG_FOLDER).flatMap((name) =>
   name.endsWith('.po') ? [basename(name, '.po')] : [],
 )
+const requestedLocales = Intl.getCanonicalLocales(process.argv.slice(2))
 
-for (const locale of new Set([...existing, ...Intl.getCanonicalLocales(process.argv.slice(2))])) {
+for (const locale of new Set([...existingLocales, ...requestedLocales])) {
   const path = `${CATALOG_FOLDER}/${locale}.po`
   const text = mergeCatalog(locale, existsSync(path) ? readFileSync(path, 'utf8') : '', uses)
   writeFileSync(path, text)
   const unfinished = listUnfinished(text)
-  if (existing.includes(locale))
+  // In a new catalog, every message is missing, so only the totals are printed.
+  if (existingLocales.includes(locale)) {
     for (const { state, file, message } of unfinished) console.log(`${state.padEnd(7)}  ${file}: ${message}`)
-  for (const { file, message, translation } of existing.includes(locale) ? listContentMessages(locale) : [])
-    if (translation === '') console.log(`missing  content/${file}: ${message}`)
-  const missing = unfinished.filter(({ state }) => state === 'missing').length
-  console.log(`${path}: ${total} messages, ${missing} missing, ${unfinished.length - missing} to review`)
+    // The Markdown content is translated in files of its own, not in the catalog.
+    for (const { file, message, translation } of listContentMessages(locale))
+      if (translation === '') console.log(`missing  content/${file}: ${message}`)
+  }
+  const missingCount = unfinished.filter(({ state }) => state === 'missing').length
+  const reviewCount = unfinished.length - missingCount
+  console.log(`${path}: ${messageCount} messages, ${missingCount} missing, ${reviewCount} to review`)
 }

@@ -1,5 +1,12 @@
-// Checks the import rules of CONTRIBUTING.md in `src` of the working directory.
+// Checks the import rules of CONTRIBUTING.md in `src` of the working directory, as part of `npm run lint`:
+// - Each top-level folder is a layer, which may import only from itself and earlier layers.
+// - Features do not import each other, apart from a few listed entry files.
+// - Shipped code does not import test code.
+// - A worker imports nothing dynamically but its `main.ts`.
+// - There are no cycles between files or between folders.
+//
 // dependency-cruiser cannot replace this: it does not support TypeScript 7.
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { parseSync, Visitor } from 'rolldown/utils'
@@ -12,6 +19,7 @@ import { parseSync, Visitor } from 'rolldown/utils'
  * @property {boolean} isSubpath Whether it is written as a subpath import, such as `#core/base/ids.ts`.
  */
 
+/** The top-level folders of `src`, earliest layer first. */
 const LAYERS = 'core analysis content engine services ui features app cli tooling'.split(' ')
 const DETERMINISTIC_LAYERS = ['core', 'analysis', 'content']
 const TEST_CODE = /\.test\.|\/testing\//
@@ -37,16 +45,25 @@ const imports = importsWithTests.filter(({ from }) => !TEST_CODE.test(from))
 
 for (const edge of importsWithTests) checkLayers(edge)
 for (const edge of imports) {
-  const [source, target] = [edge.from, edge.to].map((path) => FEATURE.exec(path)?.[0])
-  if (source && target && source !== target && !FEATURE_DEPENDENCIES[source]?.includes(edge.to))
-    report('Import between features', [edge])
+  checkFeatures(edge)
   if (TEST_CODE.test(edge.to) && !edge.from.startsWith('tooling/')) report('Import of test code', [edge])
 }
 checkWorkers()
 checkCycles()
 
 /**
- * Reports an import from a later layer, and one that is not written as a subpath import exactly when it crosses layers.
+ * Reports an import from another feature, unless `FEATURE_DEPENDENCIES` allows it.
+ * @param {Import} edge
+ */
+function checkFeatures(edge) {
+  const [source, target] = [edge.from, edge.to].map((path) => FEATURE.exec(path)?.[0])
+  if (source === undefined || target === undefined || source === target) return
+  if (!FEATURE_DEPENDENCIES[source]?.includes(edge.to)) report('Import between features', [edge])
+}
+
+/**
+ * Reports an import from a later layer. Also checks how the import is written: as a subpath (`#core/…`) between
+ * layers, and as a relative path within one.
  * @param {Import} edge
  */
 function checkLayers(edge) {
@@ -66,7 +83,9 @@ function isAllowedLayer({ from, to }) {
   const isDeterministic = DETERMINISTIC_LAYERS.includes(target)
   // Any test may use the built-in scenarios and the narration.
   if (TEST_CODE.test(from) && isDeterministic) return true
+  // A test file may also use the test helpers of the late layers `tooling` and `app`.
   if (/\.test\./.test(from) && /^(tooling|app)\/testing\//.test(to)) return true
+  // Headless code needs no browser. The features' models and the CLI are limited to it.
   const isHeadless = isDeterministic || FEATURE_MODEL.test(to)
   if (FEATURE_MODEL.test(from)) return isHeadless
   if (source === 'cli') return isHeadless || target === 'cli'
@@ -79,6 +98,7 @@ function isAllowedLayer({ from, to }) {
  */
 function checkWorkers() {
   const reachable = new Set(files.filter((path) => WORKER_CODE.test(path)))
+  // Set iteration also visits the files added during the loop.
   for (const file of reachable)
     for (const edge of imports.filter(({ from }) => from === file)) {
       if (edge.kind === 'static') reachable.add(edge.to)
@@ -87,19 +107,22 @@ function checkWorkers() {
     }
 }
 
-/** Reports each cycle that a depth-first search finds, with one example import per step. */
+/** Reports each cycle that a depth-first search finds, with one example import for each edge of the cycle. */
 function checkCycles() {
+  // For each node, the nodes that it depends on, each with an import that shows the dependency.
   /** @type {Map<string, Map<string, Import>>} */
   const graph = new Map()
-  for (const edge of imports.filter((edge) => !isStepsTypeImport(edge))) {
+  for (const edge of imports.filter((edge) => !isProceduresTypeImport(edge))) {
     const [from, to] = [graphNode(edge.from, edge.to), graphNode(edge.to, edge.from)]
     graph.set(from, (graph.get(from) ?? new Map()).set(to, edge))
   }
   const visited = new Set()
   /** @type {(node: string, ancestors: string[], edges: Import[]) => void} */
   const visit = (node, ancestors, edges) => {
-    const start = ancestors.indexOf(node)
-    if (start >= 0) report(`Cycle (${ancestors.slice(start).join(', ')})`, edges.slice(start))
+    if (ancestors.includes(node)) {
+      const cycleStart = ancestors.indexOf(node)
+      report(`Cycle (${ancestors.slice(cycleStart).join(', ')})`, edges.slice(cycleStart))
+    }
     if (visited.has(node)) return
     visited.add(node)
     for (const [next, edge] of graph.get(node) ?? []) visit(next, [...ancestors, node], [...edges, edge])
@@ -108,18 +131,19 @@ function checkCycles() {
 }
 
 /**
- * The one cycle that is allowed: the Raft core's context takes the type of its steps from their implementations, so that
- * an editor's "Go to Definition" leads to the code.
+ * Whether this import closes the one cycle that is allowed. The Raft core's context takes the type of its replaceable
+ * procedures from their implementations, so that an editor's "Go to Definition" leads to the code.
  * @param {Import} edge
  */
-function isStepsTypeImport({ from, to, kind }) {
+function isProceduresTypeImport({ from, to, kind }) {
   return kind === 'type' && from === 'core/raft/model/effects.ts' && to === 'core/raft/procedures.ts'
 }
 
 /**
  * Returns the dependency graph node for `file` in an import to or from `other`. If both are in one folder,
  * that is the file itself. Otherwise, with `a` as their closest common folder, it is the subfolder `a/b` that
- * contains `file`, or `a/*` if `file` is directly in `a`.
+ * contains `file`, or `a/*` if `file` is directly in `a`. For example, an import from `ui/ring/x.ts` to `ui/y.ts`
+ * is an edge from `ui/ring` to `ui/*`.
  * @param {string} file
  * @param {string} other
  */
@@ -136,14 +160,14 @@ function graphNode(file, other) {
  */
 function parseImports(from) {
   /** @type {Import[]} */
-  const found = []
+  const edges = []
   /** @type {(source: object | null, kind: Import['kind']) => void} */
   const add = (source, kind) => {
     if (source === null) return
     const name = 'value' in source ? String(source.value) : '(computed)'
     const isSubpath = name.startsWith('#')
     const path = isSubpath ? name.slice(1) : posix.join(from, '..', name)
-    found.push({ from, to: isSubpath || name.startsWith('.') ? path : `package:${name}`, kind, isSubpath })
+    edges.push({ from, to: isSubpath || name.startsWith('.') ? path : `package:${name}`, kind, isSubpath })
   }
   new Visitor({
     ImportDeclaration: (node) => add(node.source, node.importKind === 'type' ? 'type' : 'static'),
@@ -151,7 +175,7 @@ function parseImports(from) {
     TSImportType: (node) => add(node.source, 'type'),
     ImportExpression: (node) => add(node.source, 'dynamic'),
   }).visit(parseSync(from, readFileSync(`src/${from}`, 'utf8')).program)
-  return found
+  return edges
 }
 
 /**

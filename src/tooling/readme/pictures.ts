@@ -15,10 +15,19 @@ import {
 import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
 import { startStaticServer } from '../../../e2e/support/serve.mjs'
 
-/** Each slide's ID, and any key that reveals its answer. */
-const SLIDES = [['leader'], ['timeout'], ['vote-behind', 'PageDown'], ['figure-8-e']]
+/** The lecture's slides in the contact sheet, each with the keys to press first, such as one that reveals an answer. */
+const SLIDES = [
+  { id: 'leader', keys: [] },
+  { id: 'timeout', keys: [] },
+  { id: 'vote-behind', keys: ['PageDown'] },
+  { id: 'figure-8-e', keys: [] },
+]
+/** The simulated time that the animation covers. The screenshot shows its end. */
 const RANGE_MS = { from: 590, to: 770 }
+const PRESENT_KEY = 'p'
+const DEBUGGER_KEY = 'd'
 
+/** Returns a client's request to set a key. The client does not resend it if no reply comes. */
 const write = (server: number, key: string, value: string) => ({
   ...clientRequest(server, buildPutCommand(key, value)),
   once: true as const,
@@ -65,11 +74,12 @@ async function open(fragment: string, ...keys: string[]): Promise<Page> {
     await page.waitForSelector('html[data-settled]')
     await page.keyboard.press(key)
   }
-  // The presenter's controls fade only after a while.
+  // Wait for the presenter's controls to fade out, so that they are not in the picture.
   await page.waitForTimeout(5000)
   return page
 }
 
+/** Saves the scenario's log repair as a GIF, with the app's own Share dialog. */
 async function saveAnimation(path: string): Promise<void> {
   const page = await open(await encodeScenarioLink(SCENARIO, null))
   await page.getByRole('button', { name: 'Share', exact: true }).click()
@@ -82,10 +92,12 @@ async function saveAnimation(path: string): Promise<void> {
   await (await download).saveAs(path)
 }
 
+/** Saves screenshots of the four slides as one image, in two rows of two. */
 async function saveSlides(path: string): Promise<void> {
   let images = ''
-  for (const [id, ...keys] of SLIDES) {
-    const slide = await (await open(`#/learn/raft-in-90-minutes/${id}`, 'p', ...keys)).screenshot()
+  for (const { id, keys } of SLIDES) {
+    const page = await open(`#/learn/raft-in-90-minutes/${id}`, PRESENT_KEY, ...keys)
+    const slide = await page.screenshot()
     images += `<img src="data:image/png;base64,${slide.toString('base64')}" width="640">`
   }
   const sheet = await browser.newPage({ viewport: { width: 1298, height: 738 } })
@@ -97,5 +109,6 @@ async function saveSlides(path: string): Promise<void> {
 
 async function saveScreenshot(path: string): Promise<void> {
   const view = { ...SCENARIO.view, at: millis(RANGE_MS.to) }
-  await (await open(await encodeScenarioLink({ ...SCENARIO, view }, null), 'd')).screenshot({ path })
+  const page = await open(await encodeScenarioLink({ ...SCENARIO, view }, null), DEBUGGER_KEY)
+  await page.screenshot({ path })
 }

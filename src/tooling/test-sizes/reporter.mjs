@@ -1,3 +1,6 @@
+// The Vitest reporter for `npm test` and its longer variants. Unit tests come in three sizes (quick, full and long),
+// and each run selects those of one size with a tag filter.
+
 import { MinimalReporter } from 'vitest/node'
 
 const FILES_PER_DOT = 5
@@ -20,8 +23,8 @@ export default class TestSizeReporter extends MinimalReporter {
   }
 
   /** @override @type {MinimalReporter['reportTestSummary']} */
-  reportTestSummary(files, ...rest) {
-    super.reportTestSummary(withoutOtherSizes(files), ...rest)
+  reportTestSummary(files, ...otherArgs) {
+    super.reportTestSummary(withoutOtherSizes(files), ...otherArgs)
   }
 }
 

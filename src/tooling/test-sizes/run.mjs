@@ -1,5 +1,9 @@
-// Runs the unit tests of one size: `run.mjs quick`, `run.mjs full`, or `run.mjs long [PART…] [--seed N]`.
-// After `quick` or `full`, further arguments go to Vitest.
+// Runs the unit tests of one size, by starting Vitest with a tag filter:
+//   run.mjs quick [ARG…]             every test that is not tagged `slow`
+//   run.mjs full [ARG…]              the `slow` tests, and the `sized` ones with more or other inputs
+//   run.mjs long [PART…] [--seed N]  the long randomized tests of the named parts (see tags.ts), or of all parts
+// Each ARG goes to Vitest.
+
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -26,7 +30,10 @@ function runLong() {
   runVitest([`--tags-filter=${parts.map((part) => `long/${part}`).join(' or ')}`], values.seed)
 }
 
-/** @param {string[]} selection */
+/**
+ * Runs Vitest and adopts its exit code. The size and the random seed reach the tests through the environment.
+ * @param {string[]} selection The arguments that select the tests.
+ */
 function runVitest(selection, seed = '1') {
   const { status } = spawnSync(process.execPath, [VITEST, ...VITEST_ARGS, ...selection], {
     env: { ...process.env, WHITEWATER_SIZE: size, WHITEWATER_SEED: seed },

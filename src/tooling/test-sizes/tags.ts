@@ -1,3 +1,6 @@
+// Unit tests run at three sizes: quick (`npm test`), full (`npm run test:unit:full`) and long (`npm run test:long`).
+// A test's tags decide which of these include it. A test without tags runs only at the quick size.
+
 /**
  * The parts of `npm run test:long`. A test file joins one with a module tag such as `long/properties`. A part should
  * finish within 15 minutes on two cores.

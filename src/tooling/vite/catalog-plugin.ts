@@ -5,8 +5,9 @@ import { compileCatalog, listUntranslatedKeys } from '../i18n/catalog.ts'
 import type { ContentMessage } from '../i18n/content-messages.ts'
 
 /**
- * Compiles imported gettext catalogs, together with the language's Markdown content:
- * `import { messages } from './zh-CN.po'`. A translation with the wrong placeholders fails the build.
+ * Turns an imported gettext catalog into a module: `import { messages } from './zh-CN.po'`. `messages` has the
+ * translations by key, including those of the lessons and other Markdown content in that language. `untranslatedKeys`
+ * lists the messages without one, for tests. A translation with the wrong placeholders fails the build.
  */
 export const catalogPlugin = (): Plugin => ({
   name: 'whitewater-catalog',
@@ -15,14 +16,17 @@ export const catalogPlugin = (): Plugin => ({
     const root = process.cwd()
     if (this.meta.watchMode) for (const path of listMarkdownPaths(root)) this.addWatchFile(path)
     const { listContentMessages } = await importFreshModule(root, 'tooling/i18n/content-messages')
-    const content = (listContentMessages as (locale: string) => ContentMessage[])(basename(id, '.po'))
-    const translations = content.flatMap(({ key, translation }) =>
+    const locale = basename(id, '.po')
+    const content = (listContentMessages as (locale: string) => ContentMessage[])(locale)
+    const contentTranslations = content.flatMap(({ key, translation }) =>
       translation === '' ? [] : [[key, translation]],
     )
-    const messages = { ...Object.fromEntries(translations), ...compileCatalog(text) }
-    const keys = [...listUntranslatedKeys(text), ...content.map(({ key }) => key)]
+    const messages = { ...Object.fromEntries(contentTranslations), ...compileCatalog(text) }
+    const candidateKeys = [...listUntranslatedKeys(text), ...content.map(({ key }) => key)]
+    const untranslatedKeys = candidateKeys.filter((key) => !Object.hasOwn(messages, key))
     const code = `export const messages = ${JSON.stringify(messages)}
-export const untranslatedKeys = ${JSON.stringify(keys.filter((key) => !Object.hasOwn(messages, key)))}`
+export const untranslatedKeys = ${JSON.stringify(untranslatedKeys)}`
+    // `splitCatalogPlugin` reads the messages from `meta`.
     return { code, map: null, meta: { messages } }
   },
 })

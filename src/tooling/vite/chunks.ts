@@ -1,31 +1,41 @@
+// Decides how the bundler groups the app's modules into chunks (the script files of a build), and lets other plugins
+// ask which chunks a page needs, so that they can preload, inline or measure them.
+
 import type { Rolldown } from 'vite'
 
 /** The scripts that every page runs before it renders, in order. Each is a chunk's name and a path relative to `src`. */
 const STARTUP_MODULES = { start: 'app/boot/start.ts', react: 'app/boot/root.ts', main: 'app/main.tsx' }
 
-/** What a shared link and a lesson wait for after that. */
+/** The modules that a shared link or a lesson needs after startup, in the same form. */
 const LINK_MODULES = {
-  // Both of the others import this, and a lesson should not wait for the captions.
+  // Both modules below import this one. Without a chunk of its own, it would join that of the captions, and a lesson
+  // would have to wait for them.
   'one-way-links': 'content/narration/one-way-links.ts',
   'caption-text': 'ui/cluster/caption/caption-text.ts',
   lesson: 'features/course/LessonRoute.tsx',
 }
 
 /**
- * Puts each of these modules in one chunk with everything that it imports and no earlier one does. Left to itself, the
- * bundler may make over a hundred small chunks of the modules that they share with other lazily loaded code.
+ * Puts each module above in one chunk, together with everything that it imports and that no earlier module imports.
+ * Otherwise, the bundler may make over a hundred small chunks of the code that they share with lazily loaded modules.
  */
 export const CHUNK_GROUPS = Object.entries({ ...STARTUP_MODULES, ...LINK_MODULES }).map(
   ([name, module], i, all) => ({
     name,
     test: (id: string) => id.endsWith(`/src/${module}`),
+    // An earlier group has a higher priority, so it gets the modules that several groups import.
     priority: all.length - i,
   }),
 )
 
-/** Returns a chunk's file name pattern. The code editor keeps its name whichever pages share it, so that tests can tell when it loads. */
-export const nameChunkFile = ({ moduleIds }: Rolldown.PreRenderedChunk): string =>
-  `assets/${moduleIds.some((id) => id.includes('/@codemirror/')) ? 'build-raft-editor' : '[name]'}-[hash].js`
+/**
+ * Returns a chunk's file name pattern. The chunk with the code editor always has the same name, whichever pages share
+ * it, so that tests can tell when it loads.
+ */
+export function nameChunkFile({ moduleIds }: Rolldown.PreRenderedChunk): string {
+  const hasCodeEditor = moduleIds.some((id) => id.includes('/@codemirror/'))
+  return `assets/${hasCodeEditor ? 'build-raft-editor' : '[name]'}-[hash].js`
+}
 
 /** A build's files by name, during or after rendering. */
 type Bundle = Readonly<Record<string, Rolldown.RenderedChunk | Rolldown.OutputChunk | Rolldown.OutputAsset>>
@@ -41,11 +51,11 @@ export const listStartupChunks = (bundle: Bundle): Rolldown.RenderedChunk[] => [
  * @throws If the module is not in the bundle.
  */
 export function listChunksOf(module: string, bundle: Bundle): Rolldown.RenderedChunk[] {
-  const found = Object.values(bundle).find(
+  const chunk = Object.values(bundle).find(
     (file) => file.type === 'chunk' && file.moduleIds.some((id) => id.endsWith(`/src/${module}`)),
   )
-  if (found === undefined) throw new Error(`${module} is not in the bundle`)
-  return withStaticImports([found.fileName], bundle)
+  if (chunk === undefined) throw new Error(`${module} is not in the bundle`)
+  return withStaticImports([chunk.fileName], bundle)
 }
 
 /** Returns the file names of the style sheets that the chunks import. */
@@ -54,14 +64,14 @@ export const listStyleSheets = (chunks: readonly Rolldown.RenderedChunk[]): stri
 
 /** Returns the named chunks and their transitive static imports. */
 export function withStaticImports(names: readonly string[], bundle: Bundle): Rolldown.RenderedChunk[] {
-  const found = new Set(names)
+  const reachableNames = new Set(names)
   const chunks: Rolldown.RenderedChunk[] = []
   // Set iteration also visits the items added during the loop.
-  for (const name of found) {
+  for (const name of reachableNames) {
     const chunk = bundle[name]
     if (chunk?.type !== 'chunk') continue
     chunks.push(chunk)
-    for (const next of chunk.imports) found.add(next)
+    for (const next of chunk.imports) reachableNames.add(next)
   }
   return chunks
 }

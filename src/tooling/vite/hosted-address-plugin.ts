@@ -1,7 +1,10 @@
 import type { Plugin } from 'vite'
 import { parseHostedAddress } from '#services/sharing/hosted-address.ts'
 
-/** Tells the app where its hosted copy is, so that links made on a local address lead there. */
+/**
+ * Builds the public address of the app into its code. A link that a user shares from `localhost` can then point to the
+ * public copy, which other people can open.
+ */
 export const hostedAddressPlugin = (): Plugin => ({
   name: 'whitewater-hosted-address',
   config: () => ({ define: { 'import.meta.env.WHITEWATER_ADDRESS': JSON.stringify(readHostedAddress()) } }),

@@ -1,3 +1,5 @@
+// Vite plugins that add meta tags to the built pages: the preview of a link, and the Content Security Policy.
+
 import { createHash } from 'node:crypto'
 import type { HtmlTagDescriptor, Plugin } from 'vite'
 import { readHostedAddress } from './hosted-address-plugin.ts'
@@ -54,12 +56,13 @@ export const contentSecurityPolicyPlugin = (): Plugin => ({
 
 /**
  * Returns a Content Security Policy that allows same-origin resources and, by hash, the inline scripts and
- * styles in `html`.
+ * styles in `html`. `isSingleFile` is for the build that inlines everything, including fonts and workers, in one page.
  */
 export const buildContentSecurityPolicy = (html: string, { isSingleFile = false } = {}): string =>
   [
     "default-src 'none'",
-    // Build Raft's interpreter. Only an inlined worker inherits this policy.
+    // A worker runs learners' programs in a WebAssembly interpreter. Only the single-file build has to allow that,
+    // because only an inlined worker inherits the page's policy.
     `script-src 'self' ${isSingleFile ? "'wasm-unsafe-eval' " : ''}${hashSources('script', html)}`,
     `style-src 'self' ${hashSources('style', html)}`,
     isSingleFile ? 'font-src data:' : "font-src 'self'",

@@ -1,5 +1,7 @@
-// Writes the chunks of the single-file build as inline scripts for chunk-loader.ts. A browser runs each script as soon
-// as it has arrived, so the order of the chunks decides what a saved web page waits for.
+// The single-file build is the whole app in one HTML file, which *Save as a web page* uses. This module writes the
+// build's chunks as inline scripts. Each script passes some chunks to `addChunks` of chunk-loader.ts, which runs them
+// on demand. A browser runs each script as soon as it has arrived, so the chunks that a page needs first are written
+// first.
 
 import { sum } from 'd3-array'
 import type { Rolldown } from 'vite'
@@ -14,7 +16,10 @@ const DOCUMENT_MODULES = [
   'content/lectures/ready-lectures.ts',
 ]
 
-/** The order of the lazily loaded modules after that, by their IDs. The tools and exporters match none, and come last. */
+/**
+ * The order of the lazily loaded modules that follow `DOCUMENT_MODULES`, as patterns for their IDs. Modules that match
+ * no pattern, such as the tools and exporters, come last.
+ */
 const LAZY_MODULE_ORDER = [
   // The parts of a slide and of the page around it, and the menus.
   /\/src\/ui\/(lesson|close-up|cluster|components|workspace)\//,
@@ -27,10 +32,11 @@ const LAZY_MODULE_ORDER = [
 ]
 
 /**
- * Smaller chunks share a script of up to this many characters. The browser parses a whole script without a break, so
- * longer ones would make the running page stutter. Each one adds a hash to the Content Security Policy.
+ * Small chunks share a script of up to this many characters. Longer scripts would make the running page stutter,
+ * because the browser parses a whole script without a break. Shorter ones would lengthen the Content Security Policy,
+ * which has a hash for each script.
  */
-const SCRIPT_LENGTH = 400_000
+const MAX_SHARED_SCRIPT_LENGTH = 400_000
 
 /** Matches an `import()` as the bundler writes it in minified CommonJS, and captures the quoted path. */
 const DYNAMIC_IMPORT = /Promise\.resolve\(\)\.then\(\(\)=>require\(("[^"]+")\)\)/g
@@ -38,13 +44,13 @@ const DYNAMIC_IMPORT = /Promise\.resolve\(\)\.then\(\(\)=>require\(("[^"]+")\)\)
 /**
  * Returns the code of the scripts that hold all chunks of a CommonJS build. A chunk's static imports are in its own
  * script or an earlier one.
- * @returns The scripts that a student's page may need, and those of the tools and exporters, each in order.
+ * @returns In order, the `early` scripts, which a student's page may need, and the `late` ones, which hold the rest.
  */
 export function writeChunkScripts(bundle: Rolldown.OutputBundle): { early: string[]; late: string[] } {
   const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
   const unwritten = new Map(chunks.map((chunk) => [chunk.fileName, chunk]))
 
-  /** Returns the entries for `addChunks` of a chunk and its static imports, apart from those that were taken before. */
+  /** Returns the code of a chunk and its static imports, and marks them as written. Skips those already written. */
   const takeWithImports = ({ fileName }: Rolldown.RenderedChunk): string =>
     withStaticImports([fileName], bundle)
       .flatMap((needed) => {
@@ -68,22 +74,32 @@ export function writeChunkScripts(bundle: Rolldown.OutputBundle): { early: strin
   return { early, late: packIntoScripts(chunks.map(takeWithImports)) }
 }
 
-/** Returns the module that a lazily loaded chunk is imported for. One that other chunks also share has no facade. */
+/**
+ * Returns the ID of the module for which a lazily loaded chunk is imported. The bundler calls that module the facade.
+ * A chunk that other chunks also share has no facade, so its last module is used.
+ */
 const getMainModuleId = ({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): string =>
   facadeModuleId ?? moduleIds.at(-1) ?? ''
 
-/** Joins consecutive entries into calls of `addChunks`. A long entry starts a script, so that nothing earlier waits for it. */
+/**
+ * Joins consecutive entries (results of `formatChunkEntry`) into scripts that call `addChunks`. An entry that does not
+ * fit starts a new script, so that the entries before it do not wait for it to download.
+ */
 function packIntoScripts(entries: readonly string[]): string[] {
   const scripts: string[][] = []
   for (const entry of entries.filter((entry) => entry !== '')) {
-    const last = scripts.at(-1)
-    if (last !== undefined && sum([...last, entry], ({ length }) => length) <= SCRIPT_LENGTH) last.push(entry)
+    const openScript = scripts.at(-1)
+    if (
+      openScript !== undefined &&
+      sum([...openScript, entry], ({ length }) => length) <= MAX_SHARED_SCRIPT_LENGTH
+    )
+      openScript.push(entry)
     else scripts.push([entry])
   }
   return scripts.map((script) => `"use strict";addChunks({${script.join('')}})`)
 }
 
-/** Returns a chunk as a property of an object literal: its path, and a `ChunkFactory`. */
+/** Returns a chunk as a method of an object literal. The method's name is the chunk's path, and its body the code. */
 function formatChunkEntry({ fileName, code }: Rolldown.OutputChunk): string {
   const body = code.replace(DYNAMIC_IMPORT, 'importChunk($1)')
   return `${JSON.stringify(`./${fileName}`)}(exports,require,importChunk){${body}\n},`

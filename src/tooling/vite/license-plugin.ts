@@ -1,4 +1,6 @@
-// Vite's `build.license` sees neither the workers nor the CLI's bundle, and cannot be inlined into the single file.
+// Gathers the licenses of all packages in a build into one text file that ships with it. Vite's own `build.license`
+// cannot do this: it sees neither the workers nor the CLI's bundle, and cannot be inlined into the single-file build.
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import type { Rolldown } from 'vite'
@@ -6,9 +8,10 @@ import type { Rolldown } from 'vite'
 /** The name of the file that `createLicensePlugins` emits. */
 export const LICENSES_FILE = 'licenses.txt'
 
-/** The packages from which the page's fonts are cut. */
+/** The packages that the page's fonts are subsets of. */
 export const FONT_PACKAGES = ['inter-ui', '@fontsource-variable/jetbrains-mono']
 
+/** Matches a module's ID up to its package's folder. An ID that starts with NUL is a virtual module, with no folder. */
 const PACKAGE_FOLDER = /^(?!\0).*\/node_modules\/(@[^/]+\/)?[^/]+/
 const LICENSE_FILE = /^(licen[cs]e|copying|notice)/i
 const SEPARATOR = `\n\n${'-'.repeat(80)}\n\n`
@@ -46,11 +49,7 @@ export function createLicensePlugins(otherPackages: readonly string[] = []) {
     name: 'whitewater-licenses',
     generateBundle(_, bundle) {
       addPackages(bundle)
-      const texts = [
-        describePackage('.'),
-
-        ...withDependencies(folders).map(describePackage).sort(),
-      ]
+      const texts = [describePackage('.'), ...withDependencies(folders).map(describePackage).sort()]
       const source = `${BYTE_ORDER_MARK}${[...new Set(texts)].join(SEPARATOR)}\n`
       this.emitFile({ type: 'asset', fileName: LICENSES_FILE, source })
     },
@@ -60,12 +59,12 @@ export function createLicensePlugins(otherPackages: readonly string[] = []) {
 
 /** Adds the packages' dependencies, because a package such as JSZip ships with those already bundled. */
 function withDependencies(folders: ReadonlySet<string>): string[] {
-  const found = new Set(folders)
+  const allFolders = new Set(folders)
   // Set iteration also visits the items added during the loop.
-  for (const folder of found)
+  for (const folder of allFolders)
     for (const name of Object.keys(readManifest(folder).dependencies ?? {}))
-      if (!name.startsWith('@types/')) found.add(findPackage(name, folder))
-  return [...found]
+      if (!name.startsWith('@types/')) allFolders.add(findPackage(name, folder))
+  return [...allFolders]
 }
 
 /** Finds a package's folder as Node does, in `from` and then in its ancestors. */

@@ -1,10 +1,13 @@
+// A page's entry script imports the main script dynamically, and that in turn imports the code of the route. A browser
+// would discover these files one after another. This plugin names them in the HTML, so that they download in parallel.
+
 import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
 import { listChunksOf, listStartupChunks, listStyleSheets, withStaticImports } from './chunks.ts'
 import { bundleClassicScript } from './script-plugins.ts'
 
-const THEME_SCRIPT = fileURLToPath(new URL('../../app/boot/inline.ts', import.meta.url))
+const INLINE_SCRIPT = fileURLToPath(new URL('../../app/boot/inline.ts', import.meta.url))
 const FONT = /\.woff2$/
 /** The lazily loaded module that each kind of commonly shared link needs, by the start of its URL fragment. */
 const ROUTE_MODULES = {
@@ -14,7 +17,7 @@ const ROUTE_MODULES = {
 
 /**
  * Speeds up startup by preloading the main script, styles, fonts and what the route needs. Also inlines the script
- * that sets the theme.
+ * that sets the theme and starts the route's preloads.
  */
 export const preloadPlugin = (): Plugin => ({
   name: 'whitewater-preload',
@@ -29,18 +32,19 @@ export const preloadPlugin = (): Plugin => ({
       if (mainChunks.length === 0 || styles.length === 0 || fonts.length === 0)
         throw new Error('expected a dynamically imported main chunk, styles and fonts')
       const links = [
-        ...mainChunks.map(({ fileName }) => link(fileName, { rel: 'modulepreload' })),
-        // A linked style sheet would hold back the placeholder. Importing the main script applies them instead.
-        ...styles.map((name) => link(name, { rel: 'preload', as: 'style' })),
+        ...mainChunks.map(({ fileName }) => linkTag(fileName, { rel: 'modulepreload' })),
+        // Only preload the style sheets: linking them would block the first paint, which shows the loading placeholder.
+        // They are applied when the main script is imported.
+        ...styles.map((name) => linkTag(name, { rel: 'preload', as: 'style' })),
       ]
       const script: HtmlTagDescriptor = {
         tag: 'script',
-        children: await bundleClassicScript(THEME_SCRIPT),
+        children: await bundleClassicScript(INLINE_SCRIPT),
         injectTo: 'head',
       }
       if (path !== '/index.html') return [...links, script]
       return [
-        ...fonts.map((name) => link(name, { rel: 'preload', as: 'font', type: 'font/woff2' })),
+        ...fonts.map((name) => linkTag(name, { rel: 'preload', as: 'font', type: 'font/woff2' })),
         ...links,
         ...listRoutePreloads(bundle),
         script,
@@ -49,30 +53,33 @@ export const preloadPlugin = (): Plugin => ({
   },
 })
 
-/** Lists the files that each kind of link needs, as tags for the inline script, which preloads those of its URL. */
+/**
+ * Returns a meta tag for each file that a route needs. The route is in the URL fragment, so it is known only in the
+ * browser. There, the inline script reads these tags and preloads the files of the current route.
+ */
 function listRoutePreloads(bundle: Rolldown.OutputBundle): HtmlTagDescriptor[] {
   const mainChunks = listStartupChunks(bundle)
   const pages = Object.entries(ROUTE_MODULES).flatMap(([route, module]) => {
     const chunks = listChunksOf(module, bundle).filter((chunk) => !mainChunks.includes(chunk))
     const files = [...chunks.map(({ fileName }) => fileName), ...listStyleSheets(chunks)]
-    return files.map((file) => routePreload(route, file))
+    return files.map((file) => routePreloadTag(route, file))
   })
-  // `compiledContentPlugin` makes a module of each lesson.
+  // `compiledContentPlugin` makes a module named `ID.loaded` of each lesson.
   const lessons = Object.values(bundle).flatMap((file) =>
     file.type === 'chunk' && file.facadeModuleId?.endsWith('.loaded')
-      ? routePreload(`#/learn/${basename(file.facadeModuleId, '.loaded')}/`, file.fileName)
+      ? routePreloadTag(`#/learn/${basename(file.facadeModuleId, '.loaded')}/`, file.fileName)
       : [],
   )
   return [...pages, ...lessons]
 }
 
-const routePreload = (route: string, file: string): HtmlTagDescriptor => ({
+const routePreloadTag = (route: string, file: string): HtmlTagDescriptor => ({
   tag: 'meta',
   attrs: { name: 'route-preload', 'data-route': route, content: `./${file}` },
   injectTo: 'head',
 })
 
-const link = (file: string, attrs: Record<string, string | boolean>): HtmlTagDescriptor => ({
+const linkTag = (file: string, attrs: Record<string, string | boolean>): HtmlTagDescriptor => ({
   tag: 'link',
   attrs: { ...attrs, crossorigin: true, href: `./${file}` },
   injectTo: 'head',

@@ -1,3 +1,6 @@
+// Vite plugins for the scripts that are built apart from the app's own bundle: the script that embeds a cluster in
+// other sites, the check for an outdated browser, and the service worker that lets the app work offline.
+
 import { readdirSync } from 'node:fs'
 import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -55,17 +58,19 @@ export const browserSupportPlugin = (): Plugin => ({
 /** Builds the service worker and injects the list of the app's files. The app registers the worker itself. */
 export const serviceWorkerPlugin = (): Plugin[] =>
   VitePWA({
-    // The generated worker would delete the chunks that a lecture in another tab has yet to load.
+    // Use our own service worker. The one that the plugin can generate would delete an old version's chunks, which a
+    // lecture in another tab may have yet to load.
     strategies: 'injectManifest',
     srcDir: 'src/app/service-worker',
     // Installed workers check this URL for updates, so it must never change.
     filename: 'service-worker.ts',
     injectRegister: false,
-    manifest: false, // It is in public/.
+    manifest: false, // The web app manifest is a static file in public/.
     injectManifest: {
       rollupFormat: 'iife',
       globPatterns: ['**/*'],
-      // Only other sites and link previews request the first two. The single file always comes from the host.
+      // These are not cached. Only other sites and link previews request the first two, and the single-file build is
+      // always downloaded from the host.
       globIgnores: ['raft-scenario.js', 'screenshot.png', 'whitewater.html'],
       buildPlugins: { vite: [translatedLocalesPlugin()] },
     },

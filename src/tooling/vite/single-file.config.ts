@@ -1,3 +1,6 @@
+// The Vite configuration of the single-file build: the whole app, with its workers, styles and fonts, in one HTML file.
+// *Save as a web page* adds a lesson or scenario to a copy of that file.
+
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
@@ -22,13 +25,14 @@ const inlineWorkersPlugin = (): Plugin => ({
   name: 'whitewater-inline-workers',
   enforce: 'pre',
   transform(code, id) {
-    // The modules that Vite generates for inlined workers have a query after the extension.
+    // The extension test also skips the modules that Vite generates for inlined workers, whose IDs end in a query.
     if (!/\.tsx?$/.test(id) || !code.includes('new Worker(')) return null
     const files: string[] = []
-    const text = code.replace(
-      WORKER_CONSTRUCTOR,
-      (_, file: string) => `new InlineWorker${files.push(file) - 1}()`,
-    )
+    const text = code.replace(WORKER_CONSTRUCTOR, (_, file: string) => {
+      const index = files.length
+      files.push(file)
+      return `new InlineWorker${index}()`
+    })
     if (text.includes('new Worker(')) throw new Error(`cannot inline a worker in ${id}`)
     const imports = files.map((file, i) => `import InlineWorker${i} from '${file}?worker&inline'`)
     return { code: [...imports, text].join('\n'), map: null }
@@ -37,7 +41,7 @@ const inlineWorkersPlugin = (): Plugin => ({
 
 /**
  * Inlines the scripts, styles, icon, licenses and Content Security Policy into index.html. Everything large follows
- * the placeholder, so that a browser can show that first. Fails the build if any other file remains.
+ * the loading placeholder, so that a browser can show that first. Fails the build if any other file remains.
  */
 const singleFilePlugin = (): Plugin => ({
   name: 'whitewater-single-file',
@@ -50,6 +54,7 @@ const singleFilePlugin = (): Plugin => ({
       const icon = `data:image/svg+xml,${encodeURIComponent(readFileSync(ICON, 'utf8'))}`
       const loader = scriptElement(await bundleClassicScript(LOADER))
       const appElements = takeAppElements(bundle)
+      // The replacements are functions, so that `replace` does not interpret a `$` in the inserted text.
       const html = `${page.source}`
         .replace('./icon.svg', () => icon)
         .replace(/<link rel="(manifest|apple-touch-icon|stylesheet)"[^>]*>/g, '')
@@ -59,7 +64,8 @@ const singleFilePlugin = (): Plugin => ({
       const remaining = Object.keys(bundle).filter((name) => name !== 'index.html')
       if (remaining.length > 0) throw new Error(`files were not inlined: ${remaining.join(', ')}`)
       const policy = `<meta http-equiv="Content-Security-Policy" content="${buildContentSecurityPolicy(html, { isSingleFile: true })}">`
-      // The charset must be within the first kilobyte (HTML §4.2.5.4), and the policy is longer than that.
+      // Put the policy after the charset. The charset must be within the first kilobyte (HTML §4.2.5.4), and the
+      // policy is longer than that.
       page.source = markElements(html.replace(/<meta charset[^>]*>/, (charset) => charset + policy))
     },
   },
@@ -72,7 +78,7 @@ function takeAppElements(bundle: Rolldown.OutputBundle): string[] {
   return [
     `<style>${takeAsset(bundle, STYLE_SHEET_FILE)}</style>`,
     ...early.map((code) => scriptElement(code)),
-    // Help reads the licenses when its chunk runs, and that is among the late ones.
+    // The licenses precede the late scripts, because one of those has the Help code, which reads them when it runs.
     `<script type="text/plain" id="licenses">${escapeInlineScript(takeAsset(bundle, LICENSES_FILE))}</script>`,
     ...late.map((code) => scriptElement(code)),
     // `loadSingleFile` looks for this to tell that the file was not cut short.
@@ -82,7 +88,10 @@ function takeAppElements(bundle: Rolldown.OutputBundle): string[] {
 
 const scriptElement = (code: string): string => `<script>${escapeInlineScript(code)}</script>`
 
-/** Marks the elements from which the page can put itself together again, for `loadSingleFile`. */
+/**
+ * Adds the attribute `data-single-file` to the build's own elements. When a running single-file page saves a copy of
+ * itself, `loadSingleFile` rebuilds the original HTML from the elements with that attribute.
+ */
 const markElements = (html: string): string =>
   html.replace(
     // A script or style is matched whole, because its text may look like a tag.

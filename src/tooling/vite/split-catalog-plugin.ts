@@ -1,5 +1,11 @@
-// Splits each catalog along the chunks, so that a page downloads only the translations of the code that it loads.
-// A message is looked up by its English, so a chunk can need a translation only if it contains that English as a string.
+// Splits each language's catalog of translations along the chunks, so that a page downloads only the translations of
+// the code that it loads. A message is looked up by its English text, so a chunk can need a translation only if it
+// contains that text as a string literal.
+//
+// The build of a catalog then consists of:
+// - a main file, with the messages that are needed at startup and a table of the further files that each chunk needs;
+// - one further file for each chunk that has other messages.
+// Every `import()` of a chunk is rewritten to download that chunk's files first.
 
 import { basename, dirname, posix } from 'node:path'
 import { parseSync, Visitor } from 'rolldown/utils'
@@ -7,15 +13,26 @@ import type { Plugin, Rolldown } from 'vite'
 import { listStartupChunks, withStaticImports } from './chunks.ts'
 import { WORKER_CONSTRUCTOR } from './script-plugins.ts'
 
+/** Translations by key. A key is the English text, after any context and `CONTEXT_SEPARATOR`. */
 type Messages = Record<string, string>
+/** The chunks of a build, by file name. */
+type Chunks = Record<string, Rolldown.RenderedChunk>
 
-/** The modules whose text a link or a saved scenario may hold, on any page. See stored-text.ts. */
+const CONTEXT_SEPARATOR = '\u0004'
+
+/**
+ * The modules with English text that gets copied into links and saved scenarios, such as a built-in scenario's name.
+ * Any page may have to translate that text, so its messages go in the main file. See stored-text.ts.
+ */
 const STORED_TEXT_MODULE = /\/(site-presets|library\.compiled)\.ts$/
 
 /** The strings in each worker, by the path of its entry module. */
 const workerStrings = new Map<string, string[]>()
 
-/** For the builds of workers. A worker gets its translations from the page, so they belong to the chunk that starts it. */
+/**
+ * Records the strings of a worker, and belongs in the builds of workers. A worker gets its translations from the page,
+ * so `splitCatalogPlugin` counts its strings as part of the chunk that starts it.
+ */
 export const workerStringsPlugin = (): Plugin => ({
   name: 'whitewater-worker-strings',
   renderChunk(_, { facadeModuleId, modules }) {
@@ -29,17 +46,34 @@ export const workerStringsPlugin = (): Plugin => ({
  * Fails the build if it cannot tell which strings a worker has, because they would stay in English.
  */
 export function splitCatalogPlugin(): Plugin {
+  /** The entry paths of the workers that each module starts, by the module's ID. */
   const workersByModule = new Map<string, string[]>()
   const stringsByChunk = new Map<string, Set<string>>()
 
+  /** Returns the string literals of a chunk and of the workers that it starts. */
   function getStrings({ fileName, modules }: Rolldown.RenderedChunk): Set<string> {
-    const listAll = (module: [string, Rolldown.RenderedModule]) => [
-      ...listStrings(module),
-      ...(workersByModule.get(module[0]) ?? []).flatMap(getWorkerStrings),
+    const listWithWorkers = ([id, module]: [string, Rolldown.RenderedModule]) => [
+      ...listStrings([id, module]),
+      ...(workersByModule.get(id) ?? []).flatMap(getWorkerStrings),
     ]
-    const strings = stringsByChunk.get(fileName) ?? new Set(Object.entries(modules).flatMap(listAll))
+    const strings = stringsByChunk.get(fileName) ?? new Set(Object.entries(modules).flatMap(listWithWorkers))
     stringsByChunk.set(fileName, strings)
     return strings
+  }
+
+  /** Returns the messages of a catalog's main file: those of stored text and those of the startup scripts. */
+  function pickMainMessages(catalog: Messages, chunks: Chunks): Messages {
+    const startupChunks = listStartupChunks(chunks)
+    const storedStrings = Object.values(chunks)
+      .flatMap(({ modules }) => Object.entries(modules))
+      .filter(([id]) => STORED_TEXT_MODULE.test(id))
+      .flatMap(listStrings)
+    // Stored text is always looked up without a context.
+    const hasNoContext = (key: string) => !key.includes(CONTEXT_SEPARATOR)
+    return Object.assign(
+      pickMessages(catalog, new Set(storedStrings), hasNoContext),
+      ...startupChunks.map((chunk) => pickMessages(catalog, getStrings(chunk))),
+    )
   }
 
   return {
@@ -60,38 +94,44 @@ export function splitCatalogPlugin(): Plugin {
     },
     renderChunk(code, { facadeModuleId: id }, _, { chunks }) {
       if (!id?.endsWith('.po')) return loadMessagesBeforeImports(code)
-      const all: Messages = this.getModuleInfo(id)?.meta['messages']
-      const startup = listStartupChunks(chunks)
-      const stored = Object.values(chunks)
-        .flatMap(({ modules }) => Object.entries(modules))
-        .filter(([id]) => STORED_TEXT_MODULE.test(id))
-      const messages = Object.assign(
-        pickMessages(all, new Set(stored.flatMap(listStrings)), (key) => !key.includes('\u0004')),
-        ...startup.map((chunk) => pickMessages(all, getStrings(chunk))),
-      )
-      const files = new Map<string, string>()
+      // This chunk is a catalog. `catalogPlugin` has left all of its messages in the module's metadata.
+      const catalog: Messages = this.getModuleInfo(id)?.meta['messages']
+      const mainMessages = pickMainMessages(catalog, chunks)
+      const isNotInMainFile = (key: string) => !Object.hasOwn(mainMessages, key)
+      const messageFileByChunk = new Map<string, string>()
       for (const chunk of Object.values(chunks).filter((chunk) => !chunk.facadeModuleId?.endsWith('.po'))) {
-        const own = pickMessages(all, getStrings(chunk), (key) => !Object.hasOwn(messages, key))
-        if (Object.keys(own).length === 0) continue
+        const chunkMessages = pickMessages(catalog, getStrings(chunk), isNotInMainFile)
+        if (Object.keys(chunkMessages).length === 0) continue
         const name = `${basename(id, '.po')}-${chunk.name}.js`
         const file = this.emitFile({
           type: 'asset',
           name,
-          source: `export const messages = ${JSON.stringify(own)}`,
+          source: `export const messages = ${JSON.stringify(chunkMessages)}`,
         })
-        files.set(chunk.fileName, `./${basename(this.getFileName(file))}`)
+        messageFileByChunk.set(chunk.fileName, `./${basename(this.getFileName(file))}`)
       }
-      const imported = new Set(Object.values(chunks).flatMap(({ dynamicImports }) => dynamicImports))
-      const filesByChunk = Object.values(chunks)
-        .filter(({ fileName }) => imported.has(fileName))
-        .map(({ fileName }) => [
-          `./${basename(fileName)}`,
-          withStaticImports([fileName], chunks).flatMap((chunk) => files.get(chunk.fileName) ?? []),
-        ])
-      return `export const messages = ${JSON.stringify(messages)}
-export const filesByChunk = ${JSON.stringify(Object.fromEntries(filesByChunk))}`
+      return `export const messages = ${JSON.stringify(mainMessages)}
+export const filesByChunk = ${JSON.stringify(buildFileTable(chunks, messageFileByChunk))}`
     },
   }
+}
+
+/** Maps the URL of each dynamically imported chunk to the message files of that chunk and of its static imports. */
+function buildFileTable(
+  chunks: Chunks,
+  messageFileByChunk: ReadonlyMap<string, string>,
+): Record<string, string[]> {
+  const lazyFileNames = new Set(Object.values(chunks).flatMap(({ dynamicImports }) => dynamicImports))
+  return Object.fromEntries(
+    Object.values(chunks)
+      .filter(({ fileName }) => lazyFileNames.has(fileName))
+      .map(({ fileName }) => [
+        `./${basename(fileName)}`,
+        withStaticImports([fileName], chunks).flatMap(
+          (chunk) => messageFileByChunk.get(chunk.fileName) ?? [],
+        ),
+      ]),
+  )
 }
 
 function getWorkerStrings(path: string): string[] {
@@ -100,13 +140,13 @@ function getWorkerStrings(path: string): string[] {
   return strings
 }
 
-/** Returns a chunk's code with each `import()` of another chunk delayed until that one's translations have arrived. */
+/** Returns a chunk's code with each `import()` of another chunk delayed until its translations have arrived. */
 function loadMessagesBeforeImports(code: string): string {
   const { dynamicImports } = parseSync('chunk.js', code).module
-  // From the end, so that the earlier offsets stay valid.
+  // Rewrite from the end, so that the earlier offsets stay valid.
   return dynamicImports.reduceRight((result, { start, end, moduleRequest }) => {
     const url = code.slice(moduleRequest.start, moduleRequest.end)
-    // A computed URL is not a chunk's. The translations themselves are imported in that way.
+    // A chunk's URL is a literal that starts with `./`. Skip computed URLs, such as those of the message files.
     if (!/^["'`]\.\//.test(url)) return result
     const delayed = `loadChunkMessages(${url}).then(() => ${code.slice(start, end)})`
     return result.slice(0, start) + delayed + result.slice(end)
@@ -115,19 +155,19 @@ function loadMessagesBeforeImports(code: string): string {
 
 /** Returns the translations that code with these strings may look up, if their keys pass `isWanted`. */
 const pickMessages = (
-  all: Messages,
+  catalog: Messages,
   strings: ReadonlySet<string>,
   isWanted = (_key: string) => true,
 ): Messages =>
   Object.fromEntries(
-    Object.entries(all).filter(([key]) => {
-      const message = key.slice(key.indexOf('\u0004') + 1)
-      // A list, such as a lesson's keywords, is an array in the code.
+    Object.entries(catalog).filter(([key]) => {
+      const message = key.slice(key.indexOf(CONTEXT_SEPARATOR) + 1)
+      // A list, such as a lesson's keywords, is one message in the catalog, but an array of strings in the code.
       return isWanted(key) && (strings.has(message) || message.split(', ').every((item) => strings.has(item)))
     }),
   )
 
-/** Returns the string literals that remain of one of our own modules. */
+/** Returns the string literals in a module's code after tree shaking. Packages have no messages, and are skipped. */
 function listStrings([id, { code }]: [string, Rolldown.RenderedModule]): string[] {
   if (id.includes('/node_modules/')) return []
   const strings: string[] = []

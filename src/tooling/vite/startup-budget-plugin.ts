@@ -37,7 +37,10 @@ export const startupBudgetPlugin = (): Plugin => ({
   },
 })
 
-/** Only a goal needs the simulator outside the worker, and it is larger than the rest of a lesson's code. */
+/**
+ * Whether opening a lesson downloads a copy of the simulator for the main thread. That copy is larger than the rest of
+ * a lesson's code, and only a step that sets the learner a goal needs it, so it must load on demand.
+ */
 const doesLessonLoadSimulator = (bundle: Rolldown.OutputBundle): boolean =>
   listChunksOf('features/course/LessonRoute.tsx', bundle)
     .flatMap(({ moduleIds }) => moduleIds)
