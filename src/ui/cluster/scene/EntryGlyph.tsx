@@ -1,5 +1,5 @@
 // Draws one log entry in SVG: a rounded rectangle in its term's color, with its term and its command. The
-// text adapts to the size. The command goes below the term or, in a low entry, beside it. If there is no
+// text adapts to the size. The command goes below the term or, in a flat entry, beside it. If there is no
 // space for the command, only the term is shown.
 
 import { memo } from 'react'
@@ -16,7 +16,7 @@ import './scene.css'
  * - `skipped`: committed, but the state machine did not carry it out (solid, with its command struck through)
  * - `unknown`: its commit status could not be worked out (hollow, with a solid outline)
  * - `possible`: committed in some of the runs that lead to these logs (tinted, with a solid corner)
- * - `unwritten`: only in memory, waiting for the disk (hollow)
+ * - `unwritten`: only in memory, waiting for the disk (hollow and dotted)
  * - `probe`: the prevLogTerm that an AppendEntries asks about (dashed, with a question mark, or its label if
  *   that fits)
  * - `expected`: the empty place that an entry is heading for (dotted, with no term)
@@ -51,7 +51,7 @@ interface Props extends Size {
 const CORNER_RADIUS = { ofHeight: 0.2, maxPx: 7 } as const
 /** The size of a `possible` entry's solid corner, as a share of its shorter side. */
 const SOLID_CORNER_SHARE = 0.45
-/** The strike through a low entry is thin, so that the text under it can be read. */
+/** The strike through a flat entry is thin, so that the text under it can be read. */
 const STRIKE = { insetPx: 3, maxWidthPx: 2, widthOfHeight: 0.07 } as const
 
 /** Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an export. */
@@ -112,7 +112,7 @@ const MIN_LABEL_WIDTH_EM = { below: 1.8, beside: 3 } as const
 const MAX_LABEL_FILL = 0.92
 /** A term on its own stops growing once the entry is this many times as high as it is wide. */
 const MAX_TERM_ASPECT = 1.3
-/** An entry that is lower than this, in ems, has no text. */
+/** An entry whose height is less than this, in ems, has no text. */
 const MIN_HEIGHT_EM = 0.9
 
 /** Draws an entry's command, its term or both, depending on its look and its size. */
@@ -134,6 +134,7 @@ function drawProbe(props: Props) {
   const margin = MARGIN_PX.probeLabel
   if (label !== '' && estimateLabelWidth(label, minFontSize) <= width - 2 * margin)
     return <CenteredText {...props} text={label} margin={margin} />
+  // Term 0 is formatted as a question mark already.
   return <CenteredText {...props} text={term > 0 ? `${formatEntryTerm(term)}?` : formatEntryTerm(term)} />
 }
 
@@ -144,7 +145,7 @@ function drawTermAlone(props: Props) {
   return <CenteredText {...props} text={formatEntryTerm(term)} share={share} />
 }
 
-/** Draws the command below the term or, in a low entry, beside it. Returns `null` without a command or space for it. */
+/** Draws the command below the term or, in a flat entry, beside it. Returns `null` without a command or space. */
 function drawTermAndLabel(props: Props) {
   const { term, label, width, height, minFontSize } = props
   if (label === '' || height < minFontSize + VERTICAL_PADDING_PX.oneLine) return null

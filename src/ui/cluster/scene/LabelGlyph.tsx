@@ -19,7 +19,7 @@ const HEIGHT_EM = 1.7
 const PADDING_EM = { plain: 1.1, granted: 2.6, refused: 2.6 } as const
 /** How far the words' baseline lies below the middle of the pill. */
 const BASELINE_OFFSET_EM = 0.35
-/** The words are centered in what the mark leaves of the pill. It takes this share of the pill's height. */
+/** The width set aside for the mark, as a share of the pill's height. The words are centered in the remainder. */
 const MARK_INDENT_SHARE = 0.8
 /** The corner radius of a refusal, as a share of its height. Other pills have round ends. */
 const REFUSED_CORNER_SHARE = 0.25

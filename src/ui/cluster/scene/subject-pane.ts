@@ -67,6 +67,7 @@ function findNeededPane(group: KeyEventGroup): { pane: PicturePane; isRoutine?: 
     group.facts.some(({ event, fact }) => event === group.event && matches(fact))
   if (NETWORK_CHANGES.includes(kind) || firstEventHas(changesLeadership)) return { pane: 'ring' }
   if (ELECTION_TOPICS.includes(topic)) return { pane: 'ring', isRoutine: true }
+  // A group has a `stage` if it shows one part of a command or a log repair, such as the commit.
   const isRepair = REPAIR_TOPICS.includes(topic) || (stage !== undefined && isRepairStage(stage))
   if (isRepair || firstEventHas((fact) => LOG_CHANGES.includes(fact.kind))) return { pane: 'logs' }
   if (stage !== undefined || COMMAND_TOPICS.includes(topic))
@@ -74,7 +75,7 @@ function findNeededPane(group: KeyEventGroup): { pane: PicturePane; isRoutine?: 
   return null
 }
 
-/** Whether a leader crashes, a server starts its first election, or one wins. */
+/** Whether a leader crashes, a server starts an election that is not a retry, or a candidate wins. */
 const changesLeadership = (fact: Fact): boolean =>
   (fact.kind === 'ServerCrashed' && fact.wasLeader) ||
   (fact.kind === 'BecameCandidate' && !fact.again) ||

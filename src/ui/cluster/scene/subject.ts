@@ -60,7 +60,7 @@ export function toRestCaption(facts: readonly FactRecord[], schedule: PlaybackSc
   const group = schedule.findKeyEventGroup({ at: first.at, eventCount: first.event + 1 })
   const groupStart = group?.facts[0] ?? first
   const previousGroup = schedule.findKeyEventGroup({ at: groupStart.at, eventCount: groupStart.event })
-  // If the caption begins in the group's first event, it starts at its own first fact of that event.
+  // If the caption's first fact belongs to the group's first event, start at that fact itself.
   const start = groupStart.event === first.event ? first : groupStart
   return { told: facts, start, before: previousGroup?.facts ?? [] }
 }

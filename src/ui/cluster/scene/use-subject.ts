@@ -47,23 +47,27 @@ export function usePointedSubject(): PictureSubject | null {
 export function useSubject(): PictureSubject {
   const run = useRun()
   const step = useCurrentStep()
+  // What the lesson asserts to have happened by this step.
   const evidence = useLessonState((state) => getCurrentStep(state)?.claims.happened)
   const questionPhase = useLessonState(({ attempt, isAnswerRevealed }) => {
     if (attempt?.phase === 'trying' || attempt?.phase === 'showing') return 'attempt'
     return isAnswerRevealed ? 'outcome' : 'question'
   })
   const isAtStep = useIsAtStep()
+
   // A *stage* is one part of a command or log repair, such as the deletion, and one event can have several.
   // When paused at a stage, do not highlight the whole event, which would show more than that part.
   const isAtStage = useRunState(
     ({ playing, stage }) =>
       !playing && (stage !== undefined || run.player.getMoment()?.stages.some(isStageCurrent) === true),
   )
+  // After an ordinary pause, this is the fact that the caption describes, if it belongs to the last event.
   const pausedAtFact = useRunState(({ frame, playing, stepping }) => {
     if (playing || stepping !== null || frame === null || isAtStep || isAtStage) return null
     const captionFact = findCaptionFact(run.records.facts, run.records.factsUpTo(frame.eventCount))
     return captionFact?.event === frame.eventCount - 1 ? captionFact : null
   })
+
   const caption = useRestCaption()
   const rule = useDecidingRule()
   // The rule belongs to the last event, so its entries would mislead if the caption described any other
@@ -72,6 +76,7 @@ export function useSubject(): PictureSubject {
     ({ frame }) => caption?.told.every(({ event }) => event + 1 === frame?.eventCount) ?? true,
   )
   const shownRule = isCaptionAboutLastEvent && !isAtStage ? rule : null
+
   return useMemo(() => {
     if (isAtStep && step !== undefined) {
       if (questionPhase === 'attempt') return NO_SUBJECT
@@ -87,8 +92,9 @@ export function useSubject(): PictureSubject {
 }
 
 /**
- * Returns what the caption describes while the user is stepping, or else `null`. It is already set while
- * playback moves toward the rest, so that the picture does not change on arrival.
+ * Returns what the caption describes while the user is stepping. It is already set while playback moves toward
+ * the rest, so that the picture does not change on arrival. Returns `null` if the user is not stepping, or if
+ * the rest shows only heartbeats.
  */
 function useRestCaption(): RestCaption | null {
   const { player } = useRun()

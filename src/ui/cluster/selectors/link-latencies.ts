@@ -18,8 +18,8 @@ export const findLinkOverride = ({ links }: LinkSource, from: ServerId, to: Serv
   links.find((link) => link.from === from && link.to === to)?.settings ?? null
 
 /**
- * Returns what applies to a link without settings of its own: the cluster's, with the latency between its
- * servers' sites.
+ * Returns what applies to a link without settings of its own: the cluster's settings. If a latency is set
+ * between the sites (data centers) of its two servers, that replaces the cluster's latency.
  */
 export function getInheritedLinkSettings(
   source: LinkSource,

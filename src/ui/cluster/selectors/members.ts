@@ -63,7 +63,8 @@ export function getMembershipStatus(
       countedBy: isDisputed ? countingObservers.map(({ id }) => id) : [],
     }
   }
-  // None of them counts the server. Its own log may, unless a later configuration has been committed.
+  // None of them counts the server as a member. Use the configuration in its own log instead, unless one at
+  // a later log index has been committed.
   const { index } = server.members
   const isRemoved = observers.some(({ members }) => members.committed && members.index > index)
   const membership = isRemoved ? 'outside' : statusSeenBy(server, server.id)
@@ -120,8 +121,8 @@ export function formatCompactConfiguration({ voters, next, learners }: Configura
 }
 
 /**
- * Returns the text in a configuration entry's cell. Two sets of members would look like a sum, so they are
- * left out.
+ * Returns the text in a configuration entry's cell. A joint configuration is only called "old+new", since
+ * `1–5+3–7` would look like a sum.
  */
 export const formatConfigurationLabel = (configuration: Configuration): string =>
   configuration.next === null ? formatCompactConfiguration(configuration) : t('old+new')

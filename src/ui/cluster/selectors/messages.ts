@@ -16,7 +16,7 @@ export function isMessageSelected(selection: SelectedServerOrMessage | null, nam
   return selection?.kind === 'message' && isSameMessageId(selection.message, name)
 }
 
-/** Whether an operation returned a value that was known to have been replaced before it was sent. */
+/** Whether a read returned a value that was known to have been replaced before the read was sent. */
 export const isStaleRead = (
   facts: readonly FactRecord[],
   client: ClientId,

@@ -19,6 +19,7 @@ export function logIndexesInViolation(violation: SafetyViolation): readonly numb
     case 'CommittedStays':
       return [violation.index]
     case 'LogMatching':
+      // Two entries with the same index and term differ either in their commands or in the entries before them.
       return violation.differs === 'Command' ? [violation.index] : [violation.index - 1, violation.index]
     case 'CommitRises':
       return [violation.was]
@@ -33,14 +34,10 @@ export function logIndexesInViolation(violation: SafetyViolation): readonly numb
   }
 }
 
-/**
- * Returns the IDs of the servers to mark for a violation: the offender, and any that is in conflict with it.
- * A server that only shows what should have been, such as the one that committed an entry which a leader
- * lacks, is left out.
- */
+/** Returns the IDs of the servers to mark for a violation: the offender, and any that is in conflict with it. */
 export function serversInViolation(violation: SafetyViolation): readonly number[] {
-  // The offender is listed first. In these two cases, the others are only witnesses: the server that
-  // committed the entry, or one that used to have a conflicting entry (`isPast`).
+  // The offender is listed first. In two cases, the other server is only a witness and is not marked: it
+  // committed the entry that a leader lacks, or it used to have a conflicting entry (`isPast`).
   const hasWitness =
     violation.kind === 'LeaderCompleteness' || (violation.kind === 'LogMatching' && violation.isPast)
   return hasWitness ? violation.servers.slice(0, 1) : [...new Set(violation.servers)]

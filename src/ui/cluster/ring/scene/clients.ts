@@ -28,7 +28,7 @@ export interface SceneClient {
   readonly accessibleName: string
   /** What is written in the box. */
   readonly label: Label
-  /** The status to draw beside the box, longest form first. Empty if the status fits in the box. */
+  /** The forms of a status that does not fit in the box, longest first. One of them may be drawn beside the box. */
   readonly overflow: readonly Label[]
   /** Whether its last finished command was a read that returned an outdated value. */
   readonly isStale: boolean
@@ -70,7 +70,7 @@ export function listClients(
 interface ClientActivity {
   readonly id: ClientId
   readonly pending: readonly ClientOperation[]
-  /** The command to spell out, unless it has sent none. */
+  /** The command to spell out, or `undefined` if the client has sent none. */
   readonly shown: ClientOperation | undefined
   /** The pending commands other than `shown`, such as a write that went to the minority of a partition. */
   readonly others: readonly ClientOperation[]
@@ -112,9 +112,10 @@ interface StatusLine {
   readonly color?: Label['color']
 }
 
-/** What a client could say. Each list goes from the longest form to the shortest. */
+/** The labels that a client could have. Each list goes from the longest form to the shortest. */
 interface ClientWording {
   readonly name: string
+  /** The labels to draw in the box, with both the name and the status. */
   readonly inside: readonly Label[]
   /** The labels to draw beside the box, if it has space for only the name. */
   readonly beside: readonly Label[]
@@ -142,7 +143,10 @@ function describeActivity(activity: ClientActivity, frame: Frame): ClientWording
 
 const formatTitle = (client: string): string => t('Client {client}', { client })
 
-/** Returns the two-line labels for a client's box, longest first. Each also mentions `others`, if there are any. */
+/**
+ * Returns the two-line labels for a client's box, longest first. The usual one is "Client C1" above the
+ * `status` of the latest command. If `others` are still pending, each label mentions them too.
+ */
 function listBoxLabels(
   name: string,
   status: StatusLine,
@@ -153,6 +157,7 @@ function listBoxLabels(
   const [earlier] = others
   if (earlier === undefined)
     return latestForms.map((part) => ({ rows: [[words(formatTitle(name))], [part]] }))
+  // An empty part doubles the usual gap after the name.
   const gap = words('')
   const combine = (topForms: readonly LabelPart[], bottomForms: readonly LabelPart[]) =>
     topForms.flatMap((top) =>
@@ -214,7 +219,7 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
 
 /**
  * Marks a *stranded* write as given up, so that it is described as having no reply. A write is stranded if
- * its client is still waiting but no reply is coming, for example because its server no longer leads.
+ * its client is still waiting but a reply is unlikely, for example because its server no longer leads.
  */
 export const markIfStranded = (operation: ClientOperation, frame: Frame): ClientOperation =>
   isWriteStranded(operation, frame) ? { ...operation, state: 'given up' } : operation
@@ -235,13 +240,13 @@ export function describeOperation(
 ): StatusLine {
   const { result, state } = operation
   const command = formatCommand(operation.command)
-  const key = operation.command.kind === 'Get' ? shorten(operation.command.key) : null
+  const readKey = operation.command.kind === 'Get' ? shorten(operation.command.key) : null
   const ended = (outcome: string, color: Label['color']) => ({
     texts: [t('{command}: {outcome}', { command, outcome }), outcome],
     color,
   })
-  if (result?.kind === 'Found' && key !== null) {
-    const value = `${key} ${formatResult(result)}`
+  if (result?.kind === 'Found' && readKey !== null) {
+    const value = `${readKey} ${formatResult(result)}`
     return isStale
       ? {
           texts: [t('{command}: {outcome}', { command: value, outcome: t('stale') }), t('stale')],
@@ -252,10 +257,11 @@ export function describeOperation(
   if (isStale && result !== null) return ended(t('stale'), 'refused')
   if (result !== null) return ended(formatResult(result), isSuccess(result) ? 'granted' : 'refused')
   if (isLost(operation)) return ended(t('lost'), 'refused')
-  // Not red, because the command may still be committed.
+  // This is only a warning, because the command may still be committed.
   if (state === 'given up') return ended(t('no reply'), 'warning')
   const countText = t('{count} pending', { count: pendingCount })
-  const waiting = key === null ? t('waits for {command}', { command }) : t('waits to read {key}', { key })
+  const waiting =
+    readKey === null ? t('waits for {command}', { command }) : t('waits to read {key}', { key: readKey })
   return { texts: pendingCount > MAX_LISTED_COMMANDS ? [countText] : [waiting, command, countText] }
 }
 
@@ -315,7 +321,10 @@ function placeTether(client: ClientId, server: number | null, layout: RingLayout
 /** A new client is opaque after two thirds of its event's animation. */
 const FADE_IN_SPEED = 1.5
 
-/** Fades a client in during the event that gives it its first command. A client with a place is always there. */
+/**
+ * Fades a client in during the event that gives it its first command, as that event's animation
+ * (`transition`) goes from 0 to 1. A client with a place in the network is always opaque.
+ */
 export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMoment): number {
   if (transition === 1 || frame.topology.clients[id] !== undefined) return 1
   const { open = [], done = [] } = frame.clients.find((client) => client.id === id) ?? {}
@@ -323,6 +332,7 @@ export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMo
     (fact.kind === 'ClientNeedsSession' || (fact.kind === 'ClientSent' && fact.attempt === 1)) &&
     fact.client === id
   const justStartedCount = frame.lastEvent?.facts.filter(startsCommand).length ?? 0
+  // The client is new if it has finished nothing, and all of its open commands began in this event.
   const isNew = done.length === 0 && justStartedCount >= open.length
   return isNew ? smoothstep(FADE_IN_SPEED * transition) : 1
 }

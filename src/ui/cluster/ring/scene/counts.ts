@@ -12,6 +12,7 @@ import type { RecentFact } from './recent-facts.ts'
 
 /** A count toward a majority, as a server knows it. A joint configuration has two tallies (§6). */
 export interface ServerCount {
+  /** What is counted. */
   readonly of: 'votes' | 'confirmations'
   readonly tallies: readonly Tally[]
 }
@@ -63,13 +64,13 @@ interface WonCount {
 /**
  * Finds a leader's latest won election or confirmed read. An election includes the votes that arrived after
  * the victory. Returns `null` if there is none, or if a later fact has hidden it (see `hidesWonCount`).
- * @param facts What has recently happened at the leader, and any recent partitions, newest first.
+ * @param facts The records of what has recently happened at the leader, and of any partitions, newest first.
  */
 export function findWonCount(facts: readonly RecentFact[]): WonCount | null {
   const lateVoters: ServerId[] = []
   for (const { fact, ageMs } of facts) {
     if (hidesWonCount(fact)) return null
-    // A trace, which is a run recorded from another Raft implementation, may not show who voted.
+    // A run recorded from another Raft implementation may not show who voted.
     if (fact.kind === 'BecameLeader' && fact.voters.length === 0) return null
     if (fact.kind === 'VoteReplyIgnored' && fact.isSurplus) lateVoters.push(fact.voter)
     const answers = getWinningAnswers(fact, lateVoters)
@@ -79,14 +80,17 @@ export function findWonCount(facts: readonly RecentFact[]): WonCount | null {
 }
 
 /**
- * Whether a fact removes the count that a leader has won from the ring. After a new entry, the picture of the
- * logs shows a tally of its copies, and two tallies at once would be confusing. After a partition, the old
- * votes would seem to come from the leader's own side.
+ * Whether a fact hides the count that a leader has won. After a new entry, the picture of the logs shows a
+ * tally of that entry's copies, and two tallies at once would be confusing. After a partition, the old votes
+ * would seem to come from the leader's own side.
  */
 export const hidesWonCount = ({ kind }: Fact): boolean =>
   kind === 'CommandAppended' || kind === 'ConfigurationAppended' || kind === 'Partitioned'
 
-/** Returns who made up the majority that a fact reports, or `null` if it reports none. */
+/**
+ * Returns who made up the majority that a fact reports, or `null` if it reports none. For a read, those are
+ * the leader and the peers that it has `heard` from.
+ */
 function getWinningAnswers(fact: Fact, lateVoters: readonly ServerId[]): Answers | null {
   if (fact.kind === 'BecameLeader') return { of: 'votes', granted: [...fact.voters, ...lateVoters] }
   if (fact.kind === 'ReadAnswered' && fact.way.kind === 'readIndex')

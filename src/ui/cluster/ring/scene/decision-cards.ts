@@ -12,7 +12,7 @@ import { memoizeByObject } from '../../scene/memoize.ts'
 import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
 import type { VoteRefusal } from './recent-facts.ts'
 
-/** Returns the card for a fact, from its longest form to its shortest. Returns none if the fact is no decision. */
+/** Returns the forms of a fact's card, from the longest to the shortest. Most facts have no card, and so no forms. */
 export const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
   const decision = describeDecision(fact)
   return decision === null ? [] : listVariants(decision)
@@ -20,14 +20,15 @@ export const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
 
 interface Decision {
   /**
-   * The row that gives the reason. It is either a few words, or two values with the other server's on the
-   * left and the deciding server's on the right.
+   * The row that gives the reason, either in a few words or as two values. In an answer to a request, the
+   * sender's value is on the left. When a leader steps down, its own old term is on the left.
    */
   readonly comparison: readonly LabelPart[]
   /** The rows above a comparison of two logs, if there is space for them. The longest form comes first. */
   readonly preambles?: readonly Label['rows'][]
   /** The outcome in words, the longest form first. */
   readonly results: readonly string[]
+  /** The card's color. */
   readonly tone: 'granted' | 'refused' | 'warning'
   /** Whether the decision belongs to a PreVote, which changes nothing (Thesis §9.6). */
   readonly isHypothetical?: boolean
@@ -109,8 +110,8 @@ function describeGrant(grant: Extract<Fact, { kind: 'VoteGranted' | 'PreVoteGran
 }
 
 /** A read gets a card only if the server answered it without asking another. */
-function describeRead({ way }: Extract<Fact, { kind: 'ReadAnswered' }>): Decision | null {
-  switch (way.kind) {
+function describeRead({ way: readMethod }: Extract<Fact, { kind: 'ReadAnswered' }>): Decision | null {
+  switch (readMethod.kind) {
     case 'lease':
       return { comparison: [words(t('lease is valid'))], results: [t('reads at once')], tone: 'granted' }
     case 'local':
@@ -129,6 +130,7 @@ function describeRefusal(refusal: VoteRefusal): Reason {
     case 'LogBehind':
       return compareLogs(why, candidate)
     case 'LogShorter':
+      // Only a deliberate bug refuses a vote by the length of the logs alone.
       return { comparison: compareLengths(why), results: [t('breaks a rule')] }
     case 'StaleTerm':
       return describeStaleTerm(refusal.candidate, term, why.mine)
@@ -170,7 +172,8 @@ function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason 
   const results = isBehind({ theirs, mine })
     ? [t('{candidate}’s log is behind', { candidate })]
     : [t('{candidate}’s log is up-to-date', { candidate }), t('log is up-to-date')]
-  // An empty log has no last term, and comparing the lengths alone would suggest that they come first.
+  // An empty log has no last term to compare. Use words instead, since a row with only the lengths would
+  // suggest that length matters more than the last term.
   if (theirs.index === 0)
     return { comparison: [words(t('{server}’s log is empty', { server: candidate }))], results }
   if (mine.index === 0) return { comparison: [words(t('my log is empty'))], results }

@@ -3,8 +3,8 @@
 // come first. The subject is what a lesson or the current caption wants the user to look at. An *exclusive*
 // subject also hides the cards that have nothing to do with it.
 //
-// Decisions are read from *facts*, the simulator's records of what happened. Ages are in milliseconds of
-// playback at Auto speed.
+// Decisions are read from *facts*, the simulator's records of what happened. A recent fact has an age, in
+// milliseconds of playback, and a `transition`, which goes from 0 to 1 while playback animates it.
 
 import { dequal } from 'dequal'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
@@ -37,6 +37,7 @@ const FADE_IN_SPEED = 2
 /** The most cards at once, on a large ring and on a small one. */
 const MAX_CARDS = { roomy: 3, cramped: 2 } as const
 
+/** What decides which cards have priority. */
 interface Focus {
   readonly subject: PictureSubject
   /** Whether playback has stopped at a lesson's step, or after the user pressed ‹ or ›. */
@@ -122,6 +123,8 @@ function chooseDecisions(
   const bySubjectServers = latest.filter(({ fact }) => servers.includes(fact.server))
   if (subject.caption !== null) return [...bySubjectServers, ...listCaptionDecisions(recent, subject.caption)]
 
+  // Otherwise, the subject's servers come before the others. While playback has stopped, a vote that broke a
+  // rule comes first of all, even with an exclusive subject, unless the subject names particular messages.
   const showsWrongGrantsFirst = isAtRest && subject.messages.length === 0
   const wrongGrants = showsWrongGrantsFirst ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
   return [...wrongGrants, ...bySubjectServers, ...(isExclusive ? [] : latest)]
@@ -132,9 +135,11 @@ function chooseDecisions(
  * oldest to newest, so that a new card does not displace one that is already shown.
  */
 function listCaptionDecisions(recent: readonly RecentFact[], caption: RestCaption): ShownDecision[] {
-  // The caption of a wrong vote may describe the bug instead of the vote, so any fact of that event matches.
+  const captionFacts = caption.told
+  // A caption may describe a bug instead of the wrong vote that it caused, so for such a vote it is enough
+  // that the caption describes the same event.
   const isDescribed = ({ event, fact }: RecentFact) =>
-    caption.told.some(
+    captionFacts.some(
       (record) => record.event === event && (record.fact.kind === fact.kind || isWrongGrant(fact)),
     )
   return recent
@@ -170,7 +175,7 @@ function listLatestDecisions(
   for (const { item, opacity } of listCurrentFacts(recent, subject)) {
     const { fact } = item
     if (!hasCard(fact) || decided.has(fact.server)) continue
-    if (isAnsweredTimeout(fact, decisions) || isLeftOut(item, recent, frame)) continue
+    if (isAnsweredTimeout(fact, decisions) || isNotWorthCard(item, recent, frame)) continue
     // Even if it gets no card, this decision hides the server's earlier ones.
     decided.add(fact.server)
     const mayRepeat = subject.servers.includes(fact.server) || isAbnormal(fact)
@@ -180,7 +185,10 @@ function listLatestDecisions(
   return decisions
 }
 
-/** Lists facts with the opacity of their cards, newest first, up to one that has faded or clears earlier cards. */
+/**
+ * Lists facts with the opacity of their cards, newest first. Stops before the first fact that has faded or
+ * that clears earlier cards.
+ */
 function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: PictureSubject) {
   const current: { item: RecentFact; opacity: number }[] = []
   // Facts from before an election victory fade with the age of that victory. The age stays 0, which fades
@@ -204,11 +212,14 @@ function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: Pictur
 const isAnsweredTimeout = (fact: Fact & ServerFact, later: readonly ShownDecision[]): boolean =>
   isForcedTimeout(fact) && later.some((decision) => getRequester(decision.fact) === fact.server)
 
+/** Whether a fact is a decision that has a card. Only the facts that a server reports have a `rule`. */
 const hasCard = (fact: Fact): fact is Fact & ServerFact => 'rule' in fact && listCards(fact).length > 0
 
 /** Returns the server whose request a decision answers, if it answers one. */
-const getRequester = (fact: ServerFact): ServerId | null =>
-  'candidate' in fact ? fact.candidate : fact.kind === 'AppendRefused' ? fact.leader : null
+function getRequester(fact: ServerFact): ServerId | null {
+  if ('candidate' in fact) return fact.candidate
+  return fact.kind === 'AppendRefused' ? fact.leader : null
+}
 
 /** Whether a fact starts something new, after which the cards of earlier decisions are no longer shown. */
 const clearsEarlierCards = (fact: Fact): boolean =>
@@ -221,11 +232,11 @@ const clearsEarlierCards = (fact: Fact): boolean =>
 const isGrant = ({ kind }: Fact): boolean => kind === 'VoteGranted' || kind === 'PreVoteGranted'
 
 /**
- * Whether a decision is not worth a card. That is so for a correct vote by a leader that steps down at the
- * same moment, since stepping down gets the card. It is also so for a read under background load, where such
- * cards would flicker.
+ * Two decisions are not worth a card. One is a read while clients send commands in the background, since
+ * such cards would flicker. The other is a correct answer to a vote request by a leader that steps down at
+ * the same moment, since stepping down gets the card.
  */
-function isLeftOut(
+function isNotWorthCard(
   { fact, event, ageMs }: RecentFact,
   recent: readonly RecentFact[],
   { settings }: Frame,
@@ -259,10 +270,11 @@ const isRefusalOutdated = (fact: Fact, { servers }: Frame): boolean =>
 
 /** Whether the latest earlier card with the same contents was shown shortly before, by another server. */
 function isRepeat(item: RecentFact, recent: readonly RecentFact[]): boolean {
+  // Every leader that steps down for a higher term gets its own card.
   if (item.fact.kind === 'TermAdopted') return false
   const [card] = listCards(item.fact)
-  // `recent` keeps a fact for as long as a crown is shown. Look back only at facts that will stay in it for
-  // the whole life of this card, so that the answer does not change meanwhile.
+  // A fact stays in `recent` for `MARK_DURATION_MS.crown`, the longest of the durations. Look back only at
+  // facts that will stay there for the whole life of this card, so that the card does not appear belatedly.
   const maxAgeMs = item.ageMs + MARK_DURATION_MS.crown - MARK_DURATION_MS.decision
   const earlierFacts = recent.slice(recent.indexOf(item) + 1)
   for (const { fact, ageMs } of earlierFacts) {
@@ -275,8 +287,8 @@ function isRepeat(item: RecentFact, recent: readonly RecentFact[]): boolean {
 const getServer = (fact: Fact) => ('rule' in fact ? fact.server : null)
 
 /**
- * Returns the space with one more box taken, where the decision's reply sets out, so that the card does not
- * cover the reply. `space` itself is not changed.
+ * If a decision answers a request, returns a copy of `space` in which the reply's starting point is taken, so
+ * that the card does not cover the reply. Otherwise, returns `space` itself.
  */
 function keepReplyClear(space: LabelSpace, fact: ServerFact): LabelSpace {
   const to = getRequester(fact)

@@ -8,8 +8,8 @@ import { getNodePosition, interpolateRingLayout } from '../layout/ring-layout.ts
 import type { RingScene } from './shapes.ts'
 
 /**
- * Labels and walls, which belong to one layout, have faded out once the servers are this share of the
- * distance away from that layout.
+ * Whatever is placed for one layout, such as a server's label or a partition's wall, has faded out once the
+ * servers have moved this share of the distance away from that layout.
  */
 const FADE_SHARE = 0.25
 

@@ -11,13 +11,14 @@ import { measureTally, type Tally } from '../../scene/TallyGlyph.tsx'
 
 /** One item in a row of a label. */
 export type LabelPart =
-  /** Words. `strong` ones are bold and take their own color or the label's. */
+  /** Words. If `isStrong`, they are bold and take their own color or the label's. */
   | {
       readonly kind: 'text'
       readonly text: string
       readonly isStrong: boolean
       readonly color?: Label['color']
     }
+  /** Words in a rounded outline. The tone can add a check mark or a cross. */
   | { readonly kind: 'pill'; readonly text: string; readonly tone: LabelTone }
   /** A log entry. Without a label, it is a small chip that shows only the term. */
   | { readonly kind: 'entry'; readonly term: number; readonly label: string; readonly look: EntryLook }
@@ -32,6 +33,7 @@ export type LabelPart =
   | { readonly kind: 'log'; readonly terms: readonly number[]; readonly committed: number }
   /** Pushes the parts on either side of it to the ends of the row. */
   | { readonly kind: 'stretch' }
+  /** An icon. The crown stands for a leader. */
   | { readonly kind: 'crown' | 'snapshot' | 'dot' }
 
 /** What a label shows. */
@@ -49,7 +51,7 @@ export interface Label {
 export const words = (text: string): LabelPart => ({ kind: 'text', text, isStrong: false })
 /** Bold words in the label's color. */
 export const strong = (text: string): LabelPart => ({ kind: 'text', text, isStrong: true })
-/** Words in a pill, with a check mark or a cross unless the tone is plain. */
+/** Words in a pill. */
 export const pill = (text: string, tone: LabelTone = 'plain'): LabelPart => ({ kind: 'pill', text, tone })
 /** An entry that shows only its term. */
 export const termChip = (term: number): LabelPart => ({ kind: 'entry', term, label: '', look: 'stored' })

@@ -41,15 +41,17 @@ const CUT_MARK_REACH_PX = { oneWay: 24, bothWays: 12 } as const
  * ways.
  */
 export function placeLinkLabels(source: LinkLabelSource, layout: RingLayout): SceneLinkLabel[] {
-  if (source.links.length === 0) return []
+  const hasLinkWithOwnSettings = source.links.length > 0
+  if (!hasLinkWithOwnSettings) return []
   const links = listLinks(source, layout)
-  // A link between two sides of a partition has no mark, since a wall is drawn instead.
+  // Keep clear of the mark on each cut link. Between two sides of a partition, a wall replaces those marks.
   const cutMarks = links
     .filter(({ cutDirections, ends }) => cutDirections > 0 && !areSeparated(layout, ...ends))
     .map((link) => getCutMarkBox(link, layout))
   const space = new LabelSpace(layout, cutMarks)
   return links.flatMap(({ ends, a, b, cutDirections }) => {
-    const label = cutDirections === 2 ? null : describeLatency(source, ...ends)
+    const isCutBothWays = cutDirections === 2
+    const label = isCutBothWays ? null : describeLatency(source, ...ends)
     if (label === null) return []
     const { width, height } = layOutLabel(label, layout.fontSize)
     const [best] = FRACTIONS.map((fraction) => boxAround(lerpPoint(a, b, fraction), { width, height }))
@@ -111,7 +113,7 @@ function describeLatency(source: LinkSource, a: ServerId, b: ServerId): Label | 
 /** A label starts to fade when another is this near, in CSS pixels. */
 const FADE_DISTANCE_PX = 6
 
-/** Fades the labels that are near one of `others`, and removes those that one covers. */
+/** Fades the labels that are near any of the boxes in `others`, and removes the labels that overlap one. */
 export function fadeCoveredLinkLabels(
   labels: readonly SceneLinkLabel[],
   others: readonly Box[],

@@ -31,7 +31,7 @@ export interface SceneLoss {
 const MAX_SEARCHED_MESSAGES = 400
 const MAX_LOSSES = 12
 
-/** Marks the latest lost message of each link, the last one sent first. */
+/** Marks the latest lost message in each direction of each link. The message that was sent last comes first. */
 export function listLosses(moment: PlaybackMoment, layout: RingLayout): SceneLoss[] {
   const lost = listLostMessages(moment).filter(
     (record) => deservesMark(record, moment.frame) && !isUnsent(record, moment),
@@ -70,9 +70,9 @@ function isUnsent(
 }
 
 /**
- * Whether a loss is marked. A routine heartbeat leaves no mark at a cut link or a crashed server, because
- * every heartbeat is lost there. Other marks there are removed when the link heals or the server restarts, or
- * it would still seem to lose messages.
+ * Whether a loss is marked. At a cut link or a crashed server, a heartbeat or its reply (`routine`) leaves no
+ * mark, because all of them are lost there. Any other message is marked only until the link heals or the
+ * server restarts, since a mark that stayed would suggest that messages are still being lost.
  */
 function deservesMark({ lost, routine, from, to }: MessageRecord, { cuts, servers }: Frame): boolean {
   switch (lost) {
@@ -88,7 +88,7 @@ function deservesMark({ lost, routine, from, to }: MessageRecord, { cuts, server
 
 type ShownLoss = Pick<SceneLoss, 'record' | 'opacity'>
 
-/** Keeps the first of each link's losses whose mark has not faded. */
+/** Keeps one loss for each direction of a link: the first in `lost` whose mark has not faded. */
 function chooseLatestPerLink(lost: readonly MessageRecord[], moment: PlaybackMoment): ShownLoss[] {
   const shown: ShownLoss[] = []
   // Once one mark has faded, so have those of all earlier losses, whose ages then need not be computed.
@@ -123,8 +123,9 @@ function placeLoss({ record, opacity }: ShownLoss, layout: RingLayout): SceneLos
   const em = layout.fontSize
   const track = getTrack(layout, { from: record.from, to: record.to, crowned: [] }, { width: em, height: em })
   const { path } = track
-  const reached = fractionOnTrack(track, record.place / MESSAGE_PROGRESS_AT_ARRIVAL)
-  // The cross stays on the sender's side of the wall or bar that marks a cut.
+  const progressWhenLost = record.place / MESSAGE_PROGRESS_AT_ARRIVAL
+  const reached = fractionOnTrack(track, progressWhenLost)
+  // At a cut, the cross stays one em short of the wall or bar that marks the cut, on the sender's side.
   const setback = em / distanceBetween(path.start, path.end)
   const fraction = record.lost === 'Cut' ? track.cutAt - setback : reached
   return { record, at: pointOnPath(path, fraction), trail: slicePath(path, track.first, fraction), opacity }

@@ -51,6 +51,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
       return describeVoteReply(message, findVoteRefusal(context.facts, flight))
     case 'AppendEntries':
       if (message.entries.length > 0) return describeEntries(message.entries)
+      // A heartbeat that a cut link will stop changes nothing, so it is routine unless a read depends on it.
       if (flight.lost === 'Cut' && !opensReadRound(message, context)) return []
       return describeHeartbeat(message, context)
     case 'AppendEntriesReply':
@@ -97,32 +98,32 @@ const NO_TERM = 0
 
 const DOT: LabelPart = { kind: 'dot' }
 const row = (...parts: LabelPart[]): Label => ({ rows: [parts] })
-/** A pill with a check mark or a cross, and then the mark alone. */
+/** Two forms: words in a pill with a check mark or a cross, and the mark alone. */
 const reply = (tone: Outcome, text: string): Label[] => [row(pill(text, tone)), row(pill('', tone))]
 /** A dot in a term's color. */
 const dot = (term: number): Label => ({ ...row(DOT), color: term })
 /** Rows on a card in a term's color. */
 const card = (term: number, ...rows: LabelPart[][]): Label => ({ rows, isFramed: true, color: term })
-/** A pill in a term's color, and then a dot. */
+/** Two forms in a term's color: words in a pill, and a dot. */
 const notice = (text: string, term: number): Label[] => [{ ...row(pill(text)), color: term }, dot(term)]
 
 /**
- * The longest form of a vote request shows the last term in the candidate's log. It is left out if that log
- * is empty, or if there is a rival candidate, since the cards of both would fill the ring.
+ * The longest form of a vote request shows the last term in the candidate's log. That form is left out if the
+ * log is empty, or if there is a rival candidate, since the cards of both would fill the ring.
  */
 function describeVoteRequest(request: RequestVote | PreVote, { servers }: MessageContext): Label[] {
   const hasRival = servers.some(
     ({ id, role, currentTerm }) =>
       id !== request.from && role === 'candidate' && currentTerm === request.term,
   )
-  const { lastLogIndex: index, lastLogTerm: term } = request
+  const { lastLogIndex, lastLogTerm } = request
   const isHypothetical = request.kind === 'PreVote'
   const candidate = formatServerName(request.candidateId)
   const style = { isFramed: true, color: request.term, isHypothetical }
   const question = isHypothetical ? t('Would you vote?') : t('Vote for {candidate}?', { candidate })
-  const log = [words(t('last term')), termChip(term)]
+  const lastTermRow = [words(t('last term')), termChip(lastLogTerm)]
   return [
-    ...(index === 0 || hasRival ? [] : [{ ...style, rows: [[strong(question)], log] }]),
+    ...(lastLogIndex === 0 || hasRival ? [] : [{ ...style, rows: [[strong(question)], lastTermRow] }]),
     { ...style, rows: [[strong(question)]] },
     { ...style, rows: [[strong(isHypothetical ? t('PreVote?') : t('Vote?'))]] },
     dot(request.term),
@@ -140,7 +141,7 @@ function describeVoteReply(
   return labels.map((label) => ({ ...label, isHypothetical }))
 }
 
-/** The longest command that is written out. */
+/** The most characters of a command, key or value that a label shows. */
 const MAX_COMMAND_LENGTH = 14
 
 /** Cuts a command, key or value that is too long for a label, without splitting a character. */
@@ -173,7 +174,10 @@ const MAX_LABELED_ENTRIES = 2
 /** The most entries that are drawn as tiles. With more entries, the last tile's place goes to a count. */
 const MAX_TILES = 4
 
-/** Shows entries with their commands or, in the shorter forms, as tiles that have only their terms' colors. */
+/**
+ * Shows entries with their commands or, in the shorter forms, as tiles that have only their terms' colors.
+ * Five entries, for example, are three tiles and "+2", then one tile and "+4", and finally one tile.
+ */
 function describeEntries(entries: readonly LogEntry[]): Label[] {
   const labeled = ({ term, command }: LogEntry): LabelPart => ({
     kind: 'entry',
@@ -238,27 +242,27 @@ const isConfirmingRead = (leader: ServerViewModel | undefined, peer: ServerId, r
     ({ index, after, confirmedBy }) => index !== null && rpcId > after && !confirmedBy.includes(peer),
   )
 
-/** Whether a heartbeat is among the first that a read sent. Its loss shows why the read goes unconfirmed. */
+/** Whether a heartbeat is in the first round sent to confirm a read. Its loss shows why the read goes unconfirmed. */
 function opensReadRound({ from, rpcId }: AppendEntries, { servers }: MessageContext): boolean {
   const { leaderState, peers = [] } = servers[from - 1] ?? {}
   return (leaderState?.reads ?? []).some((read) => isInFirstReadRound(read, rpcId, peers.length))
 }
 
 function describeAppendReply(message: AppendEntriesReply, { servers }: MessageContext): Label[] {
-  const { lastNewEntryIndex, prevLogIndex: index, conflict } = message
+  const { lastNewEntryIndex, prevLogIndex, conflict } = message
   if (!message.success) {
     if (message.term > message.requestTerm) return reply('refused', formatStaleTerm(message.to))
     if (conflict === null) return reply('refused', t('refused'))
     return reply(
       'refused',
       conflict.conflictTerm === null
-        ? t('lacks #{index}', { index: displayIndex(index) })
-        : t('#{index} differs', { index: displayIndex(index) }),
+        ? t('lacks #{index}', { index: displayIndex(prevLogIndex) })
+        : t('#{index} differs', { index: displayIndex(prevLogIndex) }),
     )
   }
   const leader = servers[message.to - 1]
   const peer = leader?.role === 'leader' ? leader.peers.find(({ id }) => id === message.from) : undefined
-  const acknowledgesEntries = lastNewEntryIndex > index
+  const acknowledgesEntries = lastNewEntryIndex > prevLogIndex
   const raisesMatchIndex = peer !== undefined && lastNewEntryIndex > peer.matchIndex
   // This reply gets no check mark, which would suggest that one copy commits the entry.
   if (acknowledgesEntries || raisesMatchIndex)

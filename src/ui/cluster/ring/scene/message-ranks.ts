@@ -15,12 +15,15 @@ import { listUndelivered } from '../../selectors/messages.ts'
 /** The order in which messages get space for their labels, the lowest first. */
 export const MESSAGE_RANK = {
   subject: 0,
+  /** An answer to a vote request, or the TimeoutNow of a leadership transfer. */
   voteOrTransfer: 1,
   voteRequest: 2,
   client: 3,
   ordinary: 4,
   appendReply: 5,
+  /** On a cut link, or on the way to a crashed server. */
   undeliverable: 6,
+  /** A heartbeat or its acceptance, or any message that would distract from a lesson's subject. */
   routine: 7,
 } as const
 
@@ -33,7 +36,7 @@ export interface RankedMessage {
   readonly mayHaveLabel: boolean
 }
 
-/** With more messages than this in flight, only the subject's and those of an election are more than dots. */
+/** With more messages than this, only those that rank as `voteRequest` or better may have a label. */
 const HEAVY_LOAD_MESSAGES = 32
 
 /**
@@ -45,13 +48,14 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
   const { frame } = moment
   const flights = listUndelivered(frame)
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
+  // `told` holds the facts that the caption describes. A message's `cause` is the event that sent it.
   const captionEvents = new Set(subject.caption?.told.map(({ event }) => event))
   const comesFirst = ({ flight, rank }: RankedMessage) =>
     rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.cause))
   return flights
     .map((flight) => {
       if (isNamedBy(subject, flight, frame)) return { flight, rank: MESSAGE_RANK.subject, mayHaveLabel: true }
-      if (distractsFrom(subject, flight, frame))
+      if (distractsFromSubject(subject, flight, frame))
         return { flight, rank: MESSAGE_RANK.routine, mayHaveLabel: false }
       const rank = rankMessage(flight, frame)
       if (distractsFromCaption(flight, moment, subject)) return { flight, rank, mayHaveLabel: false }
@@ -70,8 +74,8 @@ function distractsFromCaption(
   { caption }: PictureSubject,
 ): boolean {
   const stage = moment.stages.find(isStageCurrent)
-  // During a commit, hide the label of the reply that it has just sent to the client. That reply gets the
-  // next caption.
+  // While the caption describes a commit, hide the label of the reply just sent to the client. The next
+  // caption describes that reply.
   if (stage?.kind === 'commit' && message.kind === 'ClientReply') return sentAt === moment.now
   // While playback has stopped partway through an event to show a change of role, only vote requests keep
   // their labels.
@@ -82,7 +86,7 @@ function distractsFromCaption(
   const wasSentByCaptionEvent = captionFacts.some(({ event }) => event === cause)
   if (wasSentByCaptionEvent) return false
 
-  // Of the other messages, only a refused AppendEntries distracts, unless the caption is about a repair.
+  // Outside a log repair, the only other message that distracts is the refusal of an AppendEntries.
   const isAboutRepair = stage !== undefined && isRepairStage(stage.kind)
   if (!isAboutRepair) return message.kind === 'AppendEntriesReply' && !message.success
   // In a repair, everything distracts but the next AppendEntries to the server that the caption describes.
@@ -96,7 +100,10 @@ function distractsFromCaption(
 export const wasJustSent = ({ cause }: InFlightMessage, frame: Frame): boolean =>
   cause === frame.eventCount - 1
 
-/** Whether the subject names this message, or is a server's decision to which this message is the new reply. */
+/**
+ * Whether the subject names this message. A subject that is one server's handling of a request (`exchange`)
+ * also names the reply that the server has just sent.
+ */
 function isNamedBy({ messages, exchange }: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
   const { name } = flight
   const isReply = name.from === exchange?.server && name.to === exchange.sender && wasJustSent(flight, frame)
@@ -108,15 +115,16 @@ const isReplyToFormerLeader = ({ message }: InFlightMessage, { servers }: Frame)
   message.kind === 'AppendEntriesReply' && servers[message.to - 1]?.role !== 'leader'
 
 /** Whether a message should be drawn as routine, so that it does not compete with a lesson's subject. */
-function distractsFrom(subject: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
+function distractsFromSubject(subject: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
   // When the subject is the outcome of a lesson's goal, these messages come too late to be part of it.
   if (subject.isOutcome && (wasJustSent(flight, frame) || isReplyToFormerLeader(flight, frame))) return true
+  // A subject that a lesson's author chose is exclusive: unrelated messages get no labels.
   return subject.isExclusive && !isPartOf(subject, flight)
 }
 
 /**
- * Whether a message has to do with the subject's servers, links or entries. Always false if the subject is
- * particular messages or one decision, since only what `isNamedBy` accepts belongs to such a subject.
+ * Whether a message has to do with the subject's servers, links or entries. Any reply to a client counts as
+ * having to do with the entries. Always false for a subject that names its messages (see `isNamedBy`).
  */
 function isPartOf(subject: PictureSubject, flight: InFlightMessage): boolean {
   const { servers, entries, links, messages, exchange } = subject

@@ -4,8 +4,10 @@
 // - its *plain shape*, the label without words, which may pass under other things and fades there
 // - a dot, if it has no labels
 //
-// The *subject* is what a lesson or the current caption wants the user to look at. The ring is *at rest* when
-// playback has stopped at a lesson's step or after ‹ or ›.
+// The ring is *at rest* when playback has stopped at a lesson's step or after ‹ or ›. A plain shape must then
+// cover nothing either, or it becomes a dot.
+//
+// The *subject* is what a lesson or the current caption wants the user to look at.
 
 import { least } from 'd3-array'
 import { isServer } from '#core/base/ids.ts'
@@ -51,11 +53,11 @@ export interface SceneMessage {
   readonly box: Box
   /** What it shows, or `null` if it is only a dot. */
   readonly label: Label | null
-  /** Whether it is a dot or the shortest form of its label. These may pass under other things. */
+  /** Whether it may pass under other things. That is true of a dot and, unless at rest, of a plain shape. */
   readonly isShape: boolean
   /** Whether it is the plain shape of a vote or a refusal, which passes over the labels of other messages. */
   readonly isRaised: boolean
-  /** Whether it is a heartbeat or a reply that changes nothing, and so is drawn faintly. */
+  /** Whether it is drawn faintly, because it changes nothing or would distract from the subject. */
   readonly isRoutine: boolean
   /** Below 1 while it emerges from the event that sent it. */
   readonly opacity: number
@@ -97,6 +99,7 @@ const CUT_SETBACK = 0.02
 const STRETCHES = 5
 /** At rest, the subject's message may be moved by these fractions of its path to fit, the smallest first. */
 const SHIFTS = [0, -0.15, 0.15, -0.3, 0.3, -0.5, 0.5]
+/** The opacity of a plain shape at its faintest. */
 const MIN_PROMINENCE = 0.15
 /** A plain shape is faintest once it is this deep under something else, as a share of its height. */
 const FULL_FADE_DEPTH = 0.4
@@ -147,8 +150,8 @@ const getLabels = memoizeByObject<
 >(listMessageLabels)
 
 /**
- * While the picture of the logs shows the repair of one follower's log, shrinks the replication messages of
- * the other followers to plain shapes.
+ * While the picture of the logs shows the repair of one follower's log, shrinks the messages that are not to
+ * or from that follower to plain shapes. Those that rank as high as a client's, such as votes, keep their words.
  */
 function focusOnRepair(
   messages: readonly LabeledMessage[],
@@ -187,8 +190,8 @@ function placeInOrder(
 }
 
 /**
- * Fades each plain shape that lies under something else: a label that stands still, the shape of a more
- * important message or, unless the shape is raised, another message's label.
+ * Fades each plain shape that lies under something else: a box taken in `space`, such as a server's label, the
+ * shape of a more important message or, unless the shape is raised, another message's label.
  */
 function fadeCoveredShapes(messages: readonly SceneMessage[], space: LabelSpace): SceneMessage[] {
   return messages.map((message, index) => {
@@ -204,7 +207,7 @@ function fadeCoveredShapes(messages: readonly SceneMessage[], space: LabelSpace)
   })
 }
 
-/** Fades a plain shape by how deep it is inside any of the `covering` boxes. */
+/** Returns a plain shape's opacity, which falls the deeper the shape is inside any of the `covering` boxes. */
 function getProminence(box: Box, covering: readonly Box[]): number {
   let depth = 0
   for (const other of covering) {
@@ -222,6 +225,7 @@ interface Mover {
   readonly flight: InFlightMessage
   readonly label: Label | null
   readonly size: Size
+  /** Its path, and the fractions of that path (`first` to `last`) between which it covers neither end. */
   readonly track: Track
   /** How far it is drawn ahead of its true position, as a fraction of its path. */
   readonly shift: number
@@ -255,7 +259,7 @@ class Traffic {
   }
 
   /**
-   * Adds a message to a picture that will not change, in which nothing may lie under anything else.
+   * Adds a message to a picture at rest. If none of its labels fits, not even the plain shape, it gets a dot.
    * @param mayShift Whether it may be moved along its path to get a longer label.
    */
   addAtRest(flight: InFlightMessage, labels: readonly Label[], mayShift: boolean): Placement {
@@ -341,6 +345,7 @@ class Traffic {
   }
 
   private getTrail(mover: Mover): SceneMessage['trail'] {
+    // Use the track of a dot, so that the ends of the trail do not depend on the size of the label.
     const { path, first, last, crossings, cutAt } = this.createMover(mover.flight, null).track
     const fraction = this.fractionAt(mover, this.moment.now)
     const end = mover.flight.lost === 'Cut' ? Math.max(fraction, cutAt - CUT_SETBACK) : last
@@ -397,7 +402,7 @@ export const listFrontMessages = (messages: readonly SceneMessage[]): SceneMessa
   ...messages.filter(({ isShape }) => !isShape),
 ]
 
-/** Returns the message drawn at a point, or the nearest one within `hitRadius` CSS pixels of its center. */
+/** Returns the message drawn at a point, or else the nearest one whose center is within `hitRadius` CSS pixels. */
 export function findMessageAtPoint(
   messages: readonly SceneMessage[],
   point: Point,

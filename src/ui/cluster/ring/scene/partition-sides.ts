@@ -43,8 +43,8 @@ export function placePartitionSides(frame: Frame, space: LabelSpace, hidesMajori
  */
 export function labelSide(frame: Frame, servers: readonly ServerId[], hidesMajority: boolean) {
   const countedSides = hidesMajority ? [] : listPartitionSides(frame)
-  // A side with cuts inside it is not among the counted ones, since it may have no quorum whatever its size.
-  // Sides do not overlap, so the first server identifies a side.
+  // A side that has enough voters but cut links between them is not among the counted ones, since it may
+  // still have no quorum. Sides do not overlap, so the first server identifies a side.
   const side: PartitionSide = countedSides.find((counted) => counted.servers[0] === servers[0]) ?? {
     servers,
     share: 'disputed',
@@ -67,8 +67,8 @@ function describeSide({ servers, share, voters }: PartitionSide, frame: Frame) {
   const counted = voters === null ? name : t('{share}: {running} of {total}', { share: name, ...voters })
   const accessibleName = t('{servers}. {share}', { servers: names, share: counted })
   const areAllRunning = servers.every((id) => frame.servers[id - 1]?.state === 'up')
-  // The short form says "No majority" for a side with crashed or paused servers. Without the count,
-  // "Minority" would seem wrong if that side is large.
+  // If some of a minority's servers are crashed or paused, the short form says "No majority". Without the
+  // count of running servers, "Minority" would seem wrong for a large side.
   const short = areAllRunning || share === 'majority' ? name : SHARE_LABELS.neither
   if (voters === null || voters.running === 0) return { accessibleName, texts: [short] }
   const long = areAllRunning

@@ -62,10 +62,11 @@ export interface RingOptions extends Size {
 }
 
 /** Builds the ring for a moment. */
-export function buildRingScene(playing: PlaybackMoment, options: RingOptions): RingScene {
+export function buildRingScene(actualMoment: PlaybackMoment, options: RingOptions): RingScene {
   const { width, height, minFontSize = MIN_FONT_SIZE_PX, chips = null } = options
   const pane = { width, height, minFontSize, chips }
-  const moment = options.reducedMotion || options.isAtRest ? { ...playing, transition: 1 } : playing
+  const skipsAnimation = options.reducedMotion || options.isAtRest
+  const moment = skipsAnimation ? { ...actualMoment, transition: 1 } : actualMoment
   const { frame, transition } = moment
   // Usually, the latest event has not changed the layout.
   const contents = getContents(frame)
@@ -73,7 +74,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
   const earlier = transition < 1 ? getContentsBefore(moment) : contents
   if (dequal(earlier, contents)) return buildInLayout(moment, layout, options)
 
-  // If it added servers, the others first move apart to make space.
+  // If the event added servers, the others first move apart to make space.
   const earlierLayout = getLayout(earlier, pane)
   if (earlier.servers < contents.servers) {
     const movingApart = interpolateRingLayout(
@@ -83,7 +84,7 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
     )
     return buildInLayout(moment, transition < MOVE_APART_SHARE ? movingApart : layout, options)
   }
-  // Otherwise, it changed a partition, and the servers glide from the old sides to the new ones.
+  // Otherwise, the event changed a partition, and the servers glide from the old sides to the new ones.
   const earlierFrame = { ...frame, cuts: listCutsBetween(earlier.sides) }
   return interpolateRingScenes(
     buildInLayout({ ...moment, frame: earlierFrame }, earlierLayout, options),
@@ -93,8 +94,9 @@ export function buildRingScene(playing: PlaybackMoment, options: RingOptions): R
 }
 
 /**
- * Builds the scene in a given layout. Labels get space in this order: the sides of a partition, tallies of
- * votes, the other statuses of servers, the cards of decisions, and messages.
+ * Builds the scene in a given layout. Labels get space in this order: the sides of a partition, the *statuses*
+ * (the labels beside servers and clients), the cards that explain servers' decisions, and messages. Among the
+ * statuses, those with a *tally*, a row of dots that counts toward a majority, come first.
  */
 function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: RingOptions): RingScene {
   const {
@@ -104,10 +106,12 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     reducedMotion = false,
   } = options
   const { showsLogs = false, showsClient = false, hidesMajority = false, chips = null } = options
-  // If a lesson points to a decision that has happened, everything unrelated is left out.
+  // A lesson's *evidence* is a decision that it says has happened. Once there is any, the subject becomes
+  // exclusive, which leaves out the labels that have nothing to do with it.
   const hasEvidence = findEvidence(moment, requestedSubject).length > 0
   const subject = hasEvidence ? { ...requestedSubject, isExclusive: true } : requestedSubject
 
+  // Work out what each server shows. The arrays are indexed by server ID − 1.
   const { frame, now } = moment
   const recent = listMarkedFacts(moment, options.isScriptedTimeout, requestedSubject.caption?.start)
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
@@ -116,6 +120,7 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
   const countedFacts = listFactsToCount(recent, requestedSubject, frame)
   const counts = frame.servers.map((server) => getShownCount(server, frame.settings, countedFacts))
 
+  // Hand out the space, first to what stands still, then to the cards and last to the messages.
   const still = placeStillParts(frame, {
     layout,
     chips,
@@ -189,7 +194,7 @@ function listFactsToCount(
   return firstEvent === undefined ? recent : recent.filter(({ event }) => event >= firstEvent)
 }
 
-/** Makes everything that is fading in or out opaque. A crown that has faded out completely is removed. */
+/** Makes the labels and marks that are fading in or out opaque. A crown that has faded out completely is removed. */
 function removeFades(scene: RingScene): RingScene {
   const opaque = <Mark>(mark: Mark): Mark => ({ ...mark, opacity: 1 })
   return {
@@ -286,7 +291,8 @@ const getContents = memoizeByObject(
 
 /**
  * Returns the contents before the latest event, which differ if that event added a server or changed a
- * partition. Adding a server to a cluster with sites is not animated, so that returns the current contents.
+ * partition. In a cluster with sites (data centers), the servers do not move apart gradually for a new one,
+ * so the current contents are returned for that event.
  */
 function getContentsBefore({ frame, facts, factCount }: PlaybackMoment): Required<RingContents> {
   const contents = getContents(frame)

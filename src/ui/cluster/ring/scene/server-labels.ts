@@ -19,7 +19,7 @@ export interface ServerLabelSource {
   readonly countedBy: readonly ServerId[]
   /** Which round of replication the leader is in while it brings new servers up to date (Thesis §4.2.1). */
   readonly round: number
-  /** The candidate that this server voted for, or `null` unless that election is still undecided. */
+  /** The candidate that this server voted for, while that election is undecided. Otherwise `null`. */
   readonly vote: ServerId | null
 }
 

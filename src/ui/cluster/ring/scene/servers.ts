@@ -50,8 +50,8 @@ function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['ser
   const candidate = servers[votedFor - 1]
   const isCampaigning =
     candidate?.role === 'candidate' && candidate.state !== 'down' && candidate.currentTerm === currentTerm
-  // Skip this test for a run recorded from another Raft implementation, where `unknown` is set. Such a run
-  // does not show who knows of a leader, so a term whose leader is gone would seem undecided.
+  // A run recorded from another Raft implementation, where `unknown` is set, does not show who knows of a
+  // leader. A term whose leader is gone would seem undecided there, so only `isCampaigning` applies.
   const isUndecided =
     voter.unknown === undefined && !servers.some((server) => knowsOfLeader(server, currentTerm))
   return isCampaigning || isUndecided ? votedFor : null
@@ -93,7 +93,7 @@ function layOutDiscText(
   const nameSize = clamp(DISC_TEXT.nameSize * radius, minFontSize, fittingSize)
   const detailSize = Math.max(minFontSize, DISC_TEXT.detailSize * radius)
   const height = DISC_LINE_EM.height * (nameSize + detailSize) + DISC_LINE_EM.gap * detailSize
-  // The disc is narrower at the baseline of the second line than in its middle.
+  // The second line must fit the disc's width at the bottom of the text, which is less than its diameter.
   const chord = Math.sqrt(4 * radius ** 2 - height ** 2)
   const detail = details.find((text) => estimateLabelWidth(text, detailSize) < chord)
   if (detail === undefined || height > DISC_TEXT.maxHeight * radius)
@@ -117,6 +117,7 @@ export function listTimers(server: ServerViewModel, settings: Settings, now: num
   const { electionSetAt, electionDue, clockRate, leaderState, writing } = server
   if (server.state === 'down') return []
   const minElectionTimeout = (settings.electionTimeoutMin * MICROS_PER_MS) / clockRate
+  /** Returns a list with the timer if it is running, and otherwise an empty list. */
   const timer = (
     kind: SceneTimer['kind'],
     due: number | null | undefined,

@@ -48,6 +48,7 @@ export function getShownCount(
   recent: readonly RecentFact[],
 ): ShownCount {
   if (server.state === 'down' || server.role === 'follower') return { count: null, opacity: 1 }
+  // Keep the partitions and this server's own facts. Only the facts that a server reports have a `rule`.
   const relevantFacts = recent.filter(
     ({ fact }) => fact.kind === 'Partitioned' || ('rule' in fact && fact.server === server.id),
   )
@@ -59,7 +60,8 @@ export function getShownCount(
 }
 
 function showCandidateCount(candidate: ServerViewModel, facts: readonly RecentFact[]): ShownAnswers {
-  if (candidate.unknown !== undefined) return NO_ANSWERS
+  const isRecordedElsewhere = candidate.unknown !== undefined
+  if (isRecordedElsewhere) return NO_ANSWERS
   const start = facts.find(({ fact }) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
   const opacity = start === undefined ? 1 : smoothstep(start.transition / VOTES_FADE_IN_SHARE)
   return { answers: collectVotes(candidate), opacity }
@@ -75,12 +77,14 @@ function showLeaderCount({ id, leaderState }: ServerViewModel, facts: readonly R
       ? showWonCount(facts)
       : { answers: { of: 'confirmations', granted: [id, ...oldestRead.confirmedBy] }, opacity: 1 }
 
-  // A read that starts behind another one changes nothing on screen, since the older one is still shown.
+  // If playback is animating a fact that replaces the won count, fade from that count to the current one. A
+  // read that starts behind another one replaces nothing, since the older read is still shown.
   const replacesCount = ({ fact }: RecentFact) =>
     oldestRead === undefined ? hidesWonCount(fact) : fact.kind === 'ReadStarted' && reads.length === 1
   const change = facts.find((item) => item.transition < 1 && replacesCount(item))
   if (change === undefined) return current
-  const previous = showWonCount(facts.filter(({ transition }) => transition === 1))
+  const factsBeforeChange = facts.filter(({ transition }) => transition === 1)
+  const previous = showWonCount(factsBeforeChange)
   return fadeBetween(previous, current, change)
 }
 

@@ -16,7 +16,7 @@ import { listServerStatusLabels, type ServerLabelSource } from './server-labels.
 interface StatusSource extends ServerLabelSource {
   readonly count: ServerCount | null
   readonly hasLease: boolean
-  /** The candidate that it voted for, while that election is open or it has yet to hear from the winner. */
+  /** The result of `findOpenVote`. */
   readonly openVote: ServerId | null
   /** Whether to show the end of the log, because no other view does. */
   readonly showsLog: boolean
@@ -37,6 +37,7 @@ export function findOpenVote({ server, vote }: ServerLabelSource, { servers }: F
   return hasCandidateWon ? votedFor : vote
 }
 
+/** The most rows below the heading, each with a note such as "paused". */
 const MAX_NOTES = 2
 
 /** Returns a server's status from its longest form to its shortest. */
@@ -66,7 +67,7 @@ const PITCH_EM = { large: 1.45, small: 1.05, upright: 0.8, tiny: 0.75 } as const
 const MAX_SHORT_TALLY_VOTERS = 5
 const LONG_TALLY_SCALE = 0.75
 
-/** Returns the forms of a status that has a tally, from the largest to the smallest. */
+/** Returns the forms of a status that has a tally, from the largest to the smallest. Only the largest has `details`. */
 function listCountVariants(
   server: ServerViewModel,
   count: ServerCount,
@@ -98,8 +99,8 @@ function listTallyRows({ tallies }: ServerCount, pitchEm: number): Rows {
 }
 
 /**
- * A long tally may stand upright, to fit between its server and the edge of the ring's pane instead of across
- * links.
+ * Returns an upright form if the count is a single long tally. That form can fit between its server and the
+ * edge of the ring's pane, where a horizontal one would lie across links.
  */
 function listUprightTally({ tallies: [tally, secondTally] }: ServerCount): Rows[] {
   if (tally === undefined || tally.voters <= MAX_SHORT_TALLY_VOTERS || secondTally !== undefined) return []
