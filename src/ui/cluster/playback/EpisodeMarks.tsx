@@ -32,7 +32,7 @@ interface Props {
   readonly onReplay: (mark: EpisodeMark) => void
 }
 
-/** The episodes of a run, as buttons that replay them. They are one tab stop, with the arrow keys moving between them. */
+/** The episodes of a run, as buttons that replay them. They are one tab stop, and the arrow keys move among them. */
 export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width, onReplay }: Props) {
   const { player } = useRun()
   const row = useRef<HTMLDivElement>(null)

@@ -23,7 +23,8 @@ const NARROW_BAR_WIDTH_PX = 680
 
 /**
  * One row of playback controls: ‹, Play, ›, the clock if `hasClock`, the speed, the seek bar, and Undo and Redo once
- * there are edits. An open debugger adds the jump menu. `children` end the row.
+ * there are edits. An open debugger adds a menu of places to jump to, and so do edits on a narrow bar, where that menu
+ * holds Undo and Redo. `children` end the row.
  */
 export function PlaybackBar({
   hasClock,
@@ -114,7 +115,7 @@ function SpeedMenu() {
 
 /**
  * The menu that jumps to an election, a commit or an intervention (a user's action, such as a crash). In a recorded
- * trace, the items for interventions are labeled as crashes. On a narrow bar, the menu also holds Undo and Redo.
+ * trace, the items for interventions are labeled as crashes.
  */
 function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
   const run = useRun()

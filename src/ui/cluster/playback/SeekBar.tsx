@@ -54,8 +54,10 @@ function ScaledSeekBar({ episodes, onSeek, onReplay }: Props & { readonly episod
   const slider = useRef<HTMLDivElement>(null)
   const { width } = useElementSize(bar, { width: 0 })
   const [isPointedAt, setPointedAt] = useState(false)
+  // Keep the scale while the pointer is over the bar, so that nothing moves out from under it.
   const spanMs = useSpan({ isFrozen: isPointedAt })
   const upcoming = useUpcomingInterventions()
+  // The playhead moves by a CSS variable, without a render.
   useEffect(
     () =>
       onThrottledTick(run, (now) => {
@@ -80,10 +82,10 @@ function ScaledSeekBar({ episodes, onSeek, onReplay }: Props & { readonly episod
       <div
         className="seek-bar-slider"
         ref={slider}
-        // A presenter's clicker sends the Page keys, which must still advance the presentation.
-        {...timeSliderProps(
-          (event) => event.key.startsWith('Page') || handleTimeSliderKey(run, event, prefersSingleEvents),
-        )}
+        {...timeSliderProps((event) => {
+          // Ignore the Page keys: a presenter's clicker sends them, and they must still advance the presentation.
+          if (!event.key.startsWith('Page')) handleTimeSliderKey(run, event, prefersSingleEvents)
+        })}
       >
         <Terms spanMs={spanMs} width={width} />
       </div>
@@ -108,7 +110,7 @@ function useUpcomingInterventions(): readonly ScriptItem[] {
   )
   const isWithheld = isLesson || run.player.isFollowing()
   const script = useThrottledRunState(({ scenario }) => scenario.script)
-  // `null` while the state on screen does not yet reflect the latest edit of the script.
+  // How many of the script's items have run, or `null` while the state on screen predates the latest edit.
   const doneCount = useThrottledRunState(({ frame }) =>
     frame !== null && run.isCurrentFrame(frame) ? frame.scriptDone : null,
   )
@@ -148,8 +150,8 @@ function getKnownViewingTime(run: Run): number {
   const { player, records } = run
   const { lesson, opened } = getLessonStore(run).getState()
   const stepTimes = lesson.steps.flatMap(({ scene, at }) => (isSameScene(scene, opened?.scene) ? at : []))
-  const at = Math.max(records.knownTo, ...stepTimes)
-  return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf({ at }))
+  const latestTime = Math.max(records.knownTo, ...stepTimes)
+  return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf({ at: latestTime }))
 }
 
 /**

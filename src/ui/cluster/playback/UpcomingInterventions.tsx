@@ -10,7 +10,7 @@ import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { layOutUpcomingMarks } from './seek-bar-layout.ts'
 
-/** How far ahead of the playhead to simulate. Playback has to wait meanwhile, so a long script is cut short. */
+/** How far ahead of the playhead to simulate. There is a limit because playback has to wait meanwhile. */
 const MAX_LOOKAHEAD_MICROS = 10_000_000
 
 interface Props {
@@ -55,8 +55,8 @@ export function UpcomingInterventions({ items, spanMs, width }: Props) {
 }
 
 /**
- * Simulates up to the last intervention. Time that has not been simulated counts as idle and takes little viewing time,
- * so the marks would otherwise be drawn too early.
+ * Simulates ahead toward the last intervention. Time that has not been simulated counts as idle and takes little
+ * viewing time, so the marks would otherwise be drawn too far to the left.
  */
 function useSimulateAhead(): void {
   const run = useRun()

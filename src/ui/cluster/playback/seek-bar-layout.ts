@@ -5,18 +5,20 @@
 import type { Episode } from '#analysis/episodes/episode.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 
-/** The viewing time that the bar covers at first. A short run fits without changing the scale. */
+/** The bar's *span* is the viewing time that it covers. A short run fits in this one without changing the scale. */
 const MIN_SPAN_MS = 60_000
 /** How much of the bar a long run fills. */
 const MAX_FILL = 0.94
 /** While the span grows gradually, it may fall short of what the run needs by at most this factor. */
 const MAX_SCALE_LAG = 1.5
-/** The smallest and, during playback, the largest factor by which the span grows in one update. */
-const GROWTH_FACTOR = { min: 1.002, max: 1.04 } as const
+/** The span stays as it is until it needs to grow by at least this factor. */
+const MIN_GROWTH = 1.002
+/** The factor by which a gradually growing span grows in one update. */
+const EASED_GROWTH = 1.04
 
 /**
  * Returns the viewing time that the seek bar should cover next, in milliseconds. Once a run fills the bar, the scale
- * follows it in increments too small to see. It shrinks only when most of the run has been discarded.
+ * follows it in increments too small to see. The span shrinks only when most of the run has been discarded.
  * @param spanMs The viewing time that the bar covers now.
  * @param goal.knownMs The viewing time of the run so far.
  * @param goal.isEased Whether to approach a distant scale over several calls.
@@ -27,10 +29,10 @@ export function fitSeekBarSpan(
 ): number {
   const needed = Math.max(MIN_SPAN_MS, goal.knownMs / MAX_FILL)
   if (needed < spanMs / 2) return needed
-  if (needed < spanMs * GROWTH_FACTOR.min) return spanMs
+  if (needed < spanMs * MIN_GROWTH) return spanMs
   if (!goal.isEased) return needed
-  // A long seek makes the run grow faster than the gradual change, so the lag is limited too.
-  const easedSpanMs = Math.max(spanMs * GROWTH_FACTOR.max, needed / MAX_SCALE_LAG)
+  // During a long seek, the run outgrows `EASED_GROWTH`, so the span also grows enough to stay within `MAX_SCALE_LAG`.
+  const easedSpanMs = Math.max(spanMs * EASED_GROWTH, needed / MAX_SCALE_LAG)
   return Math.min(needed, easedSpanMs)
 }
 
@@ -70,7 +72,7 @@ const IMPORTANCE: Readonly<Record<Episode['kind'], number>> = {
 
 /**
  * Arranges episodes, which are ordered by their start, in one row of marks that do not overlap and are at least
- * `minWidth` pixels wide. A mark ends where the next one starts. Crowded episodes share a mark.
+ * `minWidth` pixels wide. A mark is cut short where the next one starts. Crowded episodes share a mark.
  */
 export function layOutEpisodeMarks(
   episodes: readonly PlacedEpisode[],
@@ -106,13 +108,14 @@ function shouldShareMark(
   { left, minWidth }: { readonly left: number; readonly minWidth: number },
 ): boolean {
   const displacement = left - placed.left
-  // An episode of another kind gets its own mark even if that must move right by up to its own width.
+  // An episode of another kind gets its own mark, even if the mark must move right by up to `minWidth`.
   if (last.episode.kind !== placed.episode.kind) return displacement > minWidth
   // Overlapping episodes of one kind, such as a steady stream of commands, keep extending a shared mark.
   const continuesSeries = last.count > 1 && placed.left <= last.right
   return displacement > 0 || continuesSeries
 }
 
+/** Widens a mark to make space for its name, but not beyond `maxRight`. */
 function widenForName(mark: EpisodeMark, minWidth: number, maxRight: number): EpisodeMark {
   const wantedRight = mark.left + NAMED_MARK_ASPECT_RATIO * minWidth
   return { ...mark, right: Math.max(mark.right, Math.min(wantedRight, maxRight)) }

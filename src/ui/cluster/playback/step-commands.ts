@@ -15,14 +15,12 @@ export function getStepCommand(direction: 1 | -1, isByEvent: boolean): UiCommand
   return direction === 1 ? 'time.stepForward' : 'time.stepBack'
 }
 
-/**
- * Whether single events are the default, because the view shows the Raft rules or the user's code that each event runs.
- */
+/** Whether single events are the default, because the view shows the Raft rules or user code that each event runs. */
 export function usePrefersSingleEvents(): boolean {
   const run = useRun()
-  const isPaneOpen = useStore(getDebuggerStore(run), ({ tab }) => tab !== null)
+  const isDebuggerPaneOpen = useStore(getDebuggerStore(run), ({ tab }) => tab !== null)
   // Only the simulator and the trace viewer provide this context. Elsewhere it is `null`.
-  return useContext(DebuggerOpenContext) ?? (isPaneOpen || run.hasProgram)
+  return useContext(DebuggerOpenContext) ?? (isDebuggerPaneOpen || run.hasProgram)
 }
 
 /** The swapped key bindings, which a view installs while single events are the default. */

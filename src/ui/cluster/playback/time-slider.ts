@@ -1,4 +1,4 @@
-// The keyboard handling and ARIA attributes that make the seek bar and the timeline sliders for simulated time.
+// The seek bar and the timeline are both sliders for simulated time. They share these keys and ARIA attributes.
 
 import type { KeyboardEvent } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -32,7 +32,7 @@ export function updateSliderAriaTime(run: Run, slider: HTMLElement, now: number)
   return true
 }
 
-/** Handles the arrow, Page, Home and End keys of a slider for simulated time. Returns whether the key was one of them. */
+/** Handles the arrow, Page, Home and End keys of a slider for simulated time. Returns whether it handled the key. */
 export function handleTimeSliderKey(run: Run, event: KeyboardEvent, prefersSingleEvents: boolean): boolean {
   if (event.altKey || event.ctrlKey || event.metaKey) return false
   // Shift swaps moving by a single event with moving from caption to caption.

@@ -1,7 +1,6 @@
 // Connects the *ring*, which is the diagram of servers and messages, to the current run. In each animation frame, it
 // builds a *scene* (the shapes to draw) from the state of playback, and adds the user's selection and the highlights.
-// The *subject* is the servers, links and messages to emphasize, such as those that the caption describes. A *step* is
-// one page of a lesson.
+// The *subject* is the servers, links and messages to emphasize, such as those that the caption describes.
 
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
@@ -68,8 +67,9 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
   const canPickSites = !isLesson && sideBySide?.isEditable !== false
   const interaction = useRingInteraction(subject, isLesson, canPickSites)
   const question = useCurrentStep()?.question
-  const isAtStep = useIsAtStep()
+  const isAtLessonStep = useIsAtStep()
   const isEdited = useRunState(({ undoable }) => undoable.length > 0)
+  // A *rest* is a position at which the ‹ and › buttons stop.
   const isAtRest = useIsAtRest()
   const lessonState = useLessonState((state) => state)
   const selectedServers = selection?.kind === 'server' ? [selection.server] : []
@@ -113,7 +113,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
   }
   return (
     <AnimatedRing
-      glides={isEdited && !isAtStep && !reducedMotion}
+      glides={isEdited && !isAtLessonStep && !reducedMotion}
       options={sceneOptions}
       sceneRef={sceneRef}
       draw={draw}
@@ -123,8 +123,8 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
 
 interface AnimatedRingProps {
   /**
-   * Whether servers glide to their sides of a partition even while playback is paused. At a lesson's step they do not,
-   * because exports copy that picture at once.
+   * Whether servers glide to their sides of a partition even while playback is paused. On a page of a lesson they do
+   * not, because an export copies that picture without waiting.
    */
   readonly glides: boolean
   readonly options: RingOptions
@@ -153,28 +153,29 @@ export function useRingInteraction(
   canPickSites: boolean,
 ): RingInteraction {
   const run = useRun()
-  const { serverCount, selection, selectedSite, groups } = useRunState(
+  const { serverCount, selection, selectedSite, draftGroups } = useRunState(
     useShallow((state) => ({
       serverCount: state.frame?.servers.length ?? 0,
       selection: state.selection,
       selectedSite: state.selection === null ? state.selectedSite : null,
-      groups: state.draftPartition,
+      draftGroups: state.draftPartition,
     })),
   )
   const answerServers = useLessonState((state) =>
     isServerChoiceQuestion(state) ? state.chosenAnswers : NO_SERVERS,
   )
   return useMemo(() => {
-    // Once a lesson's goal is reached, the subject names too many servers to highlight them.
+    // The outcome of a lesson's goal involves too many servers to highlight them.
     const highlighted: readonly number[] = subject.isOutcome ? [] : subject.servers
     const lookOfOthers = highlighted.length === 0 ? 'plain' : 'dimmed'
     return {
       emphasis: Array.from({ length: serverCount }, (_, i) => {
         const id = i + 1
+        const draftGroup = draftGroups[i]
         return {
           isSelected: (selection?.kind === 'server' && selection.server === id) || answerServers.includes(id),
           highlight: highlighted.includes(id) ? 'highlighted' : lookOfOthers,
-          group: groups[i] === undefined ? null : GROUP_LETTERS.charAt(groups[i]),
+          group: draftGroup === undefined ? null : GROUP_LETTERS.charAt(draftGroup),
         }
       }),
       selectedSite,
@@ -187,7 +188,7 @@ export function useRingInteraction(
       onPickClient: () => openAndScrollToStateTab('clients'),
       onPickSite: canPickSites ? (site) => applyRingToolToSite(run, site) : undefined,
     }
-  }, [run, subject, isLesson, canPickSites, serverCount, selection, selectedSite, groups, answerServers])
+  }, [run, subject, isLesson, canPickSites, serverCount, selection, selectedSite, draftGroups, answerServers])
 }
 
 /** Whether clicking a server answers a quiz question. */

@@ -49,8 +49,8 @@ function describeFaults({ keys, settings, link }: NetworkFaults): string {
 }
 
 /**
- * Opens the settings dialog at the first fault rate. If only one link is faulty, opens the details of its sending
- * server instead, which is where a link's rates are shown.
+ * Opens the settings dialog at the first fault rate that is above zero. If the faults are those of a link rather than
+ * of the whole network, opens the details of the link's sender instead, which is where a link's rates are shown.
  */
 function showSetting(run: Run): void {
   const faults = findNetworkFaults(run.state.getState().frame)

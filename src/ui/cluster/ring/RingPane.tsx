@@ -31,7 +31,7 @@ import './seek-progress.css'
 interface Props {
   /** Whether the ring is in a lesson, where clicking a server answers a quiz question. */
   readonly isLesson?: boolean
-  /** Lists the context menu's items where the run cannot be edited freely, as in a lesson. By default, there are none. */
+  /** Lists the context menu's items where the run cannot be edited freely, as in a lesson. The default is none. */
   readonly listAllowedMenuItems?: ListMenuItems
   /** Draws the end of each server's log beside it. Set this where the logs are not shown next to the ring. */
   readonly showsLogs?: boolean
@@ -154,12 +154,12 @@ function SeekProgressOverlay() {
       setLong(false)
     }
   }, [isSeeking])
-  return isSeeking && isLong ? <Progress /> : null
+  return isSeeking && isLong ? <SeekProgress /> : null
 }
 
-function Progress() {
+function SeekProgress() {
   const run = useRun()
-  const text = useRunState(({ seekProgress }) => progressText(run.player.seekTarget, seekProgress))
+  const text = useRunState(({ seekProgress }) => formatProgress(run.player.seekTarget, seekProgress))
   return (
     <div className="simulating">
       <p>
@@ -173,7 +173,7 @@ function Progress() {
 }
 
 /** Describes how far a seek has come, in the unit of its target: events or simulated seconds. */
-function progressText(target: RunPosition | null, reached: RunState['seekProgress']): string {
+function formatProgress(target: RunPosition | null, reached: RunState['seekProgress']): string {
   if (target === null || reached === null) return ''
   if (target.kind === 'events')
     return t('{done} of {total} events', {

@@ -8,9 +8,9 @@ import { areServersMoving, type RingScene } from './scene/shapes.ts'
 
 /**
  * Makes the servers glide to their new positions when the user partitions or heals the network while playback is
- * paused. Playback normally animates that move, so here it is animated in real time instead.
+ * paused. That move is normally animated as part of playback, so in a paused run the servers would jump.
  * @param scene The shapes of the cluster diagram, or `null` while the run loads.
- * @param now The scene's simulated time in µs. A seek to another time is shown at once.
+ * @param now The scene's simulated time in µs. No glide starts when this changes, as it does in a seek.
  * @returns The scene to draw in place of `scene`.
  */
 export function useGlidingSides(

@@ -10,7 +10,7 @@ import type { SceneMessage } from '../scene/messages.ts'
 
 /** The gap between a highlighted link and the disc of the server at each end. */
 const LINK_GAP_PX = 4
-/** The gap between a message and its outline. A shape is a dot or the shortest form of a label. */
+/** The gap between a message and its outline. `shape` is for a message reduced to a dot or a bare symbol. */
 const OUTLINE_GAP_PX = { shape: 5, label: 3 } as const
 const MAX_CORNER_RADIUS_PX = 14
 
@@ -21,7 +21,7 @@ interface Props {
   readonly kind: 'step' | 'selected' | 'hovered'
 }
 
-/** Emphasizes the link between two servers, with dashes if it is cut. Draws nothing if either server is not on the ring. */
+/** Emphasizes the link between two servers, with dashes if it is cut. Draws nothing if either server does not exist. */
 export function LinkHighlight({ layout, link, kind }: Props) {
   const isCut = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link) !== 'none')
   const [from, to] = link.map((id) => layout.servers[id - 1])

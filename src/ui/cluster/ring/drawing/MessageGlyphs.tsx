@@ -27,24 +27,13 @@ interface Props {
   readonly layout: RingLayout
 }
 
-/** Draws messages, the first on top. The dots share two SVG paths, so that hundreds of them stay cheap. */
+/** Draws messages: those without a label as dots, and the labeled ones over them, with the first on top. */
 export function MessageGlyphs({ messages, layout: { fontSize, minFontSize } }: Props) {
   const dots = messages.filter(({ label }) => label === null)
   return (
     <g className="ring-messages" {...DECORATIVE}>
-      {[true, false].map((isRoutine) => {
-        // A very short line with round caps is drawn as a dot.
-        const d = dots
-          .filter((dot) => dot.isRoutine === isRoutine)
-          .map(({ box }) => `M${formatPoint(centerOf(box))}h.01`)
-          .join('')
-        const className = isRoutine ? 'ring-dots routine' : 'ring-dots'
-        return (
-          d !== '' && (
-            <path key={className} className={className} d={d} strokeWidth={DOT_DIAMETER_EM * fontSize} />
-          )
-        )
-      })}
+      <Dots className="ring-dots routine" dots={dots.filter((dot) => dot.isRoutine)} fontSize={fontSize} />
+      <Dots className="ring-dots" dots={dots.filter((dot) => !dot.isRoutine)} fontSize={fontSize} />
       {messages.toReversed().map(
         ({ flight, label, box, opacity, prominence }) =>
           label !== null && (
@@ -60,6 +49,19 @@ export function MessageGlyphs({ messages, layout: { fontSize, minFontSize } }: P
       )}
     </g>
   )
+}
+
+interface DotsProps {
+  readonly className: string
+  readonly dots: readonly SceneMessage[]
+  readonly fontSize: number
+}
+
+/** Draws dots as one SVG path, so that hundreds of them stay cheap. Each is a very short line with round caps. */
+function Dots({ className, dots, fontSize }: DotsProps) {
+  if (dots.length === 0) return null
+  const d = dots.map(({ box }) => `M${formatPoint(centerOf(box))}h.01`).join('')
+  return <path className={className} d={d} strokeWidth={DOT_DIAMETER_EM * fontSize} />
 }
 
 interface TrailsProps {
@@ -90,10 +92,10 @@ export function MessageTrails({ messages, hasArrows, fontSize }: TrailsProps) {
   )
 }
 
-/** A trail takes the color of the entry or the outcome that its message carries. */
+/** A trail takes its label's own color, or else that of the log entry or the outcome with which the label starts. */
 function getTrailColor(label: Label): string {
-  const part = label.rows[0]?.[0]
   if (label.color !== undefined) return getLabelColor(label)
+  const part = label.rows[0]?.[0]
   if (part?.kind === 'entry' || part?.kind === 'tile') return getLabelColor({ color: part.term })
   if (part?.kind === 'pill' && part.tone !== 'plain') return getLabelColor({ color: part.tone })
   return getLabelColor(label)

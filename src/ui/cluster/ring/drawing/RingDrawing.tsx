@@ -44,7 +44,7 @@ interface Props {
 export function RingDrawing({ scene, interaction, underlay, children }: Props) {
   const { layout, servers, messages, regionOpacity } = scene
   const selectedSite = interaction?.selectedSite ?? null
-  // Messages that are reduced to a plain shape pass under the labels, unless they are raised, as votes are.
+  // A message that is reduced to a dot or a bare symbol passes under the labels. Votes and refusals pass over them.
   const backMessages = messages.filter(({ isShape, isRaised }) => isShape && !isRaised)
   return (
     <svg className="ring-svg" width={layout.width} height={layout.height}>
@@ -116,14 +116,20 @@ function Labels({ scene }: { readonly scene: RingScene }) {
       ))}
       <g className="ring-notes" {...DECORATIVE}>
         {servers.map(({ disc, status, statusOpacity }) => (
-          <ServerStatus key={disc.id} {...{ disc, status, statusOpacity, layout }} />
+          <ServerStatus
+            key={disc.id}
+            disc={disc}
+            status={status}
+            statusOpacity={statusOpacity}
+            layout={layout}
+          />
         ))}
         {clients.map(({ id, status }) => (
           <PlacedLabelGlyph key={id} placed={status} layout={layout} />
         ))}
         {decisions.map((decision) => (
           <g key={decision.server} className="ring-decision" opacity={decision.opacity}>
-            <DecisionPointer
+            <DecisionTail
               layout={layout}
               server={decision.server}
               color={getLabelColor(decision.label)}
@@ -152,7 +158,7 @@ const ServerStatus = memo(function ServerStatus({ disc, status, statusOpacity, l
   )
 })
 
-interface PointerProps extends Box {
+interface TailProps extends Box {
   readonly layout: RingLayout
   readonly server: number
   readonly color: string
@@ -161,8 +167,8 @@ interface PointerProps extends Box {
 /** How far inside its card the base of a tail lies, and half the base's width as a share of that distance. */
 const TAIL = { insetEm: 0.8, halfWidthShare: 0.7 } as const
 
-/** Joins a decision's card, whose box is given, to its server with the triangular tail of a speech bubble. */
-const DecisionPointer = memo(function DecisionPointer({ layout, server, color, ...box }: PointerProps) {
+/** Joins the card in `box` to its server with a triangle, like the tail of a speech bubble. */
+const DecisionTail = memo(function DecisionTail({ layout, server, color, ...box }: TailProps) {
   const center = getNodePosition(layout, server)
   const inset = Math.min(TAIL.insetEm * layout.fontSize, box.height / 2)
   // The point nearest to the server that is `inset` inside the card.

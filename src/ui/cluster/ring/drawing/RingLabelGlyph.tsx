@@ -92,8 +92,9 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
       return <LabelGlyph text={part.text} tone={part.tone} fontSize={fontSize} color={color} />
     }
     case 'entry': {
-      const smallest = part.label === '' ? fontSize : Math.max(minFontSize, MIN_ENTRY_TEXT_EM * fontSize)
-      return <EntryGlyph {...part} width={width} height={height} minFontSize={smallest} />
+      // An entry without a command shows only its term, which does not shrink.
+      const minSize = part.label === '' ? fontSize : Math.max(minFontSize, MIN_ENTRY_TEXT_EM * fontSize)
+      return <EntryGlyph {...part} width={width} height={height} minFontSize={minSize} />
     }
     case 'tile':
       // A tile shows only its term's color. No text fits at an infinite minimum size.

@@ -68,6 +68,7 @@ export const ServerGlyph = memo(function ServerGlyph({
   )
 }, dequal)
 
+/** The badge's offset from the disc's center, and its size, which grows with the diagram's text. */
 const GROUP_BADGE = {
   offsetRadii: 0.9,
   minRadiusPx: 12,
@@ -77,15 +78,8 @@ const GROUP_BADGE = {
 } as const
 
 /** Draws the letter of a server's partition group at the top right of its disc, which has the given `radius`. */
-function GroupBadge({
-  letter,
-  radius,
-  minFontSize,
-}: {
-  letter: string
-  radius: number
-  minFontSize: number
-}) {
+function GroupBadge(props: { letter: string; radius: number; minFontSize: number }) {
+  const { letter, radius, minFontSize } = props
   const offset = GROUP_BADGE.offsetRadii * radius
   const fontSize = Math.max(GROUP_BADGE.minFontSizePx, minFontSize)
   return (
@@ -98,7 +92,7 @@ function GroupBadge({
   )
 }
 
-/** The circles around a disc: the area that takes clicks, and the halo that marks selection or a violation. */
+/** The circles around a disc: the area that takes clicks, and the halo for a selection or a safety violation. */
 const AROUND_DISC = { hitAreaRadii: 1.15, haloRadii: 1.1, extraPx: 3 } as const
 /** A learner (a non-voting server) is a rounded square. Its sizes are in radii of the usual disc. */
 const LEARNER_RADII = { halfSide: 0.9, corner: 0.38 } as const
@@ -135,7 +129,10 @@ const Disc = memo(function Disc(props: { disc: ServerDisc; radius: number; isSel
   )
 }, dequal)
 
-/** Each timer's arc: how far it is from the edge of the disc, and its line width, in glyph units. */
+/**
+ * The arcs of the election timer, a leader's lease and its CheckQuorum timer, in glyph units. `offset` is how far
+ * outside the edge of the disc an arc lies, and `width` is that of its line.
+ */
 const TIMER_ARCS = {
   election: { offset: 0, width: 7 },
   lease: { offset: -1, width: 7 },

@@ -105,7 +105,7 @@ function outlineServers(layout: RingLayout, servers: readonly number[], margin: 
   return `M${x} ${y}${edges.map(({ start, end }) => `${arcTo(start)}L${end.x} ${end.y}`).join('')}z`
 }
 
-/** A tag's height and baseline, and how far above its server's center it is: the greater of the two distances. */
+/** A tag's dimensions. It lies above its server's center by `raiseRadii` or `raiseEm`, whichever is more. */
 const TAG = { heightEm: 1.3, baselineEm: 0.35, raiseRadii: 0.95, raiseEm: 1.9 } as const
 
 /** A label on the upper edge of a server's disc, below any crown. */
@@ -113,13 +113,11 @@ function ServerTag({ layout, server, text }: { layout: RingLayout; server: numbe
   if (server > layout.servers.length) return null
   const { fontSize, radius } = layout
   const { x, y } = getNodePosition(layout, server)
-  const [width, height] = [estimateLabelWidth(text, fontSize) + fontSize, TAG.heightEm * fontSize]
+  const width = estimateLabelWidth(text, fontSize) + fontSize
+  const height = TAG.heightEm * fontSize
+  const raise = Math.max(TAG.raiseRadii * radius, TAG.raiseEm * fontSize)
   return (
-    <g
-      className="server-tag"
-      transform={formatSvgTransform({ x, y: y - Math.max(TAG.raiseRadii * radius, TAG.raiseEm * fontSize) })}
-      {...DECORATIVE}
-    >
+    <g className="server-tag" transform={formatSvgTransform({ x, y: y - raise })} {...DECORATIVE}>
       <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
       <text y={TAG.baselineEm * fontSize} fontSize={fontSize}>
         {text}

@@ -25,5 +25,5 @@ export function buttonProps(onPress: (() => void) | undefined, isPressed?: boole
   }
 }
 
-/** Hides an SVG group from screen readers, because they get the same from the servers' names and the captions. */
+/** Hides an SVG group from screen readers, for content that the servers' names and the captions already give. */
 export const DECORATIVE = { 'aria-hidden': true } as const

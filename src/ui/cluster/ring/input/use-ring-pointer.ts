@@ -42,7 +42,7 @@ const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, l
 /** A message's hit radius scales with the ring, but not below this factor. */
 const MIN_HIT_SCALE = 0.8
 /**
- * How long after it last moved the pointer still slows time for a message that flies under it. Without a
+ * A message that flies under the pointer slows playback only if the pointer has moved within this time. Without a
  * limit, a mouse left on a link would slow down every heartbeat.
  */
 const AIMING_MS = 600
@@ -95,7 +95,7 @@ export function useRingPointer(
   }
 
   const findPickableSite = (at: Pointer): string | null => {
-    // While something is selected, a click on a site only deselects it.
+    // While a tool is active or something is selected, a click inside a site counts as a click on the background.
     if (!canPickSites || hasActiveRingToolOrSelection(run)) return null
     return scene.current?.layout.sites.find(({ outline }) => isInsidePolygon(at, outline))?.name ?? null
   }
@@ -119,7 +119,8 @@ export function useRingPointer(
     const linkToHighlight = isPickingHighlights(run) ? findLink(at) : null
     if (linkToHighlight !== null) {
       const [from, to] = linkToHighlight
-      return void pickHighlight(run, { kind: 'link', from, to })
+      pickHighlight(run, { kind: 'link', from, to })
+      return
     }
     pressedLink.current = findSelectableLink(at)
     if (pressedLink.current !== null) return
@@ -127,7 +128,7 @@ export function useRingPointer(
     setSelection(run, null)
   }
 
-  // A link is selected on the click, which does not fire if the touch turns into a scroll.
+  // A link or site is selected only on the click, which does not fire if a touch turns into a scroll.
   const onClick = ({ target, currentTarget }: MouseEvent) => {
     if (isOnBackground(target, currentTarget)) {
       if (pressedLink.current !== null) selectTarget(run, { kind: 'link', link: pressedLink.current })

@@ -45,11 +45,11 @@ export class FreeSpace {
   }
 
   /**
-   * Reserves and returns a box at the spot with the lowest cost. On a crowded ring, it covers as little as possible. If
-   * no spot qualifies, the box is centered on the top left corner of the bounds.
+   * Reserves and returns a box at the spot with the lowest cost. Overlaps are costly but allowed, since a crowded
+   * diagram may have no free spot. If no spot qualifies, the box is centered on the top left corner of the bounds.
    * @param spots The candidates for the box's center.
    * @param costOf The caller's own cost of a spot, in pixels. The costs of overlapping and sticking out are added.
-   * @param outline A polygon that the box should stay inside. Its center must.
+   * @param outline A polygon that must contain the box's center, and should contain its corners.
    */
   take(
     { width, height }: Size,

@@ -70,7 +70,8 @@ function getMessagePath(layout: RingLayout, from: number, to: number): MessagePa
 
 /**
  * Returns how close a path comes to the center of any of `servers`, or to an edge of the pane. A distance to an edge
- * has a server's radius added, which makes it comparable with a distance to a center.
+ * has a server's radius added, which makes it comparable with a distance to a center. The top edge counts as one em
+ * higher than it is.
  */
 function measureClearance(layout: RingLayout, path: MessagePath, servers: readonly Point[]): number {
   const distances = SAMPLE_FRACTIONS.flatMap((fraction) => {
@@ -182,7 +183,10 @@ function computeTrack(layout: RingLayout, { from, to, crowned }: Route, size: Si
   }
 }
 
-/** Returns the fraction of its path that a message has reached at a `progress` from 0 (sent) to 1 (arrived). */
+/**
+ * Returns the fraction of its path that a message has reached at a `progress` from 0 (sent) to 1 (arrived). A message
+ * that does not fit between its nodes stays midway.
+ */
 export const fractionOnTrack = ({ first, last }: Track, progress: number): number =>
   first > last ? (first + last) / 2 : lerp(first, last, progress)
 
@@ -196,8 +200,8 @@ function listWallCrossings(walls: readonly Wall[], path: MessagePath): number[] 
     for (let i = 0; i < SEGMENTS; i++) {
       const [from, to] = [pointOnPath(path, i / SEGMENTS), pointOnPath(path, (i + 1) / SEGMENTS)]
       const [before, after] = [getSignedOffset(a, b, from), getSignedOffset(a, b, to)]
-      const crossesLine = before > 0 !== after > 0
-      const passesBetweenEnds = getSignedOffset(from, to, a) > 0 !== getSignedOffset(from, to, b) > 0
+      const crossesLine = haveOppositeSigns(before, after)
+      const passesBetweenEnds = haveOppositeSigns(getSignedOffset(from, to, a), getSignedOffset(from, to, b))
       if (!crossesLine || !passesBetweenEnds) continue
       const fractionOfSegment = before / (before - after)
       crossings.push((i + fractionOfSegment) / SEGMENTS)
@@ -205,6 +209,9 @@ function listWallCrossings(walls: readonly Wall[], path: MessagePath): number[] 
   return crossings.sort((first, second) => first - second)
 }
 
-/** Returns a multiple of a point's distance from the line through `a` and `b`. The sign differs between its sides. */
+/** Zero counts as negative. */
+const haveOppositeSigns = (a: number, b: number): boolean => a > 0 !== b > 0
+
+/** Returns a multiple of a point's distance from the line through `a` and `b`. Its sign tells the two sides apart. */
 const getSignedOffset = (a: Point, b: Point, { x, y }: Point): number =>
   (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)

@@ -69,9 +69,10 @@ export function layOutPartition(
   const { radius, rings } = fitRings(sides, whole, chipsBox)
   const slots = sides.map((side, i) => rotateTowardOrigins(rings[i] ?? [], side, whole))
   const ring = sides.flatMap((side) => side.ring)
+  const getCenterOf = (id: number) => cornerAt(slots.flat(), ring.indexOf(id))
   const layout = {
     ...whole,
-    servers: whole.servers.map((_, i) => cornerAt(slots.flat(), ring.indexOf(i + 1))),
+    servers: whole.servers.map((_, i) => getCenterOf(i + 1)),
     clients: placeClients(walls[0] as Wall, area, whole, chipsBox),
     scale: radius / SERVER_DISC_RADIUS,
     radius,
@@ -84,14 +85,13 @@ export function layOutPartition(
 
 /**
  * The margins around all the sides. The sides' labels hang into the bottom margin. The top margin holds the client C1,
- * whose box is `oneLine` or `twoLines` high.
+ * with one or two lines of text.
  */
-const MARGIN_EM = { edge: 0.4, bottom: 1.1, oneLine: 2.3, twoLines: 4.3 } as const
-/**
- * The height that the sides keep before the top margin may grow: `base` plus `perServer` for each server before it
- * grows to one line, and `wanted` before it grows to two.
- */
-const SIDE_HEIGHT_EM = { base: 5.8, perServer: 0.5, wanted: 16.5 } as const
+const MARGIN_EM = { edge: 0.4, bottom: 1.1, topForOneLine: 2.3, topForTwoLines: 4.3 } as const
+/** The height that the sides need, which grows with the number of servers. */
+const NEEDED_HEIGHT_EM = { base: 5.8, perServer: 0.5 } as const
+/** The height at which the sides are comfortable. */
+const WANTED_HEIGHT_EM = 16.5
 /** The greatest width of all sides together, and their greatest height as a share of their width. */
 const MAX_AREA = { widthEm: 60, heightRatio: 0.8 } as const
 
@@ -104,9 +104,11 @@ function chooseArea(
   chips: Box | null,
 ): Box {
   const bottom = paneHeight - MARGIN_EM.bottom * em
-  const leastHeight = (SIDE_HEIGHT_EM.base + SIDE_HEIGHT_EM.perServer * servers.length) * em
-  const topForOneLine = Math.min(MARGIN_EM.oneLine * em, bottom - leastHeight)
-  const topForTwoLines = Math.min(MARGIN_EM.twoLines * em, bottom - SIDE_HEIGHT_EM.wanted * em)
+  const neededHeight = (NEEDED_HEIGHT_EM.base + NEEDED_HEIGHT_EM.perServer * servers.length) * em
+  // The pane's height goes first to what the sides need, then to one line for C1, then to what the sides want, and then
+  // to a second line for C1.
+  const topForOneLine = Math.min(MARGIN_EM.topForOneLine * em, bottom - neededHeight)
+  const topForTwoLines = Math.min(MARGIN_EM.topForTwoLines * em, bottom - WANTED_HEIGHT_EM * em)
   const top = Math.max(chips?.height ?? MARGIN_EM.edge * em, topForOneLine, topForTwoLines)
   const width = Math.min(paneWidth - 2 * MARGIN_EM.edge * em, MAX_AREA.widthEm * em)
   const height = Math.min(bottom - top, MAX_AREA.heightRatio * width)
@@ -129,8 +131,8 @@ const toThousandths = (value = 0): number => Math.round(1000 * value)
 const orderFromLeft = (sides: readonly SideContents[], whole: RingLayout): SideContents[] =>
   sort(sides, ({ servers }) => toThousandths(mean(servers, (id) => getOrigin(id, whole).x)))
 
-/** The gap that a wall runs in: between the sides of a row if there are `two` sides or `more`, and between rows. */
-const GAP_EM = { two: 3, more: 1.6, betweenRows: 2.6 } as const
+/** The width of the gap that a wall runs in. */
+const GAP_EM = { withTwoSides: 3, withMoreSides: 1.6, betweenRows: 2.6 } as const
 /** A side needs the width of its label, and more for each further server. */
 const SIDE_WIDTH_EM = { label: 6, perServer: 1.7 } as const
 
@@ -141,7 +143,7 @@ const MIN_ROW_HEIGHT_EM = 4.5
 
 /** Splits the sides into as many rows as their widths need and the height allows. Two sides always share a row. */
 function wrapIntoRows(sides: readonly SideContents[], area: Size, em: number): SideContents[][] {
-  const neededEm = sum(sides, measureSideEm) + GAP_EM.more * (sides.length - 1)
+  const neededEm = sum(sides, measureSideEm) + GAP_EM.withMoreSides * (sides.length - 1)
   const maxRows = Math.floor(area.height / (MIN_ROW_HEIGHT_EM * em))
   const rowCount = clamp(Math.ceil((neededEm * em) / area.width), 1, maxRows)
   const perRow = Math.max(2, Math.ceil(sides.length / rowCount))
@@ -184,7 +186,7 @@ function divideArea(
   { width, height, fontSize: em }: RingLayout,
 ) {
   const rows = wrapIntoRows(contents, area, em)
-  const gap = (contents.length === 2 ? GAP_EM.two : GAP_EM.more) * em
+  const gap = (contents.length === 2 ? GAP_EM.withTwoSides : GAP_EM.withMoreSides) * em
   const [left, right, top, bottom] = [area.x, rightOf(area), area.y, area.y + area.height]
   const sides: PlacedSide[] = []
   const walls: Wall[] = []
@@ -208,9 +210,7 @@ function divideArea(
   return { sides, walls }
 }
 
-/**
- * The distance between the centers of two servers that leaves space for a message, a visible link, a crown, or nothing.
- */
+/** The distance between two servers' centers that leaves space for a message, a visible link, a crown, or nothing. */
 const SPACING_RADII = { message: 3.9, link: 3, crown: 2.6, least: 2.25 } as const
 /** The radius of a disc that just holds its server's name. */
 const NAME_RADIUS_EM = 1.1
@@ -256,18 +256,16 @@ const PADDING_EM = {
   statusBeside: 1,
 } as const
 /**
- * The space for statuses grows from none to all as a side's height goes `from` one value `to` another, in ems. A side
- * first gains space `below` its servers, and a higher one also `around` them.
+ * The ranges of a side's height over which the padding for statuses grows from none to all. As a side gets taller, it
+ * first gains padding below its servers, and later also above and beside them.
  */
-const STATUS_SPACE_EM = { below: { from: 10, to: 15 }, around: { from: 17, to: 24 } } as const
+const STATUS_PADDING_RAMP_EM = { below: { from: 10, to: 15 }, around: { from: 17, to: 24 } } as const
 
 /** Returns the box that the centers of a side's servers must lie in. Its size is negative if a server does not fit. */
 function getBoxForCenters(box: Box, radius: number, em: number): Box {
   const measureShare = ({ from, to }: Span) => clamp((box.height / em - from) / (to - from), 0, 1)
-  const [belowShare, aroundShare] = [
-    measureShare(STATUS_SPACE_EM.below),
-    measureShare(STATUS_SPACE_EM.around),
-  ]
+  const belowShare = measureShare(STATUS_PADDING_RAMP_EM.below)
+  const aroundShare = measureShare(STATUS_PADDING_RAMP_EM.around)
   const beside = getOuterRadius(radius) + (PADDING_EM.edge + aroundShare * PADDING_EM.statusBeside) * em
   const above = CROWN_RADII.top * radius + (PADDING_EM.edge + aroundShare * PADDING_EM.statusAbove) * em
   const below = getOuterRadius(radius) + (PADDING_EM.aboveLabel + belowShare * PADDING_EM.statusBelow) * em
@@ -349,6 +347,7 @@ function rotateTowardOrigins(
   whole: RingLayout,
 ): Point[] {
   const count = ring.length
+  // Where a corner lies on the unit circle. A pair of servers is upright, unlike the polygons of `getTurn`.
   const getPlace = (corner: number) => pointOnCircle(count === 2 ? corner / 2 : getTurn(corner, count))
   const measureTravel = (shift: number) =>
     toThousandths(

@@ -12,8 +12,9 @@ export function isInsidePolygon({ x, y }: Point, polygon: readonly Point[]): boo
   let isInside = false
   for (const [i, from] of polygon.entries()) {
     const to = cornerAt(polygon, i + 1)
-    const isLevelWithPoint = from.y > y !== to.y > y
-    if (!isLevelWithPoint) continue
+    const startsBelow = from.y > y
+    const endsBelow = to.y > y
+    if (startsBelow === endsBelow) continue
     const crossingX = from.x + ((to.x - from.x) * (y - from.y)) / (to.y - from.y)
     if (x < crossingX) isInside = !isInside
   }

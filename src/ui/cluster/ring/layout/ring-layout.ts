@@ -120,14 +120,15 @@ const MAX_FONT_SIZE_PX = 20
 const MAX_RADIUS_PX = 70
 
 /**
- * In present mode, a pane at least `minAspect` times as wide as high has the slide to itself. Its text then grows by up
- * to `maxFactor`, until the pane is only `lines` high, plus `linesPerServer` for each server.
+ * In present mode, a pane that is at least `minAspect` times as wide as high has the slide to itself. Its text is then
+ * enlarged, by at most `maxFactor`, while the pane still holds `lines` of text plus `linesPerServer` for each server.
  */
 const SLIDE = { maxServers: 6, minAspect: 1.9, lines: 14, linesPerServer: 0.9, maxFactor: 1.4 } as const
 
-/** Returns the size of the smallest text, from which all other sizes follow on a slide. */
+/** Returns the size of the smallest text: the pane's `minFontSize`, or more if the ring has a slide to itself. */
 function chooseMinFontSize(count: number, { width, height, minFontSize }: PaneSize): number {
-  if (minFontSize <= MIN_FONT_SIZE_PX || width < SLIDE.minAspect * height) return minFontSize
+  const isPresented = minFontSize > MIN_FONT_SIZE_PX
+  if (!isPresented || width < SLIDE.minAspect * height) return minFontSize
   // A crowded ring needs the space for its discs.
   if (count > SLIDE.maxServers) return minFontSize
   const sizeThatFillsPane = Math.floor(height / (SLIDE.lines + SLIDE.linesPerServer * count))
@@ -208,9 +209,9 @@ const EDGE_MARGIN_PX = { top: 6, bottom: 4 } as const
 /** The space for labels below and beside the ring. */
 const LABEL_SPACE_EM = { below: 2, belowIfTall: 3.5, beside: 2.6, besideIfCrowded: 1.6 } as const
 const TALL_PANE_EM = 30
-/** How many times as high as wide the ellipse may be, and how many times as wide as high it would like to be. */
-const ELLIPSE_STRETCH = { maxVertical: 1.2, horizontal: 1.15 } as const
-/** The horizontal radius that the ring takes if there is space, however low the pane is. */
+/** The ellipse's greatest ratio of height to width, and the least ratio of width to height if there is space. */
+const ELLIPSE_STRETCH = { maxVertical: 1.2, minHorizontal: 1.15 } as const
+/** The ellipse's least horizontal radius if there is space, for two servers, for up to five, and for more. */
 const RADIUS_X_EM = { pair: 16, upToFive: 15, perServer: 2.6 } as const
 
 function placeServers(count: number, pane: PaneSize, radius: number, em: number): Point[] {
@@ -240,7 +241,8 @@ function placeOnEllipse(count: number, { width, height }: Size, radius: number, 
   const unitHeight = 1 + Math.max(...unitCircle.map(({ y }) => y))
   const maxRadiusX = freeRadiusX / Math.max(...unitCircle.map(({ x }) => x))
   const radiusY = Math.min(freeHeight / unitHeight, ELLIPSE_STRETCH.maxVertical * maxRadiusX)
-  const stretch = count === 3 ? 1 : ELLIPSE_STRETCH.horizontal
+  // The ellipse of three servers may be a circle.
+  const stretch = count === 3 ? 1 : ELLIPSE_STRETCH.minHorizontal
   const wantedEm = count > 5 ? RADIUS_X_EM.perServer * count : RADIUS_X_EM.upToFive
   const radiusX = Math.min(maxRadiusX, Math.max(stretch * radiusY, wantedEm * em))
   const centerY = top + (freeHeight - unitHeight * radiusY) / 2 + radiusY
@@ -259,17 +261,16 @@ const getShortestLink = (servers: readonly Point[]): number =>
     ? Infinity
     : Math.min(...servers.map((at, i) => distanceBetween(at, cornerAt(servers, i + 1))))
 
-/** The area above which a ring is roomy, in square ems. */
-const ROOMY_AREA = 1400
+const ROOMY_AREA_SQUARE_EM = 1400
 
 /** Whether the ring is large enough, for its text, to show more message labels and decisions at once. */
 export const isRoomy = ({ width, height, fontSize }: RingLayout): boolean =>
-  width * height > ROOMY_AREA * fontSize ** 2
+  width * height > ROOMY_AREA_SQUARE_EM * fontSize ** 2
 
 /** Returns the size of a client's box that holds only its name. */
 export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, height: 1.9 * em })
 
-/** The margin around a client: at most, and as a fraction of the pane's height. */
+/** The margin between a client and the pane's edges is `ratio` times the pane's height, up to `maxPx`. */
 const CLIENT_MARGIN = { maxPx: 12, ratio: 0.02 } as const
 
 /** The sizes of a client's box that also holds a line of status, in ems. */
@@ -278,9 +279,14 @@ export const CLIENT_EM = { wide: 10, narrow: 8, height: 3.3 } as const
 /** The space between a client and a server, and what a client with a status needs in addition. */
 const CLIENT_CLEARANCE = { radii: 0.4, statusEm: 2 } as const
 
+/** Corners of the pane, as fractions of its width and height. */
+const TOP_LEFT = { x: 0, y: 0 }
+const BOTTOM_LEFT = { x: 0, y: 1 }
+const BOTTOM_RIGHT = { x: 1, y: 1 }
+
 /**
- * Puts C1 in the top left corner and C2 in a bottom one, because the top right belongs to the status chips. Each gets
- * the largest box that is clear of the servers, or else the smallest.
+ * Puts C1 in the top left corner and C2 in a bottom one, because the top right belongs to the status chips. With a
+ * lone server, C1 faces it instead. Each gets the largest box that is clear of the servers, or else the smallest.
  */
 function placeClients(servers: readonly Point[], radius: number, em: number, pane: Size): CenteredBox[] {
   const margin = Math.min(CLIENT_MARGIN.maxPx, CLIENT_MARGIN.ratio * pane.height)
@@ -315,15 +321,7 @@ function placeClients(servers: readonly Point[], radius: number, em: number, pan
   )
 }
 
-/** Corners of the pane, as fractions of its width and height. */
-const TOP_LEFT = { x: 0, y: 0 }
-const BOTTOM_LEFT = { x: 0, y: 1 }
-const BOTTOM_RIGHT = { x: 1, y: 1 }
-
-/**
- * Interpolates from layout `a` (`fraction` 0) to `b` (1). Servers that exist only in `b` start at their final
- * position.
- */
+/** Interpolates from layout `a` (`fraction` 0) to `b` (1). A server that exists only in `b` does not move. */
 export function interpolateRingLayout(a: RingLayout, b: RingLayout, fraction: number): RingLayout {
   return {
     ...b,

@@ -77,6 +77,7 @@ function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPu
     purpose === 'tally'
       ? layout.servers.flatMap((b, i) => (areSeparated(layout, node, i + 1) ? [] : { a: center, b }))
       : []
+  // A label with a home should be near it. Any other label keeps the spot's own cost.
   const getPositionCost = ({ box, gap, cost }: Spot) => {
     if (home === undefined) return cost
     const distanceFromHome = distanceBetween(centerOf(box), centerOf(home))
@@ -113,7 +114,7 @@ export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box
       const total =
         cost +
         (HOME_COST.fromBelow * distanceBetween(centerOf(box), below)) / radius +
-        HOME_COST.covering * sumCoveredShares(box, [...homes, ...listSideLabelRooms(layout)])
+        HOME_COST.covering * sumCoveredShares(box, [...homes, ...listSideLabelBoxes(layout)])
       if (total >= lowestCost) continue
       best = box
       lowestCost = total
@@ -144,7 +145,7 @@ export const getSideLabelCenter = ({ box }: SideRegion): Point => ({
 })
 
 /** Returns the boxes that other labels should leave to the labels of a partition's sides. */
-export const listSideLabelRooms = ({ sides, fontSize }: RingLayout): Box[] =>
+export const listSideLabelBoxes = ({ sides, fontSize }: RingLayout): Box[] =>
   sides.map((side) =>
     boxAround(getSideLabelCenter(side), {
       width: SIDE_LABEL_EM.width * fontSize,
@@ -153,10 +154,10 @@ export const listSideLabelRooms = ({ sides, fontSize }: RingLayout): Box[] =>
   )
 
 /** Spots are tried in 32 evenly spaced directions from a node, at each of the gaps in `GAPS_EM`. */
-const DIRECTIONS = Array.from({ length: 32 }, (_, i) => (Math.PI * i) / 16).map((angle) => ({
-  x: Math.sin(angle),
-  y: Math.cos(angle),
-}))
+const DIRECTIONS = Array.from({ length: 32 }, (_, i) => {
+  const angle = (Math.PI * i) / 16
+  return { x: Math.sin(angle), y: Math.cos(angle) }
+})
 const GAPS_EM = [0.3, 1.7]
 /** What it costs a spot to be far from its node, to be about as near to another server, and to be near a link. */
 const SPOT_COST = { perEmOfGap: 0.5, ifAmbiguous: 3, perCrossing: 0.8 } as const
@@ -178,13 +179,13 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
     for (const direction of DIRECTIONS) {
       const box = moveInto(bounds, moveOut(layout, node, size, direction, gapEm * fontSize))
       const gap = distanceToNode(layout, node, box)
-      if (gap <= 0 || !isClearOfLayout(layout, box) || crowns.some((crown) => boxesOverlap(box, crown)))
-        continue
+      if (gap <= 0 || !isClearOfLayout(layout, box)) continue
+      if (crowns.some((crown) => boxesOverlap(box, crown))) continue
       // A label that is nearer to another server would be misread as that server's.
       const isAmbiguous = otherServers.some(
         (at) => distanceToBox(at, box) - getOuterRadius(radius) < gap + AMBIGUITY_MARGIN_PX,
       )
-      // A link that only passes close enough for its messages to touch the box counts half.
+      // A link through the box counts twice. A link counts once if only its messages would touch the box.
       const crossings =
         countCrossings(links, box) + countCrossings(links, inflate(box, MESSAGE_REACH_EM * fontSize))
       const cost =
@@ -273,7 +274,6 @@ export function countCrossings(segments: readonly { a: Point; b: Point }[], box:
   return count
 }
 
-/** What an overlap counts for: at least, and in addition if it is complete. */
 const OVERLAP_SHARE = { min: 0.3, byArea: 0.7 } as const
 
 /**

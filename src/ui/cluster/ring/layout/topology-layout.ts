@@ -29,7 +29,7 @@ import {
   type RingLayout,
   type SiteRegion,
 } from './ring-layout.ts'
-import { getChipCorner, getStatusHomes, listSideLabelRooms } from './spots.ts'
+import { getChipCorner, getStatusHomes, listSideLabelBoxes } from './spots.ts'
 
 /** The parts of the cluster's state that determine where things are on the ring. */
 export interface RingContents {
@@ -40,7 +40,7 @@ export interface RingContents {
   readonly sides?: Sides
 }
 
-/** How much being far from the center of the ring counts, relative to being near the intended place. */
+/** To keep a box off the links, each pixel of its distance from the ring's center lowers its cost by this much. */
 const OUTWARD_WEIGHT = { client: 0.4, siteLabel: 1.6 } as const
 
 /** The distance between a client and the server that it is next to, in ems. */
@@ -71,8 +71,8 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
 }
 
 /**
- * Whether a client is on no one side of a partition, as at a site that the partition divides. Such a client is drawn at
- * the wall between the sides.
+ * Whether a client reaches more than one side of a partition, as it does from a site that the partition divides. Such a
+ * client is drawn like one without a place: at the wall between the sides.
  */
 function reachesSeveralSides(place: ClientPlace, { topology, sides = [] }: RingContents): boolean {
   if (place.kind === 'server' || sides.length === 0) return false
@@ -125,7 +125,10 @@ const EMPTY_SLOT = 0
 const listRingIds = (sites: readonly Site[]): number[] =>
   sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [EMPTY_SLOT]))
 
-/** Gives each side of a partition its own ring. Sites without servers go with the largest side that is still connected. */
+/**
+ * Gives each side of a partition its own ring. Sites without servers go with the side that has the most servers outside
+ * disconnected sites.
+ */
 function splitRing(whole: RingLayout, { topology, sides = [] }: RingContents, pane: PaneSize): ServerLayout {
   const disconnectedServers = topology.sites
     .filter(({ name }) => topology.disconnected.includes(name))
@@ -176,11 +179,11 @@ function layOutServers({ servers: count, topology }: RingContents, pane: PaneSiz
   const client = getSmallClientSize(computeRingLayout(ring.length, pane).fontSize)
   const hasGutter = hasSites && CLIENT_IDS.some((id) => topology.clients[id] === undefined)
   const gutter = hasGutter ? client.width + GUTTER_PADDING_PX.total : 0
-  const plain = computeRingLayout(ring.length, { ...pane, width: pane.width - gutter })
-  const slots = plain.servers.map(({ x, y }) => ({ x: x + gutter, y }))
+  const besideGutter = computeRingLayout(ring.length, { ...pane, width: pane.width - gutter })
+  const slots = besideGutter.servers.map(({ x, y }) => ({ x: x + gutter, y }))
   const servers = ids.map((id) => cornerAt(slots, ring.indexOf(id)))
   const xs = slots.map(({ x }) => x)
-  const margin = plain.radius + SITE_REACH_EM * plain.fontSize
+  const margin = besideGutter.radius + SITE_REACH_EM * besideGutter.fontSize
   const bounds: Bounds = {
     left: Math.max(gutter + SITE_MARGIN_PX, Math.min(...xs) - margin),
     right: Math.min(pane.width - SITE_MARGIN_PX, Math.max(...xs) + margin),
@@ -193,9 +196,9 @@ function layOutServers({ servers: count, topology }: RingContents, pane: PaneSiz
         x: GUTTER_PADDING_PX.left + client.width / 2,
         y,
       }))
-    : plain.clients
+    : besideGutter.clients
   return {
-    layout: { ...plain, width: pane.width, servers, ring, clients },
+    layout: { ...besideGutter, width: pane.width, servers, ring, clients },
     rings: [{ sites: topology.sites, slots, bounds, labelsBorders: true }],
     bounds,
   }
@@ -208,7 +211,7 @@ function listOccupiedBoxes(layout: RingLayout): CenteredBox[] {
   const boxes = [
     ...servers.map((at) => getCrownBox(at, radius)),
     ...getStatusHomes(layout),
-    ...listSideLabelRooms(layout),
+    ...listSideLabelBoxes(layout),
     getChipCorner(layout),
   ]
   return [
@@ -265,14 +268,14 @@ function layOutSites(
 /** The width that a ring needs before a site's name is followed by the latency within that site. */
 const INNER_LATENCY_MIN_WIDTH_PX = { upToFiveSlots: 440, moreSlots: 640 } as const
 
-/** Whether a ring is wide enough for those latencies. With enlarged text, as in present mode, it never is. */
+/** Whether the sites' names can include their inner latencies. With enlarged text, as in present mode, they cannot. */
 function hasSpaceForInnerLatency({ slots, bounds }: SiteRing, minFontSize: number): boolean {
   const { upToFiveSlots, moreSlots } = INNER_LATENCY_MIN_WIDTH_PX
   const minWidth = slots.length > 5 ? moreSlots : upToFiveSlots
   return minFontSize === MIN_FONT_SIZE_PX && bounds.right - bounds.left >= minWidth
 }
 
-/** What it costs a site's name to reach one pixel out of its side of a partition. Covering anything else costs less. */
+/** What it costs a site's name to reach one pixel beyond its ring's bounds, such as out of its side of a partition. */
 const OVERHANG_COST = 500
 
 /** Returns how far a label that is centered on a point reaches beyond the left or right bound. */
