@@ -31,7 +31,7 @@ interface Props {
   readonly scrollShift: number
   /** Keeps the DOM IDs of the cells unique on a page with two drawings. */
   readonly idPrefix: string
-  /** The log index that has the keyboard focus. */
+  /** The log index of the cell that has the keyboard focus, or `null` if that cell is not in this row. */
   readonly activeIndex: number | null
 }
 
@@ -43,6 +43,8 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
   const { row, minFontSize, scrollShift, idPrefix, activeIndex } = props
   const { server, snapshot, cells, machine, opacity } = row
   const commonProps = { server: server.id, minFontSize, idPrefix }
+  // The keyboard focus is shown by one cell's outline, so the cells of the row that has it do not share outlines.
+  const canShareOutlines = activeIndex === null
   return (
     <g
       role="row"
@@ -67,7 +69,7 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
             {...commonProps}
             cell={shiftRight(cell, scrollShift)}
             isActive={activeIndex === cell.entry.index}
-            outlineWidth={activeIndex === null ? measureOutline(cells, i) : cell.box.width}
+            outlineWidth={canShareOutlines ? measureOutline(cells, i) : cell.box.width}
             maxOutlineGap={cell.outline === 'highlighted' ? row.maxOutlineGap : undefined}
           />
         ))}
@@ -140,8 +142,9 @@ function fitPlainName({ row, fontSize, minFontSize, nameWidth }: Props) {
 
 /** A disc's diameter, as a fraction of the row's height. */
 const DISC_HEIGHT_RATIO = 0.86
-/** These two are in ems of the smallest font size. */
+/** In ems of `minFontSize`. */
 const MIN_DISC_DIAMETER_EM = 1.6
+/** In ems of `minFontSize`. */
 const MIN_HEIGHT_FOR_TWO_NOTES_EM = 1.8
 
 /**
@@ -216,6 +219,7 @@ function cellAttributes(
     role: 'gridcell',
     id: idPrefix + logCellElementId({ server, index }),
     className: ['logs-cell', cell.outline, isActive && 'active'].filter(Boolean).join(' '),
+    // The names are in column 1.
     'aria-colindex': index + 1,
     'data-server': server,
     'data-index': index,

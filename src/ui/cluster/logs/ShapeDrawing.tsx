@@ -1,6 +1,5 @@
 // Turns shapes into SVG elements. A shape is plain data that the layout of the logs produces: a rectangle, a path, a
-// line of text, a log entry and so on, with its position in CSS pixels. Its `style` becomes a class in
-// logs-drawing.css.
+// line of text, a log entry and so on, with its position in CSS pixels. Its `style` names a class in logs-drawing.css.
 
 import { dequal } from 'dequal'
 import { memo } from 'react'
@@ -64,6 +63,7 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
         />
       )
     case 'rect':
+      // Up to the largest radius, a `solid` rectangle has round ends like a pill. The others are rounded half as much.
       return (
         <rect
           className={`logs-rect ${shape.style}`}

@@ -103,7 +103,7 @@ function activateLogCell(
   { server, index }: LogCellPosition,
 ): void {
   if (pickHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })) return
-  const entry = servers[server - 1]?.entries.find((candidate) => candidate.index === index)
+  const entry = servers[server - 1]?.entries.find((item) => item.index === index)
   const isHandledByFeature =
     entry !== undefined && listFeatureModules().some((feature) => feature.onLogEntryClick?.(run, entry))
   if (isHandledByFeature) return

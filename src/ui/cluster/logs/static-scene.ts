@@ -84,8 +84,8 @@ export interface StaticLogsScene extends Size {
 const MARGIN_PX = 6
 /** The font size is the available width divided by this, within limits. */
 const WIDTH_EM = 38
-/** How much larger than `minFontSize` the font size is at least. */
-const MIN_FONT_SIZE_LEAD_PX = 2
+/** The font size exceeds `minFontSize` by at least this much. */
+const MIN_FONT_SIZE_EXCESS_PX = 2
 const MAX_FONT_SIZE_PX = 20
 const NOTE_FONT_SIZE_EM = 0.75
 const NAME_EM = { fontSize: 1.15, minWidth: 2.4, gap: 0.8 } as const
@@ -119,7 +119,7 @@ export function buildStaticLogsScene(
   const columns = layOutColumns(logs, left, sizes)
   const { indexes, pitch, gap } = columns
 
-  // The crown on a disc in the first row reaches into the header, so that row needs one even without any indexes.
+  // The header has the columns' headings. Even without any, a disc in the first row needs that space for its crown.
   const hasHeader = indexes.length > 0 || logs[0]?.disc !== undefined
   const top = hasHeader ? HEADER_HEIGHT_EM * fontSize : MARGIN_PX
   const { rows, bottom } = layOutRows(logs, { top, nameWidth, columns }, sizes)
@@ -139,7 +139,7 @@ type Sizes = ReturnType<typeof chooseSizes>
 
 /** Fills in the options' defaults, and derives the sizes that do not depend on the logs. */
 function chooseSizes({ width, maxHeight = Infinity, minFontSize = 12, minCellSize = 28 }: StaticLogsOptions) {
-  const fontSize = clamp(width / WIDTH_EM, minFontSize + MIN_FONT_SIZE_LEAD_PX, MAX_FONT_SIZE_PX)
+  const fontSize = clamp(width / WIDTH_EM, minFontSize + MIN_FONT_SIZE_EXCESS_PX, MAX_FONT_SIZE_PX)
   return {
     width,
     maxHeight,
@@ -206,7 +206,10 @@ function layOutColumns(logs: readonly StaticLog[], left: number, sizes: Sizes): 
   return { indexes, hasLabels, cellWidth: pitch - gap, gap, pitch, xOf }
 }
 
-/** Stacks the rows from `top` down. Cells are square if the height allows, and a long list of notes heightens a row. */
+/**
+ * Stacks the rows from `top` down. A cell is as high as it is wide, within the limits that `maxHeight`, its text and
+ * `MAX_CELL_PX` set. A row is higher than its cells if its name and notes need that.
+ */
 function layOutRows(
   logs: readonly StaticLog[],
   { top, nameWidth, columns }: { top: number; nameWidth: number; columns: Columns },
@@ -298,7 +301,7 @@ const PEEK_COLUMNS = 0.25
 export const measureScrollTo = ({ indexes, pitch }: StaticLogsScene, index: number): number =>
   (index - (indexes[0]?.index ?? 1) - PEEK_COLUMNS) * pitch
 
-/** Lists the indexes from the first to the last that any log has. */
+/** Lists the indexes from the first to the last that any log has, including the columns that a snapshot takes. */
 function listIndexes(entries: readonly StaticEntry[]): number[] {
   if (entries.length === 0) return []
   const first = Math.min(

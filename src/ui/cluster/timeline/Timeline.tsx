@@ -1,5 +1,5 @@
 // The timeline's React part: the servers' names, the buttons, the violation markers, and empty elements for the plot.
-// `TimelineController` draws into those elements in every animation frame, without rendering this component.
+// `TimelineController` draws into those elements in every animation frame, without a React render.
 
 import { ZoomIn, ZoomOut } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
@@ -114,7 +114,7 @@ const ZoomButtons = () => (
   </>
 )
 
-/** The shortest period that the timeline zooms in on when it fits a run. */
+/** A run counts as at least this long when the timeline zooms to fit it. */
 const MIN_FIT_MICROS = 500_000
 
 /**

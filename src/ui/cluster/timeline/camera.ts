@@ -1,6 +1,6 @@
-// Decides which period of simulated time the timeline shows. The user can pan and zoom. Otherwise, the view follows
-// the playhead (the line at the current time) in one of three ways: it scrolls smoothly, it scrolls a page at a time
-// if the user prefers reduced motion, or it zooms out to keep the whole run in view ("auto-fit", for present mode).
+// Decides which period of simulated time the timeline shows. Unless the user has panned away, the view follows the
+// playhead (the line at the current time) in one of three ways: it scrolls smoothly, it scrolls a page at a time if
+// the user prefers reduced motion, or it zooms out to keep the whole run in view ("auto-fit", for present mode).
 
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import { clamp } from '../scene/geometry.ts'
@@ -22,7 +22,7 @@ const MAX_EASED_WIDTHS = 1.5
 const PAGED_PLAYHEAD_ANCHOR = 0.25
 /** When the run outgrows a fitted view, the view is fitted to this multiple of the run's length. */
 const AUTO_FIT_GROWTH = 1.5
-/** A playhead that moves this many viewport widths in one frame has jumped. */
+/** A playhead that moves this many viewport widths in one animation frame has jumped. */
 const MIN_JUMP_WIDTHS = 1 / 8
 /** Space before time zero, so that the playhead is visible and draggable there. */
 const LEFT_PADDING_PX = 12
@@ -47,7 +47,7 @@ export class TimelineCamera {
   private savedZoom: number | null = null
   /** Whether the timeline has reported its real width. */
   private isMeasured = false
-  /** The time to zoom out to once the timeline's width is known, or `null` if no such zoom is waiting. */
+  /** The argument of the last `fit` that had to guess the width, if any. The first measurement repeats that fit. */
   private pendingFitTime: number | null = null
   /** The playhead's time at the last call of `advance`. */
   private playheadTime = 0
@@ -68,6 +68,7 @@ export class TimelineCamera {
     return this.start + x * this.microsPerPixel
   }
 
+  /** Sets the timeline's width. A width of 0, as of a hidden timeline, does not count as a measurement. */
   resize(width: number): void {
     this.width = Math.max(1, width)
     this.isEasing = true
@@ -145,17 +146,17 @@ export class TimelineCamera {
    * @param elapsedMs The real time since the previous call.
    */
   advance(now: number, elapsedMs: number, playing: boolean, reducedMotion: boolean): void {
-    const before = this.playheadTime
+    const previousTime = this.playheadTime
     this.playheadTime = now
     if (this.isScrubbing) return
     // If the playhead moves while playback is paused, the user has moved it, so the view follows it again.
-    const hasMovedWhilePaused = !playing && now !== before
+    const hasMovedWhilePaused = !playing && now !== previousTime
     if (!this.following && hasMovedWhilePaused) this.follow(true)
     if (!this.following) return
 
     if (this.isAutoFitting) this.zoomOutToShow(now)
     else if (reducedMotion) this.scrollByPage(now)
-    else this.scrollSmoothly(before, now, elapsedMs, playing)
+    else this.scrollSmoothly(previousTime, now, elapsedMs, playing)
   }
 
   private zoomOutToShow(now: number): void {
@@ -171,10 +172,10 @@ export class TimelineCamera {
    * decays exponentially. The playhead's own movement in continuous playback does not add to the offset, so the view
    * tracks playback exactly, but eases after a jump.
    */
-  private scrollSmoothly(before: number, now: number, elapsedMs: number, playing: boolean): void {
+  private scrollSmoothly(previousTime: number, now: number, elapsedMs: number, playing: boolean): void {
     if (!playing && !this.isEasing && !this.needsScrolling(now)) return
-    const isContinuous = playing && now >= before && now - before < MIN_JUMP_WIDTHS * this.span
-    const offset = this.start - this.startFor(isContinuous ? before : now, PLAYHEAD_ANCHOR)
+    const isContinuous = playing && now >= previousTime && now - previousTime < MIN_JUMP_WIDTHS * this.span
+    const offset = this.start - this.startFor(isContinuous ? previousTime : now, PLAYHEAD_ANCHOR)
     const isTooFarToEase = Math.abs(offset) > MAX_EASED_WIDTHS * this.span
     const remainingOffset = isTooFarToEase ? 0 : offset * EASING_PER_MS ** elapsedMs
     const halfPixel = this.microsPerPixel / 2

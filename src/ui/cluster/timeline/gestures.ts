@@ -17,7 +17,7 @@ export interface TimelineGestureHandlers {
   zoom(factor: number, x: number): void
 }
 
-/** The distance that a pressed pointer must move to count as a drag instead of a click. */
+/** The horizontal distance that a pressed pointer must move to count as a drag instead of a click. */
 const DRAG_THRESHOLD_PX = 4
 /** Fingers count as at least this far apart, so that the zoom factor of a pinch stays finite. */
 const MIN_PINCH_DISTANCE_PX = 10
@@ -35,7 +35,7 @@ const WHEEL_LINE_PX = 16
 export function attachTimelineGestures(element: HTMLElement, handlers: TimelineGestureHandlers): () => void {
   /** The last position of each pressed pointer, by its ID. */
   const pointers = new Map<number, Point>()
-  /** Where the press began that may become a click or a drag. `null` without one, as during a pinch. */
+  /** Where the current click or drag began. `null` if no pointer is down, or once a second one has started a pinch. */
   let pressedAt: Point | null = null
   let isDragging = false
 

@@ -46,8 +46,8 @@ function formatTitleWithOutcome({ kind, tone }: MessageRecord): string {
 
 /** The tooltip's distance from the pointer. It is on the right, unless it does not fit there. */
 const TOOLTIP_GAP_PX = { right: 14, left: 10 }
-/** The height that is allowed for the tooltip, above the pointer and above the plot's bottom edge. */
-const TOOLTIP_HEIGHT_PX = 26
+/** The tooltip's top edge is this far above the pointer, or above the plot's bottom edge if that is higher. */
+const TOOLTIP_RISE_PX = 26
 const MIN_TOOLTIP_TOP_PX = 2
 
 /** Sets the tooltip's text and positions it next to the pointer, within a plot of the given size in CSS pixels. */
@@ -61,7 +61,7 @@ export function showTimelineTooltip(
   if (tooltip.textContent !== text) tooltip.textContent = text
   const fitsOnRight = x + TOOLTIP_GAP_PX.right + tooltip.offsetWidth <= width
   const left = fitsOnRight ? x + TOOLTIP_GAP_PX.right : x - tooltip.offsetWidth - TOOLTIP_GAP_PX.left
-  const top = clamp(y - TOOLTIP_HEIGHT_PX, MIN_TOOLTIP_TOP_PX, height - TOOLTIP_HEIGHT_PX)
+  const top = clamp(y - TOOLTIP_RISE_PX, MIN_TOOLTIP_TOP_PX, height - TOOLTIP_RISE_PX)
   tooltip.style.transform = `translate3d(${left}px, ${top}px, 0)`
 }
 

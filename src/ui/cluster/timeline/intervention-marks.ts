@@ -50,7 +50,7 @@ const MARK_RANKS = { major: 0, normal: 1, command: 2 } as const
 
 const rankOf = ({ kind }: Intervention): number => MARK_RANKS[INTERVENTION_TRAITS[kind].mark]
 
-/** How far to the left, to the right and below a label the pointer still counts as on it. */
+/** The area in which the pointer hits a label extends this far beyond it to the left, to the right and below. */
 const HIT_MARGIN_PX = 3
 
 /** Returns the mark whose label is at (x, y) in CSS pixels, or `null`. */
@@ -84,7 +84,7 @@ const LABEL_GAP_PX = 6
 
 /**
  * Returns for each label the bottommost row in which it overlaps no other, or `null` if it fits in none. Row 0 is the
- * top one. `labels` must be sorted by `x`. The result does not depend on the scroll position.
+ * top one. Labels of equal rank are placed in the order given. The result does not depend on the scroll position.
  */
 export function assignTimelineLabelsToRows(
   labels: readonly LabelHorizontalBounds[],

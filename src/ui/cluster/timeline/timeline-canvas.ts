@@ -150,7 +150,7 @@ export class TimelineCanvas {
       drawHighlightedMessageLine(surface, line, HIGHLIGHT_WIDTH_PX[kind])
     }
     this.layers.annotations.copyTo(context, start)
-    // The tiles extend each lane's last status without end, so cut the lanes off where the simulation has got to.
+    // The tiles extend each lane's last status without end, so clip the lanes to the time simulated so far.
     context.save()
     context.beginPath()
     const simulatedWidth = Math.round(timelineCamera.xOf(overlay.simulatedUntil))

@@ -47,7 +47,7 @@ export interface TimelineElements {
 
 /** The distance from the timeline's edge within which dragging the playhead scrolls the view. */
 const AUTO_PAN_MARGIN_PX = 28
-/** The view then scrolls by the pointer's depth in that margin once per this period. */
+/** Sets the speed of that scrolling: in this time, the view moves as far as the pointer is into the margin. */
 const AUTO_PAN_PERIOD_MS = 40
 
 /**
@@ -212,14 +212,14 @@ export class TimelineController {
     if (this.dragX !== null) this.panIfDraggingNearEdge(this.dragX, elapsedMs)
     const { start } = timelineCamera
     timelineCamera.advance(now, elapsedMs, this.run.state.getState().playing, this.reducedMotion.matches)
-    // Markers that were placed earlier in this animation frame used the camera's previous position, so draw again.
+    // Elements that were placed over the timeline earlier in this animation frame are out of place, so draw again.
     if (timelineCamera.start !== start) requestRedraw()
   }
 
   /** Scrolls while the playhead is dragged near or past an edge, and keeps the playhead under the pointer. */
   private panIfDraggingNearEdge(x: number, elapsedMs: number): void {
     const { width, span } = timelineCamera
-    // This is negative at the left edge and positive at the right.
+    // The depth is negative at the left edge and positive at the right.
     const depthInMargin = x - clamp(x, AUTO_PAN_MARGIN_PX, width - AUTO_PAN_MARGIN_PX)
     if (depthInMargin === 0) return
     const pixelsPerMs = clamp(depthInMargin, -AUTO_PAN_MARGIN_PX, AUTO_PAN_MARGIN_PX) / AUTO_PAN_PERIOD_MS
@@ -246,6 +246,7 @@ export class TimelineController {
     return { context: this.measureContext, layout: this.layout, palette: this.palette, view: timelineCamera }
   }
 
+  /** Lays out the marks again if the script (the timed list of outside actions), zoom or appearance has changed. */
   private updateMarks(): void {
     const { layout, palette } = this
     const { script } = this.run.state.getState().scenario
@@ -303,7 +304,7 @@ const THROTTLED_INTERVAL_MS = 50
  * Without a GPU, a scrolling timeline doubles the cost of a frame.
  */
 export class TimelineFrameRateLimiter {
-  // These are timestamps in ms. Until something has happened, it counts as infinitely long ago.
+  // Timestamps in ms. What has not happened yet counts as infinitely long ago.
   private previousFrameAt = -Infinity
   private lastLateFrameAt = -Infinity
   private secondLastLateFrameAt = -Infinity

@@ -41,7 +41,7 @@ export interface VariableGroup {
   /** `forgotten` variables should be persistent, but a deliberate bug loses them in a restart. */
   readonly durability: 'persistent' | 'forgotten' | 'volatile'
   readonly names: readonly (ServerVariableName | LeaderVariableName)[]
-  /** The leader that keeps these variables, or `null` if there is none or if every server has its own. */
+  /** For nextIndex and matchIndex, the leader that keeps them, if there is one. `null` for the other variables. */
   readonly leader: ServerViewModel | null
 }
 
@@ -107,7 +107,7 @@ function serverCell(
     if (value === null) return placeholder(isVolatile ? LOST : NO_VALUE)
     return valueCell(VARIABLE_FORMATS[name](value))
   }
-  const change = changes.find((candidate) => candidate.server === server.id && candidate.name === name)
+  const change = changes.find((item) => item.server === server.id && item.name === name)
   return {
     ...format(isLost ? null : server[name]),
     ...(change !== undefined && change.name !== 'store' && { before: format(change.before).text }),
@@ -134,7 +134,7 @@ function leaderCell(
   const peer = leader.peers.find(({ id }) => id === follower)
   if (peer === undefined) return notApplicable()
   const change = changes.find(
-    (candidate) => candidate.server === leader.id && candidate.name === name && candidate.peer === follower,
+    (item) => item.server === leader.id && item.name === name && item.peer === follower,
   )
   return { ...valueCell(peer[name]), ...(change !== undefined && { before: `${change.before ?? ''}` }) }
 }

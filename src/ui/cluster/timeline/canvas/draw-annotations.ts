@@ -16,7 +16,7 @@ export interface TimelineInterventionMark {
   readonly text: string
   /** The width of the text, in CSS pixels. */
   readonly width: number
-  /** Whether all interventions that this timeline mark stands for are client commands. */
+  /** Whether all of the mark's interventions are client commands. */
   readonly isCommand: boolean
   /** The label's row, or `null` if the label does not fit. */
   readonly row: number | null
@@ -35,13 +35,14 @@ export const INTERVENTION_LABEL_INSET_PX = 5
 export const interventionLabelFont = ({ fontSize }: TimelineLayout, palette: TimelinePalette): string =>
   `600 ${fontSize}px ${palette['font-ui']}`
 
+/** The width of the outline in the background color that keeps a label readable where lines cross it. */
 const LABEL_HALO_PX = 4
 /** The y coordinate at which a mark's line starts. */
 const MARK_TOP_PX = 4
-/** How far above the labels the line of a mark without a label ends, and how far above them the dimming ends. */
+/** Two things stop just above the labels: the line of an unlabeled mark, and the dimming right of the playhead. */
 const GAP_ABOVE_LABELS_PX = { line: 1.5, dimming: 1 }
 
-/** Returns the y coordinate `gap` pixels above the intervention labels, or the term band's top if there are none. */
+/** Returns the y coordinate `gap` pixels above the label rows, or the term band's top if there are no such rows. */
 function findBottomOfLanes({ labelRows, bandTop, fontSize }: TimelineLayout, gap: number): number {
   const [topBaseline] = labelRows
   return topBaseline === undefined ? bandTop : topBaseline - fontSize - gap
@@ -78,7 +79,7 @@ export function drawInterventionMarks(
   }
   context.setLineDash([])
 
-  // A halo in the background color keeps labels readable where lines cross them.
+  // Draw the labels after all the lines, so that their halos cover the lines.
   context.strokeStyle = palette.surface
   context.lineWidth = LABEL_HALO_PX
   context.lineJoin = 'round'

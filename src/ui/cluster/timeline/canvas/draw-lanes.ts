@@ -27,7 +27,7 @@ const LINE_STYLES = {
   preCandidate: { width: 3, dash: [1.5, 3.5] },
   candidate: { width: 4, dash: [5, 3] },
   crashed: { width: 2, dash: [2, 5] },
-  /** In the background color, this hides the guide line, which would show between a crashed server's dashes. */
+  /** Drawn in the background color to hide the guide line, which would show between a crashed server's dashes. */
   eraser: { width: 3 },
   paused: { width: 1 },
 } satisfies Record<string, LineStyle>
@@ -73,7 +73,7 @@ export function drawLaneGuides({ context, layout, palette, view }: TimelineSurfa
     )
 }
 
-/** A part of a lane, in CSS pixels. */
+/** A horizontal part of a lane, from `x1` to `x2` at height `y`, in CSS pixels. */
 type Stretch = Readonly<Record<'x1' | 'x2' | 'y', number>>
 
 function drawStatus(

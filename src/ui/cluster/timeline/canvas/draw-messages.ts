@@ -56,14 +56,16 @@ export function drawMessageLines(
   for (const style of MESSAGE_LINE_STYLES) {
     const { color, width, alpha, dash } = STROKES[style]
     for (const [candidate, batch] of byStyleAndCandidate.get(style) ?? []) {
-      // Votes and their requests get a color per candidate, which makes split votes visible. The candidate's ID picks
-      // one of the term colors.
+      // Vote requests and granted votes get a color per candidate, which makes split votes visible. The candidate's ID
+      // picks one of the term colors.
       context.strokeStyle = candidate === null ? palette[color] : timelineTermColor(palette, candidate)
       context.lineWidth = width * widthFactor
       context.globalAlpha = alpha
       context.setLineDash([...dash])
       strokeSegments(context, batch.map(toSegment))
       context.setLineDash([])
+
+      // Cross out the ends of the lost messages.
       context.globalAlpha = Math.max(alpha, MIN_CROSS_ALPHA)
       context.lineWidth = CROSS_LINE_WIDTH_PX
       strokeSegments(context, batch.filter(({ record }) => record.lost).flatMap(toCross))

@@ -23,7 +23,7 @@ interface Tile {
   isStale: boolean
 }
 
-/** What all tiles share. `height` is in CSS pixels, and `ratio` is the number of device pixels in one. */
+/** What all tiles share. `height` is in CSS pixels, and `ratio` is the device pixel ratio. */
 export interface TileScale {
   readonly height: number
   readonly ratio: number

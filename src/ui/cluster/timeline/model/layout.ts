@@ -33,16 +33,16 @@ const SPACING_PX = {
   bandToAxis: 14,
   axisToBottom: 5,
 }
-/** The timeline height below which intervention labels get one row instead of two. */
+/** A shorter timeline uses the `compact` sizes, and has one row of intervention labels instead of two. */
 const COMPACT_HEIGHT_PX = 170
-/** The timeline's minimum height in presentation mode. Must match Timeline.css. */
+/** The timeline's minimum height in present mode. Must match Timeline.css. */
 const PRESENTATION_BASE_HEIGHT_PX = 150
 /** The font size at that height. It grows in proportion to the height. */
 const PRESENTATION_BASE_FONT_SIZE_PX = 20
-/** Sizes in presentation mode. `laneMargin` is the least space above the first lane and below the last. */
+/** Sizes in present mode. `laneMargin` is the least space above the first lane and below the last. */
 const PRESENTATION_EM = { bandHeight: 1.2, laneMargin: 0.6, maxLaneGap: 2 }
 const PRESENTATION_BOTTOM_MARGIN_PX = 2
-/** The font size of timeline labels, outside presentation mode. */
+/** The font size of timeline labels, outside present mode. */
 export const TIMELINE_FONT_SIZE_PX = 10.5
 
 /** Lays out the lanes, labels, term band and axis of a timeline that is `height` CSS pixels high. */
@@ -50,7 +50,7 @@ export function computeTimelineLayout(height: number, servers: number, presentin
   return presenting ? presentationLayout(height, servers) : defaultLayout(height, servers)
 }
 
-/** Lays out the timeline for presentation mode: only the lanes and the term band, with large text. */
+/** Lays out the timeline for present mode: only the lanes and the term band, with large text. */
 function presentationLayout(height: number, servers: number): TimelineLayout {
   const fontSize = (PRESENTATION_BASE_FONT_SIZE_PX * height) / PRESENTATION_BASE_HEIGHT_PX
   const bandHeight = PRESENTATION_EM.bandHeight * fontSize

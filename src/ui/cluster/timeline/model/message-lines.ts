@@ -1,6 +1,6 @@
 // The geometry and style of the lines that stand for messages on the timeline. Time runs from left to right, and each
 // server has a horizontal lane. A message's line runs from the sender's lane to the recipient's, or ends between them
-// if the message is lost. Clients have no lane, so their messages are short lines ("stubs") above the server's.
+// if the message is lost. Clients have no lane, so their messages are short lines ("stubs") above a server's lane.
 
 import { isServer, type ServerId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
@@ -35,7 +35,7 @@ export interface PlacedMessageLine {
   readonly y2: number
 }
 
-/** The timeline scale beyond which heartbeats are omitted, because they would merge into a solid block. */
+/** Zoomed out beyond this scale, heartbeats and their replies would merge into a solid block, so they are omitted. */
 const MAX_HEARTBEAT_MICROS_PER_PIXEL = 7000
 /** How far a message's line, or the cross that marks its loss, can extend beyond its time range. */
 const MARGIN_PX = 5
@@ -48,7 +48,7 @@ const REQUEST_STYLES: Partial<Readonly<Record<MessageKind, MessageLineStyle>>> =
   ReadIndex: 'client',
 }
 
-/** Returns the timeline line style for a message, based on its type and on whether it accepts or refuses. */
+/** Returns a message's line style. `tone` says whether the message is a heartbeat, an acceptance or a refusal. */
 export function getMessageLineStyle({ kind, tone, routine }: MessageRecord): MessageLineStyle {
   if (tone === 'heartbeat') return 'heartbeat'
   if (tone === 'refused') return 'refuse'
@@ -110,7 +110,7 @@ interface TimelineMessageLine {
 
 /** A record's `place` says how far the message gets, in millionths of the distance to its recipient. */
 const PARTS_PER_MILLION = 1_000_000
-/** The height of the short line drawn above a server's lane for a client message. Clients have no lane. */
+/** The height of a client message's stub. */
 const CLIENT_STUB_PX = 10
 
 /** Returns a message's line from the sender's lane to the receiver's, or to the point where it was lost. */
@@ -134,7 +134,10 @@ export function computeMessageLine(record: MessageRecord, layout: TimelineLayout
   return { t1: sentAt, y1: y1 + skippedDy, t2, y2: y1 + (dy * place) / PARTS_PER_MILLION }
 }
 
-/** Returns the height of a client message's short line, as a fraction of the distance between two lanes, up to 1. */
+/**
+ * Returns the fraction of a client message's travel time that its stub covers. It gives the stub the slope of a line
+ * between neighboring lanes, unless they are closer together than the stub is high.
+ */
 const stubFraction = ({ gap }: TimelineLayout): number => CLIENT_STUB_PX / Math.max(gap, CLIENT_STUB_PX)
 
 /**
