@@ -4,8 +4,11 @@
 //   | margin | S1 ♛ | [x←1] [y←2] [x←3] ...  | gap | x = 3 | margin |
 //            start  left                 right     machines
 //
-// *Pitch* is the distance from one column to the next. A lesson knows how long its logs will get, which is
-// their *planned* length. A *slide* is a layout in which the logs are as large as the space allows.
+// As the logs grow, the columns narrow, and then they scroll. A cell shows its entry's term, and its command
+// (the *label*) if it is wide enough. *Pitch* is the distance from one column to the next.
+//
+// A lesson knows how long its logs will get, so the columns are sized for that *planned* length from the
+// start. A *slide* is a layout in which the logs are as large as the space allows.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -28,7 +31,7 @@ const PITCH_EM = {
   /** Enough for a term, or for the `cfg` that marks a configuration entry. */
   roomyTerms: 2.4,
 } as const
-/** The least pitch if the rows are so low that a command is beside its term, in ems of small text. */
+/** The least pitch if the rows are so low that a command is beside its term, in ems of `minFontSize`. */
 export const ONE_LINE_PITCH_EM = 4.3
 /** Commands shrink toward the smallest font size, but only until this many columns fit. */
 const WANTED_CAPACITY = 12
@@ -40,7 +43,7 @@ const CELL_GAP = { ratio: 0.12, minPx: 3 } as const
 const MAX_OVERHANG = 0.25
 /** The fewest columns that any pane is considered to fit. */
 const MIN_CAPACITY = 2
-/** A pane with this many columns can afford one more empty column at the end, and one more before a repair. */
+/** A pane with this many columns keeps an extra empty one after the logs, and shows an extra one before a repair. */
 const MANY_COLUMNS = 8
 
 /** The margin of the picture, and the space after a name for the leader's crown, in a wide and a narrow pane. */
@@ -102,7 +105,7 @@ interface Inputs {
   readonly hasTwoLines: boolean
 }
 
-/** Lays out the columns. They narrow as the logs grow, and scroll once commands would no longer fit. */
+/** Lays out the columns. Their width and scroll offset change gradually, so the picture does not jump. */
 export function layOutColumns(inputs: Inputs): LogColumns {
   const { frame, timing, options, fontSize } = inputs
   const { initialLength = 0, plannedLength, comparison } = options
@@ -111,6 +114,7 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const areas = divideWidth(inputs, planned ?? Infinity)
   const width = areas.right - areas.left
   const { capacity: usualCapacity, labelSize } = chooseCapacity(inputs, width, planned)
+  // To stay whole, long logs may drop their commands and narrow until only their terms fit.
   const capacity = options.prefersWholeLogs
     ? clamp(longest, usualCapacity, countColumns(width, PITCH_EM.terms * fontSize))
     : usualCapacity
@@ -138,16 +142,12 @@ export function layOutColumns(inputs: Inputs): LogColumns {
 
 /**
  * Returns the `capacity`, the most columns to show in `width` pixels. Normally, that is as many as fit with
- * their commands. It is more if showing only terms avoids scrolling the initial logs plus one entry, or a
- * slide's planned logs. `labelSize` is the smallest font size at which commands are worth showing.
+ * their commands. It is more if the logs should not scroll yet, even if their commands then no longer fit.
+ * `labelSize` is the smallest font size at which commands are worth showing.
  */
 function chooseCapacity(inputs: Inputs, width: number, plannedLength = 0) {
   const { options, fontSize, minFontSize } = inputs
-  const { initialLength = 0 } = options
-  // These lengths leave out the last column, which is added back below.
-  const wholeLength = isSlide(options) ? Math.max(initialLength, plannedLength - 1) : initialLength
-  const termColumns = countColumns(width, PITCH_EM.terms * fontSize)
-  const unscrolledLength = [wholeLength, initialLength].find((length) => length < termColumns) ?? 0
+  const unscrolledLength = chooseUnscrolledLength(inputs, width, plannedLength)
   const commandColumns = countCommandColumns(inputs, width)
   if (unscrolledLength < commandColumns) return { capacity: commandColumns, labelSize: minFontSize }
   // On a slide, short logs keep their commands as long as those fit in the smallest font.
@@ -157,6 +157,18 @@ function chooseCapacity(inputs: Inputs, width: number, plannedLength = 0) {
   const hasLabels = measureCellWidth(width / (unscrolledLength + 1)) >= MIN_LABELED_WIDTH_EM * labelSize
   const narrowedColumns = hasLabels ? 0 : countColumns(width, PITCH_EM.roomyTerms * fontSize)
   return { capacity: Math.max(unscrolledLength + 1, narrowedColumns), labelSize }
+}
+
+/**
+ * Returns the length of the logs that should fit without scrolling and still leave a column for one more
+ * entry. On a slide, that entry completes the planned logs. Elsewhere, or if those do not fit even as bare
+ * terms, it follows the initial logs. Returns 0 if the initial logs do not fit either.
+ */
+function chooseUnscrolledLength({ options, fontSize }: Inputs, width: number, plannedLength: number): number {
+  const { initialLength = 0 } = options
+  const wantedLength = isSlide(options) ? Math.max(initialLength, plannedLength - 1) : initialLength
+  const termColumns = countColumns(width, PITCH_EM.terms * fontSize)
+  return [wantedLength, initialLength].find((length) => length < termColumns) ?? 0
 }
 
 const measureCellWidth = (pitch: number): number => pitch - Math.max(CELL_GAP.minPx, CELL_GAP.ratio * pitch)
@@ -169,7 +181,8 @@ function countCommandColumns({ options, fontSize, minFontSize, hasTwoLines }: In
     width,
     (hasTwoLines ? PITCH_EM.commands : ONE_LINE_PITCH_EM) * minFontSize,
   )
-  // A lesson's commands are short, so they need no wider columns in low rows.
+  // In low rows, a command is beside its term, so even small text may need wider columns than usual. A
+  // lesson's commands are short, so its columns keep their usual width.
   if (options.plannedLength !== undefined && shrunkColumns < ordinaryColumns) return ordinaryColumns
   return Math.min(shrunkColumns, Math.max(ordinaryColumns, WANTED_CAPACITY))
 }
@@ -275,12 +288,14 @@ function measureLongestLog({ servers }: Frame, timing: SceneTiming): number {
       lengths[row] = (lengths[row] ?? 0) - 1 + measureColumnOpening(timing, record, fact.index)
     }
   }
+  // However many entries have just been appended, the result trails the real length by at most one.
   return Math.max(erasedLength, longest - 1, ...lengths)
 }
 
 /**
- * Returns how far a new entry's column has opened, from 0 to 1. That takes playback time, and none passes in
- * a pause. So the column of a highlighted entry opens with the animation of its event, if that is sooner.
+ * Returns how far a new entry's column has opened, from 0 to 1. It opens gradually as playback advances, so a
+ * pause can leave it half open. If the entry is highlighted, its column is therefore open no later than the
+ * end of its event's animation.
  */
 function measureColumnOpening(timing: SceneTiming, record: FactRecord, index: number): number {
   const isSubject = timing.subject.entries.some((entry) => entry.index === index)

@@ -41,7 +41,7 @@ export interface ConsistencyCheck extends Check {
 }
 
 /**
- * Builds the latest consistency check of the repair in focus, or returns `null` if none is visible. The check
+ * Builds the latest consistency check of the repair being shown, or returns `null` if none is visible. The check
  * fades when the next request leaves, or after a while. If the request erased entries, the user should look
  * at those, so the check gets no verdict and its probe fades at once.
  */
@@ -54,7 +54,7 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
   if (check === null) return null
   const [nextRequest] = repair.requests
   const nextRequestProgress =
-    nextRequest === undefined ? 0 : measureRequestEntrance(timing, nextRequest).length
+    nextRequest === undefined ? 0 : measureRequestEntrance(timing, nextRequest).lineProgress
   const opacityDuringErasure = hasErased(repair, arrival)
     ? 1 - timing.transitionOf(arrival, PHASES.hideProbe)
     : 1

@@ -4,6 +4,8 @@
 // 1. the entry that a lesson step is about (`countSubjectCopies`);
 // 2. while the user is stepping with ‹ and ›, the entry that the caption describes (`followCaption`);
 // 3. the entry that the leader has just committed, or else the one that it waits for (`chooseCopyCount`).
+//
+// The choice is made from the recent *facts*, which are the simulator's records of what has happened.
 
 import { sum } from 'd3-array'
 import { dequal } from 'dequal'
@@ -40,15 +42,14 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
   // An imported trace does not record what a leader knows about its followers.
   const leaders = listLeaders(layout.frame.servers).filter(({ leaderState }) => leaderState !== null)
   return leaders.flatMap((leader) => {
-    // A lesson's open question may be asking what an entry still needs, which the usual count would give
-    // away.
+    // A lesson may be asking what an entry still needs, and the usual count would give the answer away.
     const isWithheld = layout.options.hasOpenQuestion === true && layout.timing.subject.isExclusive
     const count =
       countSubjectCopies(layout, leader) ??
       (isWithheld ? undefined : followCaption(layout, leader, chooseCopyCount(layout, leader)))
     if (count === undefined || isLeftOut(layout, count)) return []
-    // A repair that is shown in stages may put its notes on the tally line. The tally fades out during the
-    // first half of a stage's fade-in, and the notes appear during the second.
+    // A log repair that is shown in stages, one rule at a time, may put its notes where the tally is. The tally
+    // fades out during the first half of a stage's fade-in, and the notes appear during the second.
     const opacity = count.opacity * Math.max(0, 1 - 2 * layout.timing.repairStageOpacity)
     return opacity === 0 ? [] : [{ ...count, opacity }]
   })
@@ -61,7 +62,10 @@ function isLeftOut(layout: LogsLayout, { leader, index }: CopyCount): boolean {
   return timing.subject.isExclusive && !isSubjectEntry(layout, leader, index)
 }
 
-/** Whether a lesson step is about a leader's entry, or about a copy of it in another log. */
+/**
+ * Whether a lesson step is about a leader's entry, or about a copy of it in another log. The `subject` is
+ * what the picture emphasizes, and it is exclusive if a lesson step chose it.
+ */
 function isSubjectEntry({ frame, timing }: LogsLayout, leader: number, index: number): boolean {
   const termOn = (server: number) =>
     frame.servers[server - 1]?.entries.find((entry) => entry.index === index)?.term
@@ -91,8 +95,8 @@ function countSubjectCopies(layout: LogsLayout, leader: ServerViewModel): CopyCo
   // The step's question may be asking what the entry still needs.
   if (options.hasOpenQuestion) return undefined
   if (entry.term === leader.currentTerm) return count
-  // The entry is from an earlier term. It is not held if an earlier leader committed it, unknown to this one.
-  // `frame.committed` is the highest commitIndex that any server has had.
+  // The entry is from an earlier term. An earlier leader may have committed it without this one knowing, and
+  // `held` would then be wrong. `frame.committed` is the highest commitIndex that any server has had.
   return hasMajority(count) && entry.index > frame.committed ? { ...count, status: 'held' } : undefined
 }
 
@@ -215,9 +219,9 @@ function measureNextEntryAppearance(
 }
 
 /**
- * Counts the first uncommitted entry of the leader's own term. Until that entry is being copied, an entry of
- * an earlier term that is already on a majority is shown instead, as `held`. An earlier term's entry is never
- * counted short of a majority, because that would suggest that enough copies commit it (§5.4.2).
+ * Counts the first uncommitted entry of the leader's own term. Until a follower is known to have that entry,
+ * an entry of an earlier term that is already on a majority is shown instead, as `held`. An earlier term's
+ * entry is never counted short of a majority, which would suggest that enough copies commit it (§5.4.2).
  */
 function chooseWaitingCount(layout: LogsLayout, leader: ServerViewModel): CopyCount | undefined {
   const waiting = leader.entries.filter(({ index }) => index > leader.commitIndex)
@@ -234,8 +238,8 @@ function chooseWaitingCount(layout: LogsLayout, leader: ServerViewModel): CopyCo
 }
 
 /**
- * Fades out the count of a waiting entry while a log repair is in focus. The count returns once the repair
- * has given the follower a copy of the entry.
+ * Fades out the count of a waiting entry while the picture shows a follower's log being repaired. The count
+ * returns once the leader has learned that this follower has the entry.
  */
 function recedeDuringRepair(layout: LogsLayout, count: CopyCount): CopyCount {
   const { frame, repairs, timing } = layout

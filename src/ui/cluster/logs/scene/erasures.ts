@@ -24,11 +24,12 @@ export interface Erasure {
   /** The leader whose entries or snapshot replaced them, or `null` if a crash or a disk lost them. */
   readonly leader: number | null
   readonly entries: readonly LogEntry[]
+  /** The fact that removed them. */
   readonly record: FactRecord
   readonly opacity: number
   /**
-   * The other servers whose erasures have the same `leader`, but do not fit into the picture. It is empty for
-   * all but the latest erasure.
+   * The other servers whose erasures have the same `leader`, but do not fit into the picture. Only the latest
+   * erasure lists them, so that one note can name them.
    */
   readonly crowdedOut: readonly number[]
 }
@@ -69,7 +70,10 @@ function listLatestErasures(timing: SceneTiming): Erasure[] {
   return [...byServer.values()]
 }
 
-/** Whether playback shows a deletion as its own stage of a repair, with the entries struck in place. */
+/**
+ * Whether playback shows a repair one rule at a time, with this deletion as a stage of its own. The entries
+ * are then struck through in their row, by `stage-marks.ts`, instead of moving beside it.
+ */
 const isShownAsStage = (timing: SceneTiming, record: FactRecord): boolean =>
   record.fact.kind === 'EntriesErased' &&
   timing.isShownInStages(record.at) &&

@@ -39,6 +39,8 @@ export function measureGutters(
   erasures: readonly Erasure[],
 ): Gutters[] {
   const gutters: Gutter[] = []
+  // A repair's `focus` is its share of the picture's attention, from 0 to 1. Its lane opens that far, unless
+  // the lane is empty.
   const lanes = repairs.map((repair) => ({
     ...repair,
     focus: Math.min(repair.focus, measureLaneUse(frame, timing, repair)),
@@ -46,7 +48,7 @@ export function measureGutters(
   for (const { server, leader, focus } of [...lanes, ...listDroppedRepairs(timing, lanes)]) {
     // Rows are in the order of server IDs, so this puts the lane on the side that faces the leader.
     gutters.push({ server, leader, isAbove: leader < server, content: 'request', open: focus })
-    // In a lesson step about the repair, a labeled nextIndex marker goes on the opposite side.
+    // If a lesson step is about the repair, a labeled nextIndex marker goes on the opposite side.
     if (timing.subject.isExclusive)
       gutters.push({ server, leader, isAbove: leader > server, content: 'marker', open: focus })
   }

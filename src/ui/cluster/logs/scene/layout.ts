@@ -35,7 +35,9 @@ export interface LogsLayout {
   readonly frame: Frame
   readonly timing: SceneTiming
   readonly options: LogsSceneOptions
+  /** The followers' logs that are being repaired (§5.3). The picture follows the first. */
   readonly repairs: readonly Repair[]
+  /** The entries that were recently erased from the logs, and are still drawn beside their rows. */
   readonly erasures: readonly Erasure[]
   /** The leader whose nextIndex and matchIndex are marked in every row, if any. */
   readonly markedLeader: ServerViewModel | undefined
@@ -57,16 +59,16 @@ const SMALL_TEXT_RATIO = 0.8
 /** Text is sized so that a pane measures at least this many ems. */
 const PANE_EM = { width: 57, height: 26 } as const
 
-/** The heights of the lines of text, in ems. */
+/** The heights of the lines around the rows, in ems. A line of height 0 is left out. */
 type LineHeights = Readonly<Record<'title' | 'heading' | 'tally', number>>
 const FULL_LINES: LineHeights = { title: 2.7, heading: 1.8, tally: 2.5 }
 const UNTITLED_LINES: LineHeights = { title: 0, heading: 2.1, tally: 2.5 }
 const TIGHT_LINES: LineHeights = { title: 0, heading: 1.4, tally: 1.8 }
 const BARE_LINES: LineHeights = { title: 0, heading: 1.4, tally: 0 }
 
-/** A row's height in ems, with its padding: at most, for two lines of text, and for one. */
-const ROW_EM = { max: 5, twoLines: 2.5, oneLine: 1.4 } as const
-/** The title needs a pane with space for this many rows, so that it stays when a small cluster grows. */
+/** A row's height in ems, with its padding: at most, for two lines of text, for one with ease, and for one. */
+const ROW_EM = { max: 5, twoLines: 2.5, roomyOneLine: 2, oneLine: 1.4 } as const
+/** The title is shown only if this many rows would fit, so that it does not vanish when a small cluster grows. */
 const MIN_TITLED_ROWS = 4
 const SLIDE = {
   /** A row's least and greatest height. */
@@ -81,7 +83,7 @@ const SLIDE = {
 const TWO_LINE_PADDING_PX = { comfortable: 11, min: 8 } as const
 /** The most that the gaps between rows take, each and in total, in row heights. Gutters use this space first. */
 const GAPS = { each: 0.7, total: 2.2 } as const
-/** How much of the space beside a row a request fills. */
+/** The fraction of a gutter's height that a repair's request fills. */
 export const LANE_FILL = 0.72
 /** `prefixBox` leaves out anything narrower than this. */
 const MIN_PREFIX_WIDTH_PX = 2
@@ -133,6 +135,9 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   }
 }
 
+/** What decides how much text the rows contain, and how large it is. */
+type RowText = Pick<LogsLayout, 'options' | 'columns' | 'fontSize' | 'minFontSize'>
+
 /** The space that the rows share. */
 interface RowSpace {
   readonly height: number
@@ -145,17 +150,14 @@ interface RowSpace {
 
 /** Returns the heights that a row can take, from its preferred height down to a single line of text. */
 function chooseRowHeights(
-  {
-    options,
-    columns,
-    fontSize,
-    minFontSize,
-  }: Pick<LogsLayout, 'options' | 'columns' | 'fontSize' | 'minFontSize'>,
+  { options, columns, fontSize, minFontSize }: RowText,
   { height, rowCount, gapsInRows, hasTwoLines }: RowSpace,
 ): RowHeights {
   const hasTermAndCommand = columns.hasLabels && hasNumbers(options)
   const oneLine = ROW_EM.oneLine * fontSize
-  const maxComfortable = hasTermAndCommand ? measureTwoLineHeight(minFontSize) : 2 * fontSize
+  const maxComfortable = hasTermAndCommand
+    ? measureTwoLineHeight(minFontSize)
+    : ROW_EM.roomyOneLine * fontSize
   const comfortable = clamp(height / rowCount, oneLine, maxComfortable)
   // In a narrow column, a command no longer fits beside its term, and needs a second line. That need rises
   // from 0 to 1 over the last em of narrowing, so that the row's height does not jump.
@@ -255,7 +257,7 @@ function measureRowScale(timing: SceneTiming, server: number): number {
   return added === undefined ? 1 : timing.transitionOf(added)
 }
 
-/** Returns the selected server if it leads, or else the latest leader if markers were requested. */
+/** Returns the selected server if it is a leader, or else the latest leader if `hasIndexMarkers` is set. */
 function findMarkedLeader({ servers }: Frame, { selected, hasIndexMarkers }: LogsSceneOptions) {
   // An imported trace does not record what a leader knows about its followers, so its `peers` are empty.
   const leaders = listLeaders(servers).filter(({ peers }) => peers.length > 0)

@@ -172,7 +172,7 @@ function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }
   if (options.emptyText === undefined || hasEntries || frame.clients.some(({ open }) => open.length > 0))
     return []
   if (!hasNumbers(options)) return []
-  const canAppend = frame.end !== null || listLeaders(frame.servers).length > 0
+  const usesEmptyText = frame.end !== null || listLeaders(frame.servers).length > 0
   const y = rows[0]?.y ?? 0
   const area = {
     x: columns.left,
@@ -180,6 +180,6 @@ function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }
     width: columns.right - columns.left,
     height: (rows.at(-1)?.below.y ?? 0) - y,
   }
-  const texts = [...(canAppend ? [options.emptyText] : []), t('No entries yet.')]
+  const texts = [...(usesEmptyText ? [options.emptyText] : []), t('No entries yet.')]
   return fitTextIn(texts, area, { fontSize, minFontSize, style: 'note' })
 }

@@ -22,8 +22,8 @@ export interface LogsSceneOptions {
   readonly selected?: number | null
   /**
    * The servers and entries to emphasize. The entries are outlined, and the logs scroll to them if necessary.
-   * An exclusive subject, which the author of a step chose, also hides the counts of copies, repairs and
-   * notes about anything else, and keeps its own from timing out.
+   * If the author of a step chose the subject, it is *exclusive*: counts of copies, repairs and notes about
+   * anything else are hidden, and the subject's erased entries and failed checks do not fade with age.
    */
   readonly subject?: PictureSubject
   /** Whether stepping with ‹ or › has stopped. Nothing is then drawn halfway through a fade. */
@@ -33,7 +33,7 @@ export interface LogsSceneOptions {
   /** False for a recorded trace, which does not show the state machines. */
   readonly hasStateMachines?: boolean
   readonly reducedMotion?: boolean
-  /** Whether a lesson is asking a question. What no server knows yet is then left out, as it may be the answer. */
+  /** Whether a lesson is waiting for the answer to a question. Notes that could give it away are then left out. */
   readonly hasOpenQuestion?: boolean
   /** The details to leave out, for instance because a lesson has not explained them yet. */
   readonly omitted?: readonly OmittableDetail[]
@@ -43,7 +43,7 @@ export interface LogsSceneOptions {
   readonly plannedLength?: number | undefined
   /** Whether logs that outgrow the pane first hide their commands and show only terms, before they scroll. */
   readonly prefersWholeLogs?: boolean
-  /** How many columns the user has scrolled out on the left, or `null` to follow the action. */
+  /** How many columns the user has scrolled out on the left, or `null` to scroll automatically. */
   readonly scrollOffset?: number | null
   /** What to say while all logs are empty and there is a leader, or the run has ended. */
   readonly emptyText?: string
@@ -60,8 +60,8 @@ export const hasNumbers = (options: LogsSceneOptions): boolean => !omits(options
 
 /**
  * Whether the logs are laid out as a slide: without a title or legend, and as large as the space allows. That
- * is so if a step omits the ring of servers, or in present mode (which sets `minFontSize`) if the logs'
- * length is planned.
+ * is so if a step omits the ring of servers, which leaves the logs as its only picture. It is also so if a
+ * lesson is being presented, which sets both `minFontSize` and `plannedLength`.
  */
 export const isSlide = (options: LogsSceneOptions): boolean =>
   omits(options, 'ring') || (options.minFontSize !== undefined && options.plannedLength !== undefined)
@@ -81,7 +81,7 @@ export function getRunLogsOptions(
   const { scenario } = run.state.getState()
   return {
     initialLength: measureInitialLength(scenario),
-    // A scenario's own steps explain how its logs came about, and argue from their terms.
+    // A scenario's steps explain its logs by the entries' terms, so all terms should stay in view.
     prefersWholeLogs: scenario.steps.length > 0,
     hasStateMachines: !run.isRecorded,
   }
@@ -99,7 +99,7 @@ export const measureInitialLength = ({ initial }: Scenario): number =>
 export function estimateLogLength(scenario: Scenario, step?: ScenarioStep): number | undefined {
   if (scenario.settings.clientRate > 0) return undefined
   const finalLength = countEntries(scenario)
-  // In a step with a goal or a decision, the user can play on beyond the step's own time.
+  // If a step sets the user a goal or asks for a decision, the run can go on beyond the step's time.
   if (step === undefined || step.question?.kind === 'goal' || step.question?.kind === 'decide')
     return finalLength
   const lengthAtStep = countEntries({
@@ -112,6 +112,7 @@ export function estimateLogLength(scenario: Scenario, step?: ScenarioStep): numb
 /** Early steps plan for this many entries, so that short logs are not resized from one step to the next. */
 const STEADY_LENGTH = 4
 
+/** Counts the initial entries of a scenario, and those that its script will add. The result is at least 1. */
 function countEntries(scenario: Scenario): number {
   const { script, settings } = scenario
   const count = (kind: Intervention['kind']) => script.filter(({ act }) => act.kind === kind).length

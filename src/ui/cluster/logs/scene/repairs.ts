@@ -23,7 +23,7 @@ export const REPAIR_LIFETIME_MS = 1800
 const ERASED_ENTRY_WEIGHT = 2
 
 /** Stands for the term of an entry that is missing, or whose term is not known. Real terms start at 1. */
-const UNKNOWN_TERM = 0
+export const UNKNOWN_TERM = 0
 
 /** The repair of one follower's log. */
 export interface Repair {
@@ -37,7 +37,7 @@ export interface Repair {
   readonly end: EventTime | null
   /** The repair's share of the focus. The shares of all repairs add up to at most 1. */
   readonly focus: number
-  /** The log index that the repair has reached. It is fractional while gliding to that of the next request. */
+  /** The log index that the repair has reached, which the logs scroll to. See `findReachedIndex`. */
   readonly index: number
 }
 
@@ -56,7 +56,7 @@ export function listRepairs(frame: Frame, timing: SceneTiming, selected: number 
   const ranked = frame.servers
     .flatMap((server) => findRepair({ frame, timing, backlogs }, server, facts.get(server.id) ?? []) ?? [])
     .filter((repair) => !timing.subject.isExclusive || isLessonSubject(frame, timing, repair))
-    // The picture of a goal's outcome leaves out a repair whose first request is still in flight.
+    // When a lesson shows that the user has reached its goal, a repair that has yet to begin is left out.
     .filter((repair) => !timing.subject.isOutcome || repair.facts.length > 0)
     .map((repair) => ({ repair, work: measureWork(frame, repair) }))
     .sort((a, b) => b.work - a.work)
@@ -69,9 +69,9 @@ export function listRepairs(frame: Frame, timing: SceneTiming, selected: number 
 }
 
 /**
- * Hands out the focus in order of rank, and drops the repairs that are over. A repair's activity is from 0 to
- * 1, and it gets whatever part of that the repairs before it have not taken. Activities of 0.3 and 1 give
- * shares of 0.3 and 0.7.
+ * Hands out the focus in order of rank, and drops the repairs that are over. A repair's *activity* rises to 1
+ * when a request is sent, and falls to 0 a while after its last progress. Its share is its activity, less the
+ * shares of the repairs before it. For example, activities of 0.3 and 1 give shares of 0.3 and 0.7.
  */
 function shareFocus(timing: SceneTiming, ranked: readonly FoundRepair[]): Repair[] {
   let takenFocus = 0
@@ -102,7 +102,7 @@ export function measureProgressOpacity(timing: SceneTiming, repair: FoundRepair,
   return opacity * timing.opacityUntilNextCaption(last ?? end) * timing.easeAfterStages(facts[0])
 }
 
-/** Whether the follower reported a fact. The leader's facts name the follower in a field of that name. */
+/** Whether a repair's fact happened at the follower. Only the leader's facts have a `follower` field. */
 const isFactAtFollower = ({ fact }: FactRecord): boolean => !('follower' in fact)
 
 /** Whether a lesson step is about a repair's follower, link or request, or an entry that still conflicts. */
@@ -157,17 +157,18 @@ export function listDroppedRepairs(
 /** How much of the focus the repairs have together, from 0 to 1. */
 export const sumFocus = (repairs: readonly Repair[]): number => sum(repairs, ({ focus }) => focus)
 
-/** Whether a request had a lane. A request that brings a single missing entry has none. */
+/** Whether a request was drawn in a lane. A request that merely brings a single missing entry is not. */
 function wasRepairRequest({ tone, repairSize = 0, significantTransitTime }: MessageRecord): boolean {
-  // A request is significant if it brings new information. `repairSize` weighs what the follower had to
-  // add and erase, and is 1 if it lacked one entry.
-  const isSignificant = significantTransitTime !== undefined
-  return isSignificant && repairSize > (tone === 'heartbeat' ? 0 : 1)
+  const bringsNewInformation = significantTransitTime !== undefined
+  // `repairSize` is 1 if the follower lacked one entry, and more if it lacked several or had to erase any. A
+  // heartbeat brings no entry, so even one missing entry makes it fail the consistency check.
+  const minRepairSize = tone === 'heartbeat' ? 1 : 2
+  return bringsNewInformation && repairSize >= minRepairSize
 }
 
 /**
- * Whether a repair's latest progress at its follower came while a higher-ranked repair had the focus. Such
- * progress is skipped, and not shown late when the focus becomes free.
+ * Whether a repair's latest progress at its follower came before a higher-ranked repair's time in focus ran
+ * out. Such progress is skipped, and not shown late when the focus becomes free.
  */
 function wasHiddenBy(timing: SceneTiming, repair: FoundRepair, higherRanked: FoundRepair): boolean {
   const progress = repair.facts.findLast(isFactAtFollower)
@@ -247,6 +248,7 @@ function findRepair(
 ): FoundRepair | null {
   const hasLane = ({ sentAt, message }: InFlightMessage) =>
     !timing.isShownInStages(sentAt) || message.kind === 'InstallSnapshot'
+  // Stepping with ‹ or › can stop just as a request is sent. Only a lesson step then draws that request.
   const isDrawn = (flight: InFlightMessage) => timing.subject.isExclusive || !timing.hasJustLeftAtRest(flight)
   const requests = frame.inFlightMessages.filter(
     (flight) => isRepairRequest(frame, backlogs, server, flight) && hasLane(flight) && isDrawn(flight),
@@ -264,8 +266,8 @@ function leaderOf({ fact }: FactRecord): number | undefined {
 }
 
 /**
- * Rises from 0 to 1 after a request is sent. A reconnection in mid-flight, such as a healed link, can turn a
- * doomed message into a repair's request, so the rise starts over at the reconnection.
+ * Rises from 0 to 1 after a request is sent. A reconnection in mid-flight, such as a healed link, can save a
+ * request that would have been lost. Such a request appears only then, so the rise starts over.
  */
 export function easeInRequest(timing: SceneTiming, flight: InFlightMessage): number {
   const reconnection = timing.facts.findLast(
@@ -329,6 +331,7 @@ function measureWork({ servers }: Frame, repair: FoundRepair): number {
   let lastMatchingIndex: number = Math.min(follower.lastIndex, leader.lastIndex)
   while (termsDiffer(findTerm(follower, lastMatchingIndex), findTerm(leader, lastMatchingIndex)))
     lastMatchingIndex--
+  // The follower's entries after that point are erased only if the leader has entries to replace them.
   let erasedCount = lastMatchingIndex < leader.lastIndex ? follower.lastIndex - lastMatchingIndex : 0
   // Add the work that is done, by winding `lastMatchingIndex` back to where the repair began.
   for (const { fact } of listFactsUnderLeader(repair.facts, leader)) {
@@ -340,13 +343,14 @@ function measureWork({ servers }: Frame, repair: FoundRepair): number {
   return ERASED_ENTRY_WEIGHT * erasedCount + leader.lastIndex - lastMatchingIndex
 }
 
+/** Leaves out the facts of a repair that another leader began. */
 const listFactsUnderLeader = (facts: readonly FactRecord[], leader: ServerViewModel) =>
   facts.filter((record) => leaderOf(record) === leader.id)
 
 /**
- * Returns the log index that a repair has reached. It starts at the index of the latest arrival, and glides
- * toward the index of each request in flight. Without either, it is `Infinity`, so the logs scroll to their
- * end.
+ * Returns the log index that a repair has reached, which may be fractional. It starts at the index of the
+ * latest request that arrived, and glides toward that of each request in flight. Without any request, it is
+ * `Infinity`, so the logs scroll to their end.
  */
 function findReachedIndex(
   timing: SceneTiming,

@@ -11,7 +11,7 @@ import type { Band } from '../../scene/geometry.ts'
 import { type Box, centerOf, clamp, enclose, inflate, lerp } from '../../scene/geometry.ts'
 import { columnOpacity, isInView } from './columns.ts'
 import { cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
-import { easeInRequest, type Repair } from './repairs.ts'
+import { easeInRequest, type Repair, UNKNOWN_TERM } from './repairs.ts'
 import { type EntryShape, entryShape, pathShape, rectShape, type Shape, textBeside } from './shapes.ts'
 import { buildSnapshotCopy } from './snapshots.ts'
 import type { SceneTiming } from './timing.ts'
@@ -27,12 +27,12 @@ export interface PlacedRequest {
 
 /**
  * Returns how far a request has appeared. In the first half of its entrance, a dotted line grows from the
- * leader's row to the lane (`length`). In the second, the request fades in there (`opacity`). Both are from 0
- * to 1.
+ * leader's row to the lane (`lineProgress`). In the second, the request fades in there (`opacity`). Both are
+ * from 0 to 1.
  */
 export function measureRequestEntrance(timing: SceneTiming, flight: InFlightMessage) {
   const progress = easeInRequest(timing, flight)
-  return { length: Math.min(1, 2 * progress), opacity: Math.max(0, 2 * progress - 1) }
+  return { lineProgress: Math.min(1, 2 * progress), opacity: Math.max(0, 2 * progress - 1) }
 }
 
 /** Builds the next request of the followed repair, or returns `null` if none is on its way. */
@@ -46,10 +46,14 @@ export function buildRepairRequest(layout: LogsLayout): PlacedRequest | null {
     return { flight, shapes: buildSnapshotCopy(layout, repair, flight, message) }
   if (message.kind !== 'AppendEntries') return null
   // The request appears in place. If it moved across the other rows, its entries could be taken for theirs.
-  const { length, opacity } = measureRequestEntrance(timing, flight)
+  const { lineProgress, opacity } = measureRequestEntrance(timing, flight)
   const cells = buildRequestCells(layout, message, laneOf(layout, repair), opacity)
   const shapes = [
-    buildGuide(layout, repair, { index: Math.max(1, message.prevLogIndex), length, opacity: 1 }),
+    buildGuide(layout, repair, {
+      index: Math.max(1, message.prevLogIndex),
+      length: lineProgress,
+      opacity: 1,
+    }),
     ...buildEnvelope(layout, cells, { term: message.term, opacity }),
     ...cells,
     ...(buildConflict(layout, repair, cells, opacity) ?? buildQuestion(layout, message, cells, opacity)),
@@ -89,7 +93,8 @@ function buildEnvelope(
 
 /**
  * Outlines the first entry that a request will replace together with its replacement, and compares their
- * terms. Returns `null` if there is no such entry in view, or if a lesson's open question could be about it.
+ * terms. Returns `null` if there is no such entry in view, or while a lesson is asking a question, whose
+ * answer the comparison could give away.
  */
 function buildConflict(
   layout: LogsLayout,
@@ -139,7 +144,7 @@ function buildQuestion(
   opacity: number,
 ): Shape[] {
   const [probe] = cells
-  if (probe?.look !== 'probe' || probe.term === 0) return []
+  if (probe?.look !== 'probe' || probe.term === UNKNOWN_TERM) return []
   const values = {
     leader: formatServerName(request.from),
     index: displayIndex(probe.index),
@@ -159,7 +164,7 @@ export function outlineOf({ columns }: LogsLayout, ...cells: readonly Box[]): Bo
   return inflate(enclose(cells), clamp(ratio * columns.pitch, minPx, maxPx))
 }
 
-/** Builds the probe: the term that a request expects the follower to have at `index`. Term 0 gets no label. */
+/** Builds the probe, which shows the term that a request expects the follower to have at `index`. */
 export const buildProbe = (
   layout: LogsLayout,
   band: Band,
@@ -169,7 +174,7 @@ export const buildProbe = (
   look: 'probe',
   index,
   term,
-  label: term === 0 ? '' : t('term {term}?', { term: displayTerm(term) }),
+  label: term === UNKNOWN_TERM ? '' : t('term {term}?', { term: displayTerm(term) }),
   box: cellBox(layout, band, index),
   opacity: opacity * columnOpacity(layout.columns, index),
 })

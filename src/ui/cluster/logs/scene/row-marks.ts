@@ -33,6 +33,10 @@ import { nameEntry } from './tallies.ts'
 const MARKER_EM = { min: 0.45, max: 0.8 } as const
 /** The width of a triangle relative to its height. */
 const TRIANGLE_ASPECT = 1.5
+/** The space above and below a marker that lies between two rows. */
+const MARKER_GAP_PX = 1
+/** How far a row's shading stays from its neighbors' space, above and below. */
+const SHADING_INSET_PX = 1
 /** The space between the trays (backgrounds) of two logs, if the rows are at least that far apart. */
 const TRAY_GAP_PX = 4
 
@@ -49,8 +53,9 @@ export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
   const emphasis = Math.max(gutterEmphasis, stageEmphasis)
   if (emphasis === 0) return []
   const x = columns.margin / 2
-  const y = above.y + 1
-  const box = { x, y, width: options.width - 2 * x, height: Math.max(0, below.y + below.height - 1 - y) }
+  const y = above.y + SHADING_INSET_PX
+  const bottom = below.y + below.height - SHADING_INSET_PX
+  const box = { x, y, width: options.width - 2 * x, height: Math.max(0, bottom - y) }
   return [rectShape('card', box, { opacity: emphasis })]
 }
 
@@ -67,7 +72,7 @@ export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
 
 /**
  * Outlines the empty places at the end of a log that entries in flight will fill. The follower whose repair
- * is in focus gets none, because the request itself is drawn beside its row.
+ * is being shown gets none, because the request itself is drawn beside its row.
  */
 export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel): Shape[] {
   const { frame, columns, timing, repairs } = layout
@@ -131,8 +136,8 @@ function mayLoseCommittedEntries({ safety, program }: Frame): boolean {
 }
 
 /**
- * Builds the nextIndex and matchIndex markers of `layout.markedLeader` in every follower's row. Without such
- * a leader, a lesson step about a repair gets that follower's nextIndex alone.
+ * Marks the nextIndex and matchIndex that `layout.markedLeader` has for each follower, in that follower's
+ * row. If there is no such leader but a lesson step is about a repair, only that follower's nextIndex is marked.
  */
 export function buildIndexMarkers(layout: LogsLayout): Shape[] {
   const { markedLeader, repairs, options, timing } = layout
@@ -182,11 +187,11 @@ function buildPeerMarkers(layout: LogsLayout, peer: PeerViewModel): Shape[] {
   const { columns, frame, fontSize } = layout
   const { below } = rowOf(layout, peer.id)
   // The row's own half of the gap is `below`, and a marker may reach into the other half.
-  const height = clamp(2 * below.height - 2, MARKER_EM.min * fontSize, MARKER_EM.max * fontSize)
-  const centerAt = (index: number) => centerOf(cellBox(layout, { y: below.y + 1, height }, index))
+  const availableHeight = 2 * below.height - 2 * MARKER_GAP_PX
+  const height = clamp(availableHeight, MARKER_EM.min * fontSize, MARKER_EM.max * fontSize)
+  const centerAt = (index: number) => centerOf(cellBox(layout, { y: below.y + MARKER_GAP_PX, height }, index))
   const next = findNextIndexPosition(layout, peer)
-  // With pipelining, the triangle is hollow while the leader is still probing for the place where the logs
-  // match.
+  // With pipelining, the triangle is hollow while the leader is still probing for where the logs match.
   const style = frame.settings.pipeline > 0 && peer.mode === 'probe' ? 'probing' : 'next'
   // When the logs fill every column, the index after the last one is marked at the edge.
   const { x, y } = centerAt(next)

@@ -63,6 +63,7 @@ export interface LogCell {
   readonly isWritten: boolean
   /** Whether the server's snapshot also covers the entry. */
   readonly isRetained: boolean
+  /** Whether the cell shows the entry's command, and whether it shows its term. */
   readonly hasLabel: boolean
   readonly hasTerm: boolean
   readonly outline: CellOutline
@@ -153,7 +154,7 @@ function listMissingEntries(layout: LogsLayout, { id, lastIndex }: ServerViewMod
     }))
 }
 
-/** @param context.changes The facts that the server reported in the last event. */
+/** Builds the cell of one entry. `changes` are the facts that the server reported in the last event. */
 function buildCell(
   layout: LogsLayout,
   server: ServerViewModel,
@@ -169,9 +170,9 @@ function buildCell(
       (isLeaderAppend(fact) && fact.index === index),
   )
   const { band, opacity } = placeArrival(layout, server.id, addition)
-  // When playback shows a command or a repair in stages, the entries that the current stage adds are
-  // outlined. That is left out when two runs are compared, where an outline means that the other run lacks
-  // the entry.
+  // When playback shows a command or a repair in stages, one rule at a time, the entries that the current
+  // stage adds are outlined. They are not if two runs are compared, because an outline then means that the
+  // other run lacks the entry.
   const isNewInStage =
     layout.options.comparison === undefined &&
     layout.timing.stages.some((stage) => stage.opacity > 1 / 2 && addsEntry(stage, server.id, index))
@@ -205,8 +206,8 @@ function getStatus({ commitIndex, pendingTruncationIndex, unknown }: ServerViewM
 
 /**
  * Returns the strip in which to draw the entries or snapshot that `record` adds to a log, and their opacity.
- * During the repair in focus, they slide into the row from the lane beside it, where the request waited.
- * Otherwise, they fade in. Without a `record`, they are simply in the row.
+ * If the picture is following this log's repair, they slide into the row from the *lane*, the strip beside it
+ * in which the request was drawn. Otherwise, they fade in. Without a `record`, they are simply in the row.
  */
 function placeArrival(
   layout: LogsLayout,
@@ -271,6 +272,7 @@ function findOutline(
     return comparison.differences.some(({ server, index }) => server === id && covers(index))
       ? 'different'
       : null
+  // A highlighted entry without a `server` is meant in every log.
   const isHighlighted = subject.entries.some(({ server, index }) => (server ?? id) === id && covers(index))
   return isHighlighted ? 'highlighted' : null
 }

@@ -1,6 +1,6 @@
 // The drawing primitives of the logs picture, such as entries, text, rectangles and paths, with functions
-// that build and place them. A shape is plain data, which `ShapeDrawing` renders as SVG. The close-ups in
-// lessons use the same shapes. All sizes are in CSS pixels.
+// that build and place them. A shape is plain data, which `ShapeDrawing` renders as SVG. The lessons' other
+// diagrams use the same shapes. All sizes are in CSS pixels.
 
 import type { EntryPayload } from '#core/raft/model/commands.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
@@ -83,7 +83,7 @@ export const discOf = ({ role, state, currentTerm }: ServerViewModel): NameDisc 
   term: currentTerm,
 })
 
-/** A rounded rectangle. Its `style` is a CSS class, and `term` gives it the color of that term. */
+/** A rounded rectangle. Its `style` is a CSS class (see logs-drawing.css), and `term` gives it that term's color. */
 interface RectShape extends Placed {
   readonly kind: 'rect'
   readonly style:

@@ -36,7 +36,7 @@ import { layOutSnapshotFace } from './snapshot-face.ts'
 import { CHANGE_LIFETIME_MS, machineBox } from './state-machines.ts'
 import type { Phase } from './timing.ts'
 
-/** The part of a transition in which a new snapshot grows over its entries. Its state arrives at the end. */
+/** The part of a transition in which a new snapshot grows over the entries that it replaces. */
 export const FOLD_PHASE: Phase = [0, 0.7]
 /** The part of that transition in which the copy of the state appears. */
 const STATE_APPEAR_PHASE: Phase = [0, 0.2]
@@ -44,6 +44,10 @@ const STATE_APPEAR_PHASE: Phase = [0, 0.2]
 const COPY_PHASES = { appear: [0, 0.1], move: [0, 0.85] } as const satisfies Record<string, Phase>
 /** The height of the progress bar for a transfer to a follower that is not in focus, and so has no lane. */
 const THIN_BAR_PX = 3
+/** The width of the rim that sets a moving copy off from the rows behind it. */
+const HALO_PX = 2
+/** The space between the outline of the missing entries and the words inside it. */
+const GAP_PADDING_PX = 2
 /** The distance between two lines of notes, in ems. */
 const LINE_HEIGHT_EM = 1.2
 
@@ -125,7 +129,7 @@ export function buildSnapshotCopy(
   const box = isSingleChunk
     ? snapshotBox
     : sliceBox(snapshotBox, offset / snapshot.bytes, (offset + bytes) / snapshot.bytes)
-  const halo: Shape = rectShape('halo', inflate(box, 2), { opacity })
+  const halo: Shape = rectShape('halo', inflate(box, HALO_PX), { opacity })
   if (!isSingleChunk) return [halo, rectShape('committed', box, { term, opacity })]
   return [halo, { kind: 'snapshot', box, lastIncludedIndex, store: [...snapshot.store], term, opacity }]
 }
@@ -183,8 +187,7 @@ export function buildSnapshotTransfer(
   const box = prefixBox(layout, band, lastIncludedIndex) ?? { ...cellBox(layout, band, 1), x: columns.left }
   const source = frame.servers.find(({ snapshot }) => snapshot?.lastIncludedIndex === lastIncludedIndex)
   const paint = { opacity, term: source?.snapshot?.lastIncludedTerm }
-  // The progress bar borrows the looks of entries: pale for the whole snapshot, and solid for what has
-  // arrived.
+  // The progress bar borrows the looks of entries: pale for the whole, and solid for what has arrived.
   const chunks: Shape[] = [
     rectShape('stored', box, paint),
     rectShape('committed', sliceBox(box, 0, received / Math.max(1, bytes)), paint),
@@ -254,6 +257,11 @@ export function buildSnapshotGap(layout: LogsLayout, server: ServerViewModel): S
   const [first, last] = [server.lastIndex + 1, transfer.lastIncludedIndex]
   const values = { first: displayIndex(first), last: displayIndex(last), count: last - first + 1 }
   const text = t('needs {count, plural, one {entry {first}} other {entries {first}–{last}}}', values)
-  const label = fitTextIn([text], inflate(box, -2), { fontSize, minFontSize, style: 'note', opacity })
+  const label = fitTextIn([text], inflate(box, -GAP_PADDING_PX), {
+    fontSize,
+    minFontSize,
+    style: 'note',
+    opacity,
+  })
   return [expectedShape(box, last, opacity), ...label]
 }

@@ -1,7 +1,7 @@
 // Draws a log repair (§5.3) that playback shows in stages. A stage is one rule's share of the repair, with
 // its own caption: the rejection, backing up nextIndex, the match, the deletion, the copying or the applying.
-// Each gets some shapes and a short note. The shapes lie within the rows, so that the rows keep their places
-// and their size from the first stage to the last.
+// Each gets a short note, and most get some shapes. No space opens between the rows for those, so the rows
+// keep their places and their size from the first stage to the last.
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'
@@ -133,6 +133,7 @@ function buildBackingUp(
 ): StageMark {
   const { columns, timing, fontSize } = layout
   const { below, height: rowHeight } = rowOf(layout, follower)
+  // `below` is this row's half of the gap to the next row.
   const height = Math.min(MARKER.em * fontSize, 2 * below.height + MARKER.maxOverlap * rowHeight)
   // Where the rows are close, the marker reaches into its own row instead of the next.
   const y = below.y + Math.min(height / 2, 2 * below.height - height / 2)
@@ -175,8 +176,8 @@ function buildStruckEntries(layout: LogsLayout, record: FactRecord, opacity: num
 }
 
 /**
- * Builds the single stage that sums up the repair of another follower than the one being shown in detail. The
- * new entries replace the deleted ones in one animation.
+ * Of several repairs at once, only one is shown in detail. This builds the stage that sums up the others, in
+ * which the new entries replace the deleted ones in a single animation.
  */
 function buildOtherRepair(
   layout: LogsLayout,
@@ -232,7 +233,7 @@ function placeNote(
     box.height <= row.height + row.above.height + row.below.height
   const inRow = texts.map((text) => build(text, afterEntries)).filter(fitsInRow)
   const x = centerOf(cellBox(layout, row, index)).x
-  // Below the rows, a note must name its server. The note for a deletion already does.
+  // Below the rows, a note should name its server. The longer wordings for a deletion already do.
   const named =
     kind === 'delete'
       ? texts
@@ -240,7 +241,7 @@ function placeNote(
   const belowRows = (tallyY === null ? [] : named.map((text) => build(text, { x, y: tallyY })))
     .filter(({ box }) => box.width < options.width)
     .map((shape) => keepInside(shape, options))
-  // If only the shortest note for a deletion fits in the row, it gives no reason. Prefer one below the rows.
+  // A deletion's shortest wording gives no reason. If nothing else fits in the row, the note goes below the rows.
   const lacksReason = kind === 'delete' && inRow.length === 1
   return (lacksReason ? [...belowRows, ...inRow] : [...inRow, ...belowRows]).slice(0, 1)
 }

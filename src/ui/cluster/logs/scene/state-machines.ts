@@ -31,6 +31,8 @@ const VALUE_EM = { fontSize: 1.15, lineHeight: 1.15 } as const
 const ARROWHEAD_EM = 0.4
 /** The space around the values and at each end of the arrow, in CSS pixels. */
 const PADDING_PX = 4
+/** The least space above and below the values, if they take several lines of the smallest font. */
+const MIN_PADDING_PX = 1
 
 type Store = ServerViewModel['store']
 
@@ -75,8 +77,8 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   // If the same event also erases entries, the user should look at those instead.
   if (layout.erasures.some((erasure) => erasure.record.event === record.event)) return []
   const appearance = timing.transitionOf(record, PHASES.appear)
-  // When a repair is shown in stages, the notes and struck entries of the stages before `apply` may lie in
-  // the arrow's path. The arrow is visible only while those stages are less than half opaque.
+  // When a log repair is shown in stages, one rule at a time, the notes and struck entries of the stages
+  // before `apply` may lie in the arrow's path. So the arrow waits until those are less than half opaque.
   const otherStagesOpacity = sum(timing.repairStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
   const opacity =
     change.opacity *
@@ -168,9 +170,9 @@ function sortByLastWrite(store: Store, { entries, lastApplied }: ServerViewModel
 }
 
 /**
- * Lists the ways to write a store as a list of items, longest first. Each keeps the store's first few keys,
- * sorts those alphabetically, and ends with an ellipsis if it leaves any out. For two keys, the items are `x
- * = 1, y = 2`, then `x=1, y=2`, then `x = 1, …`, and then `x=1, …`.
+ * Lists the ways to write a store as a list of items, fullest first. Each keeps the store's first few keys,
+ * sorts those alphabetically, and ends with an ellipsis if it leaves any out. For two keys, the result is
+ * `[['x = 1', 'y = 2'], ['x=1', 'y=2'], ['x = 1', '…'], ['x=1', '…']]`.
  */
 export function listStoreAbbreviations(store: Store): string[][] {
   const maxKeyCount = Math.min(store.length, MAX_KEYS)
@@ -189,7 +191,8 @@ function placeValues(
   store: Store,
 ): TextShape[] {
   const width = box.width - 2 * PADDING_PX
-  const maxLines = Math.max(1, Math.floor((box.height - 2) / (VALUE_EM.lineHeight * minFontSize)))
+  const maxTextHeight = box.height - 2 * MIN_PADDING_PX
+  const maxLines = Math.max(1, Math.floor(maxTextHeight / (VALUE_EM.lineHeight * minFontSize)))
   const measureSize = (lines: readonly string[]) =>
     Math.min(
       VALUE_EM.fontSize * ordinarySize,

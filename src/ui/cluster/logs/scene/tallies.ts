@@ -101,6 +101,7 @@ function listLabels(
       ? [t('{entry} and all before it are committed', { entry }), alone, short]
       : [alone, locate(t('committed')), short]
   }
+  // A leader that has been replaced may be waiting for an index at which a newer leader's entry is committed.
   const committedEntry = findCommittedEntry(layout.frame, index)
   if (committedEntry !== undefined && committedEntry.term !== tallies[0]?.term)
     return [
@@ -137,7 +138,7 @@ function listLabels(
 interface TallyGroup {
   readonly count: CopyCount
   readonly label: string
-  /** The text before each of the two tallies of joint consensus (§6). It is empty for a single tally. */
+  /** The text before each of the two tallies of joint consensus (§6). A single tally or a short wording has none. */
   readonly names: readonly string[]
   readonly labelWidth: number
   /** The distance from one dot to the next. */
@@ -158,7 +159,7 @@ const DOT_PITCH_EM = { single: 1.3, pair: 1 } as const
 /** How far the shading of a column reaches above the middle of its index, in ems. */
 const BAND_HEADROOM_EM = 0.7
 
-/** Chooses the texts of a count in one `WORDING`, and measures the group. It has no label if none is that short. */
+/** Picks a count's texts in one `WORDING`, and measures the group. A text that lacks that wording is left out. */
 function measureGroup(layout: LogsLayout, count: CopyCount, wording: number): TallyGroup {
   const { fontSize } = layout
   const label = listLabels(layout, count)[wording] ?? ''

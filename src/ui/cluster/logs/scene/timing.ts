@@ -99,8 +99,8 @@ export class SceneTiming {
   }
 
   /**
-   * Fades in a repair whose request was sent while repairs were shown in stages, but arrived after that
-   * period, since no lane opened during the flight. `record` is the repair's first fact. Returns 1 for any
+   * A request that was sent while repairs were shown in stages has no lane. If it arrives after that period,
+   * its lane would open abruptly, so this eases it in. `record` is the repair's first fact. Returns 1 for any
    * other repair.
    */
   easeAfterStages(record: FactRecord | undefined): number {
@@ -132,7 +132,7 @@ export class SceneTiming {
     return 0
   }
 
-  /** Rises from 0 when a message is sent to 1 by the time it is halfway. */
+  /** Rises from 0 when a message is sent. It reaches 1 after `EASE_MS`, or when the message is halfway if sooner. */
   easeDuring(flight: InFlightMessage): number {
     return Math.max(
       this.easeAfter({ event: flight.cause, at: flight.sentAt }),
