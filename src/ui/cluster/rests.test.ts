@@ -123,7 +123,7 @@ test('a caption about something else shows neither the votes that won nor an ear
   const run = libraryRun('figure-7')
   const findRest = (kind: string) =>
     [...stepToRests(run.scenario, RESTS)].find(
-      ({ subject }) => subject.caption?.told[0]?.fact.kind === kind,
+      ({ subject }) => subject.caption?.facts[0]?.fact.kind === kind,
     ) ?? expect.unreachable()
   const refused = findRest('AppendRefused')
   const [leader] = buildRingScene(refused.moment, {

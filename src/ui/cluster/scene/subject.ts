@@ -46,7 +46,7 @@ export interface PictureSubject {
  */
 export interface RestCaption {
   /** The facts that the caption describes, in order. */
-  readonly told: readonly FactRecord[]
+  readonly facts: readonly FactRecord[]
   /** The fact with which the group begins. From there on, the marks that earlier events left are hidden. */
   readonly start: FactRecord
   /** The facts of the previous group. Empty if there is none. */
@@ -62,7 +62,7 @@ export function toRestCaption(facts: readonly FactRecord[], schedule: PlaybackSc
   const previousGroup = schedule.findKeyEventGroup({ at: groupStart.at, eventCount: groupStart.event })
   // If the caption's first fact belongs to the group's first event, start at that fact itself.
   const start = groupStart.event === first.event ? first : groupStart
-  return { told: facts, start, before: previousGroup?.facts ?? [] }
+  return { facts, start, before: previousGroup?.facts ?? [] }
 }
 
 /** Returns the subject that consists of some highlighted things. */

@@ -73,7 +73,7 @@ export function useSubject(): PictureSubject {
   // The rule belongs to the last event, so its entries would mislead if the caption described any other
   // event.
   const isCaptionAboutLastEvent = useRunState(
-    ({ frame }) => caption?.told.every(({ event }) => event + 1 === frame?.eventCount) ?? true,
+    ({ frame }) => caption?.facts.every(({ event }) => event + 1 === frame?.eventCount) ?? true,
   )
   const shownRule = isCaptionAboutLastEvent && !isAtStage ? rule : null
 

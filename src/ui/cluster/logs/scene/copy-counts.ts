@@ -111,7 +111,7 @@ function followCaption(
 ): CopyCount | undefined {
   const { caption } = layout.timing.subject
   if (caption === null) return defaultCount
-  const captionFacts = caption.told
+  const captionFacts = caption.facts
   const leaderFacts = captionFacts.filter(({ fact }) => 'server' in fact && fact.server === leader.id)
 
   // The caption describes a commit.

@@ -135,7 +135,7 @@ function chooseDecisions(
  * oldest to newest, so that a new card does not displace one that is already shown.
  */
 function listCaptionDecisions(recent: readonly RecentFact[], caption: RestCaption): ShownDecision[] {
-  const captionFacts = caption.told
+  const captionFacts = caption.facts
   // A caption may describe a bug instead of the wrong vote that it caused, so for such a vote it is enough
   // that the caption describes the same event.
   const isDescribed = ({ event, fact }: RecentFact) =>

@@ -49,7 +49,7 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
   const flights = listUndelivered(frame)
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
   // `told` holds the facts that the caption describes. A message's `cause` is the event that sent it.
-  const captionEvents = new Set(subject.caption?.told.map(({ event }) => event))
+  const captionEvents = new Set(subject.caption?.facts.map(({ event }) => event))
   const comesFirst = ({ flight, rank }: RankedMessage) =>
     rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.cause))
   return flights
@@ -81,7 +81,7 @@ function distractsFromCaption(
   // their labels.
   if (moment.position.stage === 'roleChange') return message.kind !== 'RequestVote'
 
-  const captionFacts = stage?.facts ?? caption?.told
+  const captionFacts = stage?.facts ?? caption?.facts
   if (captionFacts === undefined) return false
   const wasSentByCaptionEvent = captionFacts.some(({ event }) => event === cause)
   if (wasSentByCaptionEvent) return false
