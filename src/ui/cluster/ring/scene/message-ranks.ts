@@ -48,7 +48,7 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
   const { frame } = moment
   const flights = listUndelivered(frame)
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
-  // `told` holds the facts that the caption describes. A message's `cause` is the event that sent it.
+  // A message's `cause` is the event that sent it.
   const captionEvents = new Set(subject.caption?.facts.map(({ event }) => event))
   const comesFirst = ({ flight, rank }: RankedMessage) =>
     rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.cause))
