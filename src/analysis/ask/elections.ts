@@ -46,8 +46,8 @@ export interface ElectionForecast extends ElectionTrial {
    */
   readonly isRuledOut: boolean
   /**
-   * The reasons for refusal that arise only during the simulated election, at one voter or more. The other
-   * reasons in `refusals` can be seen in the present state.
+   * The reasons in `refusals` that, for at least one voter, do not hold yet and arise only during the simulated
+   * election. The other reasons can be seen in the present state.
    */
   readonly futureReasons: readonly AmendedRefusalReason['kind'][]
   /** Whether every voter that refuses with `LogBehind` is either ahead already or about to receive entries. */
@@ -106,7 +106,7 @@ function compareWithPresent(
 ): Pick<ElectionForecast, 'futureReasons' | 'areEntriesInFlight' | 'catchesUpFirst'> {
   const stateOf = (id: ServerId) => (hosts[id - 1] as Host).server
   const isAhead = (voter: ServerId) => isLogBehind(stateOf(candidate).log, stateOf(voter).log)
-  // A refusal lies in the future if the voter's present state does not yet give the reason for it.
+  // The refusals whose reason does not hold yet in the voter's present state.
   const futureRefusals = refusals.filter(({ voter, why }) => {
     const { currentTerm, votedFor, leaderId } = stateOf(voter)
     switch (why.kind) {
@@ -185,6 +185,7 @@ function runElectionTrial(
   for (let eventCount = 0; eventCount < MAX_EVENTS && !observer.isDecided(world); eventCount++) {
     if (isConfirmedAsLeader()) return { ...withoutElection(id, 'leads'), wins: true }
     disableOtherElectionTimers(world, id)
+    // If the caller has limited the number of simulated events, this throws once the limit is exceeded.
     spendEvents(1)
     if (world.nextAt() > deadline || !world.advance()) break
   }

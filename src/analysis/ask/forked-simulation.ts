@@ -113,7 +113,7 @@ export class ForkedSimulation {
     this.intervene({ kind: 'Command', server, command })
   }
 
-  /** Runs until `condition` holds. Returns false if `timeout` (µs) or the event budget runs out first. */
+  /** Runs until `condition` holds. Returns false if `timeout` (µs), the event budget or the simulation ends first. */
   runUntil(condition: (world: World) => boolean, timeout: number): boolean {
     const { world, fork } = this
     const deadline = Math.max(world.now, fork.at) + timeout

@@ -140,7 +140,7 @@ function findLossWithout(
 ): EntryLossAnalysis['lossExample'] {
   const { hosts } = fork.state
   const lacking = hosts.filter(({ server }) => !logHasEntry(server.log, entry)).sort(runningFirst)
-  // These servers would lack the entry after a power cut, because their log is only in the page cache.
+  // These servers would lack the entry after a power cut, because they have not yet synced it to disk.
   const unsynced = hosts.filter(
     ({ writing, disk }) => writing.cache !== null && !logHasEntry(disk.log, entry),
   )
@@ -219,7 +219,10 @@ function connectVoters(future: ForkedSimulation, candidate: Host): void {
   }
 }
 
-/** Returns the candidate, the running servers that could vote for it, and as many stopped ones as a quorum needs. */
+/**
+ * Returns the candidate, the running servers that could vote for it, and as many stopped ones as a quorum needs. The
+ * current leader is never chosen as a voter.
+ */
 function chooseVoters(future: ForkedSimulation, candidate: Host): Host[] {
   const { hosts } = future.world
   const leader = findLeaderHost(hosts)

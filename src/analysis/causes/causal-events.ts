@@ -22,7 +22,7 @@ export interface CausalEvent extends ExactPosition {
   readonly subject: CausalSubject
   /** Whether an explanation must include this event, even if nothing notable happened in it. */
   readonly isMilestone: boolean
-  /** Set if no earlier event caused this link. An intervention is an outside action, such as a crash. */
+  /** If set, this link is a root cause. An intervention is an outside action, such as a crash. */
   readonly origin?: 'intervention' | 'setting' | 'start'
 }
 
@@ -87,6 +87,7 @@ export function replayEvent(history: SimulationHistory<unknown>, event: number):
   return history.lastEvent?.event === event ? history.lastEvent : null
 }
 
+/** Returns the link for an event. `skip` is how many events have run at the time `at`, including this one. */
 function toCausalEvent({ event, at, facts, what }: ExecutedEvent, skip: number): CausalEvent {
   const isIntervention = what.kind === 'Act'
   return { event, at, skip, subject: { kind: 'facts', facts }, isMilestone: isIntervention }

@@ -235,7 +235,7 @@ function replayTimeout(
   )
   history.seek(eventCount)
   if (removal !== null) return removal
-  // After a crash, no obstacle is to blame: the crashed server would have sent no heartbeats in any case.
+  // If the leader or the candidate crashed, no obstacle is to blame, because no heartbeats would have come anyway.
   if (causes.some(({ kind }) => kind === 'Crashed')) return null
   return main ?? null
 }

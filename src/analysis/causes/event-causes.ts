@@ -153,9 +153,8 @@ function findDirectCause(history: SimulationHistory<unknown>, executed: Executed
 }
 
 /**
- * Appends a link for each of a timeout's causes, and one for the intervention or setting behind it. If the last (main)
- * cause comes from an ordinary event instead, returns that event's index, at which the chain goes on. Otherwise returns
- * `NO_EVENT`.
+ * Appends the links for all of a timeout's causes. The chain goes on only from the last one, which is the main cause.
+ * Returns the index of the event at which it goes on, or `NO_EVENT` if it ends here.
  */
 function appendTimeoutCauses(
   history: SimulationHistory<unknown>,
@@ -169,6 +168,10 @@ function appendTimeoutCauses(
   return next
 }
 
+/**
+ * Appends a link for a timeout's cause and one for the intervention or setting behind it, and returns `NO_EVENT`. If
+ * the cause comes from an ordinary event instead, appends only the first link and returns that event's index.
+ */
 function appendTimeoutCause(
   history: SimulationHistory<unknown>,
   chain: CausalEvent[],
@@ -190,7 +193,8 @@ function appendTimeoutCause(
     return originEvent?.event ?? NO_EVENT
   }
 
-  // A cause such as "the leader crashed" is the intervention itself, which then needs no link of its own.
+  // A cause such as "the leader crashed" is the intervention itself, which then needs no link of its own. `NoLeader` is
+  // only positioned at the event that set the timer, and does not describe that event.
   const isInterventionItself = originEvent.event === cause.event && cause.kind !== 'NoLeader'
   if (isInterventionItself) chain.push({ ...link, origin: 'intervention' })
   else chain.push(link, linkToEvent(history, originEvent))
@@ -199,7 +203,10 @@ function appendTimeoutCause(
 
 const isIntervention = ({ what }: ExecutedEvent): boolean => what.kind === 'Act'
 
-/** Omits the records of an event's requests to servers other than `recipient`, unless that would leave no records. */
+/**
+ * One event can send requests to several servers, but the chain came through only one. Drops the facts (the records of
+ * what the event did) about requests to servers other than `recipient`, unless that would leave no facts.
+ */
 function omitRequestsToOthers(executed: ExecutedEvent, recipient: NodeId | null): ExecutedEvent {
   const facts = executed.facts.filter((fact) => {
     if (fact.kind === 'HeartbeatsSent') return fact.to.some((id) => id === recipient)

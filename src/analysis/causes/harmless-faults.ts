@@ -25,14 +25,14 @@ import { type HarmlessFaults, NO_HARMLESS_FAULTS } from './violation-causes.ts'
  */
 type Suspect = keyof Settings | number
 
-/** A violation or, if that is `null`, a server's failed invariant. */
+/** A safety violation or, if `violation` is `null`, a server's failed invariant. */
 interface Failure {
   readonly at: Micros
   readonly event: number
   readonly violation: SafetyViolation | null
 }
 
-/** The limit on a run's events times its suspects, which keeps the replays to a few seconds at most. */
+/** Limits the events of one replay, and a run's events times its suspects, so that the search takes only seconds. */
 const MAX_REPLAYED_EVENTS = 200_000
 
 /**

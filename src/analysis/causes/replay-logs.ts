@@ -15,7 +15,7 @@ import type { MessageProblem, TimeoutCause } from './timeout-causes.ts'
 
 interface ReplayObserver {
   /**
-   * Called with the world as it is after an event, and with that event's facts. The start of the run has none.
+   * Called with the world as it is after an event, and with that event's facts (none at the start of the run).
    * @param duration How long the world stays in this state, in µs.
    */
   observe(world: World, facts: readonly Fact[], duration: number): void
@@ -36,8 +36,9 @@ export function replay(
   }
 }
 
-/** Returns the host of a server that exists. */
+/** Returns the simulated machine that runs a server. The server must exist. */
 export const hostOf = (world: World, id: ServerId): Host => world.hostOf(id) as Host
+
 /** Whether a message of this kind from the current leader resets the election timer. */
 export const isHeartbeat = (kind: MessageKind): boolean =>
   kind === 'AppendEntries' || kind === 'InstallSnapshot'

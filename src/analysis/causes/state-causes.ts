@@ -59,7 +59,8 @@ export function findStateCauses(
     ...edits.map((origin): StateCause => ({ kind: 'Edit', event: origin, origin })),
   ]
   for (const fact of executed.facts) {
-    // A refusal for a stale term leads to the event that raised the term, which need not also be listed as a fault.
+    // After a refusal for a stale term, the explanation goes on at the event that raised the server's term. If that
+    // event is one of the contributing faults, leave it out here so that it is not listed twice.
     const termOrigin = findTermOrigin(history, executed.event, fact)
     if (termOrigin !== NO_EVENT)
       return { causes: contributing.filter(({ origin }) => origin !== termOrigin), next: termOrigin }
@@ -240,7 +241,7 @@ function explainStaleRead(
   const { acked: lastAcknowledgedIndexByKey, hosts } = worldAfter(history, answerEvent)
   const index = isKeyValueCommand(command) ? lastAcknowledgedIndexByKey.get(command.key) : undefined
   if (index === undefined) return []
-  // The server with the highest commitIndex serves as one that has the write.
+  // Assume that the server with the highest commitIndex has the write.
   const holder = hosts.reduce((best, host) =>
     host.server.commitIndex > best.server.commitIndex ? host : best,
   )
@@ -269,7 +270,7 @@ function findRepeatedWrite(
   if (!isKeyValueCommand(command) || !('value' in result)) return null
   const world = worldAfter(history, answerEvent)
   const { log, lastApplied } = hostOf(world, server).server
-  // A server that is behind returns an old value whether or not it was written twice.
+  // A server that has yet to apply the last acknowledged write returns an old value even without a second copy.
   if (lastApplied < (world.acked.get(command.key) ?? 0)) return null
   const writesOfValue = entriesBetween(log, firstIndex(log), lastApplied).filter(
     ({ command: write }) =>

@@ -1,7 +1,7 @@
 // Traces a state, such as a missing entry or an unreachable server, back to the intervention that brought it about.
 // An intervention is an outside action, such as a crash or a partition. The results help to answer "Why did this
-// happen?" Each function takes an event's index, looks at the state just after that event, and changes the history's
-// position. An empty result means that it found nothing to blame.
+// happen?" Each function looks at the state just after the given event, and changes the history's position. An empty
+// result means that the function found nothing to blame.
 
 import { type LogIndex, logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
@@ -25,7 +25,7 @@ export type StateCause = { readonly event: number; readonly origin: number } & (
   | { readonly kind: 'LostEntry'; readonly server: ServerId; readonly index: LogIndex }
   /** The voter would have refused this candidate if it had not lost data. */
   | { readonly kind: 'ForgetfulVoter'; readonly server: ServerId; readonly candidate: ServerId }
-  /** The leader raised its matchIndex to an entry that is now lost. `isLate` if it was lost before the reply came. */
+  /** The leader raised its matchIndex to an entry that is now lost. `isLate` if the loss came before the reply. */
   | {
       readonly kind: 'Acknowledged'
       readonly leader: ServerId

@@ -16,8 +16,9 @@ export type MessageProblem =
   | 'Cut'
   /** The link lost the message at random. */
   | 'Loss'
-  /** An intervention dropped or delayed this particular message. */
+  /** An intervention dropped this particular message. */
   | 'Dropped'
+  /** An intervention delayed this particular message. */
   | 'Delayed'
   /** The message was still in flight when the timer ran out. */
   | 'InFlight'
@@ -33,9 +34,12 @@ export type TimeoutCause = { readonly event: number } & (
       readonly message: 'heartbeat' | 'vote request' | 'request' | 'reply'
       readonly from: ServerId
       readonly to: ServerId
-      /** How many messages had this problem. */
+      /**
+       * For heartbeats, how many messages on this link had the problem. For requests and replies, how many servers this
+       * cause covers: one for this link, and one for each of `others`.
+       */
       readonly count: number
-      /** The same problem on the links to or from other servers, which `count` includes. */
+      /** The same problem on the links to or from other servers. Never set for heartbeats. */
       readonly others?: readonly TimeoutCause[]
     }
   /** The leader or candidate that the server was waiting for stopped acting as one. */
@@ -44,7 +48,7 @@ export type TimeoutCause = { readonly event: number } & (
       readonly server: ServerId
       readonly role: 'leader' | 'candidate'
     }
-  /** The follower moved to a later term than its leader's, and so rejects its heartbeats. */
+  /** The follower moved to `term`, which is later than the leader's, and so rejects the leader's heartbeats. */
   | { readonly kind: 'StaleLeader'; readonly leader: ServerId; readonly term: Term }
   /** The follower is no longer one of the leader's peers, so it gets no heartbeats (§6). */
   | { readonly kind: 'Removed'; readonly leader: ServerId; readonly follower: ServerId }
@@ -52,6 +56,7 @@ export type TimeoutCause = { readonly event: number } & (
   | { readonly kind: 'JustElected' | 'SkippedHeartbeats'; readonly leader: ServerId }
   /** The heartbeat interval is too long for the election timeout. */
   | { readonly kind: 'RareHeartbeats'; readonly leader: ServerId; readonly interval: Micros }
+  /** The follower's clock runs fast, or the leader's runs slow. */
   | { readonly kind: 'FastClock' | 'SlowClock'; readonly server: ServerId }
   /** `voters` refused the candidate: in a `SplitVote` because they had voted for others, or else for another reason. */
   | {
@@ -59,6 +64,7 @@ export type TimeoutCause = { readonly event: number } & (
       readonly candidate: ServerId
       readonly voters: readonly ServerId[]
     }
+  /** No server led in `term`, which is the waiting server's term, or in a later one. */
   | { readonly kind: 'NoLeader'; readonly term: Term }
 )
 
@@ -68,7 +74,7 @@ export type TimeoutCauseOrigin =
   | { readonly kind: 'event'; readonly event: number }
   /** The cluster has been like this since the scenario began. */
   | { readonly kind: 'start' }
-  /** The remaining kinds are settings that have had their value since the start. */
+  /** The remaining kinds are settings that still had their initial value when the problem arose. */
   | { readonly kind: 'diskLatency'; readonly latency: Micros }
   | { readonly kind: 'loss' | 'latency'; readonly link: NetworkLinkSettings }
   | { readonly kind: 'timing'; readonly interval: Micros; readonly shortestTimeout: Micros }

@@ -63,7 +63,7 @@ interface WeightedCause {
   readonly weight: number
 }
 
-/** Keeps the heaviest cause, and others that cost at least one whole message. The heaviest comes last. */
+/** Keeps the heaviest cause, and the next few that cost at least one whole message. The heaviest comes last. */
 function rank(weighted: readonly WeightedCause[]): TimeoutCause[] {
   return weighted
     .toSorted((a, b) => b.weight - a.weight)
@@ -124,6 +124,7 @@ function explainMissedVoteRequests(world: World, follower: ServerId, messages: M
   return weighted.filter(({ weight }) => weight > 1)
 }
 
+/** Weighs the reasons why a candidate did not get the votes that it lacks. */
 function explainMissingVotes(world: World, candidate: ServerId, messages: MessageLog): WeightedCause[] {
   const isElectionMessage = (kind: MessageKind) => /^(RequestVote|PreVote)/.test(kind)
   const supporters = messages.votes
@@ -157,7 +158,7 @@ function explainLostQuorum(
   return weighted
 }
 
-/** The time in which a follower's election timer ran out. */
+/** A follower's wait for a heartbeat, from the last reset of its election timer to the timeout. */
 interface HeartbeatWait {
   readonly follower: ServerId
   /** In µs of simulated time. */
@@ -166,7 +167,7 @@ interface HeartbeatWait {
   readonly event: number
 }
 
-/** These are less than one heartbeat, so `rank` keeps such a cause only if nothing weighs more. */
+// Both weights are below 1, so `rank` keeps a cause with such a weight only if nothing weighs more.
 const JUST_ELECTED_WEIGHT = 0.9
 const TIGHT_TIMEOUT_WEIGHT = 0.8
 
@@ -275,7 +276,8 @@ function weighMessageFaults(
 ): WeightedCause[] {
   const problems = new Set(faults.map(({ problem }) => problem))
   return [...problems].flatMap((kind): WeightedCause[] => {
-    // Neither explains a timeout: a paused server handles its queue first, and a restart resets the timer.
+    // The recipient's own pause or crash does not explain its timeout. A resumed server handles its queued messages
+    // before its timer, and a restart resets the timer.
     if (kind === 'RecipientPaused' || kind === 'RecipientDown') return []
     // A message that the user delayed is also still in flight. Count it only as delayed.
     if (kind === 'InFlight' && problems.has('Delayed')) return []
@@ -283,6 +285,7 @@ function weighMessageFaults(
     const { from, to, event, duration } = group.reduce((longest, fault) =>
       fault.duration > longest.duration ? fault : longest,
     )
+    // For vote requests, `count` is a number of servers rather than messages, and these all came from one.
     const count = message === 'heartbeat' ? group.length : 1
     const weight = isMerelySlow(kind) ? duration / interval : group.length
     return [{ cause: { kind, message, from, to, count, event }, weight }]
@@ -341,7 +344,7 @@ function findWorstFault(
   )
 }
 
-/** Makes a failed exchange outweigh a refusal by the same number of voters. */
+/** Makes lost or late messages outweigh refusals if both cost the same number of votes. */
 const FAILED_EXCHANGE_TIE_BREAK = 0.5
 
 /** Weighs `faults`, which has one fault for each peer that did not answer `sender`, and merges those that are alike. */

@@ -257,7 +257,7 @@ const wasRetried = (facts: Records, { client, command }: RepeatedWrite): boolean
 export function isHarmless({ event, fact }: FactRecord, { settings, events }: HarmlessFaults): boolean {
   if (fact.kind === 'BugTriggered') return settings.includes(fact.bug)
   if (findBrokenAssumption(fact) === null) return false
-  // A crash loses data only because of the setting `replyBeforeFsync`, so that setting is the fault.
+  // A crash loses entries that count as durable only with the setting `replyBeforeFsync`, so the setting is the fault.
   return fact.kind === 'ServerCrashed' ? settings.includes('replyBeforeFsync') : events.includes(event)
 }
 
@@ -329,7 +329,7 @@ function isDirectCause({ kind, record: { fact } }: Breach, violation: SafetyViol
       return isBugThatCanViolate(fact, violation.kind, offender) && appliesEarly === isAppliedEarly
     }
     case 'CommittedStays':
-      // `outside` means that a disk lost data, in which case only a data loss is a direct cause.
+      // `outside` (of Raft's failure model) means that a disk lost the entry. Then only that loss is a direct cause.
       return losesEntry(fact, violation.index) || (!violation.outside && (changesVoters || isMatchingBug))
     case 'LeaderCompleteness':
     case 'StateMachineSafety':

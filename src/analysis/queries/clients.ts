@@ -45,6 +45,7 @@ export function listUnansweredCommands(clients: Clients): ClientOperation[] {
     const { result, command, lostIn, state, cause } = operation
     if (result !== null || !isKeyValueCommand(command)) return false
     if (operations.some((later) => isRetryOf(later, operation))) return false
+    // The index of the event in which the command was lost or the client gave up, or `null` if neither has happened.
     const failureEvent = lostIn ?? (state === 'given up' ? cause : null)
     return failureEvent === null || !firstAttempts.some(({ issuedIn }) => issuedIn > failureEvent)
   })

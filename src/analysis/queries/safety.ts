@@ -23,7 +23,7 @@ export interface SafetyCheckSummary {
   readonly notes: readonly NonFatalCheckerFinding[]
   /** The safety properties that were violated although Raft guarantees them under the cluster's settings. */
   readonly violatedProperties: readonly SafetyPropertyId[]
-  /** The indexes of the events after which playback pauses: violations, and breakpoints in a learner's own Raft. */
+  /** The indexes of the events after which playback pauses: violations, and breakpoints in the user's own code. */
   readonly pauseEvents: readonly number[]
   /** Servers that have lost persistent state. */
   readonly serversWithDataLoss: readonly ServerId[]

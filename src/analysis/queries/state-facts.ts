@@ -1,5 +1,5 @@
 // Captions are written from facts: structured records, such as `BecameLeader`, that the built-in Raft reports as it
-// runs. A learner's own Raft program and an imported trace report no facts, so this file derives them by comparing a
+// runs. The user's own Raft program and an imported trace report no facts, so this file derives them by comparing a
 // server's state before and after it handles a message or a timeout.
 
 import { AssertionFailedError } from '#core/base/assert.ts'
@@ -68,7 +68,7 @@ export const deriveStateFacts = (
 ]
 
 /**
- * Has the built-in Raft handle `message` on a copy of `state`, and returns the facts that it reports, or none if it
+ * Passes `message` to the built-in Raft, running on a copy of `state`. Returns the facts that it reports, or none if it
  * rejects the state. These facts include the reason for a decision, which a change of state does not show.
  */
 export function listReferenceFacts(state: Server, message: ServerMessage): RaftFact[] {

@@ -113,7 +113,7 @@ export function getEntryCommitOutcome(
   const { index, term } = entry
   if (world.committed < index) return 'open'
   // Prefer the logs of the servers that have committed this index and have not compacted past it (`log.base`), because
-  // a log also shows the command. Otherwise, only the term of the committed entry is known.
+  // a log can also show the command. Otherwise, only the term of the committed entry is known.
   const committers = world.hosts.filter(
     ({ server: { log, commitIndex } }) => log.base <= index && index <= Math.min(commitIndex, log.length),
   )
