@@ -27,8 +27,8 @@ interface RuleListProps {
 }
 
 /**
- * The user's choice for one section. An opened section stays open. A closed one remembers the results that
- * were shown, so that it can open again when it comes first for another event.
+ * Whether the user has opened or closed a section. Opening lasts, but closing applies only to the `results`
+ * that were shown at the time.
  */
 type SectionChoice =
   { readonly isOpen: true } | { readonly isOpen: false; readonly results: RuleListProps['results'] }
@@ -101,6 +101,7 @@ export function RuleList({
     <div className="algorithm-rules" ref={scroller}>
       {sections.map(({ title, rules: sectionRules }, i) => {
         const choice = choices[title]
+        // The first section is open by default, unless the user has closed it while these results were shown.
         const isOpen = choice?.isOpen || (i === 0 && choice?.results !== results)
         const visibleRules = isOpen ? sectionRules : sectionRules.filter(isShownWhenCollapsed)
         const open = () => setChoices({ ...choices, [title]: { isOpen: true } })

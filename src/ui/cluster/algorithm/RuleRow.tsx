@@ -22,22 +22,22 @@ export interface RuleResult extends EvaluationText {
 
 interface RuleRowProps {
   readonly id: RuleId
-  /** One result for each time that the current event evaluated the rule. */
+  /** One result for each time that the rule was evaluated, or `undefined` if it was not. */
   readonly results: readonly RuleResult[] | undefined
-  /** The labels of the enabled unsafe settings that affect this rule, or an empty string. */
+  /** The labels of the enabled bugs that affect this rule, or an empty string. */
   readonly brokenBy: string
   /** Whether the current lesson step highlights this rule. */
   readonly isMarked: boolean
   /** Whether this is the *deciding* rule: the one that best explains what the server did in the current event. */
   readonly isDeciding: boolean
   readonly isAtBreakpoint: boolean
-  /** Whether the rule's links are shown. The deciding rule always shows them. */
+  /** Whether the user has expanded the row, to see its links and more results. The deciding rule always has links. */
   readonly isExpanded: boolean
   /** Expands a rule, or collapses the expanded one if given `null`. It is `null` for a read-only row. */
   readonly onExpand: ((id: RuleId | null) => void) | null
 }
 
-/** The most results to list for one rule, so that a leader with many followers does not fill the panel. */
+/** The most results to list until a row is expanded, so that a leader with many followers does not fill the panel. */
 const MAX_RESULTS = 2
 
 /** One rule with its breakpoint toggle, the values that it was evaluated with, and its links. */
@@ -48,6 +48,7 @@ export const RuleRow = memo(function RuleRow(props: RuleRowProps) {
   // An imported trace is only a recording, so it offers no breakpoints, jumps or bugs.
   const hasControls = onExpand !== null && !run.isRecorded
   const showsLinks = isDeciding || isExpanded
+  // Collapsing the row also closes its list of bugs.
   if (showsBugs && !isExpanded) setShowsBugs(false)
   const jump = (direction: 1 | -1) => {
     onExpand?.(id)
@@ -106,7 +107,7 @@ function BreakpointToggle({ id }: { id: RuleId }) {
   )
 }
 
-/** The rule's text. In a row with controls, it is the button that shows the links. */
+/** The rule's text. Unless the row is read-only, the text is also the button that expands the row. */
 function RuleStatement({ id, isMarked, isDeciding, isExpanded, onExpand }: RuleRowProps) {
   const { text, citation } = RULE_TEXT[id]
   const label = isMarked ? <mark>{text}</mark> : text

@@ -42,8 +42,8 @@ export function CauseListPopover({ trigger, list: { event, topic }, onClose }: C
     <Popover.Root
       open
       onOpenChange={(_, { reason }) => {
-        // Stay open when the user clicks or tabs outside the list, since examining a cause takes the rest of
-        // the page.
+        // Stay open when the user clicks or tabs outside the list, so that they can use the rest of the page to
+        // examine a cause.
         if (reason !== 'outside-press' && reason !== 'focus-out') onClose()
       }}
     >
@@ -123,7 +123,7 @@ export function CauseListPanel() {
   )
 }
 
-/** Returns the playhead to where it was when the list opened. */
+/** The button that moves playback to where it was when the list opened. */
 function ReturnButton() {
   const run = useRun()
   const { list } = useStore(getCauseListStore(run))
@@ -152,6 +152,7 @@ function Causes({ event, topic }: { event: number; topic: CauseTopic }) {
   ))
   // A complete chain ends at an origin: an outside action, a setting or the initial state.
   const isCutShort = chain.at(-1)?.origin === undefined
+  // A single cause is not folded, since the button would take its row anyway.
   if (hiddenCount > 1)
     items.splice(
       CAUSES_AT_EACH_END,

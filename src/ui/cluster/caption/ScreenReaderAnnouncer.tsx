@@ -1,6 +1,6 @@
-// Reads the caption below the cluster diagram to users of screen readers. The visible caption changes too
-// often to be a live region itself, so four subscriptions choose what is announced. Each returns a function
-// that unsubscribes.
+// Reads the caption below the cluster diagram to users of screen readers. Four subscriptions choose what is
+// announced: one each for playback, the cluster's status, seeking, and stepping with the ‹ and › buttons. Each
+// `announce…` function starts one of them, and returns a function that ends it.
 
 import { useEffect, useState } from 'react'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
@@ -61,14 +61,14 @@ function announceDuringPlayback(run: Run, announce: (text: string) => void): () 
   let spokenAt = -Infinity
   const update = () => {
     const { firstEvent, stage, record, text } = captions.getState()
-    // The sentences are still loading.
+    // Wait until the code that words captions has been downloaded.
     if (record !== null && text === null) return
     const { playing, stepping, frame } = run.state.getState()
     const followsEdit = frame?.epoch !== seen.epoch && record?.event !== seen.event
     if (firstEvent === seen.firstEvent && stage === seen.stage && !followsEdit) return
     seen = { firstEvent, stage, event: record?.event, epoch: frame?.epoch }
 
-    // The other subscriptions cover these cases.
+    // Seeking, stepping and the status have their own subscriptions.
     if (!playing || stepping !== null || text === null || text.isStatus) return
     const now = performance.now()
     const isStillSpeaking = now - spokenAt < MIN_INTERVAL_MS

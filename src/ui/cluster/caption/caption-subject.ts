@@ -42,7 +42,7 @@ export interface CaptionSubject {
    * events, and not replace them with the state of the cluster.
    */
   readonly isPausedHere?: true
-  /** Set if the user pressed › and only heartbeats lie ahead, so that the cluster's state is all there is to report. */
+  /** Set if the user is stepping and only heartbeats lie ahead, so that there is only the cluster's state to report. */
   readonly hasNothingAhead?: true
   /** Set if stepping has stopped after these events at a problem that will not go away by itself. */
   readonly isStuck?: true
@@ -95,7 +95,7 @@ export function findCaptionSubject(
   const group = schedule.findKeyEventGroup(moment.position)
   const pausedEvent = isPaused ? findEventJustShown(moment) : null
 
-  // Playback is running, is paused between events, or has only heartbeats to step through.
+  // The user has not singled out any event, either by pausing at it or by stepping to it.
   if (pausedEvent === null && (stepping === null || stepping === 'heartbeats')) {
     const latest = findLatestSubject(moment, schedule) ?? findSubjectWithoutKeyEvent(moment)
     return latest && stepping === 'heartbeats' ? { ...latest, hasNothingAhead: true } : latest
@@ -114,8 +114,9 @@ export function findCaptionSubject(
 }
 
 /**
- * Whether a group keeps the caption although playback is paused at another event than the headline's. If the
- * user is stepping or the group is a stage, it does so up to its `rest`, where stepping stops to show it.
+ * Whether a group keeps the caption although playback is paused at an event other than the headline's. That
+ * happens only if the user is stepping or the group is a stage, and only up to `group.rest`, the position at
+ * which stepping stops to show the group.
  */
 function keepsCaptionWhilePaused(
   group: KeyEventGroup | null,
@@ -127,8 +128,8 @@ function keepsCaptionWhilePaused(
 }
 
 /**
- * Lists the facts that a caption describes, in order: the headline's, those like it, and the essential ones,
- * such as a change of role. For a stage, it lists all the facts.
+ * Lists the facts of a subject that its caption describes. These are the headline's fact, those that resemble
+ * or mirror it, and the essential ones, such as a change of role. For a stage, it lists all the facts.
  */
 export function listDescribedFacts({
   record,
@@ -161,7 +162,7 @@ function findLatestSubject(moment: PlaybackMoment, schedule: PlaybackSchedule): 
   const routine = sampleRoutineEvent(group, moment)
   const subject = routine ?? findSubjectOfGroup(group, moment)
   if (subject === null) return null
-  // Elections that cannot succeed are routine from the second one on.
+  // Elections that cannot succeed count as routine from the second one on, and then all share one caption.
   const repeat = findFirstFutileRepeat(moment, schedule)
   if (repeat) return { ...subject, firstEvent: repeat.event, routineMs: moment.ageOf(repeat) }
   if (routine !== null) return routine
@@ -260,8 +261,8 @@ export function findSubjectOfGroup(
   const { stage } = group
   if (stage !== undefined) return { firstEvent: group.event, record: first, neighbors, stage }
 
-  // The headline stays with what happened first, and with facts like it, so that there is time to read it. Of
-  // several faults, it shows the latest, because the user has just caused that one.
+  // Pick the latest fact that can share a sentence with the first one, so that the headline keeps its meaning
+  // for long enough to be read. Among faults, pick the latest of all, because the user has just caused it.
   const isFault = isFaultTopic(group.topic)
   const keyRecord = keyRecords.findLast((record) => isFault || canShareSentence(record, first)) ?? first
 
@@ -275,14 +276,16 @@ export function findSubjectOfGroup(
 }
 
 /**
- * Picks the most important fact of the latest event that has a notable one, which is a fact that the debugger
- * lists. Similar changes made at the same instant are combined. Returns `null` if there is no such event.
+ * Finds the latest event that has a fact of `notable` importance, and returns its most important fact,
+ * combined with similar changes made at the same instant. Returns `null` if there is no such event.
  * @param end How many of `facts` have happened.
  */
 export function findCaptionFact(facts: readonly FactRecord[], end: number): FactRecord | null {
   let last = end - 1
   while (last >= 0 && factImportance((facts[last] as FactRecord).fact) !== 'notable') last--
-  const first = countLeadingMatches(facts, ({ event }) => event < (facts[last]?.event ?? 0))
+  const lastNotable = facts[last]
+  if (lastNotable === undefined) return null
+  const first = countLeadingMatches(facts, ({ event }) => event < lastNotable.event)
   return pickHeadlineRecord(facts.slice(first, last + 1), facts, end)
 }
 

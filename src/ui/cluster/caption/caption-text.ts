@@ -1,8 +1,8 @@
 // Puts the caption below the cluster diagram into words. A caption describes its *subject*, a few related
 // events, while they are new. After that, it shows the cluster's *status*: who leads, or what is wrong.
 //
-// Events are known by their *facts*, the records of what happened in them. Sentences are chosen as *claims*,
-// an ID with values, and translated last. Ages are in *viewing time*: milliseconds at the default speed.
+// A *fact* is the record of one thing that happened in an event. Each sentence is chosen as a *claim*, an ID
+// with values, and translated last. Ages are in milliseconds of playback at the default speed.
 
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import {
@@ -91,7 +91,7 @@ const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
   'gaveUp',
 ]
 
-/** While elections keep repeating, only these topics and the user's own commands interrupt the status. */
+/** The topics that interrupt the status even while elections keep repeating, as the user's own commands do. */
 const TOPICS_SHOWN_AMID_ELECTIONS: readonly (KeyEventTopic | undefined)[] = [
   'violation',
   'erasure',
@@ -137,6 +137,7 @@ export function chooseCaption(
     : chooseStatus(record, subject, moment, source)
   if (status) return { ...status, isStatus: true }
   const caption = describeEvents(record, neighbors, moment, source)
+  // A command or a log repair is shown in *stages*, one Raft rule at a time, and each has its own wording.
   const { stage } = subject
   return stage ? { ...caption, claims: describeStage(stage, neighbors, moment, caption.claims) } : caption
 }
@@ -156,7 +157,7 @@ function describeStuckState(
   return describeClusterStatus(frame).find((status) => status.claims[0]?.id !== 'workload')
 }
 
-/** Returns the server that may be the leader in a stage: the sender of appended entries, or else the fact's server. */
+/** Returns the sender of appended entries, or else the fact's own server, which the caller must check is a leader. */
 function findLeaderOfStage(fact: Fact): ServerId | null {
   if (fact.kind === 'EntriesAppended') return fact.leader
   return 'server' in fact ? fact.server : null
@@ -206,9 +207,11 @@ function measureTimeSinceExpiry(
   { neighbors, routineMs, hasNothingAhead }: CaptionSubject,
   moment: PlaybackMoment,
 ): number {
+  // A caption about a repeating topic expires as soon as the repetition has become routine.
   if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventCategory([record])?.topic))
     return routineMs
   const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
+  // If only heartbeats are left to step through, the caption expires at once.
   if (hasNothingAhead) return ageMs
   return ageMs - (isElectionDue(moment.frame) ? LIFETIME_BEFORE_ELECTION_MS : LIFETIME_MS)
 }
@@ -253,7 +256,7 @@ function findElectionCause(
 ): Claim | null {
   if (fact.kind !== 'BecameCandidate' && fact.kind !== 'PreVoteStarted') return null
   if (!diagnosis?.obstacle || diagnosis.term !== fact.term) return null
-  // `cause` is the event that set the timer.
+  // Rounds of pre-votes can share a term, so search only after `cause`, the event that set this server's timer.
   const firstCandidacy = facts
     .slice(Math.max(0, factCount - MAX_LOOKBACK), factCount)
     .find(

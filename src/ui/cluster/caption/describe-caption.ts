@@ -72,6 +72,7 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
       // If the summary already has a second sentence, it says what was wrong with the commit, and must stay.
       return listFactClaims(fact).summary?.length === 1 ? describeGuarantee(fact, frame) : null
     case 'ServerCrashed':
+      // If the crash itself may have cost entries (`unwritten`), keep the original sentence.
       return fact.unwritten === 0 ? describeEntryLeftBehind(fact.server, frame) : null
     default:
       return null

@@ -2,8 +2,8 @@
 // words the caption of each stage, as a list of *claims*: sentences that are kept as an ID and values.
 //
 // A command's stages are append, send, store, commit and learn (of the commit). A repair's are reject,
-// backUp, match, delete, copy and apply. The input is the stage's *facts*, the records of what happened in
-// it, and the *frame*, the cluster's current state.
+// backUp, match, delete, copy and apply. A caption is built from the stage's *facts*, the records of what
+// happened in it, and from the *frame*, the cluster's current state.
 
 import { greatest } from 'd3-array'
 import { dequal } from 'dequal'
@@ -27,7 +27,7 @@ const MAX_NAMED_COMMANDS = 3
 
 /**
  * Returns the sentences about one stage, headline first.
- * @param records The stage's facts. The first one determines which stage it is.
+ * @param records The stage's facts. The headline is about the first one.
  * @param ordinary The caption that these facts would have outside a stage. It is the fallback for unusual
  * cases.
  */
@@ -66,7 +66,10 @@ export function describeStage(
   }
 }
 
-/** Says why the last entry of a leader without a majority stays uncommitted. Returns `null` for any other server. */
+/**
+ * Says that a leader's last entry stays uncommitted, because too few servers with working disks are within
+ * its reach. Returns `null` if that is not true of the server with this `id`.
+ */
 export function describeStuckWrite(id: ServerId, frame: Frame): Claim[] | null {
   const leader = runningLeaders(frame.servers).find((server) => server.id === id)
   if (leader === undefined || !hasStuckWrite(frame, leader)) return null
@@ -264,8 +267,8 @@ function describeCopy(fact: FactOfKind<'EntriesAppended'>, frame: Frame): Claim[
 }
 
 /**
- * Describes, in one caption, the repair of a follower other than the one being shown in stages. The ordinary
- * caption mentions the new entries only if they complete a catch-up, so this adds them if they do not.
+ * Of several repairs at once, only one is shown in stages. This sums up one event of any other repair. The
+ * ordinary caption mentions the new entries only if they complete a catch-up, so this adds them otherwise.
  */
 function describeOtherRepair(
   records: readonly FactRecord[],

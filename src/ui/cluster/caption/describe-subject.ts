@@ -94,7 +94,8 @@ function isImplied({ fact, servers, commands }: Group, groups: readonly Group[])
 
 /**
  * Words one group. The headline is the first of these that exists: a sentence about all of the group's
- * servers and commands, the main fact's present-tense summary, or its past-tense statement.
+ * servers and commands, the present-tense summary of the fact that represents the group, or that fact's
+ * past-tense statement.
  */
 function describeGroup(group: Group, { frame }: PlaybackMoment): SubjectSentences {
   const { fact, records } = group

@@ -45,12 +45,13 @@ const doesChanceDecide = ({ settings, servers }: Frame): boolean =>
   settings.electionTimeoutMax - settings.electionTimeoutMin > settings.latencyMax &&
   new Set(servers.map(({ clockRate }) => clockRate)).size === 1
 
+/** Whether a server has started an election or a pre-vote. */
 const isCampaign = (fact: Fact) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted'
 
 /** Whether a campaign began because a timer ran out by itself, and is not the retry of a failed campaign. */
 function isFirstNaturalTimeout(fact: FactOfKind<'BecameCandidate' | 'PreVoteStarted'>): boolean {
   if (fact.again) return false
-  return 'why' in fact ? fact.why === 'TimedOut' : !fact.forced
+  return fact.kind === 'BecameCandidate' ? fact.why === 'TimedOut' : !fact.forced
 }
 
 /**

@@ -1,5 +1,5 @@
 // Decides which *facts*, the records of what happened in a run, are alike enough to share one sentence of a
-// caption, as in "S2 and S3 vote for S1". Facts do so if they have the same kind and equal grouping keys.
+// caption, as in "S2 and S3 vote for S1". They must have the same kind and equal grouping keys.
 
 import { dequal } from 'dequal'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'

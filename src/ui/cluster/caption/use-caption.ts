@@ -41,7 +41,7 @@ export async function loadCaptionSentences(): Promise<void> {
   sentences ??= await import('./caption-text.ts').catch(() => void notifyChunkLoadError())
 }
 
-/** Returns the current run's caption. It depends only on the position. */
+/** Returns the current run's caption, and renders the component again when it changes. */
 export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 
 /** Returns the store that holds a run's current caption, creating it on first use. */
@@ -63,7 +63,8 @@ export const getCaptionStore = memoizePerRun((run) => {
       stepping,
     })
     const { record = null, firstEvent = null, stage } = subject ?? {}
-    const subjectRecords = [record ?? [], subject?.neighbors ?? []].flat()
+    const subjectRecords = subject === null ? [] : [subject.record, ...subject.neighbors]
+    // A timeout that a lesson has scripted stands for a natural one, so the caption must not call it forced.
     const isScripted = subjectRecords.some(
       (item) => 'fact' in item && isScriptedTimeout(getLessonStore(run).getState(), item),
     )

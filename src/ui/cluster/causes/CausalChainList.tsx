@@ -24,8 +24,8 @@ interface Props {
 }
 
 /**
- * Lists the events that led to a violation, oldest first. It starts with only the milestones, and has a
- * button that shows the rest. Renders nothing while loading.
+ * Lists the events that led to a violation, oldest first. It starts with only the *milestones*, the outside
+ * actions and turning points, and has a button that shows the rest. Renders nothing while loading.
  */
 export function CausalChainList({ event, eventCount }: Props) {
   const allLinks = useCausalChain(event, 'violation') ?? []

@@ -45,6 +45,7 @@ export function DecisionBoard(props: Props) {
   const { width, height } = useElementSize(box, {})
   const { minFontSize } = props
   const fittingFontSize = Math.min(width / SLIDE_EM.width, height / SLIDE_EM.height)
+  // Outside present mode, the style sheet sets the font size.
   const fontSize = minFontSize && clamp(fittingFontSize, minFontSize, MAX_ENLARGEMENT * minFontSize)
   const isWide =
     width > MIN_WIDE_ASPECT * height &&

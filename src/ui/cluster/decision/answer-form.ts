@@ -48,8 +48,8 @@ const getCommitForm = (commitIndex: number): AnswerForm => ({
 })
 
 /**
- * Whether the user may choose to erase entries. That takes entries after both prevLogIndex and the snapshot.
- * Without any, the question is just the consistency check.
+ * Whether the user may choose to erase entries. Only those after both prevLogIndex and the snapshot can be
+ * erased. If there are none, the question is just the consistency check.
  */
 function offersErasing({ message, server: { log } }: Decision, isPlain: boolean): boolean {
   if (message.kind !== 'AppendEntries') return false

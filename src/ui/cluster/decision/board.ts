@@ -254,6 +254,7 @@ function listIncomingLogs({ message, senderLog }: Decision): StaticLog[] {
       disc: { role: 'leader', term },
       leaderTerm: term,
       notes: [t('request'), ...notes],
+      // A prevLogIndex of 0 refers to no entry, and gets no cell.
       entries: entries.filter(({ index }) => index > 0),
     },
   ]
@@ -311,7 +312,7 @@ function listCandidateEntries(
   }))
 }
 
-/** The user's log, as the selected answer or the revealed one would leave it. */
+/** Builds the row for the user's log, showing what the selected or the revealed answer commits or erases. */
 function buildOwnLog(decision: Decision, { chosen, isRevealed, hasAudience }: BoardState): StaticLog {
   const { kind, server } = decision
   const answer = isRevealed ? decision.answer : chosen
@@ -337,7 +338,7 @@ function previewCommit(
 ): StaticEntry[] {
   const { log } = server
   const entries = listEntries(isRevealed ? after.log : log, answer ?? server.commitIndex)
-  // A follower can commit entries that arrive with the same request.
+  // A follower can commit entries that arrive with the same request, so they get empty places (`expected`).
   const arriving = message.kind === 'AppendEntries' && !isRevealed ? message.entries : []
   const arrivingPlaces = arriving
     .filter(({ index }) => index > log.length)
@@ -345,7 +346,7 @@ function previewCommit(
       ({ index, term }): StaticEntry => ({
         index,
         term,
-        look: index <= (answer ?? 0) ? 'committed' : 'expected',
+        look: index <= (answer ?? NOTHING_COMMITTED) ? 'committed' : 'expected',
       }),
     )
   return [...entries, ...arrivingPlaces]

@@ -2,8 +2,7 @@
 // *problem* that is still open, such as a missing majority or a log that differs, and what would fix it. If
 // there is none, it says who leads.
 //
-// The input is a *frame*, the cluster's state at one instant. A *claim* is a sentence, kept as an ID and
-// values.
+// A *frame* is the cluster's state at one instant. A *claim* is a sentence, kept as an ID and values.
 
 import { greatest, range } from 'd3-array'
 import {
@@ -42,7 +41,7 @@ const DETAILS_PER_CAPTION = 2
 
 /**
  * Returns the captions that explain the open problems, most important first, or else those that say who
- * leads. Returns none while the leader is about to change, which is too uncertain a state to sum up.
+ * leads. Returns none while the leader may be about to change, which is too uncertain a state to sum up.
  * @param options.hasProgram Whether the servers run the user's own program, about which nothing is predicted.
  */
 export function describeClusterStatus(frame: Frame, { hasProgram = false } = {}): Caption[] {
@@ -81,7 +80,7 @@ export const doGuaranteesHold = ({ safety }: Frame): boolean =>
 
 /**
  * Whether some leader's future is uncertain: it is paused and the others can elect a new one, or it reaches a
- * quorum but has not been found unchallenged. Leaders of earlier terms than `unchallenged` do not matter.
+ * quorum but has not been found unchallenged. Only leaders with a later term than `unchallenged` count.
  */
 function isLeadershipInDoubt(frame: Frame, unchallenged: ServerViewModel | undefined): boolean {
   const isUncertain = (leader: ServerViewModel) =>

@@ -41,7 +41,8 @@ export function describeLogs(
   }
 }
 
-/** Here and below, `set.entries` is empty if the commands cannot be named. The sentence then says "entries". */
+// In both sentences below, `set.entries` is empty if the commands cannot be named. They then just say "entries".
+
 const describeUncommitted = (set: EntrySet, frame: Frame): Claim =>
   stateClaim(
     set.entries.length === 0 ? 'uncommittedEntries' : 'uncommittedCommands',

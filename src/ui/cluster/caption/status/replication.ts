@@ -2,7 +2,7 @@
 // status: entries that are not yet copied or committed, and servers that are cut off, down or paused.
 //
 // Each problem has a headline, details (*findings*) and a remedy, all as *claims*: sentences kept as an ID
-// and values. Predictions are made only if the cluster `isSound`, so that Raft's invariants are sure to hold.
+// and values. If `isSound` is false, Raft's invariants may be broken, so nothing is predicted about the logs.
 
 import {
   areConnected,
@@ -59,11 +59,11 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
     ]
   const headline = describeLeadership(frame)
   const { findings, commands } = describeLogs(connected, cluster, frame.committed)
+  if (!isSound) return findings.length === 0 ? [] : [{ headline, findings, remedy: null }]
   // During normal replication, the findings would change too fast to be read, so say only that the leader is
   // still copying.
   const remedy = connected.length > 1 ? stateClaim('stillCopying', { leader: leader.id }) : null
-  if (isSound) return [{ headline, commands, remedy }]
-  return findings.length === 0 ? [] : [{ headline, findings, remedy: null }]
+  return [{ headline, commands, remedy }]
 }
 
 /**

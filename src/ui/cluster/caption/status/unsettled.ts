@@ -58,8 +58,9 @@ function collectEntries(
 }
 
 /**
- * Lists the commands in a server's log after index `after`, up to and including index `last`. Returns `null`
- * if that range is empty, and an empty list if it has entries that cannot be named (see `EntrySet`).
+ * Lists a server's entries with key-value commands after index `after`, up to and including index `last`.
+ * Returns `null` if that range is empty. Returns an empty list if it has too many commands to name, or if the
+ * frame lacks part of it.
  */
 export function listEntriesToName(
   { entries }: ServerViewModel,
@@ -119,7 +120,8 @@ export function getCommandOutcome(
   reference: ServerViewModel,
   { committed, clients }: Frame,
 ): CommandOutcome {
-  // A command that is sent only `once` is not resent for lack of a reply, but may still be waiting to retry.
+  // The client retries an ordinary command until it gives up. It resends a command marked `once` only after a
+  // server has rejected it, never for lack of a reply.
   const willRetry = once ? state === 'backing off' : state !== 'given up'
   if (willRetry) return 'retrying'
 
