@@ -18,8 +18,8 @@ export interface LoggedCommand extends EntryId {
 const MAX_LISTED_COMMANDS = 5
 
 /**
- * Formats commands as `x←1, y←2 and x←3 (twice)`. A long list is shortened to `x←7, …, y←30 (24 commands)`, which
- * names its first and last command because a burst of commands can span several captions.
+ * Formats commands as `x←1, y←2 and x←3 (twice)`. A long list is shortened to `x←7, …, y←30 (24 commands)`. A count
+ * alone could be taken for a whole burst of commands, when the caption covers only a part of that burst.
  * @param commands A string is the text of a command, and is printed as it is.
  */
 export function formatCommandList(commands: readonly (ClientCommand | LoggedCommand | string)[]): string {
@@ -39,6 +39,7 @@ const formatRepeatedCommand = (command: string, count: number): string =>
 
 function formatName(item: ClientCommand | LoggedCommand | string): string {
   if (typeof item === 'string') return item
+  // Only a `ClientCommand` has a `kind`.
   if ('kind' in item) return formatCommandInSentence(item)
   const { index, term, isAmbiguous } = item
   const command = formatCommandInSentence(item.command)

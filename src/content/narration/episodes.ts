@@ -55,6 +55,7 @@ export function describeEpisode(episode: Episode, othersInMark: number): string 
   }
 }
 
+/** In a series of terms that nobody has won, `splitTerm` is the first one whose vote was split, if any. */
 function describeElection({ winner, term, splitTerm }: Extract<Episode, { kind: 'election' }>): string {
   if (winner !== null)
     return t('Replay the election of {server} in term {term}', {
@@ -78,6 +79,7 @@ function describeCommand(episode: CommandEpisode): string {
     case 'abandoned':
       return t('Replay the command {command} (the client gave up)', { command })
     default:
+      // The command was answered, or its outcome is not known.
       return command === '' ? t('Replay this command') : t('Replay the command {command}', { command })
   }
 }

@@ -6,7 +6,10 @@ import type { HighlightTarget } from '#core/scenario/step.ts'
 import { type FactImportance, factImportance } from '#core/simulation/history/notable-events.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 
-/** The kinds of fact that are narrated in preference to all others, most important first. */
+/**
+ * Every fact is classified as `notable`, `minor` or `quiet` (routine). Notable facts of these kinds are narrated in
+ * preference to all others, in this order.
+ */
 const PRIORITY_ORDER: readonly Fact['kind'][] = [
   // Comes before the election facts, because it explains the election that starts in the same event.
   'ConfigurationForced',
@@ -27,7 +30,7 @@ const PRIORITY_ORDER: readonly Fact['kind'][] = [
   'DiskRecovered',
 ]
 
-/** The ranks of the facts that `PRIORITY_ORDER` does not rank, by importance. They follow all the listed kinds. */
+/** The ranks of all other facts, which come after those in `PRIORITY_ORDER`. */
 const DEFAULT_RANKS: Readonly<Record<FactImportance, number>> = {
   notable: PRIORITY_ORDER.length,
   minor: PRIORITY_ORDER.length + 1,
@@ -50,7 +53,7 @@ export function findMostImportantFact(facts: readonly Fact[]): Fact | undefined 
   return bestFact
 }
 
-/** Returns a fact's priority, where 0 is the most important. */
+/** Returns a fact's rank, where 0 is the most important. */
 function rankOf(fact: Fact): number {
   const importance = factImportance(fact)
   const hasPriority = importance === 'notable' && PRIORITY_ORDER.includes(fact.kind)

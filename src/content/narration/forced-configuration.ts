@@ -1,6 +1,6 @@
 // Text about forcing a configuration, the last resort of an operator whose cluster has lost its majority. The operator
 // declares some surviving servers to be the whole cluster, without the consent of the old majority. That can lose
-// acknowledged writes and cause split brain, so the dialog shows these warnings first.
+// acknowledged writes and cause split brain, so the user is warned before confirming.
 
 import {
   type ClusterSummary,

@@ -182,7 +182,7 @@ const FORMATTERS: {
   }),
   Partition: ({ groups }) => ({
     label: t('Partition'),
-    // Unlisted servers form an implicit extra group, whose members are not known until the partition happens.
+    // Servers that are in no group form one more. Which servers those are is not known until the partition happens.
     sentence:
       groups.length < 2
         ? t('The network splits: {groups} | all others', { groups: formatPartitionGroups(groups) })

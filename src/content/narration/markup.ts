@@ -23,7 +23,7 @@ const citationPattern = (example: string, numberPattern: string): string =>
 /** Matches `5` or `5.4.2`. */
 const SECTION_NUMBER = '\\d+(?:\\.\\d+)*'
 
-/** Matches a figure of the paper, such as `Figure 2` or `图 2`, but not `Figure 3.1`. It has no capture groups. */
+/** Matches `Figure 2` or, on a Chinese page, `图 2`, but not `Figure 3.1`. It has no capture groups. */
 export const FIGURE_CITATION = citationPattern('Figure 0', '\\d+(?!\\.?\\d)')
 
 const THESIS_CITATION = [
@@ -35,7 +35,7 @@ const THESIS_CITATION = [
   '\\bD \\d+(?:\\.\\d+)+',
 ].join('|')
 
-/** `\*` or `\_`. */
+/** `\*` or `\_`, which stands for the character itself. */
 const ESCAPED_CHARACTER = '\\\\(?<escaped>[*_])'
 
 const CODE = '`(?<code>[^`]+)`'

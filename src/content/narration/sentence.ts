@@ -39,7 +39,7 @@ export interface EventSentence {
   readonly parts: readonly SentencePart[]
   /** The paper section to cite, such as `§5.2`; `null` if none applies. */
   readonly rule: string | null
-  /** How important the event is, which decides whether playback stops at it and whether event lists show it. */
+  /** `notable`, `minor` or `quiet` (routine). Event lists and summaries use it to leave out the lesser events. */
   readonly importance: FactImportance
 }
 

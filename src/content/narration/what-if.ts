@@ -16,13 +16,13 @@ import { describeSettingsChange } from './settings.ts'
 
 /**
  * What has happened in one run of a what-if comparison since it diverged from the other run. The inherited `first` and
- * `last` are its leaders at the start and at the end of that time, or `null` if it had no leader then.
+ * `last` are its leader when the two runs last had the same one, and its leader now. Each is `null` if there was none.
  */
 export interface ComparedRunOutcome extends LeadershipSummary {
   readonly hasDiverged: boolean
-  /** The recorded reason that the original leader stopped leading, such as a crash; `null` if there is none. */
+  /** The recorded reason that the `first` leader stopped leading, such as a crash; `null` if there is none. */
   readonly leaderLossCause: Fact | null
-  /** Whether the original leader still believes that it is the leader. */
+  /** Whether the `first` leader has been replaced, but still believes that it is the leader. */
   readonly isOldLeaderUnaware: boolean
   /** The number of committed entries in this run and in the other run. */
   readonly committed: readonly [inThisRun: number, inOtherRun: number]
@@ -44,6 +44,7 @@ export interface ComparedRunOutcome extends LeadershipSummary {
      * commit to measure by.
      */
     readonly delay: number | null
+    /** Whether the lag shows in who leads, as when an election has ended in only one of the runs so far. */
     readonly affectsLeader: boolean
   } | null
   /** Display names of the violated safety properties. */
@@ -79,7 +80,7 @@ export function describeComparedRunOutcome(outcome: ComparedRunOutcome): Outcome
     const isTimingHeadline = lag.affectsLeader || lastLeader === null
     return isTimingHeadline ? [timing, leadership] : [leadership, timing]
   }
-  // If there was no leader before or after, any other difference makes a better headline.
+  // If there was a leader neither at the start nor at the end, any other difference makes a better headline.
   if (firstLeader === null && lastLeader === null)
     return difference === '' ? [leadership, ''] : [difference, leadership]
   if (leaderlessMicros < MIN_LEADERLESS_MICROS) return [leadership, difference]
@@ -100,10 +101,7 @@ function describeDelay(delayMicros: number): string {
     : t('The outcome so far is the same, but it comes {gap} earlier.', { gap })
 }
 
-/**
- * Returns a sentence on the main difference between two compared runs, apart from who leads. Empty if there
- * is none.
- */
+/** Returns a sentence on the main difference between the runs, apart from who leads. Empty if there is none. */
 function describeMainDifference({ committed, deposed, term, state, log }: ComparedRunOutcome): string {
   const [committedCount, committedInOtherRun] = committed
   if (committedCount !== committedInOtherRun)
@@ -301,10 +299,7 @@ function formatSettingsQuestion(settings: Partial<Settings>): string {
 export const describeSettingsBeforeWhatIf = (original: Partial<Settings>): string =>
   Object.keys(original).length === 0 ? '' : describeSettingsChange(original)
 
-/**
- * Lists how a what-if scenario differs from the original: `At 300.0 ms: S1 crashes`, or `3 changes` if more
- * than two.
- */
+/** Lists the changes, as in `At 300.0 ms: S1 crashes`. A longer list is replaced by a count: `3 changes`. */
 export function describeWhatIfChanges({ added, left: removed, settings }: WhatIfChangeSet): string {
   const changes: string[] = []
   if (Object.keys(settings).length > 0)

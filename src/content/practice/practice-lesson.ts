@@ -51,6 +51,7 @@ function buildQuestion({ decision }: PracticeQuestion): Pick<ScenarioStep, 'text
       ),
       question: { kind: 'winners', text: t('Who can win the next election?'), reply: '' },
     }
+  // `right` is the correct answer. Once it is revealed, the run plays to `until`, just after the message is handled.
   const { kind, message, answer: right, until } = decision
   const { to: server, from: sender } = message
   const [text, title] = describeDecision(decision)

@@ -51,7 +51,7 @@ export class CourseIndex {
   /** Caches how many passages have a term, because one query needs the rarity of a term several times. */
   private readonly passageCounts = new Map<string, number>()
 
-  /** @param catalog The language of the text to search. The tokenizer must know its vocabulary. */
+  /** @param catalog The translations to search. The tokenizer must know their language (see `learnVocabulary`). */
   constructor(catalog: Catalog) {
     const { byLesson: passagesByLesson, all } = withCatalog(catalog, () => listPassages(translateCourse()))
     this.headings = all.flatMap(({ headings }) => headings)

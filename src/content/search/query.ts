@@ -60,8 +60,8 @@ export function createSpelling(texts: readonly string[], isKnown: (term: string)
     const tokens = tokenize(query)
     return query.replace(LATIN_WORD, (word, start: number) => {
       const end = start + word.length
-      // A stop word has no tokens, so it is kept too.
       const tokensOfWord = tokens.filter((token) => token.start < end && token.end > start)
+      // Keep a word that the search understands. That includes a stop word, which has no tokens.
       if (tokensOfWord.every(({ term }) => isKnown(term) || isCitation(term))) return word
       const isLastWord = end === query.length
       const [closest] = dictionary.search(word, {
@@ -83,7 +83,10 @@ export function createSpelling(texts: readonly string[], isKnown: (term: string)
 }
 
 const GLOSSARY_WORDS = GLOSSARY.map(({ englishTerm }) => englishTerm)
-/** Terms that suggest Raft but also have everyday meanings, such as "vote". Includes the glossary's single terms. */
+/**
+ * Terms that suggest Raft but also have everyday meanings, such as "vote". Includes each glossary entry that reduces to
+ * a single term.
+ */
 const SUGGESTIVE_TERMS = new Set([
   ...listTerms(SUGGESTIVE_WORDS),
   ...GLOSSARY_WORDS.map(listTerms)
@@ -97,7 +100,10 @@ const UNAMBIGUOUS_TERMS = new Set(
 
 /** A query with a suggestive word is about Raft if less than this share of its words is unknown. */
 const MAX_UNKNOWN_SHARE = 0.25
-/** A query without a suggestive word needs this many words, all known. One on another topic rarely has that many. */
+/**
+ * A query without a suggestive word needs at least this many words, all of them known. A query on another topic is
+ * rarely that long without a word that the course never uses.
+ */
 const MIN_WORDS_WITHOUT_SUGGESTION = 3
 
 /**

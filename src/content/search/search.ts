@@ -39,16 +39,18 @@ export interface LibrarySearchResult extends Pick<CourseSearchResult, 'title' | 
  */
 const OUTAGE_OR_INTRO_WEIGHT = 0.8
 const MAX_RESULTS = 8
-/** A lesson whose best passage lacks some of the query's terms is listed only with this share of the top score. */
+/** If a lesson's best passage lacks some of the query's terms, the lesson needs this share of the top score. */
 const MIN_SCORE_SHARE = 0.3
 /** If a lesson's description matches best, a step with this share of the description's score is shown instead. */
 const MIN_STEP_SHARE = 0.25
 
 /**
  * Searches the course for keywords or a question in the user's own words. It knows synonyms, and a word may be
- * incomplete or slightly misspelled. Returns the best few lessons in order, or none for a query about
- * something else. A query is matched against the course in its own language, if that is English, the page's or one
- * from `addSearchLanguage`. The results are in the page's language.
+ * incomplete or slightly misspelled. Returns the best few lessons in order. A query that does not seem to be about Raft
+ * finds only the passages that have all of its terms.
+ *
+ * The course is searched in the query's language if that is English, the page's language or one that was passed to
+ * `addSearchLanguage`. The results are always in the page's language.
  */
 export function searchCourse(query: string): CourseSearchResult[] {
   const { terms, matches, scoreLessons, quote } = findMatches(query)
@@ -71,7 +73,7 @@ export function searchScenarioLibrary(query: string): LibrarySearchResult[] {
   return results
 }
 
-/** Returns a query without its last word, if that is only the start of a word of the course and others precede it. */
+/** Removes the last of a query's several words if it is only the start of a known word, as in `split vo`. */
 export const dropUnfinishedWord = (query: string): string =>
   getSearchData(query).spelling.dropUnfinishedWord(query)
 

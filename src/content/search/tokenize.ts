@@ -64,7 +64,7 @@ const WORD_PATTERN = new RegExp(
   [
     // "Figure 8" or "fig. 8". The Chinese form is always included, because a query on an English page may use it.
     `(?<figure>(?:\\bfig(?:ure|\\.)?|图)\\s*\\d+|${FIGURE_CITATION})`,
-    // "§6" or "section 6". It keeps its prefix, because a bare 6 would also match every Raft term and log index 6.
+    // "§6" or "section 6". It keeps its prefix, because a bare 6 would also match "term 6" and "index 6".
     '(?<section>(?:§|\\bsection)\\s*\\d+(?!\\.?\\d)|第\\s*\\d+\\s*节)',
     // The number of a subsection, such as 5.4.2.
     '\\d+(?:\\.\\d+)+',
@@ -147,7 +147,7 @@ const PHRASES = new Map<string, readonly Phrase[]>()
 withCatalog(SOURCE_CATALOG, learnVocabulary)
 if (activeCatalog() !== SOURCE_CATALOG) learnVocabulary()
 
-/** Adds the active language's stop words, synonyms and glossary terms. Known phrases keep their meaning. */
+/** Adds the active language's stop words, synonyms and glossary terms. A phrase that is already known is unaffected. */
 export function learnVocabulary(): void {
   definePhrases(listStopWords(), [])
   for (const { name, forms } of listSynonyms()) {
@@ -156,9 +156,9 @@ export function learnVocabulary(): void {
     definePhrases(forms, [nameStems.join(' ')])
   }
   for (const { englishTerm, forms } of translateGlossary()) {
-    // Variables are also written as in "commit index" or "prev_log_term".
-    const spaced = /(Index|Term)$/.test(englishTerm) ? [splitCamelCase(englishTerm)] : []
-    definePhrases([...forms, ...spaced], listTerms(englishTerm))
+    // People also write a variable such as `commitIndex` in separate words: "commit index" or "commit_index".
+    const spacedForms = /(Index|Term)$/.test(englishTerm) ? [splitCamelCase(englishTerm)] : []
+    definePhrases([...forms, ...spacedForms], listTerms(englishTerm))
   }
 }
 

@@ -1,17 +1,15 @@
-// Parses lesson files that users have written.
+// Parses lesson files that users have written. A lesson is a list of steps (pages), and a file can include steps from
+// built-in lessons and library scenarios.
 //
 // Parsing or checking a lesson simulates its scenarios on the page's thread, so a careless or hostile file could
 // freeze the page. Three budgets, counted in simulated events, prevent that: one for reading a lesson, one for reading
 // all the lessons of an assignment, and one for the editor's checks.
-//
-// A lesson is a list of steps (pages). A file can include steps from built-in lessons and library scenarios.
 
 import { EventBudgetError, spendEvents, withEventBudget } from '#analysis/goals/event-budget.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { loadBuiltInLesson } from '../built-in/lesson-index.ts'
-import type { BuiltInId, Lesson } from '../lessons/lesson.ts'
-import { FULL_LECTURE } from '../lessons/lesson.ts'
+import { type BuiltInId, FULL_LECTURE, type Lesson } from '../lessons/lesson.ts'
 import { parseMarkdownDocument } from '../lessons/markdown/document.ts'
 import { MarkdownError } from '../lessons/markdown/error.ts'
 import { describeUnsupportedImage } from '../lessons/markdown/fields.ts'

@@ -93,6 +93,7 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
  */
 function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
   const { outcome, rulesIntact, servers, isStoredOnAllServers, tried: simulatedFutureCount } = loss
+  // A server that has compacted the entry's index may have had another entry there, so do not say who stores it.
   if (loss.isCompacted && !rulesIntact) return createAnswer(NO_LOSING_FUTURE, [BUT_RULE_WAS_BROKEN], null)
   if (isStoredOnAllServers && rulesIntact)
     return createAnswer(
@@ -120,6 +121,7 @@ function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswe
   return createAnswer(
     NO_LOSING_FUTURE,
     [
+      // A future is simulated only for a server that lacks the entry.
       simulatedFutureCount === 0
         ? t(/* id: inEveryLog */ 'Every server has the entry in its log.')
         : t(
@@ -283,17 +285,14 @@ function needsLaterEntry({ commitsOldTerms, entry, leader, recoveryPlan }: Entry
   return recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
 }
 
-/**
- * Returns a sentence on what an uncommitted entry is waiting for, assuming that it will commit without the
- * user's help.
- */
+/** Says what an uncommitted entry is waiting for, assuming that it will commit without the user's help. */
 function describeCommitWait({ entry, stored, leader, commitsOldTerms }: EntryCommitAnalysis): string {
-  const missing = stored.needed - stored.count
+  const missingCopies = stored.needed - stored.count
   if (leader === null || !leader.hasEntry)
     return t(/* id: awaitsLeader */ 'The entry is waiting for a leader that stores it.')
   if (entry.term < leader.term && !commitsOldTerms)
     return t(/* id: awaitsOwnTermEntry */ 'It is waiting for a leader to commit an entry from its own term.')
-  if (missing <= 0)
+  if (missingCopies <= 0)
     return t(
       /* id: awaitsAcknowledgments */ 'The entry is waiting for a leader to learn that a quorum stores it.',
     )
@@ -301,7 +300,7 @@ function describeCommitWait({ entry, stored, leader, commitsOldTerms }: EntryCom
   return stored.set === 'only'
     ? t(
         /* id: awaitsReplicas */ 'It is waiting for {missing, plural, one {# more server} other {# more servers}} to store it.',
-        { missing },
+        { missing: missingCopies },
       )
     : t(
         /* id: awaitsBothMajorities */ 'It is waiting for majorities of both the old and the new members to store it.',
@@ -449,10 +448,7 @@ function describeAction(action: CommitRecoveryAction): string {
   }
 }
 
-/**
- * The answer shown when an entry has been replaced by a committed one, but might return because a Raft rule
- * is broken.
- */
+/** The answer for an entry that a committed one has replaced, but that might return because a Raft rule is broken. */
 const REPLACED_UNDER_BUG: ClusterQuestionAnswerText = {
   answer: t(/* id: replacedWithBug */ 'Another entry was committed at its index.'),
   reasons: [

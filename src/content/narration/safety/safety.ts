@@ -197,9 +197,10 @@ function describeIncompleteLeader(
 ): ViolationText {
   const { term, index, entryTerm, committedIn, found: foundTerm, commands } = violation
   const values = { server, term, index, entryTerm }
+  // `server` is the leader, and `other` is the server that committed the entry.
   // `foundTerm` is the term of the entry that the leader has at that index instead, if any. If the two terms are
   // equal, only the commands tell the entries apart.
-  const missing =
+  const missingEntrySentence =
     foundTerm === null || foundTerm === entryTerm
       ? t('{server} became leader in term {term} without entry {index} from term {entryTerm}.', values)
       : t(
@@ -208,7 +209,7 @@ function describeIncompleteLeader(
         )
   return [
     joinSentences(
-      missing,
+      missingEntrySentence,
       t('{server} marked that entry as committed in term {term}.', { server: other, term: committedIn }),
       commands === undefined
         ? ''
@@ -257,6 +258,7 @@ function describeMisplacedTerm(violation: ViolationOf<'LogTermsRise'>, server: s
   ]
 }
 
+/** A `null` key means that the server's key-value store has the wrong number of keys. */
 function describeWrongStore(violation: ViolationOf<'StoreFollowsLog'>, server: string): ViolationText {
   const { index, key, expected, found } = violation
   return [
@@ -398,7 +400,7 @@ const serverNameAt = (servers: readonly ServerId[], i: number): string => {
 const formatKeyValue = (key: string, value: string | null): string =>
   value === null ? t('no value for {key}', { key }) : `${key} = ${value}`
 
-/** Returns two sentences about a non-linearizable reply. `server` is the server that sent it. */
+/** Describes a reply that is not linearizable. `server` is the server that sent it. */
 function describeLinearizabilityViolation(
   { key, operation, found: returnedValue, possible, source: sourceWrite }: LinearizabilityEvidence,
   server: string,

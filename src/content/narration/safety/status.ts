@@ -30,6 +30,7 @@ export type SafetyPropertyStatus = { readonly note: string | null } & (
 
 /** The checker's findings so far, and the servers whose disks have lost data. */
 interface CheckerResults {
+  /** The violations that did not stop the run, and the keys whose linearizability could not be decided. */
   readonly notes: readonly NonFatalCheckerFinding[]
   readonly serversWithDataLoss: readonly ServerId[]
   /** Whether the user has edited a server's state or a message in a way that Raft does not tolerate. */
@@ -77,7 +78,10 @@ function describeCaveat(
   return serversWithDataLoss.length === 0 ? null : describeDiskFaultCaveat(id, serversWithDataLoss)
 }
 
-/** The properties that an edit of a server's variables could break directly. The checker does not count that. */
+/**
+ * The properties that the checker skips at the instant of an unsafe edit. Lowering a server's term by hand, for
+ * example, does not count as a violation of `TermsRise`.
+ */
 const PROPERTIES_EXEMPT_FROM_EDITS: readonly SafetyPropertyId[] = [
   'TermsRise',
   'OneVote',
