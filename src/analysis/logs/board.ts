@@ -32,10 +32,7 @@ interface LogBoardCommand {
   readonly command: KeyValueCommand
 }
 
-/**
- * The state of the log board, the page where users enter Raft logs by hand: each server's log, term and vote,
- * S1 first.
- */
+/** Everything that the user entered on the log board: one item for each server, S1 first. */
 export type LogBoardState = readonly LogBoardServer[]
 
 /** Identifies one entry in the log board by server and log index. */
@@ -65,7 +62,7 @@ export interface LogBoardNumbering {
 /** Returns the numbering of logs that the user starts at `firstIndex`. */
 export function numberLogsFrom(firstIndex: number): LogBoardNumbering {
   const omittedCount = firstIndex - 1
-  // Take away whole multiples of the limit, but keep at least one hidden entry if any were omitted.
+  // Reduce the count by whole multiples of the limit, to between 1 and the limit: 204 becomes 4, and 200 becomes 100.
   const hidden = omittedCount <= 0 ? 0 : ((omittedCount - 1) % MAX_HIDDEN_ENTRIES) + 1
   return { firstIndex, hidden, shift: omittedCount - hidden }
 }

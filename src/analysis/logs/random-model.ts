@@ -39,6 +39,7 @@ export function runRandomRaftModel(
   return model.toResult()
 }
 
+// In each round, one random server acts and at most one request is delivered.
 const MIN_ROUNDS = 10
 const MAX_ROUNDS = 70
 
@@ -102,7 +103,7 @@ class RandomRaftModel {
   private readonly servers: readonly ModelServer[]
   private readonly quorumSize: number
   private readonly requests: Request[] = []
-  /** For each term, each server's latest log that it stored during that term and that ends in an entry of that term. */
+  /** For each term, the log that each server last stored in it. Only logs that end in an entry of that term count. */
   private readonly logsByTerm = new Map<Term, Map<ServerId, readonly Term[]>>()
   private committed: readonly Term[] = []
 

@@ -94,8 +94,8 @@ export class ScriptedCluster {
   }
 
   /**
-   * Partitions the given servers from the rest. If that reconnects any two servers, it first waits until no
-   * messages are in flight.
+   * Partitions the given servers from the rest. If any of them is outside the group that is connected now, it first
+   * waits until only held messages remain in flight.
    */
   connect(together: readonly ServerId[]): void {
     // Drain the network first, because restoring a link would let its blocked messages through.
@@ -133,7 +133,7 @@ export class ScriptedCluster {
     this.intervene({ kind: 'TimeOut', server })
   }
 
-  /** Holds the most recent message between two servers until `release` is called. */
+  /** Keeps the latest message between two servers in flight until `release` is called. */
   delay(from: ServerId, to: ServerId): void {
     const inFlight = this.world.network.inFlight
       .all()
@@ -143,7 +143,7 @@ export class ScriptedCluster {
     this.held.push(inFlight.name)
   }
 
-  /** Holds back the latest message between two servers, then runs until only held messages remain in flight. */
+  /** Like `delay`, but then runs until only held messages remain in flight. */
   hold(from: ServerId, to: ServerId): void {
     this.delay(from, to)
     // Let the sender's other messages arrive or be lost now, so that restoring a link later cannot deliver them.

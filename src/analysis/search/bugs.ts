@@ -1,7 +1,8 @@
 // A user can switch on deliberate bugs in Raft, such as voting twice, and then search random runs for a counterexample:
 // a run in which the bug does harm. This file has hints for each bug that help the search find such a run quickly.
 //
-// In the settings below, probabilities such as `loss` and `reorder` are in parts per million.
+// In the settings below, probabilities such as `loss` and `reorder` are in parts per million. An action is something
+// that the search does to the cluster at random, such as `Isolate` or `Bounce` (a crash and an immediate restart).
 
 import { millis } from '#core/base/ids.ts'
 import type { BugHarm } from '#core/bugs/bugs.ts'
@@ -30,7 +31,7 @@ interface SearchHints {
   readonly extraActions: readonly CounterexampleSearchActionKind[]
 }
 
-/** What the search needs to know about a bug. `faulty-disks` is a fault that the search injects, not a setting. */
+/** What the search needs to know about a bug. No setting enables `faulty-disks`: the search injects the data loss. */
 export type SearchableBug = Pick<Bug, 'label' | 'harm' | 'section' | 'unsafeSettings'> & {
   readonly name: BugName | 'faulty-disks'
 }
@@ -205,7 +206,7 @@ export function listViolationKindsExpectedFromBugs(
 ): readonly SearchableViolationKind[] | null {
   const allHints = bugs.map(getSearchHints)
   if (allHints.length <= 1) return allHints[0]?.symptoms ?? null
-  // With several bugs, limit those without listed symptoms to the properties of Figure 3. Accepting any violation would
-  // usually find a bug itself, such as a second vote, instead of its consequence.
+  // With several bugs, a bug that lists no symptoms contributes only the properties of Figure 3. Accepting any
+  // violation would usually find a bug itself, such as a second vote, instead of its consequence.
   return [...new Set(allHints.flatMap(({ symptoms }) => symptoms ?? FIGURE_3_PROPERTIES))]
 }

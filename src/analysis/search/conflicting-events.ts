@@ -166,8 +166,8 @@ function membershipEvents(records: Records, server: ServerId): number[] {
 
 /** Returns the events that appended and committed an entry, and the elections of the leaders involved. */
 function commitEvents(records: Records, index: LogIndex, term: Term): number[] {
-  // A later leader's commitIndex may pass the entry again. Skip those facts: their `committedBefore` says that the
-  // entry was already committed.
+  // A later leader's commitIndex may pass the entry again, but that is not the entry's commit. Skip such a fact, which
+  // says that the entries up to `committedBefore` were committed already.
   const record = records.findLast(
     ({ fact }) =>
       fact.kind === 'Committed' && rangeIncludes(fact, index) && index > (fact.committedBefore ?? 0),
@@ -303,6 +303,7 @@ const MAX_OPERATIONS = 4
 /** Returns the events of the client responses and writes that explain a linearizability violation. */
 function operationEvents(records: Records, { operations, source }: LinearizabilityEvidence): number[] {
   const completed = operations.filter(({ answered }) => answered !== null).slice(-MAX_OPERATIONS)
+  // `source` is the latest write that the wrong value could have come from, if any.
   const involved = source === null ? operations : [...operations, source]
   const writes = involved.filter(isWrite).slice(-MAX_OPERATIONS)
   return [

@@ -35,7 +35,7 @@ export interface CounterexampleSearchRunPlan {
 
 /** How many times longer a run with optional faults is. They take time: a new learner, for example, has to catch up. */
 const OPTIONAL_FAULTS_LENGTH_FACTOR = 2
-/** The chance that a run uses a group of optional faults besides the one that it is certain to use. */
+/** A run always uses one group of optional faults. This is the chance that it also uses any given other group. */
 const FURTHER_GROUP_PERCENT = 50
 
 /**
@@ -48,14 +48,14 @@ export function addOptionalFaults(
   random: RandomSequence,
 ): CounterexampleSearchRunPlan {
   if (groups.length === 0) return plan
-  const required = random.pick(groups)
-  const added = groups
-    .filter((group) => group === required || random.chance(FURTHER_GROUP_PERCENT))
+  const requiredGroup = random.pick(groups)
+  const addedActions = groups
+    .filter((group) => group === requiredGroup || random.chance(FURTHER_GROUP_PERCENT))
     .flatMap((group) => Object.entries(OPTIONAL_FAULT_WEIGHTS[group]))
     .flatMap(([kind, weight]) => Array.from({ length: weight }, () => kind as CounterexampleSearchActionKind))
   return {
     ...plan,
-    actions: [...plan.actions, ...added],
+    actions: [...plan.actions, ...addedActions],
     eventCount: plan.eventCount * OPTIONAL_FAULTS_LENGTH_FACTOR,
   }
 }
@@ -73,7 +73,6 @@ const RECOVERY_BY_FAULT: Readonly<
 const RECOVERY_ACTIONS = new Set(Object.values(RECOVERY_BY_FAULT))
 /** How many times each of a target's `extraFaults` is listed among a run's actions. */
 const EXTRA_FAULT_WEIGHT = 7
-const NO_SETTINGS: readonly Partial<Settings>[] = []
 /** The values that a plan's `maxEventsBetweenActions` is picked from. */
 const MAX_EVENTS_BETWEEN_ACTIONS = [3, 6, 10, 10, 16]
 /** The chance that a run uses its target's preferred settings. */
@@ -96,7 +95,7 @@ export function planCounterexampleSearchRun(
   const { focus, preferredSettings, extraFaults } = random.pick(targets)
   const strategy = SEARCH_STRATEGIES[focus]
   const servers = random.pick(strategy.clusterSizes)
-  const preferred = random.chance(PREFERRED_SETTINGS_PERCENT) ? preferredSettings : NO_SETTINGS
+  const preferred = random.chance(PREFERRED_SETTINGS_PERCENT) ? preferredSettings : []
   const halfMaxEventCount = Math.floor(strategy.maxEventCount / 2)
   return {
     seed,
@@ -181,6 +180,10 @@ const SHORT_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(40), cl
 /** Latencies of 1 to 5 ms, so that many round trips fit into one timeout. */
 export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1), latencyMax: millis(5) }
 
+/**
+ * The strategy for each part of the protocol. `CounterexampleSearchActionKind` explains the actions, such as `Bounce`
+ * (a crash and an immediate restart) and `Heal` (restoring all links).
+ */
 const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
   votes: {
     actionWeights: {

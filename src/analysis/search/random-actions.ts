@@ -139,6 +139,7 @@ function pickServer(
   random: RandomSequence,
   fits: (host: Host) => boolean,
 ): ServerId | null {
+  // Start at a random server, and take the first that fits, wrapping around.
   const first = random.below(hosts.length)
   for (let i = 0; i < hosts.length; i++) {
     const host = hosts[(first + i) % hosts.length] as Host
@@ -222,6 +223,7 @@ function createClientInterventions(
     }
     case 'ClientTimeOut': {
       const { open: pending } = world.client(MANUAL_CLIENT_ID)
+      // Draw a number even if no request is pending. Skipping the draw would change all later ones.
       const operation = pending[random.below(Math.max(1, pending.length))]
       return operation === undefined
         ? NO_INTERVENTIONS
@@ -269,8 +271,8 @@ function createMessageInterventions(
 
   const isAlreadyDuplicated = copies > 0
   if (isAlreadyDuplicated) return NO_INTERVENTIONS
+  // Half of the time, also delay the copy, because a late copy is more likely to expose a bug than a prompt one.
   if (random.chance(50)) return [{ kind, message }]
-  // Delay the other half of the duplicates, because a late copy is more likely to expose a bug than a prompt one.
   const firstCopy = { ...message, copy: 1 }
   return [
     { kind, message },

@@ -40,7 +40,7 @@ export interface RecoveryFailure {
   readonly kind: 'stuck'
   /** The whole run: the faults, followed by the interventions that end them and the new command. */
   readonly run: SimulationConfig
-  /** When the faults were ended, which is the time of the script's last fault. */
+  /** When the faults were ended, which is the time of the last item in the checked script. */
   readonly stoppedAt: Micros
   /** The crashed servers that were not restarted. The others form a majority. */
   readonly leftDown: readonly ServerId[]
@@ -77,7 +77,10 @@ interface LaggingMember {
   readonly matchIndex: LogIndex
 }
 
-/** Faults after which a cluster did not recover. `setup` has only the faults, so shrinking cannot remove a repair. */
+/**
+ * Faults after which a cluster did not recover. `setup` lacks the repairs and the command that `checkRecovery` adds, so
+ * simplifying its script cannot remove them.
+ */
 export interface RecoveryCounterexample {
   readonly setup: SimulationConfig
   readonly failure: RecoveryFailure
@@ -189,8 +192,8 @@ export function toRecoveryCounterexample(
 }
 
 /**
- * Returns what an operator would do next after a membership change, or `null`. A removed server that keeps
- * starting elections would disrupt the cluster (Thesis §4.2.3), so it is shut down until it is added again.
+ * Returns what an operator would do next after a membership change, or `null`: restart a server that the leader needs,
+ * or shut down a removed one, which could otherwise disrupt the cluster by starting elections (Thesis §4.2.3).
  */
 function findMembershipUpkeep(
   { hosts, committed: highestCommittedIndex }: World,
@@ -214,6 +217,7 @@ function findMembershipUpkeep(
 const findRemovedHost = (hosts: readonly Host[], leader: Server): Host | undefined =>
   hosts.find(({ id, up, server }) => up && !isNeededBy(leader, id) && hasJoined(server))
 
+/** Whether a server is the leader itself, or one to which the leader replicates. */
 const isNeededBy = (leader: Server, id: ServerId): boolean =>
   id === leader.id || findPeer(leader, id) !== undefined
 
@@ -335,6 +339,7 @@ class RecoveryProgress {
     return store.get(RECOVERY_COMMAND_KEY) === this.commandValue && lastApplied <= commitIndex
   }
 
+  /** Returns the members that have not applied the new command, apart from those that were left down. */
   private listLaggingMembers(leader: Server): LaggingMember[] {
     const members = listMembers(currentConfiguration(leader)).filter((id) => !this.leftDown.includes(id))
     return this.world.hosts

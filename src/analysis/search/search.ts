@@ -175,6 +175,7 @@ function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
   const { wanted, settings } = options
   if (wanted !== null)
     return { kinds: new Set(wanted), continueAfterDuplicate: !duplicatesWouldMislead(options, wanted) }
+  // Accept any violation, except of the properties that Raft does not promise without sessions.
   const guaranteed = SEARCHABLE_VIOLATION_KINDS.filter((kind) => !REQUIRES_SESSIONS.includes(kind))
   return { kinds: settings.sessions ? null : new Set(guaranteed), continueAfterDuplicate: true }
 }
@@ -227,6 +228,7 @@ const WAIT_MICROS = [50_000, 100_000, 200_000]
 /** Creates the simulation for a plan. The script starts empty, and the search appends to it during the run. */
 export type StartRun<Run> = (setup: SimulationConfig & { readonly script: ScriptItem[] }) => Run
 
+/** Returns a `StartRun` whose simulation stops at the first violation that `filter` accepts. */
 const checkedBy =
   (filter: ViolationFilter): StartRun<SafetyCheckedSimulation> =>
   (setup) =>

@@ -13,8 +13,8 @@ import { type Counterexample, reproduceViolation } from './counterexample.ts'
 import { type RecoveryCounterexample, reproduceRecoveryFailure } from './recovery.ts'
 
 /**
- * Yields simpler configurations to try. Each `yield` evaluates to the accepted configuration if the candidate still
- * fails, and to `null` if it does not. So `best = (yield candidate) ?? best` means "keep the candidate if it fails".
+ * Yields simpler configurations to try. Each `yield` evaluates to the accepted configuration if the candidate
+ * reproduces the failure, and otherwise to `null`. So `best = (yield candidate) ?? best` keeps a candidate that does.
  */
 type Candidates = Generator<SimulationConfig, void, SimulationConfig | null>
 
@@ -31,7 +31,7 @@ interface ShrinkOptions {
 const MAX_RUNS = 3000
 /** How many times, at most, the whole list of passes is repeated. */
 const MAX_ROUNDS = 5
-/** How many events later than the original a simplified scenario may reach its violation and still be accepted. */
+/** How many events later than the best run so far a candidate may reach its violation and still be accepted. */
 const EXTRA_EVENTS = 100
 
 /**
@@ -219,7 +219,7 @@ function* simplifyInterventions(setup: SimulationConfig): Candidates {
   }
 }
 
-/** A delay counts as long, and so is tried as a drop, if it is a multiple of this. */
+/** Only a delay that is a multiple of this is tried as a drop. That excludes the search's shortest delay, of 20 ms. */
 const LONG_DELAY_UNIT_MICROS = 50_000
 
 /** Returns simpler interventions that may have the same effect, in the order in which to try them. */

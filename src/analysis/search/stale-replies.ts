@@ -16,7 +16,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
 
-/** Longer than a run of the search, so that a held message arrives only when it is delivered. */
+/** Longer than a run of the search, so that a held message stays in flight until it is explicitly delivered. */
 const HOLD_DURATION = millis(5000)
 
 type Acknowledgment = InFlightMessage & { readonly message: AppendEntriesReply }

@@ -46,8 +46,8 @@ const BROKEN_RANK = 6
 const PREFERRED_RANK = 7
 
 /**
- * The rank of each rule when it takes effect. Playback's captions rank what happens in the same order, so that an
- * event's caption and its emphasized rule agree.
+ * The rank of each rule when it takes effect. A rule that is not listed has `DEFAULT_RANK`. The order roughly follows
+ * the priorities of playback's captions, so that an event's caption and its emphasized rule tend to agree.
  */
 const RANKS: Partial<Record<RuleId, number>> = {
   'follower.resetTimer': BACKGROUND_RANK,

@@ -1,8 +1,8 @@
 // When the app emphasizes the rule of Raft that decided an event, it also highlights the state that the rule read or
 // wrote. This file lists that state for each rule: log entries, and variables of Figure 2 such as commitIndex.
 //
-// `values` are what the server reported when it evaluated the rule. A variable has its value from before the rule ran,
-// and `to` is the new value. The outcome `none` means that the rule's condition was false.
+// `values` are what the server reported when it evaluated the rule. Where they include `to`, it is a variable's new
+// value, and the variable's own field has the old one. The outcome `none` means that the rule's condition was false.
 
 import { isServer, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
@@ -73,7 +73,7 @@ export function listRuleVariables({
   handled: { server },
   evaluation: { rule, values, outcome },
 }: DecidingRule): RuleVariable[] {
-  // Every message goes through this check, so it is worth marking only if the term was higher.
+  // Nearly every message goes through this check, so it is worth highlighting only if the term was higher.
   if (rule === 'server.higherTerm' && outcome === 'none') return []
   const peers = listPeersInvolved(values)
   return (VARIABLES_BY_RULE[rule] ?? []).flatMap((name): RuleVariable[] =>

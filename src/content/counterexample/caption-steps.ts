@@ -30,7 +30,7 @@ export function captionsToSteps(captions: readonly CaptionedEvent[]): ScenarioSt
   return steps.slice(-MAX_COUNTEREXAMPLE_STEPS)
 }
 
-/** Builds the step for a caption. It starts with the text and highlights of `mergedStep`, which it replaces. */
+/** Builds a caption's step. If it replaces `mergedStep`, it starts with that step's text and highlights. */
 function buildStep(
   { at, skip, sentences, targets }: CaptionedEvent,
   mergedStep: ScenarioStep | undefined,

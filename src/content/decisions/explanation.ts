@@ -2,7 +2,7 @@
 // a vote. This file writes the explanation of the right answer, which addresses that server as "you".
 //
 // A `Decision` records how the real Raft code handled the message. `getRuleValues` returns the values that it compared
-// for one rule of Figure 2, so the explanation uses the same numbers as the algorithm did.
+// for one rule of Raft, so the explanation uses the same numbers as the algorithm did.
 
 import { type Decision, findEvaluation, getRuleValues } from '#analysis/decisions/decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -42,7 +42,7 @@ function explainOlderRequest(
   })
 }
 
-/** Explains a vote in a current term: the server has voted for a rival, or else the logs decide (§5.2, §5.4.1). */
+/** Explains the answer to a RequestVote whose term is not stale. An earlier vote or the logs decide (§5.2, §5.4.1). */
 function explainVote(decision: Decision): string {
   const { term, candidateId, rival } = getRuleValues(decision, 'requestVote.votedFor')
   if (rival !== null)
