@@ -28,7 +28,7 @@ export const describeErasedMajority = ({ fact }: { readonly fact: Fact }): Claim
       })
     : null
 
-/** Says why these servers, and not the others, start a run's first election. */
+/** Says why these servers, and not the others, start the first election that random timeouts decide. */
 export const describeFirstTimeouts = (servers: readonly ServerId[]): Claim =>
   claim(
     'randomTimeoutWasFirst',

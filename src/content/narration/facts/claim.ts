@@ -56,8 +56,8 @@ export type ClaimId = EventClaimId | ReportClaimId | StageClaimId | StateClaimId
 /**
  * Declares a sentence about an event: `claim('voted', '{server} votes for {candidate}.', { server, candidate })`.
  * @param id Sentences that assert the same thing share an ID. Add a new one to `claim-ids.ts`.
- * @param message A string literal, so that it can be extracted for translation. An `id:` comment before it gives this
- * wording a name of its own, by which tests can refer to it.
+ * @param message A string literal, so that it can be extracted for translation. An `id:` comment before the literal
+ * names this one message, so that tests can refer to it without quoting it.
  * @param values Raw values, such as server IDs. A placeholder's name decides how its value is printed.
  */
 export const claim = (

@@ -38,6 +38,7 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
 function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDescription {
   const { last, lostBy, committedBefore = fact.first - 1 } = fact
   const commitsNothingNew = committedBefore === last
+  // After an edit, any new entries are still reported below, along with a warning about the edit.
   const mayDifferFromEarlierCommit = fact.logsDiffer && !fact.afterEdit
   if (commitsNothingNew || mayDifferFromEarlierCommit) return describeLateCommit(fact, server)
 
@@ -72,7 +73,7 @@ interface EntryRange {
   readonly last: number
 }
 
-/** Returns where the entries from earlier terms end. There are `earlier` of them, starting at index `first`. */
+/** Returns the index of the last entry from an earlier term. The commit begins with `earlier` such entries. */
 const lastIndexOfEarlierTerms = ({ first, earlier }: FactOfKind<'Committed'>): number => first + earlier - 1
 
 /** Whether the last committed entry is from the leader's own term, as §5.4.2 requires. */
@@ -169,13 +170,13 @@ function describeEarlierCommit(
   )
 }
 
-/** Describes a leader that advances its commitIndex over indexes that had been committed before. */
+/** Describes a leader that advances its commitIndex over indexes of which some or all had been committed before. */
 function describeLateCommit(
   { first, last, afterEdit, logsDiffer }: FactOfKind<'Committed'>,
   server: ServerId,
 ): FactDescription {
-  // The entries that were committed before had the same terms as the leader's, but may have had other commands.
-  // So say only what the leader did, and not that its entries are the committed ones.
+  // After an edit, or if the logs differ, the entries that were committed before may hold other commands than the
+  // leader's. Then say only what the leader did, and not that its entries are the committed ones.
   if (afterEdit || logsDiffer)
     return {
       statement: claim(
@@ -259,7 +260,10 @@ function describeHeldCommit(fact: FactOfKind<'CommitHeld'>, server: ServerId): F
   }
 }
 
-/** Says that enough servers have the entry, or only that the leader thinks so if some of them lack it. */
+/**
+ * Says that enough servers have the entry, or only that the leader thinks so if some of them lack it. `storedBy` is
+ * absent for an ordinary majority, `Majorities` during joint consensus (§6), and `Minority` if a bug shrank the quorum.
+ */
 function describeOldEntryReplicas({ storedBy, lostBy, isMiscounted }: FactOfKind<'CommitHeld'>): Claim {
   if (isMiscounted) return claim('oldEntryWasCounted', 'According to matchIndex, enough servers have it.')
   if (lostBy !== undefined) return claim('oldEntryWasAcknowledged', 'Enough servers acknowledged it.')

@@ -12,7 +12,7 @@ import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import { type EventSentence, formatSentenceParts, type SentencePart } from '../sentence.ts'
 import { BUG_FORMATTERS } from './bugs.ts'
 import { claim, formatClaim, formatClaimParts } from './claim.ts'
-import { CLIENT_FACT_FORMATTERS, CLIENT_READ_FACT_FORMATTERS } from './clients.ts'
+import { CLIENT_FACT_FORMATTERS } from './clients.ts'
 import { COMBINED_FACT_FORMATTERS } from './combined.ts'
 import { COMMIT_FACT_FORMATTERS } from './commitment.ts'
 import { EDIT_FACT_FORMATTERS } from './edits.ts'
@@ -20,10 +20,13 @@ import { ELECTION_FACT_FORMATTERS, PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS } fr
 import type { FactDescription, FactFormatters } from './fact-description.ts'
 import { LEADERSHIP_TRANSFER_FORMATTERS } from './leadership-transfer.ts'
 import { MEMBERSHIP_FACT_FORMATTERS } from './membership.ts'
-import { PERFORMANCE_FACT_FORMATTERS, REPLICATION_FACT_FORMATTERS } from './replication.ts'
+import { MESSAGE_FACT_FORMATTERS } from './message-faults.ts'
+import { PERFORMANCE_FACT_FORMATTERS } from './pipelining.ts'
+import { CLIENT_READ_FACT_FORMATTERS } from './reads.ts'
+import { REPLICATION_FACT_FORMATTERS } from './replication.ts'
 import { SITE_FACT_FORMATTERS } from './sites.ts'
 import { SNAPSHOT_FACT_FORMATTERS } from './snapshots.ts'
-import { FAULT_AND_SETTINGS_FORMATTERS, MESSAGE_FACT_FORMATTERS } from './world.ts'
+import { FAULT_AND_SETTINGS_FORMATTERS } from './world.ts'
 
 /** Maps every kind of fact to the function that describes it. */
 const FORMATTERS: FactFormatters<FactKind> = {
@@ -60,13 +63,14 @@ export function describeFact(fact: Fact): EventSentence {
 
 /** Returns the sentences that describe a fact, as data. */
 export function listFactClaims(fact: Fact): FactDescription {
+  // The formatter matches the fact's kind, but TypeScript cannot follow that through the lookup.
   const format = FORMATTERS[fact.kind] as (fact: Fact, subject: NodeId | null) => FactDescription
   return format(fact, findFactSubject(fact))
 }
 
 /** Returns the server or client that a fact is about, or `null` for the network or the whole cluster. */
 export function findFactSubject(fact: Fact): NodeId | null {
-  // A fact can name both a client and a server. Only facts that a server reports cite a rule of the paper.
+  // A fact that names both a client and a server is about the one that reported it. Only a server's facts cite a rule.
   const isReportedByServer = 'rule' in fact
   if ('client' in fact && !isReportedByServer) return fact.client
   return 'server' in fact ? fact.server : null

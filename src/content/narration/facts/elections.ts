@@ -3,7 +3,7 @@
 //
 // Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
 // add a `summary` for beginners and an `explanation`. A `Reason` is one reason in both wordings, the beginner's first.
-// A `claim` is one sentence, with an ID by which tests check it. An `id:` comment lets tests name one wording.
+// A `claim` is one sentence, with an ID by which tests check it. An `id:` comment labels a string for use in tests.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
@@ -170,7 +170,7 @@ function describeYieldToLeader(
   }
 }
 
-/** A headline gives the score for at most this many candidates. "1 to 1 to 3 to 2" is easier to see in the picture. */
+/** A headline gives at most this many vote counts. A longer score, like "1 to 1 to 3 to 2", is left to the picture. */
 const MAX_TALLIES_IN_HEADLINE = 3
 
 function describeSplitVote({ term, tallies, needed }: FactOfKind<'VoteSplit'>): FactDescription {
@@ -227,7 +227,7 @@ function describeWinningVoters({ server, term, voters, servers: total }: FactOfK
       )
 }
 
-/** Says how many votes the server had when it won, in words that stay true as more votes arrive. */
+/** Says how many of the `total` voters it took to win. The past tense keeps that true as more votes arrive. */
 function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'BecameLeader'>): Claim {
   const votes = voters.length
   const isMajority = 2 * votes > total
@@ -238,7 +238,10 @@ function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'B
     : claim('wonCountingOwnVote', 'It took {votes} votes, counting its own.', { votes })
 }
 
-/** Says why a server became a candidate. The reasons `FewPreVotes` and `StaleTransfer` arise only from bugs. */
+/**
+ * Says why a server became a candidate. `again` means that it was a candidate already. The reasons `FewPreVotes` and
+ * `StaleTransfer` arise only from the deliberate bugs that the user can turn on.
+ */
 function explainCandidacy({ why, term, again, waited, keepsTerm }: FactOfKind<'BecameCandidate'>): Reason {
   switch (why) {
     case 'TimedOut': {
@@ -358,10 +361,7 @@ function describeTermChange(
   }
 }
 
-/**
- * Formatters for PreVote (Thesis §9.6), and for servers that step down or do not start an election (Thesis
- * §6.2, Raft §6).
- */
+/** Formatters for pre-votes, and for servers that step down or do not start an election (Thesis §6.2, Raft §6). */
 export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
   (PreVoteFact | LeaderEligibilityFact)['kind']
 > = {

@@ -1,8 +1,7 @@
 // The captions that sum up several similar things in one sentence: "S1 and S2 vote for S3." instead of one caption for
 // each vote. The caller groups the *facts*, which are the records of what happened, and this file words each group.
 //
-// A `claim` is one sentence about the run, with an ID by which tests check it. A `remark` is a general truth about
-// Raft.
+// A `claim` is one sentence about the run, with an ID by which tests check it. A `remark` is a general truth.
 
 import type { NodeId, ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
@@ -32,7 +31,7 @@ export function summarizeFactGroup(group: FactGroup): readonly Claim[] {
   const { fact, commands } = group
   if (fact.kind === 'EntriesErased') return summarizeErasures(group, fact.leader)
   if (fact.kind === 'MessageLost') return summarizeDrops(group, fact.from)
-  // `afterDrop` marks a message that was sent again because an earlier one was dropped, and lists its recipients.
+  // A fact has `afterDrop` if it reports a retry of a message that the user dropped. The field lists the recipients.
   if ('afterDrop' in fact) return summarizeRetries(group, fact.server)
   if (commands.length > 1) return summarizeCommands(fact, commands)
   const [command] = commands

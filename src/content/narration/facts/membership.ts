@@ -172,7 +172,7 @@ function describeMembers({ voters, next, learners }: Configuration, server: Serv
     : claim('onlyMember', '{server} <b>now counts {voters} as the only member</b>.', values)
 }
 
-/** Why a leader postpones a change if the previous change is committed, which only the simulator knows so far. */
+/** Why a leader postpones a change if the previous change is committed, but this leader does not know it. */
 const UNKNOWN_COMMIT_REASON: Reason = [
   claim('doesNotKnowChangeIsCommitted', 'It cannot tell that the last one is done.'),
   claim('doesNotKnowChangeIsCommitted', 'The previous change is committed, but it does not know that yet.'),

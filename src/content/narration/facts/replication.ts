@@ -1,20 +1,24 @@
-// The sentences that captions and the event list show about log replication (Raft §5.3, Thesis §10.2).
+// The sentences that captions and the event list show as a leader sends entries and heartbeats, and as its followers
+// accept or reject them (Raft §5.3). The sentences for the leader's handling of replies are in `append-replies.ts`.
 //
 // Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
 // add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
-// against the run, and an `id:` comment lets them name one wording. A `remark` is a general truth about Raft.
+// against the run. A `remark` is a general truth about Raft. An `id:` comment labels a string for use in tests.
 //
-// A server's belief can be wrong, and no sentence may present it as the truth. So the simulator, which sees every
-// server, adds these fields to a fact:
-// - `staleMatchIndex`, `lostBy`: the leader's matchIndex counts entries that the follower does not have.
-// - `isMiscounted`: that matchIndex may simply be wrong, so the follower may never have had those entries.
+// The simulator adds to a fact what the server itself does not know, so that no sentence states a false belief:
 // - `afterEdit`: the user has changed a server or a message by hand, in a way that voids Raft's guarantees.
-// - `heldFor`: the messages to these servers are not sent yet, because they are waiting for a disk write.
+// - `heldFor`: the messages to these servers have not left yet, because they are waiting for a disk write.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import type { ReplicationFact, ReplicationOptimizationFact } from '#core/raft/model/replication-facts.ts'
+import type { ReplicationFact } from '#core/raft/model/replication-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
+import {
+  describeBacktracking,
+  describeIgnoredAppendReply,
+  describeMatchIndexAdvance,
+  describeNextIndexCorrection,
+} from './append-replies.ts'
 import { CAPTION_UPDATES } from './caption-updates.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import {
@@ -40,6 +44,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   EntriesSent: describeEntriesSent,
   AppendRefused: describeAppendRejection,
   HeartbeatAccepted: ({ leader, upTo, afterEdit, logsDiffer }, server) => {
+    // `logsDiffer` means that the follower accepted the heartbeat although it lacks the leader's entry at `upTo`.
     const showsMatchingEntries = upTo > 0 && !afterEdit && !logsDiffer
     return {
       statement: claim('gotHeartbeat', '{server} got {leader}’s heartbeat.', { server, leader }),
@@ -58,6 +63,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
       '{server} <b>appended {entries}</b> from leader {leader}.',
       values,
     )
+    // Only a follower that was behind, and has now caught up completely, gets a summary.
     if (catchUp !== 'complete') return { statement }
     return {
       summary: [claim('catchesUp', '{server} receives {entries} from {leader} and catches up.', values)],
@@ -67,25 +73,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   EntriesKnown: describeKnownEntries,
   MatchAdvanced: describeMatchIndexAdvance,
   NextBackedUp: describeBacktracking,
-  // Only an edit can leave nextIndex past the end of the leader's log, or on an entry that is already acknowledged.
-  NextCorrected: ({ follower, from, to }, server) => {
-    const values = { server, follower, from, to }
-    return {
-      statement: claim(
-        'correctedNextIndex',
-        '{server} corrected {follower}’s nextIndex: <b>{from} → {to}</b>.',
-        values,
-      ),
-      explanation: [
-        to < from
-          ? claim('nextIndexWasPastLog', 'It pointed past the end of {server}’s log.', values)
-          : claim('nextIndexWasOvertaken', '{follower} has acknowledged the entries up to index {index}.', {
-              follower,
-              index: to - 1,
-            }),
-      ],
-    }
-  },
+  NextCorrected: describeNextIndexCorrection,
   AppendReplyIgnored: describeIgnoredAppendReply,
 }
 
@@ -272,7 +260,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
 
 /**
  * Explains a rejection that the leader cannot repair: its `matchIndex` counts entries that the follower lacks, and it
- * never backtracks below matchIndex.
+ * never backtracks that far. The follower has lost those entries or, if `isMiscounted`, may never have had them.
  */
 function explainStaleMatchIndex(
   { server, leader, isMiscounted }: FactOfKind<'AppendRefused'>,
@@ -315,8 +303,8 @@ function explainStaleMatchIndex(
 }
 
 /**
- * Describes a follower that deletes the entries `first` through `last`. The two terms are those of the entries at
- * `first`. The leader's is `null` if its message had no entry there, so that nothing conflicted.
+ * Describes a follower that deletes the entries `first` through `last`. The two terms are those of the follower's and
+ * the leader's entry at `first`. `leaderTerm` is `null` if the leader sent no entry there, so nothing conflicted.
  */
 function describeDeletedEntries(
   { leader, first, last, mine: followerTerm, theirs: leaderTerm }: FactOfKind<'EntriesErased'>,
@@ -377,218 +365,4 @@ function describeKnownEntries(
           values,
         ),
   }
-}
-
-/** Describes a higher matchIndex. The leader "knows" that the follower has the entries only if that is certain. */
-function describeMatchIndexAdvance(
-  { follower, from, to, lostBy, isMiscounted, afterEdit }: FactOfKind<'MatchAdvanced'>,
-  server: ServerId,
-): FactDescription {
-  const values = { server, follower, from, to }
-  if (isMiscounted)
-    return {
-      statement: claim(
-        'matchAdvancedOverMissingEntry',
-        '{server} wrongly believes that {follower} has its entry {to}: matchIndex <b>{from} → {to}</b>.',
-        values,
-      ),
-    }
-  if (afterEdit)
-    return {
-      statement: claim(
-        'matchAdvancedOnTrust',
-        '{server} believes that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
-        values,
-      ),
-    }
-  return {
-    statement:
-      lostBy === undefined
-        ? claim(
-            'matchAdvanced',
-            '{server} knows that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
-            values,
-          )
-        : claim(
-            'matchAdvancedOverLostEntry',
-            '{server} got {follower}’s acknowledgment of entry {to}, which {follower} has since lost: matchIndex <b>{from} → {to}</b>.',
-            values,
-          ),
-  }
-}
-
-/** Describes how a leader changes a follower's nextIndex after a rejection. */
-function describeBacktracking(fact: FactOfKind<'NextBackedUp'>, server: ServerId): FactDescription {
-  const { follower, from, to } = fact
-  // A pipelining leader backtracks from the rejected request rather than from nextIndex, so nextIndex need not fall.
-  if (to >= from)
-    return {
-      statement: claim(
-        'resetNextIndex',
-        '{server} <b>set {follower}’s nextIndex to {to}</b> after a rejection.',
-        { server, follower, to },
-      ),
-    }
-  return {
-    summary: [
-      claim('backtracked', '{server} backtracks.', { server }),
-      claim('backtracked', 'It is looking for the point where the logs match.'),
-    ],
-    statement: describeNextIndexChange(fact, server),
-  }
-}
-
-function describeNextIndexChange(fact: FactOfKind<'NextBackedUp'>, server: ServerId): Claim {
-  const { from, to, why, conflictTerm } = fact
-  // `conflictTerm` is `null` only for reasons whose sentences do not print the term.
-  const values = { server, follower: fact.follower, from, to, term: conflictTerm ?? 0 }
-  // Give no reason for the new value if an edit may have made it false, or if "by one entry" would not fit the numbers.
-  const isReasonMisleading = fact.afterEdit || (why === 'OneByOne' && to !== from - 1)
-  if (isReasonMisleading)
-    return claim(
-      'movedNextIndexBack',
-      '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>).',
-      values,
-    )
-  if (fact.staleMatchIndex !== undefined && !fact.isMiscounted)
-    return claim(
-      'backtrackedToLostEntries',
-      '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), but no further, because matchIndex still counts lost entries.',
-      values,
-    )
-  switch (why) {
-    case 'PastTerm':
-      return claim(
-        'backtrackedPastTerm',
-        '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), past all of {follower}’s entries from term {term}.',
-        values,
-      )
-    case 'ToOwnTerm':
-      return claim(
-        'backtrackedToOwnEntry',
-        '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), to just after its own last entry from term {term}.',
-        values,
-      )
-    case 'LogEnds':
-      return claim(
-        'backtrackedToLogEnd',
-        '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), to where {follower}’s log ends.',
-        values,
-      )
-    case 'ToMatchIndex':
-      return claim(
-        'backtrackedToMatch',
-        '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), to just after its matchIndex.',
-        values,
-      )
-    case 'OneByOne':
-      return claim(
-        'backtrackedByOne',
-        '{server} moved {follower}’s nextIndex back by one entry (<b>{from} → {to}</b>).',
-        values,
-      )
-    default:
-      return unreachable(why)
-  }
-}
-
-function describeIgnoredAppendReply(
-  { follower, success, why, staleMatchIndex, isMiscounted }: FactOfKind<'AppendReplyIgnored'>,
-  server: ServerId,
-): FactDescription {
-  const values = { server, follower }
-  if (staleMatchIndex !== undefined && !isMiscounted)
-    return {
-      statement: claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
-      explanation: [
-        claim(
-          'ownMatchCountsLostEntries',
-          'Its matchIndex for {follower} is {index}, which still counts entries that {follower} has lost.',
-          { ...values, index: staleMatchIndex },
-        ),
-        remark('A new election would reset matchIndex.'),
-      ],
-    }
-  if (why === 'NothingNew')
-    return {
-      statement: claim(
-        'replyHadNothingNew',
-        '{server} got a reply from {follower} with no new information.',
-        values,
-      ),
-    }
-  return {
-    statement: success
-      ? claim('ignoredAcknowledgment', '{server} ignored {follower}’s acknowledgment.', values)
-      : claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
-    explanation: [explainIgnoredReply(why, follower)],
-  }
-}
-
-type IgnoredReplyReason = Exclude<FactOfKind<'AppendReplyIgnored'>['why'], 'NothingNew'>
-
-function explainIgnoredReply(why: IgnoredReplyReason, follower: ServerId): Claim {
-  if (why === 'Removed') return claim('followerWasRemoved', '{follower} is no longer a member.', { follower })
-  if (why === 'NotAMember') return claim('followerIsNotMember', '{follower} is not a member.', { follower })
-  return IGNORED_REPLY_REASONS[why]
-}
-
-const IGNORED_REPLY_REASONS: Readonly<Record<Exclude<IgnoredReplyReason, 'Removed' | 'NotAMember'>, Claim>> =
-  {
-    OldTerm: claim('replyIsFromEarlierTerm', 'The request was sent in an earlier term.'),
-    LaterTerm: claim('replyIsFromLaterTerm', 'The reply is from a later term.'),
-    NotLeader: claim('isNoLongerLeader', 'It is no longer the leader.'),
-    KnownToMatch: claim(
-      'rejectionContradictsMatch',
-      'According to matchIndex, the logs already match at the rejected request’s prevLogIndex.',
-    ),
-    AlreadyBackedUp: claim('rejectionIsOutdated', 'The reply does not refer to the current nextIndex.'),
-    SnapshotUnderWay: claim('snapshotIsUnderWay', 'A snapshot transfer has already begun.'),
-  }
-
-/** Formatters for batching, pipelining and disk writes (Thesis §10.2). */
-export const PERFORMANCE_FACT_FORMATTERS: FactFormatters<ReplicationOptimizationFact['kind']> = {
-  BatchStarted: (_, server) => ({
-    statement: claim('startedBatch', '{server} <b>is waiting for more commands</b> to send in one batch.', {
-      server,
-    }),
-  }),
-  BatchSent: ({ first, last }, server) => ({
-    statement: claim('finishedBatch', '{server} <b>finished collecting a batch</b>: {entries}.', {
-      server,
-      entries: { first, last },
-    }),
-  }),
-  PipelineFull: ({ to, inFlight }, server) => ({
-    statement: claim('pipelineIsFull', '{server} paused sending to {follower}.', { server, follower: to }),
-    explanation: [
-      claim(
-        'pipelineIsFull',
-        'It is waiting for replies to {count, plural, one {# message} other {# messages}}.',
-        { count: inFlight },
-      ),
-    ],
-  }),
-  // In `probe` mode, the leader waits for each reply. In `replicate` mode, it pipelines its requests.
-  ModeChanged: ({ follower, mode, why }, server) => {
-    const values = { server, follower }
-    return {
-      statement:
-        mode === 'probe'
-          ? claim('stoppedPipelining', '{server} <b>stopped pipelining to {follower}</b>.', values)
-          : claim('startedPipelining', '{server} <b>started pipelining to {follower}</b>.', values),
-      explanation: [MODE_CHANGE_REASONS[why]],
-    }
-  },
-  WriteDone: ({ upTo }, server) => ({
-    statement: claim('finishedWriting', '{server} <b>finished writing</b> to disk.', { server }),
-    explanation: [claim('logIsOnDisk', 'Its log is on disk up to entry {index}.', { index: upTo })],
-  }),
-}
-
-const MODE_CHANGE_REASONS: Readonly<Record<FactOfKind<'ModeChanged'>['why'], Claim>> = {
-  Matched: claim('logsMatch', 'The follower reported a match, so the leader need not wait for replies.'),
-  Refused: claim('wasRejected', 'Its last message was rejected.'),
-  Unanswered: claim('wasUnanswered', 'Its last message got no reply.'),
-  TurnedOff: claim('pipeliningIsOff', 'Pipelining is off.'),
 }

@@ -1,13 +1,13 @@
 // The sentences that captions and the event list show for what happens around the Raft servers: crashes, disk
-// failures, network faults, changes of settings, and actions of the user's that had no effect.
+// failures, cut links, changes of settings, and actions by the user that had no effect.
 //
 // Each formatter takes a *fact*, the simulator's record of one such event. It returns a technical `statement`, and may
 // add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
-// against the run, and an `id:` comment lets them name one wording. A `remark` is advice or a general truth. The
-// placeholder `{log}` takes a log's length, and prints as "an empty log" or "a log of 3 entries".
+// against the run. A `remark` is advice or a general truth. An `id:` comment labels a string for use in tests.
+//
+// The placeholder `{log}` takes a log's length, and prints as "an empty log" or "a log of 3 entries".
 
-import { unreachable } from '#core/base/assert.ts'
-import { isServer, type ServerId } from '#core/base/ids.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import type { EditFact } from '#core/simulation/model/edit-facts.ts'
 import type {
   ClientSideFact,
@@ -22,8 +22,9 @@ import type {
 import { type Claim, claim, remark } from './claim.ts'
 import { describeEditWithoutEffect } from './edits.ts'
 import type { FactDescription, FactFormatters } from './fact-description.ts'
+import { nameLinkEnds } from './message-faults.ts'
 
-/** A fault, a recovery or a halted run: every fact of the simulator's that no other table of formatters covers. */
+/** A fault, a recovery or a halted run: the simulator's facts that no other table of formatters covers. */
 type FaultFact = Exclude<
   SimulatorFact,
   | EnvironmentChangeFact
@@ -246,13 +247,11 @@ const ENVIRONMENT_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
 /** Formatters for events outside the protocol: crashes, partitions, settings changes and simulator limits. */
 export const FAULT_AND_SETTINGS_FORMATTERS = { ...FAULT_FORMATTERS, ...ENVIRONMENT_FORMATTERS }
 
-const nameLinkEnds = ({ from, to }: Pick<MessageFact, 'from' | 'to'>) => ({ sender: from, recipient: to })
-
 /**
  * Describes a crash, and what the server lost or kept.
  * - `unwritten` counts the entries that were only in memory. It is `null` in an imported trace, which does not say.
  * - `unsynced` means that the server lost changes that it had treated as durable without an fsync.
- * - `diskIncomplete` means that the disk may lack the latest term, vote or log, so no sentence may say that they stay.
+ * - `diskIncomplete` means that the disk may lack the latest term, vote or log, so they are not said to survive.
  */
 function describeCrash(
   { lastIndex, unwritten, diskIncomplete, unsynced }: FactOfKind<'ServerCrashed'>,
@@ -401,119 +400,5 @@ export function describeNoEffect(reason: InterventionNoEffectReason): Claim {
       )
     default:
       return describeEditWithoutEffect(reason)
-  }
-}
-
-/** Formatters for what the network does to a message: loss, delay, duplication and early delivery. */
-export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
-  MessageLost: describeMessageLoss,
-  MessageHeld: (fact) => ({
-    statement: claim(
-      'messageAwaitsResume',
-      '<b>Waiting</b>: {message} to {recipient}, which is paused.',
-      identifyMessage(fact),
-    ),
-  }),
-  MessageDelayed: (fact) => {
-    const values = { ...identifyMessage(fact), duration: fact.by }
-    return {
-      summary: [claim('messageWasDelayed', '{message} to {recipient} was delayed.', values)],
-      statement: claim(
-        'messageWasDelayed',
-        '<b>Delayed</b>: {message} to {recipient}, by {duration}.',
-        values,
-      ),
-    }
-  },
-  MessageDuplicated: (fact) => ({
-    statement: claim(
-      'messageWasDuplicated',
-      '<b>Duplicated</b>: {message} to {recipient}.',
-      identifyMessage(fact),
-    ),
-  }),
-  // `by` is how much sooner the message arrives. It is absent if the message arrives immediately.
-  MessageExpedited: (fact) => ({
-    statement:
-      fact.by === undefined
-        ? claim(
-            'messageWasDeliveredAtOnce',
-            '<b>Delivered immediately</b>: {message} to {recipient}.',
-            identifyMessage(fact),
-          )
-        : claim('messageWasExpedited', '<b>Sped up</b>: {message} to {recipient}, by {duration}.', {
-            ...identifyMessage(fact),
-            duration: fact.by,
-          }),
-  }),
-}
-
-/** Returns the values for `{message} to {recipient}`. `{message}` prints the message's kind and its sender. */
-const identifyMessage = ({ from, to, message }: MessageFact) => ({
-  message: { kind: message, from },
-  recipient: to,
-})
-
-function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {
-  const values = identifyMessage(fact)
-  switch (fact.why) {
-    case 'Loss':
-      return {
-        statement: claim('lostInTransit', '<b>Lost in transit</b>: {message} to {recipient}.', values),
-      }
-    case 'Cut':
-      // Only servers are joined by links, so a message to or from a client gets a different wording.
-      if (isServer(fact.from) && isServer(fact.to))
-        return {
-          statement: claim(
-            'lostAtCut',
-            '<b>Lost</b>: {message} to {recipient}, because the link is cut.',
-            values,
-          ),
-        }
-      return {
-        summary: [
-          claim('lostAtCut', '{message} to {recipient} was lost.', values),
-          claim(
-            'lostAtCut',
-            /* id: networkCut */ 'The network was cut between {sender} and {recipient}.',
-            nameLinkEnds(fact),
-          ),
-        ],
-        statement: claim(
-          'lostAtCut',
-          /* id: lostToCut */ '<b>Lost</b>: {message} to {recipient}, because the network is cut between sender and recipient.',
-          values,
-        ),
-      }
-    case 'ServerDown':
-      return {
-        statement: claim(
-          'lostAtDownServer',
-          '<b>Lost</b>: {message} to {recipient}, because {recipient} is down.',
-          values,
-        ),
-      }
-    case 'ServerCrashed':
-      return {
-        statement: claim(
-          'lostInCrash',
-          '<b>Lost</b>: {message} to {recipient}, because {recipient} crashed before reading it.',
-          values,
-        ),
-      }
-    case 'Dropped':
-      return {
-        summary: [
-          claim(
-            'messageWasDropped',
-            /* id: messageDroppedSummary */ '{message} to {recipient} was dropped.',
-            values,
-          ),
-        ],
-        statement: claim('messageWasDropped', '<b>Dropped</b>: {message} to {recipient}.', values),
-      }
-    default:
-      return unreachable(fact.why)
   }
 }
