@@ -3,7 +3,8 @@
 //
 // A server reports only what it believes. Most of this file compares a fact with the true state of the cluster, and
 // adds *annotations* such as "the follower has since lost this entry". Each `note…` function returns the annotations
-// for one such check, or `null` if there is nothing to add.
+// for one such check, or `null` if there is nothing to add. Some checks allow for an *unsafe edit*, in which the user
+// has overwritten part of the state in a way that Raft does not tolerate.
 
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../base/random.ts'
@@ -83,7 +84,7 @@ export class SimulatedRaftContext implements ContextWithBugs {
 
 /**
  * Adds details that only the simulator knows, such as another server's data loss, to a server's report. This
- * keeps the narration from presenting a server's belief as the truth. Returns the same object if there is
+ * keeps the captions from presenting a server's belief as the truth. Returns the same object if there is
  * nothing to add.
  */
 function annotateFact(fact: ServerFact, world: SimulationEventContext): Fact {
@@ -97,7 +98,7 @@ function annotateFact(fact: ServerFact, world: SimulationEventContext): Fact {
   return annotations === null ? fact : { ...fact, ...annotations }
 }
 
-/** The facts whose usual explanation assumes that logs, messages and matchIndex came about by the rules. */
+/** The facts whose usual explanation assumes that no log, message or matchIndex has been edited. */
 const FACTS_THAT_TRUST_LOGS: readonly ServerFact['kind'][] = [
   'NoOpAppended',
   'HeartbeatAccepted',
@@ -265,7 +266,7 @@ const listCountedFollowers = ({ peers }: Server, index: LogIndex): ServerId[] =>
   peers.filter(({ matchIndex }) => matchIndex >= index).map(({ id }) => id)
 
 /**
- * Returns the leader's matchIndex for a follower that has lost entries it acknowledged, otherwise `null`.
+ * Notes the leader's matchIndex for a follower if the follower lacks entries that it is counted as having.
  * The leader will not resend them, because matchIndex never decreases within a term (Figure 2).
  */
 function noteStaleMatchIndex(

@@ -85,7 +85,8 @@ export type RaftImplementation = (
 
 /**
  * A deterministic discrete-event simulation of a cluster. `advance` executes the next event. Within one
- * microsecond, interventions run first, then messages, server timers and clients.
+ * microsecond, messages come first, then disks and server timers, then clients. An intervention runs before all of
+ * these, unless its `skip` lets some of them go first.
  */
 export class World {
   readonly setup: SimulationConfig
@@ -277,7 +278,7 @@ export class World {
     const { server } = host
     // These are the values from before the input, to detect what it changes.
     const { electionDue, log, role, currentTerm, votedFor } = server
-    const { length } = log
+    const oldLogLength = log.length
     try {
       this.handleInput(
         server,
@@ -298,7 +299,7 @@ export class World {
       this.reportDuplicates(server)
       this.recordCommit(server)
     }
-    if (server.role === 'leader') this.entryCount += server.log.length - length
+    if (server.role === 'leader') this.entryCount += server.log.length - oldLogLength
     this.termCount = Math.max(this.termCount, server.currentTerm - this.skippedTermCount)
     scheduleNextHostEvent(host, this.now)
   }

@@ -64,10 +64,11 @@ export interface ClientOperation {
   /** The servers to which the client has sent this command, one per attempt. Cleared once it has tried them all. */
   readonly tried: readonly ServerId[]
   /**
-   * The command's status. A `waiting` or `backing off` command is retried at time `dueAt`, and a `no session`
-   * command waits for a session to open (Thesis §6.3). The other states are final.
+   * A `waiting` command awaits a reply, one that is `backing off` was refused and will be sent again, and one with
+   * `no session` waits for a session to open (Thesis §6.3). The other states are final.
    */
   readonly state: 'waiting' | 'backing off' | 'no session' | 'answered' | 'given up'
+  /** When the client will retry or abandon the command. In a final state, when the operation finished. */
   readonly dueAt: Micros
   readonly result: CommandResult | null
   /** The server that answered a follower read. Absent if a leader answered. */

@@ -26,7 +26,7 @@ import {
   messageProgressAt,
 } from './message-progress.ts'
 
-/** Node IDs range from 1 to 16, so per-link state fits in a square matrix of this size. */
+/** Per-link state is kept in a square matrix of this size, which exceeds every node ID. Random draws depend on it. */
 const LINK_MATRIX_SIZE = 17
 const linkIndex = (from: number, to: number): number => from * LINK_MATRIX_SIZE + to
 
@@ -38,7 +38,7 @@ export const NO_LOSS_PLACE = 0
 
 /** A reordered message is delayed by up to this many times the link's highest latency. */
 const MAX_REORDER_LATENCIES = 3
-/** The latency of a copy that the user makes is the random draw numbered `n * COPY_DRAW_STRIDE + copy`. */
+/** Combines a message's number and a duplicate's number into one, to draw the latency of a duplicate made by hand. */
 const COPY_DRAW_STRIDE = 16
 
 /** The settings that a single link can override. State hashes depend on their order. */
@@ -231,7 +231,7 @@ export class Network {
     )
   }
 
-  /** Adds and returns a duplicate of an in-flight message, starting at the original's current progress. */
+  /** Adds and returns a duplicate of a message. It starts where the original is now, and trails it by one latency. */
   duplicate(flight: InFlightMessage, base: NetworkLinkSettings, now: Micros, cause: number): InFlightMessage {
     const { from, to, n } = flight.name
     const copy = flight.copies + 1
@@ -244,9 +244,11 @@ export class Network {
     )
     const arrivesAt = (Math.max(flight.arrivesAt, now) + extraLatency) as Micros
     const legFrom = getStartOfNewLeg(flight, now)
-    const clone = { ...flight, name: { from, to, n, copy }, copies: copy, cause }
-    const ready = {
-      ...clone,
+    const duplicate = {
+      ...flight,
+      name: { from, to, n, copy },
+      copies: copy,
+      cause,
       serial: this.serial++,
       seq: this.seq++,
       legAt: now,
@@ -254,7 +256,7 @@ export class Network {
       arrivesAt,
       lossPlace: NO_LOSS_PLACE,
     }
-    const scheduled = scheduleMessageArrivalOrLoss(ready, this.isCut(from, to), now)
+    const scheduled = scheduleMessageArrivalOrLoss(duplicate, this.isCut(from, to), now)
     this.inFlight.rewrite((other) => withMessageDuplicateCount(other, scheduled))
     this.inFlight.push(scheduled)
     return scheduled

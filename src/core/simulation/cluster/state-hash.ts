@@ -102,7 +102,7 @@ function* hashLog(hash: Hasher, log: Log): Generator<void> {
 }
 
 function* hashMessages(hash: Hasher, flights: readonly InFlightMessage[]): Generator<void> {
-  // Leave out `copies`: it affects only the ID of the next duplicate, and hashes in existing URLs do not include it.
+  // Leave out `copies`: hashes in existing URLs do not include it, and it matters only for making another duplicate.
   for (const [i, { copies, ...flight }] of flights.entries()) {
     hashValue(hash, flight)
     if (i % ITEMS_PER_YIELD === 0) yield
@@ -144,11 +144,8 @@ const FORMER_FIELD_NAMES: ReadonlyMap<string, string> = new Map([
   ['unackedRpcId', 'unanswered'],
 ])
 
-/**
- * The fields that the state hash omits, because they follow from other state. Hashing them would break older
- * share URLs.
- */
-const DERIVED_FIELDS = new Set([
+/** Bookkeeping fields that are never hashed, in any object. Hashing them would invalidate the hashes in older URLs. */
+const UNHASHED_FIELDS = new Set([
   'heardAt',
   'sendReason',
   'ackedRpc',
@@ -169,7 +166,7 @@ const UNHASHED_DEFAULTS: ReadonlyMap<string, unknown> = new Map<string, unknown>
 ])
 
 function isExcludedFromHash(key: string, value: unknown): boolean {
-  if (DERIVED_FIELDS.has(key)) return true
+  if (UNHASHED_FIELDS.has(key)) return true
   // The default of `inFlight` is an empty array, which `UNHASHED_DEFAULTS` cannot match by identity.
   if (key === 'inFlight' && Array.isArray(value) && value.length === 0) return true
   return UNHASHED_DEFAULTS.has(key) && UNHASHED_DEFAULTS.get(key) === value

@@ -25,7 +25,7 @@ export function noteErasedMajority(
   // `mine` is the follower's term at index `first`. `theirs` is the leader's, or `null` if it sent no such entry.
   const { first: index, mine: term } = fact
   const isCommitted =
-    index <= world.committed && world.committedTerms.findLast((first) => first.index <= index)?.term === term
+    index <= world.committed && world.committedTerms.findLast((entry) => entry.index <= index)?.term === term
   if (fact.theirs === null || isCommitted || hasUnsafeEdit(world)) return fact
   const hadEntry = (id: ServerId) => {
     const log = world.hostOf(id)?.server.log

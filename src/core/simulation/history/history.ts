@@ -30,7 +30,7 @@ import {
   factImportance,
   type HandledInput,
   type LastEventsByKind,
-  listNotableFacts,
+  listRecordedFacts,
   type SeekableEventKind,
 } from './notable-events.ts'
 import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition, toRunPosition } from './position.ts'
@@ -51,7 +51,7 @@ const MAX_RECORDED_SEEK_MICROS = 60_000_000
 /** How many events a forward search simulates past its start, or past the last intervention if that is later. */
 export const SEARCH_AHEAD_EVENTS = 20_000
 
-// Distances around a position that is to be recorded. Each is a number of events: the `records` limit divided by this.
+// How far a recording extends around a position. Each distance, in events, is the `records` limit over its divisor.
 /** The recording must reach this far past the position. */
 const REQUIRED_LOOKAHEAD_DIVISOR = 10
 /** Once started, recording continues this far past the position, so that playback does not need more right away. */
@@ -199,8 +199,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   }
 
   /**
-   * Searches forward from an event count for an event of the given kind. The search covers the history simulated
-   * so far, the whole script and `SEARCH_AHEAD_EVENTS`, however slow the computer is. Changes the seek position.
+   * Searches forward from an event count for an event of the given kind. The search gives up only after it has covered
+   * the history simulated so far, the whole script and `SEARCH_AHEAD_EVENTS` more events. Changes the seek position.
    * Returns the event's index, `NO_EVENT` if it found none, or `'later'` if `shouldYield` interrupted it; call again to
    * continue.
    */
@@ -273,6 +273,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    */
   record(eventCount: number, shouldYield = neverYield): boolean {
     if (this.isRecordedAround(eventCount)) return true
+    // Save the states that will be needed again: the displayed one, and the one at which an interrupted replay resumes.
     if (this.world.eventCount === eventCount) this.keyframes.pin('displayed', this.createKeyframe())
     const isDone = this.recordAround(eventCount, shouldYield)
     if (!isDone) this.keyframes.pin('recorder', this.createKeyframe())
@@ -352,7 +353,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   report(...report: Parameters<RuleReporter['report']>): void {
     const evaluation = toRuleEvaluation(...report)
     this.evaluations.push(evaluation)
-    if (evaluation.outcome !== 'none') this.latestEvents.last[evaluation.rule] = this.world.event
+    const tookEffectOrWasBroken = evaluation.outcome !== 'none'
+    if (tookEffectOrWasBroken) this.latestEvents.last[evaluation.rule] = this.world.event
   }
 
   sent(flight: InFlightMessage): void {
@@ -462,7 +464,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     const { notable } = this.latestEvents
     this.recording = new RunRecorder(
       this.world,
-      notable === null ? [] : listNotableFacts(notable),
+      notable === null ? [] : listRecordedFacts(notable),
       this.budget.records,
     )
   }

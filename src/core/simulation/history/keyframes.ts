@@ -21,8 +21,8 @@ export interface Keyframe {
   readonly state: WorldState
   readonly latestEvents: LastEventsByKind
   /**
-   * The safety checker's saved state, or `null` if this keyframe was saved while replaying events that were
-   * already checked.
+   * The safety checker's saved state, or `null` if this keyframe is pinned or was saved while replaying events that
+   * were already checked.
    */
   readonly checker: { readonly checkpoint: unknown } | null
 }
@@ -49,7 +49,7 @@ export class KeyframeStore {
   private readonly pinned = new Map<PinnedKeyframeName, Keyframe>()
   private firstPassBytes = 0
   private replayedBytes = 0
-  /** The event count of the most recently added or restored keyframe. */
+  /** The event count of the keyframe that was last added, or last returned by `lastUpTo`. */
   private latestEventCount = 0
   private readonly maxBytes: number
 
@@ -131,7 +131,7 @@ export class KeyframeStore {
     this.pinned.clear()
   }
 
-  /** Halves the number of keyframes to free memory. Keeps the initial one and those saved during replays. */
+  /** Discards about half of the first pass's keyframes, by doubling their average spacing. Keeps the initial one. */
   private thin(): void {
     const spacing = (2 * this.latestEventCount) / this.firstPass.length
     let lastKeptAt = -Infinity

@@ -112,7 +112,8 @@ function isRepair(
   const firstNew = entries[lastMatch - prevLogIndex]
   if (firstNew === undefined) return false
   const replacesEntry = firstNew.index <= follower.server.log.length
-  // The follower has missed an entry if it is from an earlier term, or if this leader has failed to deliver it before.
+  // The follower has missed an entry if it is from an earlier term, or if this leader already had the entry when it
+  // last failed to reach the follower.
   const missed = follower.missed[from]
   const missedUpTo = missed?.term === term ? missed.upTo : 0
   const wasMissed = firstNew.term < term || firstNew.index <= missedUpTo

@@ -11,12 +11,12 @@ import type { FactRecord } from './records.ts'
 import type { ServerVariables } from './variables.ts'
 
 /**
- * How prominently the UI shows something that happened. Stepping through a run stops at `notable` events,
- * `minor` ones appear only in the event log, and `quiet` ones, such as heartbeats, are not recorded.
+ * How prominently the UI shows a fact. A `notable` fact, such as an election win, takes priority in captions. A `minor`
+ * fact is a detail, which the event log still lists. A `quiet` fact, such as a heartbeat, is not recorded at all.
  */
 export type FactImportance = 'notable' | 'minor' | 'quiet'
 
-/** The kinds of `Fact` that appear in the event log but are skipped when stepping to the next notable event. */
+/** The kinds of `Fact` that are recorded, but do not make their event notable. */
 const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteCounted',
   'OwnVoteWritten',
@@ -60,7 +60,7 @@ const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'ClientNeedsSession',
 ])
 
-/** The kinds of `Fact` that are too routine to record. */
+/** The kinds of `Fact` that are normally too routine to record. */
 const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'VoteRetried',
   'HeartbeatsSent',
@@ -184,6 +184,6 @@ export const copyLastEventsByKind = (events: LastEventsByKind): LastEventsByKind
 })
 
 /** Returns a record for each thing that happened in an event, except routine traffic such as heartbeats. */
-export function listNotableFacts({ event, at, cause, facts }: ExecutedEvent): FactRecord[] {
+export function listRecordedFacts({ event, at, cause, facts }: ExecutedEvent): FactRecord[] {
   return facts.flatMap((fact) => (factImportance(fact) === 'quiet' ? [] : [{ event, at, cause, fact }]))
 }

@@ -11,11 +11,10 @@ import type { InFlightMessage } from '../cluster/network.ts'
 import type { Sides } from '../cluster/partition.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
 
-/**
- * The minimum number of message records, and of fact records, that a recording keeps. A list is trimmed to
- * this size when it grows to twice as long.
- */
+/** The minimum number of message records, and of fact records, that a recording keeps. */
 export const MIN_RETAINED_RUN_RECORDS = 20_000
+/** A list is trimmed to its retained size once it has grown to this multiple of that size. */
+const OVERFULL_FACTOR = 2
 /** A list counts as full at this multiple of its retained size, shortly before it is trimmed. */
 const NEARLY_FULL_FACTOR = 1.8
 /** The ratio of retained message records to retained server status changes, which are much rarer. */
@@ -61,7 +60,7 @@ export class RunRecords {
 
   /** Whether `evictOldest` would remove messages or facts. */
   protected get isOverfull(): boolean {
-    return Math.max(this.messages.length, this.facts.length) >= 2 * this.minRetained
+    return Math.max(this.messages.length, this.facts.length) >= OVERFULL_FACTOR * this.minRetained
   }
 
   /** Removes the records of `event` and all later events. */
@@ -84,9 +83,9 @@ export class RunRecords {
       this.statusChanges.unshift(...[...lastEvicted.values()].sort((a, b) => a.event - b.event))
   }
 
-  /** Trims a list to `minRetained` items once it reaches twice that size. Returns the removed items. */
+  /** Trims a list to `minRetained` items if it is overfull. Returns the removed items. */
   private evictFrom<T extends { readonly event: number }>(list: T[], minRetained: number): readonly T[] {
-    if (list.length < 2 * minRetained) return NONE
+    if (list.length < OVERFULL_FACTOR * minRetained) return NONE
     const removed = list.splice(0, list.length - minRetained)
     const lastRemoved = removed.at(-1)
     if (lastRemoved !== undefined)

@@ -29,7 +29,7 @@ export function findAssumptionBrokenSoFar(hosts: readonly Host[]): BrokenAssumpt
   return hosts.some((host) => host.diskFailureCount > 0 || host.hasLostLogTail) ? 'DataLoss' : null
 }
 
-/** The assumption that each kind of fact breaks. Harmless kinds are listed too, so that a new kind must be added. */
+/** The assumption that each kind of fact breaks. Harmless kinds are listed too, so that none can be forgotten. */
 const BROKEN_ASSUMPTIONS: Readonly<
   Record<(EnvironmentChangeFact | EditFact)['kind'], BrokenAssumption | null>
 > = {

@@ -102,7 +102,7 @@ function isRequestEditTolerated(
   // Changing prevLogIndex moves the request's entries to other indexes, which invents entries that the leader lacks.
   if (field === 'prevLogIndex' && entries.length > 0) return false
   // The consistency check must pass only for a log that matches the leader's up to prevLogIndex. That is so if:
-  // - prevLogTerm is at least the leader's term, since a follower can have such an entry only from this leader;
+  // - prevLogTerm is at least the leader's term, since a follower in that term has such entries only from this leader;
   // - prevLogTerm is the true term of the leader's entry; or
   // - the follower's log matches the leader's there anyway.
   return (

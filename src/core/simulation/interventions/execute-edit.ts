@@ -110,6 +110,7 @@ function editVariable(
       const newTerm = value ?? 0
       const isHigher = newTerm > server.currentTerm
       enterTerm(world, host, newTerm)
+      // A server may move to a higher term at any time, but in a lower one it could vote twice.
       return report(isHigher)
     }
     case 'votedFor':
@@ -132,6 +133,7 @@ function editVariable(
       return report(false)
     case 'nextIndex':
       peer.nextIndex = index
+      // Any value is safe, because nextIndex is only a guess that the consistency check verifies (§5.3).
       return report(true)
     case 'matchIndex': {
       const isTolerated = index < peer.matchIndex || couldAcknowledge(world, server, peer.id, index)

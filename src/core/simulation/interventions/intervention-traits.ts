@@ -37,14 +37,14 @@ export interface InterventionTraits {
   readonly effects: readonly InterventionEffect[]
   /**
    * `fault` disturbs the cluster, as a crash, a partition or a membership change does. `harmless` repairs a fault,
-   * acts as a client, or only changes the timing of one message or timer.
+   * acts as a client, or affects only a single message or timer.
    */
   readonly impact: 'fault' | 'harmless'
   /** Whether Raft's guarantees survive it. With `depends`, the values and the state at that moment decide. */
   readonly assumptions: 'kept' | 'broken' | 'depends'
-  /** Whether it gives a server a lasting property, which a later intervention may build on or undo. */
+  /** Whether it gives a server a lasting property, such as a slow clock, that later interventions build on or undo. */
   readonly isLasting: boolean
-  /** Its label on the timeline. When space is short, `major` ones come first and `command` ones last. */
+  /** The priority of its label on the timeline. When space is short, `major` comes first and `command` last. */
   readonly mark: 'major' | 'normal' | 'command'
 }
 

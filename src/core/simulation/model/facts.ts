@@ -86,7 +86,7 @@ export type SimulatorFact =
   | CombinedFact
   /** An intervention had no effect, for example because an earlier part of the script was edited. */
   | { readonly kind: 'NothingToDo'; readonly why: InterventionNoEffectReason }
-  /** The run halted because too many messages were in flight. `most` is the limit. */
+  /** The run halted because too many messages were undelivered. `most` is the limit. */
   | { readonly kind: 'TooManyMessages'; readonly most: number }
   /** The run halted because it had too many events, log entries, commands or terms. `most` is the limit. */
   | {
@@ -165,6 +165,7 @@ export type EnvironmentChangeFact =
       readonly lost: MissingCommittedEntries | null
     }
   | { readonly kind: 'DiskChanged'; readonly server: ServerId; readonly latency: Micros | null }
+  /** `rate` is the clock's new speed in thousandths, so 1000 is normal. */
   | { readonly kind: 'ClockChanged'; readonly server: ServerId; readonly rate: number }
   | { readonly kind: 'SettingsChanged'; readonly settings: Partial<Settings> }
   | {
@@ -197,7 +198,7 @@ export interface MissingCommittedEntries {
   readonly last: LogIndex
   /**
    * For each key whose latest acknowledged write is among these entries, that write, in log order. `command`
-   * is `null` if every server that had the entry has compacted it.
+   * is `null` if no server's log has the entry any longer.
    */
   readonly writes: readonly {
     readonly index: LogIndex
@@ -226,7 +227,10 @@ export type InterventionNoEffectReason =
   | { readonly kind: 'NoSuchCommand'; readonly client: ClientId }
   | { readonly kind: 'EnoughCopies'; readonly from: NodeId; readonly to: NodeId; readonly most: number }
 
-/** Why a message was not delivered. `Loss` is random loss, and `Dropped` is an intervention. */
+/**
+ * Why a message was not delivered: random `Loss`, a `Cut` link, or an intervention that `Dropped` it. With `ServerDown`
+ * it arrived at a crashed server, and with `ServerCrashed` it was waiting at a paused server that then crashed.
+ */
 export type MessageLossReason = 'Loss' | 'Cut' | 'ServerDown' | 'Dropped' | 'ServerCrashed'
 
 /** Reports that a message was lost, held, delayed, duplicated or delivered early. */

@@ -192,7 +192,7 @@ interface CommandOptions {
   readonly once?: true
 }
 
-/** Returns the servers that an intervention asks to add to the cluster. It starts those that do not exist yet. */
+/** Returns the servers that an intervention asks to add to the cluster, whether or not they exist yet. */
 export function listServersAddedBy(intervention: Intervention): readonly ServerId[] {
   if (intervention.kind === 'AddLearner') return [intervention.server]
   return intervention.kind === 'ChangeMembers' ? intervention.add : []
@@ -244,7 +244,7 @@ export const isInitialSettingsChange = (
 export const getInitialSettingsChanges = (script: readonly ScriptItem[]): Partial<Settings> =>
   Object.assign({}, ...script.filter(isInitialSettingsChange).map(({ act }) => act.settings))
 
-/** Returns the names of the existing sites that an intervention refers to. */
+/** Returns the names of the sites that must exist for an intervention to have an effect. */
 export function listReferencedSites(intervention: Intervention): readonly string[] {
   if (intervention.kind === 'SetSiteLatency') return [intervention.site, intervention.other]
   if (intervention.kind === 'PlaceClient')

@@ -57,7 +57,9 @@ function isRepeatOf(earlier: RequestId, later: RequestId, { open, done }: Client
   const [original, retry] = [...open, ...done]
     .filter(({ serial }) => serial === earlier.serial || serial === later.serial)
     .sort((a, b) => a.serial - b.serial)
-  if (!original?.once || original.command.kind !== 'Put' || retry?.session !== null) return false
+  // The client retains only its most recent finished operations.
+  if (original === undefined || retry === undefined) return false
+  if (!original.once || original.command.kind !== 'Put' || retry.session !== null) return false
   // Once an operation has a result, its `cause` is the index of the event in which the result arrived.
   return original.result === null || original.cause > retry.issuedIn
 }

@@ -21,7 +21,8 @@ export function findSplitVote(voter: Server, world: SimulationEventContext): Fac
   if (isJointConsensus) return null
   const members = world.hosts.filter(({ id }) => voters.includes(id))
   const membersInTerm = members.filter(({ server }) => server.currentTerm === term)
-  // Entrants are the servers that ran in this term. Candidates are the entrants that still run and can reach the voter.
+  // Entrants are the members that started an election in this term, and so voted for themselves. Only those that are
+  // still campaigning and can reach the voter count as candidates.
   const entrants = membersInTerm.filter(
     ({ id, server }) => server.votedFor === id && !isRemoved(server, membersInTerm),
   )
