@@ -1,6 +1,7 @@
 // The home page: the simulator. It fills the slots of the `Workbench` layout with the header, the ring (the diagram of
 // servers and messages), the caption and the timeline. If the open scenario has steps, which are pages of text that
-// explain its run, they take the caption's place.
+// explain its run, the page is laid out as a lesson instead. Where the workbench cannot use that layout, such as while
+// the debugger is open, the steps take the caption's place.
 
 import { Presentation } from 'lucide-react'
 import { useStore } from 'zustand'
@@ -40,7 +41,7 @@ const WalkthroughButtons = lazyComponent(() =>
   import('#ui/workspace/WalkthroughButtons.tsx').then((module) => module.WalkthroughButtons),
 )
 
-/** The main page. Shows the open simulation in the workbench, a what-if comparison or presentation mode. */
+/** Shows the open simulation in the workbench, in a what-if comparison or in presentation mode. */
 export function SimulatorPage() {
   const endAction = useLessonEndAction()
   const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)

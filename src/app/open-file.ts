@@ -70,7 +70,8 @@ function openScenarioText(run: Run, text: string): boolean {
   if (!parsed.ok) return rejectFile(parsed.sentence)
   if (currentRoute().kind !== 'cluster') {
     navigate(SIMULATOR_URL_FRAGMENT)
-    // Detach the simulator's previous scenario from the new history entry, or Back would show that scenario first.
+    // The new history entry refers to the simulator's previous scenario. Clear that, so that the file's scenario reuses
+    // the entry, and Back returns straight to the page that the user came from.
     clearHistoryEntryScenarioId()
   }
   // If the file was saved partway through its run, pause, so that playback stays at that position.

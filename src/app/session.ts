@@ -70,8 +70,8 @@ export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
   watchCourseProgress()
   onNavigation((next) => void trackWork(handleNavigation(run, next)))
   if (!startsWithDefault) return openInitialScenario(run, navigation)
-  // A saved scenario may still exist after a browser crash. Not awaited, because creating the database would
-  // delay every first visit.
+  // This looks like a first visit, but a browser crash may have left a saved scenario, so search for one anyway.
+  // Do not wait for the result, because creating the database would delay every real first visit.
   void openInitialScenario(run, navigation)
 }
 
@@ -87,7 +87,7 @@ function enableAutosave(run: Run): void {
     saveOpenScenario(run)
   })
   addEventListener('pagehide', () => {
-    // A text field applies its value when it loses the focus. A reload does not trigger that, so blur the field first.
+    // A field for a name or a number applies its value on blur. A reload does not blur it, so do that before saving.
     if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
     saveOpenScenario(run)
   })
@@ -210,7 +210,10 @@ async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: Abo
   void lookup.then(resumeOrOffer)
 }
 
-/** If the user expects their last scenario on the home page, and `lookup` still takes long, explains why in a toast. */
+/**
+ * Shows a toast that says that storage is not responding, if `lookup` is still pending after `STORAGE_TIMEOUT_MS`.
+ * That is done only on the home page, and only if an earlier visit left a scenario that the user expects to see there.
+ */
 function warnIfSavedWorkIsLate(lookup: Promise<unknown>): void {
   const expectsSavedWork =
     currentUrlFragment() === '' && safeLocalStorage.get(LAST_SCENARIO_STORAGE_KEY) !== null

@@ -26,10 +26,7 @@ export function useLessonEndAction(): LessonEndAction | null {
   }
 }
 
-/**
- * Returns an action that goes back to the lesson, log board or experiment that opened the scenario, or `null` if
- * none did.
- */
+/** Returns an action that goes back to the page that opened the scenario, or `null` if no other page did. */
 export function useBackToPreviousPageAction(): LessonEndAction | null {
   const run = useRun()
   const { from: previousPageFragment, scenarioId } = useStore(simulatorBackLinkStore)

@@ -60,7 +60,7 @@ registerRoute(
   async (options) =>
     (await caches.match(options.request, { ignoreVary: true })) ?? assetStrategy.handle(options),
 )
-// Serve any other file from the saved app or, if it is not saved, from the network.
+// Serve any other file from the saved app. If it is not saved, try the network, and then the copy in `PAGE_CACHE`.
 registerRoute(fileRoute.match, async (options) => {
   const { cacheKey } = options.params as { cacheKey: string }
   return (await findSavedFile(cacheKey)) ?? pageStrategy.handle(options)

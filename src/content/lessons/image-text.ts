@@ -135,8 +135,9 @@ const blankCodeAndComments = (text: string): string =>
 /** Reverses `extractImages`. An image for which `findUrl` has no data stays a bare reference. */
 export function embedImages(text: string, findUrl: (id: string) => string | null | undefined): string {
   const definitions = listImageIds(text).flatMap((id) => (findUrl(id) ? `[${id}]: ${findUrl(id)}` : []))
-  // End with a line break only if the text does, so that `extractImages` returns exactly the same text. A link has
-  // no speaker notes, and finds those of its saved lesson by comparing the texts.
+  // End with a line break only if the text does, so that `extractImages` returns exactly the same text. That matters
+  // when authors open their own links: a link omits the speaker notes, and the app restores them from the saved lesson
+  // whose text otherwise matches.
   const ending = text.endsWith('\n') ? '\n' : ''
   return [text.replace(/\n$/, ''), ...definitions].join('\n\n') + ending
 }

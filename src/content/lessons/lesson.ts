@@ -25,8 +25,8 @@ export const LESSON_CHAPTERS = [
 /** A sequence of steps to read, present, print, share or assign. It is written in Markdown (docs/lessons.md). */
 export interface Lesson {
   /**
-   * What follows `#/learn/` in the lesson's link. That of a built-in lesson must never change, because saved progress
-   * refers to it too. It is empty if the lesson only explains the open scenario.
+   * What follows `#/learn/` in the lesson's link. A built-in lesson's ID must never change, because saved progress
+   * refers to it too. The ID is empty if the lesson only explains the scenario that is open in the simulator.
    */
   readonly id: string
   /** The IDs of the lessons that this one has replaced. They still open it, and count as progress. */
@@ -80,9 +80,8 @@ export interface Lesson {
   readonly sources?: readonly LessonSource[]
 }
 
-/** The names of what a lesson's title slide shows. */
+/** The fields of a lesson that its title slide shows. */
 export const TITLE_SLIDE_FIELDS = ['title', 'description', 'author', 'course', 'image'] as const
-/** What a lesson's title slide shows. */
 export type TitleSlideFields = Pick<Lesson, (typeof TITLE_SLIDE_FIELDS)[number]>
 
 /** An image in a user's lesson. Its data is kept apart from the lesson; see image-text.ts. */
@@ -237,8 +236,8 @@ export const isSameScene = (a: Scenario | null | undefined, b: Scenario | null |
   a != null && b != null && (a === b || dequal({ ...a, name: '' }, { ...b, name: '' }))
 
 /**
- * Returns the index at which a step would be inserted to show a run at the time `at`: after the run's last step at or
- * before that time, or else before its first step.
+ * Returns where to insert a new step that shows a run at the time `at`, so that the run's steps stay in time order:
+ * after the run's last step at or before that time, or else before its first step.
  * @param index A run can appear in several stretches of a lesson. Only the stretch around this index is searched.
  * @param at A simulated time, in µs.
  * @param isThisRun Whether a step's scene is the run in question.
@@ -259,8 +258,8 @@ export function findMomentInsertionIndex(
 }
 
 /**
- * Returns the steps around `index` that no other run interrupts, and the index of the first. A run can appear in
- * several such stretches. Steps without a run interrupt none.
+ * Returns the consecutive steps around `index` that show this run or no run at all, and the index of the first of them.
+ * The stretch ends on each side at the nearest step that shows another run.
  */
 function findRunStretch(
   steps: readonly LessonStep[],
@@ -283,8 +282,8 @@ export const haveSameOrigin = ({ origin: a }: LessonStep, { origin: b }: LessonS
 
 /**
  * Returns the name of the step at `index` in a URL, chosen so that the link survives when other steps are added or
- * removed. That is normally the step's ID. If the ID is unreliable, it is a hash of the step's title, and if the step
- * has no ID, its 1-based number.
+ * removed. That is normally the step's ID. A hash of the step's title replaces an ID that comes from a line number, or
+ * that would equal another step's once it is trimmed. A step without an ID is named by its 1-based number.
  */
 export function getStepAddress({ steps }: Pick<Lesson, 'steps'>, index: number): string | number {
   const { id, title = '' } = steps[index] ?? {}
@@ -298,8 +297,8 @@ export function getStepAddress({ steps }: Pick<Lesson, 'steps'>, index: number):
 }
 
 /**
- * Matches the ID that the parser makes from a line number when a step's heading yields none. Such an ID is unreliable
- * in a link, because sharing a lesson removes its speaker notes, which renumbers its lines.
+ * Matches the ID that the parser makes from a line number when a step's heading yields no unique one. Such an ID is
+ * unreliable in a link, because sharing a lesson removes its speaker notes, which renumbers its lines.
  */
 const LINE_ID = /^(step-at-)?line-\d+$/
 

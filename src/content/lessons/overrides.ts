@@ -11,7 +11,7 @@ export interface OptionOverrides {
   readonly reply?: string
 }
 
-/** What a lesson changes in a step that it includes, apart from the speaker notes. The names are those of the Markdown. */
+/** What a lesson changes in an included step, apart from its speaker notes. The fields are named as in Markdown. */
 export interface StepOverrides {
   readonly title?: string
   readonly text?: string
@@ -91,7 +91,8 @@ const pickChanged = <Fields extends object>(fields: Fields, original: Fields | u
  */
 export function canStayIncluded(step: LessonStep): boolean {
   if (step.origin === undefined) return false
-  // These fields are left out of the comparison, by giving both sides the same values.
+  // Apply the overrides to the original, and see whether that yields the step. The following fields never require a
+  // copy, so both sides of the comparison get the same values for them.
   const { id, section, notes, origin, omits } = step
   const rebuilt = applyOverrides(origin.step, findOverrides(step))
   return dequal({ ...rebuilt, id, section, notes, origin, omits }, { ...step, omits })

@@ -19,9 +19,9 @@ export const COURSE_LESSONS: readonly Lesson[] = translateCourse()
 export const OUTAGES: readonly Lesson[] = COURSE_LESSONS.filter(({ chapter }) => chapter === 'Outages')
 
 /**
- * Returns two of the scenarios that an outage's steps show (their scenes). The first scene is the outage itself. The
- * lesson's last what-if question proposes the remedy, and the next scene after that question's has the remedy applied.
- * @throws If the lesson has no such scene.
+ * Returns an outage's scenario without and with its remedy. The lesson shows a series of scenarios, its scenes. The
+ * first is the outage. The last what-if question proposes the remedy, and the scene that follows has it applied.
+ * @throws If either scene is missing.
  */
 export function getOutageRuns(lesson: Lesson): { outage: Scenario; remedied: Scenario } {
   const scenes = listScenes(lesson)

@@ -32,6 +32,7 @@ import {
 } from './syntax.ts'
 import { serverSyntax, timeSyntax } from './values.ts'
 
+/** A server, such as `S1`. Conditions hold its ID as a plain number. */
 const server: Syntax<number> = serverSyntax
 
 /** A list of servers. It is sorted when it is read, so that the order in which it is written does not matter. */
@@ -50,7 +51,7 @@ const amount = patternSyntax<Amount>(
 
 const AND_OTHERS = '...'
 
-/** `[S1]` is exactly that list, and `[S1, ...]` is any that has S1. */
+/** A list that may end with `...`. `[S1]` matches exactly that list, and `[S1, ...]` matches any list that has S1. */
 const items = <Item>(list: Syntax<readonly Item[]>): Syntax<Items<Item>> => ({
   read(node) {
     const written = readItems(node)
@@ -154,6 +155,7 @@ const nested: Syntax<ClusterConditions> = {
   write: (conditions) => conditionsSyntax.write(conditions),
 }
 
+/** The syntax of each condition. `ClusterConditions` says what they mean. */
 const CONDITION_SYNTAXES: FieldSyntaxes<ClusterConditions> = {
   leaders: amountOr(items(servers)),
   down: amountOr(items(servers)),
@@ -182,7 +184,7 @@ export const conditionsSyntax: Syntax<ClusterConditions> = acceptFormerCondition
   { nested, property },
 )
 
-/** A step's `expect` field, which has two more kinds of assertion. */
+/** A step's `expect` field, which accepts every condition, and also `winners` and `afterWhatIf`. */
 export const assertionsSyntax: Syntax<LessonStepAssertions> = acceptFormerConditions(
   objectSyntax<LessonStepAssertions>({
     ...CONDITION_SYNTAXES,

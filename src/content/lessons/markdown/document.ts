@@ -62,6 +62,7 @@ type StartBlock = Block & (Tokens.Heading | Tokens.Code)
 
 /** Matches the `{#id}` at the end of a heading. */
 const EXPLICIT_ID = /\{#([^{}]*)\}$/
+const MAX_SLUG_LENGTH = 60
 
 /**
  * Parses a Markdown file.
@@ -139,6 +140,7 @@ function cutIntoPieces(text: string, lexedPieces: readonly LexedPiece[]): Piece[
 export function rejectUnusedScenario([unused]: readonly YamlNode[]): void {
   if (unused !== undefined)
     throw new MarkdownError(
+      // The block's opening fence is one line above its YAML.
       unused.line - 1,
       t('This scenario has no steps. Put it before the steps that show it.'),
     )
@@ -173,9 +175,9 @@ function rejectMislabeledBlock({ lang = '', text, line }: Block & Tokens.Code): 
 }
 
 /** Groups blocks into pieces. Only a section may contain text, but an HTML comment is allowed anywhere. */
-function groupBlocks(all: readonly Block[]): LexedPiece[] {
+function groupBlocks(blocks: readonly Block[]): LexedPiece[] {
   const lexedPieces: LexedPiece[] = []
-  for (const block of all) {
+  for (const block of blocks) {
     if (block.type === 'code') rejectMislabeledBlock(block)
     const last = lexedPieces.at(-1)
     const next = startPiece(block)
@@ -232,7 +234,7 @@ export const createSlug = (title: string): string =>
   (title.toLowerCase().match(/[a-z0-9]+/g) ?? [])
     .join('-')
     .replace(/^[\d-]+/, '')
-    .slice(0, 60)
+    .slice(0, MAX_SLUG_LENGTH)
 
 /**
  * Splits a section's blocks into its text and its question, which starts at a `###` heading or at a list of options.
@@ -332,7 +334,10 @@ function readOption({ text }: Tokens.ListItem) {
 const UNSPACED = `(?:${UNSPACED_CHARACTER}|[\\u3000-\\u303f\\uff00-\\uffef])`
 const UNSPACED_LINE_BREAK = new RegExp(`(?<=${UNSPACED})\\n(?=${UNSPACED})`, 'gu')
 
-/** Matches a nested item of a list that was escaped. Its indentation is all that says that it is nested. */
+/**
+ * Matches an indented `\- item`, which `escapeText` writes for a nested item when it turns a list into a paragraph.
+ * Such a line must not be trimmed, because only its indentation shows that it is nested.
+ */
 const ESCAPED_SUBITEM = /^ {2,}\\- /
 
 /** Matches the backslash before a line's leading `*` or `_` that would otherwise start a list or a horizontal rule. */
@@ -373,11 +378,14 @@ const STRUCTURAL_CHARACTER = new RegExp(
   'gi',
 )
 
-/** Escapes a table's cell. Its leading stars need no escape, because a cell never starts a line. */
+/**
+ * Escapes the structural characters in a table's cell, and the colon of anything that looks like a field (`at: …`).
+ * A leading `*` or `_` needs no escape, because a cell never starts a line.
+ */
 const escapeCell = (text: string): string =>
   text.trim().replace(STRUCTURAL_CHARACTER, '\\$&').replace(UNQUOTED_FIELD, '$1\\: ')
 
-/** Escapes each line of a paragraph like a cell, and also its leading stars and the line breaks. */
+/** Escapes each line of a paragraph like a cell. Also escapes the line breaks, and a `*` or `_` that starts a block. */
 const escapeParagraph = (text: string): string =>
   text
     .split('\n')
@@ -415,7 +423,7 @@ export const formatFrontMatter = (
 /** Formats speaker notes as an HTML comment. */
 export const formatNotes = (notes: string): string => `<!-- ${notes.trim().replaceAll('-->', '→')} -->`
 
-/** Formats a section, without a final line break. It is the inverse of `parseMarkdownDocument`. */
+/** Formats a section so that `parseMarkdownDocument` reads it back. The result has no final line break. */
 export function formatSection(
   section: Pick<Section, 'id' | 'title'> & Partial<SectionText>,
   fields: Readonly<Record<string, YamlData>> = {},

@@ -39,7 +39,10 @@ export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINA
   return `${pieces.filter((piece) => piece !== '').join('\n\n')}\n`
 }
 
-/** Returns the text of each step, preceded by its heading, its scene and its leftovers. Pieces may be empty. */
+/**
+ * Returns the text of each step or `include` block, preceded by its `#` heading, its `scenario` block and any
+ * leftovers. A heading or block that is not needed is an empty string.
+ */
 function formatBody(lesson: Lesson, original: OriginalText): string[] {
   const pieces: string[] = []
   const scenes = formatScenes(lesson.steps, original)
@@ -197,7 +200,7 @@ function splitIntoScenes(steps: readonly LessonStep[]): SceneBlock[] {
 
 /**
  * Whether a step can go below an earlier `scenario` block. The parser works out a decision before it has seen the
- * solutions of later steps, so a goal that starts before that decision's time needs a new block.
+ * solutions of later steps, so a goal whose solution could change an earlier step's decision needs a new block.
  */
 const canShareBlock = ({ first, decidedAt }: SceneBlock, { scene, question, at }: LessonStep): boolean =>
   first.scene === scene && (question?.kind !== 'goal' || at >= decidedAt)
@@ -214,6 +217,7 @@ function memoize<Key extends object>(format: (key: Key) => string): (key: Key) =
 
 const formatSceneOnce = memoize(formatScene)
 
+/** Formats one of a lesson's own steps as a `##` section, without the fields that have their default values. */
 const formatStep = memoize((step: LessonStep): string => {
   const { id, title, claims, rules, teaches, isPrediction, omits, deadEnd, experiment, needsReview } = step
   const { scene, at, skip, text, targets, shows, question, notes, image = null } = step

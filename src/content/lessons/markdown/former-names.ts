@@ -24,7 +24,8 @@ import { serverSyntax, serversSyntax } from './values.ts'
 export function upgradeSection(section: Section): Section {
   const fields = new Map(readMap(section.fields))
   const [skip, majorities, button] = ['skip', 'majorities', 'button'].map((name) => fields.get(name))
-  // `click` and `time` have no replacement. The pace of a goal, which `time` set, now follows from its solution.
+  // `click` and `time` have no replacement. `time` said whether the simulation runs by itself after each of the
+  // learner's moves toward a goal. That is now derived from the goal's solution.
   for (const name of ['skip', 'majorities', 'button', 'click', 'time']) fields.delete(name)
   // `at: 120 ms` with `skip: 2` is now `at: 120 ms +2`.
   if (skip !== undefined) {

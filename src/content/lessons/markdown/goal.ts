@@ -54,8 +54,8 @@ const controlSyntax: Syntax<GoalControl | Intervention> = {
 }
 
 /**
- * Actions with waits between them, such as `[crash S1, wait 200 ms, restart S1]`. Like a link's button in the UI,
- * `cut-link S1 S2` and `restore-link S1 S2` stand for two moves, one for each direction.
+ * Actions with waits between them, such as `[crash S1, wait 200 ms, restart S1]`. `cut-link S1 S2` and
+ * `restore-link S1 S2` each stand for two moves, one for each direction of the network link.
  */
 const movesSyntax: Syntax<readonly GoalMove[]> = {
   read(node) {

@@ -1,5 +1,6 @@
 // Reads and writes the `include` block, with which a lesson takes steps (pages) from a built-in lesson or scenario by
-// reference. The block's other fields are overrides, which change its first step. See docs/lessons.md. For example:
+// reference. The block names the source and picks steps from it. Any further fields are overrides, which change the
+// first of those steps. See docs/lessons.md. For example:
 //
 //     lesson: raft-in-ten-minutes
 //     steps: [store, crash]
@@ -33,7 +34,7 @@ export type FindIncludable = (id: BuiltInId) => Lesson | undefined
 interface IncludeFields extends StepOverrides {
   readonly lesson?: string
   readonly scenario?: string
-  /** Includes the whole section that this step ID is in. A section's title could not name it, as it is translated. */
+  /** The ID of a step whose whole section is included. Sections are named this way because titles are translated. */
   readonly sectionOf?: string
   readonly steps?: readonly string[]
 }

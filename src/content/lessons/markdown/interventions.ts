@@ -67,7 +67,7 @@ const messageValueSyntax = patternSyntax<number | boolean>(
   String,
 )
 
-/** The syntax of each type of field. Ranges and the names of variables are checked afterward, by `interventionCodec`. */
+/** The syntax of each type of field. `interventionCodec` checks ranges and the names of variables afterward. */
 const FIELD_SYNTAXES: Readonly<Record<FieldType, Syntax<unknown>>> = {
   server: serverSyntax,
   anyServer: nullableSyntax(serverSyntax),
@@ -139,8 +139,9 @@ const COMMAND_PATTERN = /^(.+?)(?: to (S\d))?( once)?$/
 const ARGUMENT_PATTERN = /[\d.]+ m?s\b|\S+/g
 
 /**
- * An intervention. Simple ones are a name and its arguments (`crash S1`, `delay S1>S2#4 50 ms`) or a command
- * (`put x 3 to S1`). Any can be a map (`{change-members: {add: [S4], remove: []}}`, `{change: {preVote: true}}`).
+ * An intervention, in one of two forms:
+ * - The short form is a name and its arguments (`crash S1`, `delay S1>S2#4 50 ms`), or a command (`put x 3 to S1`).
+ * - The map form fits every kind: `{change-members: {add: [S4], remove: []}}`, `{change: {preVote: true}}`.
  */
 export const interventionSyntax: Syntax<Intervention> = {
   read(node) {

@@ -121,7 +121,7 @@ function readWrittenSteps(pieces: readonly ParsedPiece[]): Map<string, WrittenSt
     const [step] = steps
     if (step === undefined) continue
     scenes.addBlockFields(section?.scenarios ?? [])
-    // Neither an included step, which has no section, nor a step without a run belongs to one of the file's scenes.
+    // Only the file's own steps that show a run belong to its scenes. An `include` block has no `section`.
     if (section === undefined || step.scene === null) written.set(step.id, { text, steps })
     else
       written.set(step.id, {
@@ -196,8 +196,8 @@ const YAML_COMMENT = new RegExp(
 )
 
 /**
- * Copies the comments of a piece's former text into its new text. A YAML comment goes above the line that it was
- * beside or above if that still exists, and otherwise to the top.
+ * Copies the comments of a piece's former text into its new text. Each YAML comment belongs to the line that it is
+ * beside or above. It is put above that line if the new text still has it, and otherwise at the top of the YAML.
  */
 export function carryComments(formerText: string | undefined, newText: string): string {
   if (formerText === undefined) return newText
@@ -215,7 +215,7 @@ export function carryComments(formerText: string | undefined, newText: string): 
 function carryYamlComments(formerYaml: string, newYaml: string): string {
   const lines = newYaml.split('\n')
   let pendingComments: string[] = []
-  // The added line break ensures a final empty line, at which any comments that are still pending are inserted.
+  // The added line break ensures a final empty line. It matches no new line, so any trailing comments go to the top.
   for (const formerLine of `${formerYaml}\n`.split('\n')) {
     const [, code = formerLine, comment] = YAML_COMMENT.exec(formerLine) ?? []
     if (comment !== undefined) pendingComments.push(comment)

@@ -58,7 +58,7 @@ export const readLesson = (document: MarkdownDocument): Lesson =>
  */
 export function parseLesson(document: MarkdownDocument, find: FindIncludable): ParsedLesson {
   const { frontMatter, sections, includes } = document
-  // Real front matter starts on line 2, below its `---`.
+  // Front matter starts on line 2, below its `---`. A file without any gets an empty map on line 1.
   const hasFrontMatter = frontMatter.line !== 1
   if (!hasFrontMatter)
     throw new MarkdownError(
@@ -127,17 +127,15 @@ const MAX_ADDRESS_LENGTH = 120
 
 /** Says that some included steps or lessons do not exist. Returns an empty string if there are none. */
 export function describeMissingIncludes(missing: ParsedLesson['missing']): string {
-  const addresses = missing.map(({ address }, i) =>
-    i < MAX_LISTED_ADDRESSES ? address.slice(0, MAX_ADDRESS_LENGTH) : '…',
+  if (missing.length === 0) return ''
+  // Every address beyond the limit becomes an ellipsis, and the set merges those into one.
+  const addresses = new Set(
+    missing.map(({ address }, i) => (i < MAX_LISTED_ADDRESSES ? address.slice(0, MAX_ADDRESS_LENGTH) : '…')),
   )
-  return missing.length === 0
-    ? ''
-    : t(
-        /* id: includedStepMissing */ 'This lesson includes steps that this version of Whitewater does not have: {addresses}',
-        {
-          addresses: [...new Set(addresses)].join(', '),
-        },
-      )
+  return t(
+    /* id: includedStepMissing */ 'This lesson includes steps that this version of Whitewater does not have: {addresses}',
+    { addresses: [...addresses].join(', ') },
+  )
 }
 
 /** Returns the paragraphs and list items of the recap section, if there is one. */
@@ -153,10 +151,12 @@ interface OpenScene {
   last?: ScenarioStep
 }
 
+/** Reads a lesson's own steps. Each that shows a cluster is in the scene of the latest `scenario` block above it. */
 function readSteps(sections: readonly Section[]): PlacedStep[] {
   rejectExcessScenarios(sections)
   const scenesById = new Map<string, Scenario>()
   let openScene: OpenScene = { scenario: DEFAULT_SCENE }
+  // The `scenario` blocks that no step with a cluster has followed yet.
   let unusedScenarios: YamlNode[] = []
   const drafts = sections.map(upgradeSection).map((section) => {
     for (const node of section.scenarios) openScene = { scenario: readScene(node, scenesById) }

@@ -102,7 +102,7 @@ const SETTING_BY_BUG = new Map(BUG_IDS.map((id) => [formatBugName(id), id as Set
 interface SceneFields {
   /** The name by which later scenes refer to this one. */
   readonly id?: string
-  /** The `id` of an earlier scene, which supplies whatever this one leaves out, and the start of its script. */
+  /** The `id` of an earlier scene. This one extends its script, and inherits its other fields except `select`. */
   readonly from?: string
   /** Leaves out the interventions of that scene's script from this time on. */
   readonly until?: Micros
@@ -132,7 +132,7 @@ const sceneSyntax = objectSyntax<SceneFields>({
   script: listSyntax(scriptItemSyntax),
 })
 
-/** The scene of steps that no `scenario` block precedes, and the source of the fields that a block leaves out. */
+/** The scene of steps that no `scenario` block precedes. A block without `from` inherits from it. */
 export const DEFAULT_SCENE: Scenario = buildScenario({
   name: '',
   seed: DEFAULT_SCENARIO.seed,

@@ -50,11 +50,12 @@ function readTargets(node: YamlNode): HighlightTarget[] {
   if (kind === 'link' && rest.length === 0) return [{ kind, from: server(first), to: server(second) }]
   if (kind === 'message' && second === '')
     return [{ kind, message: messageSyntax.read({ ...node, value: first }) }]
-  // A field is a variable or part of a message, such as `commitIndex`. `hide` shows it as “?” until it is revealed.
+  // A field is a server's variable or a part of a message, such as `commitIndex`. With `hide`, its value is shown as
+  // “?” until the step's question is answered.
   const isField = (name: string) => CLOSE_UP_FIELDS.some((field) => field === name)
   if (isField(text)) return [{ kind: 'field', name: text }]
   if (kind === 'hide' && isField(first) && second === '') return [{ kind: 'blank', name: first }]
-  // A stage is one of the lettered parts of a figure, as in the paper's Figure 8.
+  // `stage a` labels this step's logs in the picture that sets several steps' logs side by side, like Figure 8.
   if (/^stage [a-z]$/.test(text)) return [{ kind: 'stage', name: first }]
   return rejectValue(node, '[S1, entry 2 on S1 S2, link S1 S2, message S1>S2#4, commitIndex, stage a]')
 }
