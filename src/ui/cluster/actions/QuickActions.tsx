@@ -2,9 +2,9 @@
 //
 //   [Send a command] [Crash the leader] [Split the network] [More]
 //
-// An *intervention* (an outside action on the cluster, such as a click on one of these) can bring up a *sequel*, a
-// button for the natural next action. Retry and Restart appear beside Send, and Split turns into Heal and then into
-// "Replay the repair". An action that needs a leader waits until there is one, and its button says so meanwhile.
+// After an *intervention* (an outside action on the cluster, such as a crash), the bar offers the natural next action.
+// Retry and Restart appear beside Send, with the CSS class `sequel`. Split turns into Heal, and then into "Replay the
+// repair". An action that needs a leader waits until there is one, and its button says so meanwhile.
 
 import { dequal } from 'dequal'
 import { ChevronDown } from 'lucide-react'
@@ -88,9 +88,9 @@ const LAYOUT_WHILE_LOADING: BarLayout = {
 }
 
 /**
- * Chooses the layout from the cluster's state at the latest intervention. The mere passing of time therefore never puts
- * a different action where the user is about to click. Between interventions, a button can only become enabled or
- * disabled, or change its label.
+ * Chooses the layout from `frame`, the cluster's state at the latest intervention, so that playback alone never puts a
+ * different action where the user is about to click. The buttons still follow the live state in place: they can be
+ * disabled, hidden or relabeled.
  */
 function useBarLayout(): BarLayout {
   const run = useRun()
@@ -110,20 +110,17 @@ function useBarLayout(): BarLayout {
 const isSendButton = ({ kind }: BarButton): boolean =>
   kind === 'send' || kind === 'sendTo' || kind === 'sendToMajority'
 
-/**
- * A button that sends a new client command. "Send to majority" becomes "Send to S3" while S3 leads the majority. In
- * present mode (a slide show), labels cannot wrap, so a narrow "Send a command" is shortened to "Send".
- */
+/** A button that sends a new client command. "Send to majority" becomes "Send to S3" while S3 leads the majority. */
 function SendButton({ button, isNarrow }: Pick<Required<ActionButtonProps>, 'button' | 'isNarrow'>) {
   const majorityLeader = useThrottledRunState(({ frame }) =>
     frame !== null && button.kind === 'sendToMajority' ? findWorkingLeader(frame) : null,
   )
+  // In present mode (a slide show), labels cannot wrap, so a narrow "Send a command" is shortened to "Send".
   const isShort = useUiState(isPresenting) && isNarrow && button.kind === 'send'
+  const labeledAs: BarButton = majorityLeader === null ? button : { kind: 'sendTo', server: majorityLeader }
   return (
     <ActionButton button={button} isNarrow={isNarrow}>
-      {isShort
-        ? t('Send')
-        : formatLabel(majorityLeader === null ? button : { kind: 'sendTo', server: majorityLeader })}
+      {isShort ? t('Send') : formatLabel(labeledAs)}
     </ActionButton>
   )
 }
@@ -165,6 +162,7 @@ function RestartButton({
 }: { readonly button: BarButton | undefined } & Pick<BarLayout, 'downServers'>) {
   const run = useRun()
   const justRestarted = useThrottledRunState(({ frame, scenario, edited }) => {
+    // The script lists the interventions, and `scriptDone` counts those that have been applied.
     const lastIntervention = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
     // Unless the user has edited the scenario, the restart came with it and was not a click on this button.
     return edited && lastIntervention?.kind === 'Restart' ? lastIntervention.server : null
@@ -208,7 +206,7 @@ function CrashButton() {
   )
 }
 
-/** Offers Heal while any link is cut, then Replay if logs were repaired, and otherwise Split. */
+/** Offers Heal while any link is cut, then Replay if healing leads to a log repair, and otherwise Split. */
 function NetworkButton({ isCut, hasReplay }: { readonly isCut: boolean; readonly hasReplay: boolean }) {
   const run = useRun()
   const hasOnlyOneServer = useThrottledRunState(({ frame }) => frame?.servers.length === 1)
@@ -223,6 +221,7 @@ function NetworkButton({ isCut, hasReplay }: { readonly isCut: boolean; readonly
   if (hasReplay && !isSplitWaiting)
     return (
       <ActionButton
+        // Replay is not a kind of `BarButton`, so it takes Split's and overrides both the label and the action.
         button={{ kind: 'split' }}
         disabledReason={whyCannotReplay(repair)}
         onClick={() => repair !== null && repair !== 'under way' && replayEpisode(run, repair)}
@@ -362,7 +361,6 @@ function MoreMenu({ retry }: { readonly retry: BarButton | null }) {
       label: t('Change the members…'),
       showsShortcut: true,
     },
-    // Present mode has no other button for the settings.
     presenting && !hasProgram && { kind: 'command', command: 'dialog.settings', label: t('Settings…') },
     { kind: 'separator' },
     { kind: 'command', command: 'cluster.crashLeaderAndDrop' },

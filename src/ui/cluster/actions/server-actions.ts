@@ -178,7 +178,7 @@ function listMembershipActions(run: Run, frame: Frame, id: ServerId): ServerActi
     disabledReason: null,
     onSelect: () => addMembershipRequest(run, change),
   })
-  // Promote is never disabled: the leader decides whether the learner is ready, and a refusal is explained on screen.
+  // Promote is enabled even for a learner that lags. The leader decides, and a refusal is explained on screen.
   if (clusterLearners(frame.servers).includes(id))
     return [
       requestAction('promote', t('Promote to voter'), { kind: 'PromoteLearner', server: id }),

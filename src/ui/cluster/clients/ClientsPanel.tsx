@@ -76,13 +76,13 @@ interface OperationRowProps {
   readonly operation: ClientOperation
 }
 
-/** An operation's command and status, with a button that times it out or, once it has finished, seeks to its end. */
+/** An operation's command and status. Its button fires the retry timer, if any, or else seeks to the last change. */
 export const ClientOperationRow = memo(function ClientOperationRow({ client, operation }: OperationRowProps) {
   const run = useRun()
-  const { command, state, serial, cause: lastChangeEvent } = operation
-  // The event index is zero-based, and seeking takes the number of events to run.
-  const seekToFinish = () => seekToEvent(run, lastChangeEvent + 1)
-  const isOpen = state === 'waiting' || state === 'backing off'
+  const { command, state, serial, cause } = operation
+  // `cause` is the zero-based index of the event that set `state`. Seeking takes the number of events to run.
+  const seekToLastChange = () => seekToEvent(run, cause + 1)
+  const hasRetryTimer = state === 'waiting' || state === 'backing off'
   return (
     <li data-state={state}>
       <span className="operation-mark" aria-hidden="true">
@@ -90,7 +90,7 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
       </span>
       <span className="mono operation-command">{formatCommandAsInLog(command)}</span>
       <span className="operation-state">{describeOperationStatus(run, { client, operation })}</span>
-      {isOpen ? (
+      {hasRetryTimer ? (
         <Button
           small
           variant="quiet"
@@ -100,7 +100,7 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
           {state === 'waiting' ? t('Time out') : t('Retry now')}
         </Button>
       ) : (
-        <Button small variant="quiet" title={t('Go to the moment it finished')} onClick={seekToFinish}>
+        <Button small variant="quiet" title={t('Go to the moment it finished')} onClick={seekToLastChange}>
           {t('Show')}
         </Button>
       )}

@@ -44,7 +44,7 @@ export function EntryList({ entries, lastIndex, commitIndex = 0, onReplace, fiel
   const createChangeHandler = ({ index }: LogEntry): ChangeEntry | null => {
     if (onReplace === null || !includesLastEntry) return null
     return (changed) => {
-      // An entry that is given by its term alone keeps its command.
+      // The later entries are listed by term alone, and the edit fills in their commands (see `EditedEntry`).
       const laterEntries = entries.filter((entry) => entry.index > index).map(({ term }) => ({ term }))
       return onReplace(index, [changed, ...laterEntries])
     }

@@ -1,5 +1,5 @@
-// Helpers for the fields in which the user edits a paused simulation by hand. An `Edit` is one such change, such as
-// setting a server's currentTerm. A `frame` is the displayed state of the cluster.
+// Helpers for the fields in which the user edits a paused simulation by hand. An `Edit` is one change, for example
+// to a server's currentTerm. A `frame` is the displayed state of the cluster.
 
 import type { Edit } from '#core/simulation/model/script.ts'
 import { findEditError } from '#engine/client/edit-error.ts'

@@ -119,9 +119,11 @@ function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps
 
   // The rows from `pastStart` to `pastEnd` lead up to the current event, and those from there to `futureEnd` follow it.
   const pastEnd = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
-  // Under load every row changes on each update, so render only the visible ones and reuse their elements.
+  // When events come too fast to read, every row changes on each update. Render only the visible past rows then, and
+  // key the rows by position, so that React reuses their elements.
   const recyclesRows = getThrottledRunStores(run).isCrowded() && !isScrolledAway
   const pastStart = recyclesRows ? Math.max(0, pastEnd - rowsInView.past) : 0
+  // While the list follows playback, render only the future rows that fit below the current event.
   const futureEnd = playing && !isScrolledAway ? pastEnd + rowsInView.ahead : rows.length
   const latestRow = isTruncated ? undefined : rows[pastEnd - 1]
 
@@ -203,7 +205,7 @@ function leaderColor(run: Run, { server, event }: EventListRow): string | null {
 interface EventRowProps extends Omit<EventListRow, 'key' | 'server'> {
   /** The color of the term in which this row's server was leader, or `null` if it was not leading then. */
   readonly color: string | null
-  /** Whether this is the last row at or before the current event. The Tab key stops only in this row. */
+  /** Whether this is the last row at or before the current event. Tab skips the other rows' sentences and links. */
   readonly isLatest: boolean
   /** Shows the "Why?" button, which lists the event's causes. */
   readonly showCauseLink: boolean

@@ -51,7 +51,7 @@ export const MAX_PAST_EVENT_ROWS_WHEN_BUSY = 14
  * batches, so that the remaining rows rarely shift.
  */
 const START_ALIGNMENT = 20
-/** The maximum number of facts to scan in each direction for rows that pass the filter. */
+/** The maximum number of facts to scan, before or after the current event, for rows that pass the filter. */
 const MAX_FACTS_SCANNED = 1000
 /** The maximum number of past facts in a pinned slice. */
 const MAX_PINNED_FACTS = 240
@@ -132,7 +132,7 @@ function collectPastRows(
   return { past: past.reverse(), first }
 }
 
-/** Whether to scan further back: there are too few rows, or a slice of the usual length does not start aligned yet. */
+/** Whether to scan further back, either for more rows or to reach a multiple of `START_ALIGNMENT`. */
 const needsEarlierRow = (rowCount: number, wantedCount: number, first: number): boolean =>
   rowCount < wantedCount || (wantedCount === PAST_ROWS && first % START_ALIGNMENT !== 0)
 

@@ -24,8 +24,10 @@ interface Options {
 
 /**
  * Scrolls to the current event whenever the rows change size. Stops when the user scrolls away, and resumes when they
- * scroll back or seek while paused. The caller must attach the returned `onScroll` to the container.
- * @param scroller The scroll container. Its first child must hold the past rows.
+ * scroll back or seek while paused.
+ * @param scroller The scroll container. Its first child must hold the past rows, up to the current event.
+ * @returns `onScroll` must be attached to the container. `rowsInView` says how many past and future rows fill the
+ * viewport, so that the caller can leave out the others unless `isScrolledAway`.
  */
 export function useAutoScroll(
   scroller: RefObject<HTMLElement | null>,
@@ -77,8 +79,10 @@ export function useAutoScroll(
     if (wasAutoScrolled && isScrolledTo(element, autoScrollTop.current)) return
     // Without recent input, the scroll was caused by changing rows, and must not stop auto-scroll.
     if (!isScrolledAway && performance.now() - lastInputMs.current > USER_SCROLL_WINDOW_MS) return
-    const currentEventTop = isScrolledAway ? targetScrollTop(element) : autoScrollTop.current
-    const isAwayNow = (isScrolledAway && isTruncated) || !isScrolledTo(element, currentEventTop)
+    // `autoScrollTop` is not updated while the user is scrolled away, so measure afresh in that case.
+    const expectedScrollTop = isScrolledAway ? targetScrollTop(element) : autoScrollTop.current
+    const cannotResume = isScrolledAway && isTruncated
+    const isAwayNow = cannotResume || !isScrolledTo(element, expectedScrollTop)
     if (isAwayNow && !isScrolledAway) pastHeightOnLeaving.current = heightOfPast(element)
     setScrolledAway(isAwayNow)
   }, [scroller, isScrolledAway, isTruncated, lastInputMs])

@@ -70,7 +70,8 @@ function Entries({ message, id, isEditable }: EntriesProps) {
   const run = useRun()
   const canEdit = useCanEditState() && isEditable
   const { entries, prevLogIndex } = message
-  // The edit must list all of the message's entries. An entry that is given by its term alone keeps its command.
+  // The edit must list all of the message's entries. Those before `from` are listed by term alone, and the edit fills
+  // in their commands (see `EditedEntry`).
   const replace: ReplaceEntries = (from, newEntries) => {
     const kept = entries.filter(({ index }) => index < from).map(({ term }) => ({ term }))
     return applyEdit(run, { kind: 'SetMessageEntries', message: id, entries: [...kept, ...newEntries] })

@@ -42,7 +42,7 @@ export function MessageList() {
 
 const MessageRow = memo(function MessageRow({ flight }: { flight: InFlightMessage }) {
   const run = useRun()
-  const { message, name, at: arrivesAt, lost: lossReason } = flight
+  const { message, name, at, lost: lossReason } = flight
   return (
     <li>
       <button type="button" onClick={() => selectAndOpenSidePanel(run, { kind: 'message', message: name })}>
@@ -55,7 +55,7 @@ const MessageRow = memo(function MessageRow({ flight }: { flight: InFlightMessag
         </span>
         <small>
           {lossReason === null
-            ? tRich('in {duration}', { duration: <Countdown at={arrivesAt} /> })
+            ? tRich('in {duration}', { duration: <Countdown at={at} /> })
             : t('will be lost')}
         </small>
       </button>

@@ -39,7 +39,7 @@ export function MessagePanel() {
   const name = useThrottledRunState((state) =>
     state.selection?.kind === 'message' ? state.selection.message : null,
   )
-  // Frames no longer contain a delivered message, so remember it in order to keep showing its contents.
+  // A message disappears from the frame when it is delivered, so remember it in order to keep showing its contents.
   const [lastSeen, setLastSeen] = useState<InFlightMessage | null>(null)
   const showList = () => {
     setSelection(run, null)

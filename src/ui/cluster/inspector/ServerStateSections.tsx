@@ -228,7 +228,10 @@ export function PendingDiskWriteSection({ server }: { server: ServerViewModel })
   )
 }
 
-/** Shows the server's cluster configuration (Raft §6). Hidden until membership changes. */
+/**
+ * Shows the server's cluster configuration (Raft §6). Hidden while that is the initial one, every server is a voter,
+ * and no change is pending.
+ */
 export function MembershipSection({ frame, server }: SectionProps) {
   const { members, leaderState, id } = server
   // `index` is that of the configuration's log entry, or 0 for the initial configuration. During joint consensus,

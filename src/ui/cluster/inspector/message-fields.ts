@@ -1,5 +1,5 @@
 // Turns a Raft message into the rows of names and values that the debugger shows for it. Fields from the paper keep the
-// paper's names. The fields that this implementation adds, such as `rpcId`, come with a note that explains them.
+// paper's names. Most fields that this implementation adds, such as `rpcId`, come with a note that explains them.
 
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'

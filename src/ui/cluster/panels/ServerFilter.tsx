@@ -13,7 +13,7 @@ import { formatServerName } from '../../components/format.ts'
 import { useRunState } from '../../hooks/run-context.ts'
 
 const filterStore = createStore(() => ({ isOn: false }))
-// Pictures that read the filter outside React are not redrawn during a pause unless a redraw is requested.
+// The timeline is drawn outside React. While playback is paused, it is redrawn only on request.
 filterStore.subscribe(requestRedraw)
 
 /** Returns the server that the event list and the timeline are narrowed to, or `null` if they show all. */

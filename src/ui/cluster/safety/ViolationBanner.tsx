@@ -44,7 +44,8 @@ export function ViolationBanner() {
   )
   if (frame === null || (frame.end === null && frame.violation === null)) return mismatchBanner
   if (!shouldShowViolation(frame, lessonState)) return mismatchBanner
-  // A violation that the settings allow, such as a stale read, does not stop playback, and is styled as a warning.
+  // A violation that the settings allow, such as a stale read, does not stop playback. Its banner borrows the milder
+  // style of the replay mismatch warning.
   const stopsPlayback = isHaltOrGuaranteeViolation(frame)
   // Do not flash the banner while playback moves past a violation. That happens if the settings allow the violation,
   // if the user has chosen to continue, or if a worse violation follows.
