@@ -14,11 +14,11 @@ type Range = readonly [first: number, last: number]
 interface Damage {
   /** The terms that may have two leaders. */
   readonly terms?: Range
-  /** A server that may lead a term without a committed entry. */
+  /** A candidate that may win a term although its log lacks a committed entry. */
   readonly election?: { readonly candidate: number; readonly term: number | null }
   /** The entries that may differ between logs, although their index and term agree. */
   readonly stored?: Range
-  /** The entries that may be lost after they were taken for committed. */
+  /** The entries that may be lost after a server has treated them as committed. */
   readonly committed?: Range
 }
 
@@ -74,14 +74,12 @@ const SYMPTOMS: DamageByRule = {
   StateMachineSafety: commitDamage,
 }
 
-/**
- * Only this many of a run's first findings are tried as causes, so that the search stays linear in a very broken run.
- */
+/** Only a run's first findings are tried as causes, so that the search stays linear in a very broken run. */
 const MAX_POSSIBLE_CAUSES = 500
 
 /**
- * Maps each violation of a property in Figure 3 to the finding at the start of its chain of causes. One that nothing
- * explains is left out.
+ * Maps each finding with the severity `consequence` to the finding at the start of its chain of causes. A consequence
+ * that nothing explains is left out.
  * @param findings In causal order, run by run.
  */
 export function findRootCauses(findings: readonly TraceFinding[]): Map<TraceFinding, TraceFinding> {

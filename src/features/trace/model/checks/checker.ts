@@ -138,7 +138,7 @@ class UncheckedTransitions {
 
 /**
  * Drops the findings of a run that an earlier one explains or makes unreliable. Only the first problem on each line is
- * kept. Once a server has lost a term, only consequences and `RULES_AFTER_TERM_LOSS` are kept.
+ * kept. Once a server has gone back to an earlier term, only consequences and `RULES_AFTER_TERM_LOSS` are kept.
  */
 function removeExplained(findings: readonly TraceFinding[]): TraceFinding[] {
   const problemLines = new Set<number>()
@@ -162,7 +162,10 @@ const SPECIFIC_RULES: { readonly [Symptom in StallSymptom]?: readonly TraceRuleI
   unapplied: ['AppliesCommittedEntries'],
 }
 
-/** Whether a general warning about progress only repeats a more specific one from the same run. */
+/**
+ * Whether a general warning about progress only repeats a more specific one from the same run. The general warnings are
+ * `ClusterMakesProgress`, which reports a `symptom`, and `FollowerCatchesUp`, which reports an `obstacle`.
+ */
 function hasSpecificWarning({ details }: TraceFinding, findings: readonly TraceFinding[]): boolean {
   const hasAny = (rules: readonly TraceRuleId[] = []) => findings.some(({ rule }) => rules.includes(rule))
   if ('symptom' in details) return hasAny(SPECIFIC_RULES[details.symptom])
@@ -190,11 +193,11 @@ function placeFinding(transition: TraceTransition, severity: TraceFinding['sever
 const STATE_FIELD_OF = { oldTerm: 'term', oldRole: 'role', oldCommit: 'commit', oldLog: 'log' } as const
 
 /**
- * Says why some evidence is unknown at a transition. If the line itself has a value for the field, the cause is a
- * missing previous line. Otherwise, the trace lacks the field.
+ * Says why some evidence is unknown at a transition. If the trace has a value for the field by this line, the cause is
+ * a missing earlier line. Otherwise, the trace lacks the field.
  */
 function explainUnknown(need: TransitionEvidence, { event }: TraceTransition): MissingEvidence {
   const field = STATE_FIELD_OF[need as keyof typeof STATE_FIELD_OF] ?? need
-  const lineHasField = (event.after[field] ?? null) !== null
-  return lineHasField ? 'previousLine' : field
+  const traceHasField = (event.after[field] ?? null) !== null
+  return traceHasField ? 'previousLine' : field
 }

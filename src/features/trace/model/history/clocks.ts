@@ -18,7 +18,7 @@ export class ServerClocks {
   /** Whether the file or its timestamps order the lines of different servers. */
   readonly hasOrder: boolean
   readonly hasTimestamps: boolean
-  /** Whether the order of the lines contradicts the messages, or cannot be checked against them. */
+  /** Whether some message seems to arrive before it is sent, or some follower's clock cannot be checked that way. */
   private readonly mayBeSkewed: boolean
   /** For each pair of servers, an upper bound in µs on how far the first one's clock is ahead of the second's. */
   private readonly maxLeadMicros = new Map<string, number>()
@@ -29,7 +29,7 @@ export class ServerClocks {
     transitions: readonly TraceTransition[],
     terms: TermRecords,
   ) {
-    // If the servers' files were only concatenated, the writer changes less often than there are servers.
+    // If the servers' files were merely concatenated, the trace switches servers fewer times than there are servers.
     const serverSwitches = events.filter(({ node }, i) => i > 0 && node !== events[i - 1]?.node).length
     this.hasTimestamps = events.some(({ at }) => at !== events[0]?.at)
     this.isInOrder = pairing.isInOrder && serverSwitches >= servers.length
@@ -52,8 +52,9 @@ export class ServerClocks {
   mayPrecede(first: TraceTransition, second: TraceTransition): boolean {
     if (first.causalPosition <= second.causalPosition) return true
     if (first.node === second.node) return false
-    // Without skew, the order of the file is conclusive if it has one. Otherwise, the timestamps are.
+    // Without skew, trust the order of the lines if they are interleaved, and otherwise the timestamps.
     if (!this.mayBeSkewed) return !this.isInOrder && first.event.at <= second.event.at
+    // Allow for the first server's clock being ahead, by any amount if no request gives a bound.
     const leadMicros = this.maxLeadMicros.get(pairKey(first.node, second.node)) ?? Number.POSITIVE_INFINITY
     return first.event.at - leadMicros <= second.event.at
   }

@@ -1,7 +1,9 @@
 // A server is bound by the messages that it has sent, even after a restart: it must not fall below a term that it has
 // announced, or lose entries that it has acknowledged. This file tracks those commitments (promises, not committed log
-// entries) for the trace checker. It carries them from each of a server's transitions to the next, where a transition
-// is one line of the trace with the server's state before and after.
+// entries) for the trace checker.
+//
+// A transition is one line of the trace, with the server's state before and after. Each transition inherits the
+// commitments of the server's previous one, plus any that the previous one made.
 
 import { isLeaderRequest, type RecordedEntryId } from '../events/parsed-line.ts'
 import { listNamedEntries, outcomeOf } from './logs.ts'
@@ -25,7 +27,7 @@ export function recordCommitments(transitions: readonly TraceTransition[]): void
 
 /** Returns the highest term that the server has sent. PreVote messages do not count, since they do not start a term. */
 function announcedTermAfter({ announcedTerm, term, sent }: TraceTransition): number {
-  // If the server has fallen back to a lower term, continue from that term, so that the fall is reported only once.
+  // If the server has gone back to a lower term, continue from that term, so that the loss is reported only once.
   const earlier = Math.min(announcedTerm, term ?? announcedTerm)
   const revealsTerm = sent !== null && !sent.kind.startsWith('PreVote') && sent.kind !== 'Other'
   return revealsTerm ? Math.max(earlier, sent.term ?? 0) : earlier
@@ -37,8 +39,8 @@ function hearsFromLeader({ received, messageTerm, term }: TraceTransition): bool
 }
 
 /**
- * Returns the last entry of the latest leader's request that the server has accepted, or `null` if there is none to
- * use.
+ * Returns the last entry of the latest AppendEntries or InstallSnapshot that the server has accepted. Returns `null` if
+ * there is none, or that entry is unknown or not needed.
  */
 function acceptedEntryAfter(transition: TraceTransition): RecordedEntryId | null {
   const request = findAcceptedRequest(transition)

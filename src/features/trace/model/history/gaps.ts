@@ -1,6 +1,7 @@
 // Finds where a trace of a Raft cluster may have lost lines, so that the checker does not blame the program for what
 // the trace leaves out. The evidence is a "proof of loss": a message that one server logs as received, but that its
-// sender never logs as sent. A few proofs cast doubt only on the sender's lines in that term, and many on every line.
+// sender never logs as sent. A proof casts doubt on the sender's lines in the message's term. Many proofs cast doubt
+// on every line of the run.
 
 import type { TraceEvent } from '../events/event.ts'
 import type { TraceMessage } from '../events/parsed-line.ts'
@@ -30,8 +31,8 @@ export function findGaps(
 }
 
 /**
- * Returns the receipts of messages that were never sent. Each proves that the sender lost a line in the message's
- * term, provided that the sender logs such messages at all and that its lines had not ended by then.
+ * Returns the receipts of messages that no line sends. Each proves that the sender lost a line in the message's term,
+ * provided that the sender logs such messages at all and that its lines had not ended by then.
  */
 function findProofsOfLoss(
   events: readonly TraceEvent[],

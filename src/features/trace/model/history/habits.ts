@@ -1,7 +1,8 @@
 // Raft leaves implementations some choices, such as when to save state and whether to ignore candidates while there is
 // a leader. This file infers a traced program's choices, its "habits", from a whole run, so that the checker can tell a
-// legitimate variant from a bug. It reads transitions: lines of the trace, each with the server's state before and
-// after.
+// legitimate variant from a bug.
+//
+// A transition is one line of the trace, with the server's state before and after.
 
 import { max, median, min } from 'd3-array'
 import type { TraceMessage } from '../events/parsed-line.ts'
@@ -60,8 +61,8 @@ export function inferHabits(transitions: readonly TraceTransition[]): ProgramHab
 }
 
 /**
- * Whether the requests that can make a server save its state are all answered with the timestamp of their receipt.
- * Those are `appends` (each AppendEntries from the receiver's own term), granted votes and snapshots.
+ * Whether every request that can make a server save its state is answered at the same timestamp as it is received.
+ * Such requests are the `appends` (each AppendEntries from the receiver's own term), granted votes and snapshots.
  */
 function inferRepliesAtOnce(
   transitions: readonly TraceTransition[],
@@ -118,7 +119,8 @@ function measureLongestApply(transitions: readonly TraceTransition[]): number {
 }
 
 /**
- * Returns how many µs an entry waited to be applied, from the first line since the last `apply` to show it committed.
+ * Returns how many µs an entry waited to be applied. The wait begins at the first line that shows the entry committed,
+ * among the server's lines since its previous `apply`.
  */
 function measureApplyDelay(apply: TraceTransition): number {
   let dueSince = apply
@@ -134,8 +136,8 @@ export const mayKnowLeader = ({ followsGap, role, lastLeaderContact }: TraceTran
 /**
  * Infers whether servers ignore RequestVote while they believe that there is a leader (Thesis §4.2.3).
  * - Yes, if a server that may know a leader ignores a candidate whose log deserves the vote.
- * - No, if a server that knows no leader replies without adopting the term, which the extension does not explain.
- * - No, if a candidate deposes a live leader, unless the run has leadership transfers, which are allowed to.
+ * - No, if a server that knows no leader replies without adopting the term, since §4.2.3 does not explain that.
+ * - No, if a candidate deposes a live leader, unless the run has leadership transfers, which may depose one.
  * - Maybe, in any other case.
  */
 function inferIgnoresCandidates(

@@ -31,7 +31,7 @@ export class TraceHistory {
   readonly committed = new Map<number, { readonly term: number; readonly transition: TraceTransition }>()
   /** The indexes that any server applies. */
   readonly appliedIndexes = new Set<number>()
-  /** The servers that are assumed to be voters, but may have joined during the run. */
+  /** The servers that first start after a commit. They are assumed to be voters, but may have joined only then. */
   readonly lateServers: ReadonlySet<number>
   /** Whether the file or its timestamps order the lines of different servers. */
   readonly hasOrder: boolean
@@ -165,6 +165,7 @@ export class TraceHistory {
       for (const [follower, receipts] of replies) {
         let highest = 0
         const matches = receipts.map((receipt) => {
+          // If it is unknown which line sent the reply, its arrival is the latest that it can have been sent.
           const latestSend = sendingTransitions.get(receipt.event) ?? receipt
           highest = Math.max(highest, this.findAcknowledgedIndex(receipt, term, latestSend))
           return highest
@@ -175,7 +176,7 @@ export class TraceHistory {
 
   /**
    * Returns the highest index that a received AppendEntries reply can acknowledge, or 0 for a refusal or another
-   * message. That is no more than the follower had at `latestSend`, the last transition by which it must have replied.
+   * message. The reply was sent by the time of `latestSend`, so it acknowledges no more than the follower had then.
    */
   private findAcknowledgedIndex(
     { received, peer }: TraceTransition,
@@ -208,8 +209,8 @@ function createTransitions(events: readonly TraceEvent[], pairing: SendReceivePa
 }
 
 /**
- * Maps events that receive a message to the transitions that sent it. Only messages with an `id` are included, since
- * the pairing of others is a guess.
+ * Maps each event that receives a message to the transition that sent the message. Only messages with an `id` are
+ * included, since the pairing of others is a guess.
  */
 function findSendingTransitions(
   events: readonly TraceEvent[],

@@ -1,5 +1,6 @@
 // Guesses whether servers join or leave the cluster during a traced run. The checker needs to know the voters to count
-// a majority, and a trace need not record its configurations.
+// a majority, and a trace need not record its configurations. An event is one line of the trace, and a transition is an
+// event linked to the same server's `previous` one.
 
 import type { TraceEvent } from '../events/event.ts'
 import type { TraceTransition } from './transition.ts'
@@ -11,10 +12,7 @@ import type { TraceTransition } from './transition.ts'
 const CONFIGURATION_COMMAND =
   /^\W*(\w+":")?config(uration)?"|conf(ig)?_?change|(add|remove)_? ?(server|node|peer|member|voter|learner)/i
 
-/**
- * Returns the servers that first start after an entry is committed. They may be new members, or just slow. The argument
- * is the run's transitions in order: its lines, each with the server's state before and after.
- */
+/** Returns the servers that first start after an entry is committed. They may be new members, or just slow. */
 export function findLateServers(transitions: readonly TraceTransition[]): Set<number> {
   const firstCommitPosition = transitions.findIndex(({ commit, event }) => commit && !event.starts)
   if (firstCommitPosition === -1) return new Set()
@@ -24,8 +22,8 @@ export function findLateServers(transitions: readonly TraceTransition[]): Set<nu
 }
 
 /**
- * Whether servers seem to be added or removed during a run: its `members` differ, a command looks like a
- * configuration, or a leader never sends anything to one of the servers.
+ * Whether servers seem to be added or removed during a run. If any lines list the `members`, those lists decide.
+ * Otherwise, the signs are a command that looks like a configuration, or a leader that leaves out one of the servers.
  */
 export function membershipSeemsToChange(events: readonly TraceEvent[]): boolean {
   const configurations = new Set(events.map(({ after }) => after.members))

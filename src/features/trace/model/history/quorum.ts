@@ -181,7 +181,7 @@ function isReplicationUntraced({ history, voter }: SupportQuery): boolean {
   )
 }
 
-/** A line that is written after its handler's reply was sent is assumed to be at most this late. */
+/** A handler that replies first and writes its line afterward is assumed to write it within this time. */
 const MAX_LOGGING_DELAY_MICROS = 20_000
 
 /**
@@ -193,18 +193,18 @@ function mayHaveRepliedBeforeLogging(query: SupportQuery, replies: ArrivedReplie
   const { latest: reply, count } = replies
   const { matches, matchAtReplies } = history.inTerm(voter, term)
   const matchesWithoutEntry = countLeadingMatches(matches, (match) => match.index < index)
-  const storing = matches[matchesWithoutEntry]?.transition
-  if (reply === undefined || storing === undefined) return false
+  const storingLine = matches[matchesWithoutEntry]?.transition
+  if (reply === undefined || storingLine === undefined) return false
 
-  // Without duplicates, the nth reply to arrive can be the nth that the follower logs.
+  // Without duplicates, the nth reply to arrive can be the nth that the follower logs, even if that line comes later.
   const matchAtSameReply = matchAtReplies[count - 1] ?? 0
-  const isAheadByCount =
-    !history.hasDuplicates && storing.causalPosition > reply.causalPosition && matchAtSameReply >= index
-  if (isAheadByCount) return true
+  const isLoggedLaterWithEntry =
+    !history.hasDuplicates && storingLine.causalPosition > reply.causalPosition && matchAtSameReply >= index
+  if (isLoggedLaterWithEntry) return true
 
   // In a run that is known to write lines late, it is enough that the follower's next line stores the entry soon after.
-  const isFollowersNextLine = (storing.previous?.causalPosition ?? 0) < reply.causalPosition
-  const loggingDelayMicros = storing.event.at - reply.event.at
+  const isFollowersNextLine = (storingLine.previous?.causalPosition ?? 0) < reply.causalPosition
+  const loggingDelayMicros = storingLine.event.at - reply.event.at
   return history.hasLateLines && isFollowersNextLine && loggingDelayMicros < MAX_LOGGING_DELAY_MICROS
 }
 

@@ -1,6 +1,6 @@
-// Links each request that a server receives in a trace with the reply that it sends, which may be on a later line. The
-// links join transitions: lines of the trace, each with the server's state before and after. Traces need not give RPCs
-// an ID, so a link is often inferred from the order of the lines, and left out where that is ambiguous.
+// Links each request that a server receives in a trace with the reply that it sends, which may be on a later line.
+// Traces need not give RPCs an ID, so a link is often inferred from the order of the lines, and left out where that is
+// ambiguous. A transition is one line of the trace, with the server's state before and after.
 
 import { group } from 'd3-array'
 import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
@@ -132,8 +132,8 @@ function canAnswer(reply: TraceTransition, request: TraceTransition | undefined)
 }
 
 /**
- * Whether a reply was built before a request arrived, and so cannot answer it. A true answer has the term that the
- * server had before the request or the request's own, or 0 if the program leaves the field unset.
+ * Whether a reply was built before a request arrived, and so cannot answer it. An answer carries either the server's
+ * term from before the request or the request's term. It carries 0 if the program leaves the field unset.
  */
 function predates(reply: TraceTransition, request: TraceTransition): boolean {
   const replyTerm = reply.messageTerm

@@ -10,7 +10,7 @@ import type { TraceTransition } from './transition.ts'
 
 /** What one server did in one term. Where a map is keyed by sender, `null` holds the messages that name none. */
 export class TermHistory {
-  /** The server's transitions that show it in this term. */
+  /** The transitions after which the server is known to be in this term. */
   readonly transitions: TraceTransition[] = []
   /** Whether some of its lines from this term may be missing. */
   hasGap = false
@@ -76,9 +76,7 @@ export class TermRecords {
     return history
   }
 
-  /**
-   * Marks the terms from which lines may be missing before a transition: all between those on either side of the gap.
-   */
+  /** Marks each term that the lines missing before a transition may be from, up to the term that it shows. */
   private recordGap(transition: TraceTransition): void {
     const termBefore = transition.previous?.event.after.term ?? 0
     const termAfter = transition.event.after.term ?? transition.messageTerm ?? termBefore

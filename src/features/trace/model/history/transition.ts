@@ -48,7 +48,7 @@ export class TraceTransition {
   requestTransition: TraceTransition | null = null
   /** The highest term that the server had sent in a message before this line. */
   announcedTerm = 0
-  /** The last log index that the server had acknowledged to a leader before this line, and that leader's term. */
+  /** Before this line, the highest index that the server had acknowledged and still stored, and the leader's term. */
   acknowledged: { readonly index: number; readonly term: number | null } | null = null
   /**
    * The last entry of the latest leader's request that the server had accepted before this line. It stands in for a log
@@ -176,7 +176,7 @@ export class TraceTransition {
     return this.term === null || this.messageTerm === null || this.messageTerm === this.term
   }
 
-  /** Whether the server stays in its term after receiving a message with a higher one. */
+  /** Whether the server receives a message with a higher term, and is still in a lower one after handling it. */
   get ignoresTerm(): boolean {
     const receivedTerm = this.received?.term ?? 0
     if (this.term === null || receivedTerm <= this.term) return false
@@ -192,8 +192,8 @@ export class TraceTransition {
    */
   get decidingTransition(): TraceTransition {
     const { event, before, after, replyTransition } = this
-    const changesLater = before === after && replyTransition?.after !== after
-    const showsNoOutcome = event.isLoggedBeforeHandling || after.term === null || changesLater
+    const stateChangesLater = before === after && replyTransition?.after !== after
+    const showsNoOutcome = event.isLoggedBeforeHandling || after.term === null || stateChangesLater
     return showsNoOutcome ? (replyTransition ?? this) : this
   }
 
@@ -258,12 +258,9 @@ export class TraceTransition {
   /** Returns up to `count` of the server's earlier or later transitions that receive a message, the nearest first. */
   findReceipts(direction: 'previous' | 'next', count: number): TraceTransition[] {
     const receipts: TraceTransition[] = []
-    let transition = this[direction]
-    for (
-      let lines = 0;
-      lines < MAX_HANDLER_LINES && transition !== null && receipts.length < count;
-      lines++
-    ) {
+    let transition: TraceTransition | null = this[direction]
+    for (let lines = 0; lines < MAX_HANDLER_LINES; lines++) {
+      if (transition === null || receipts.length >= count) break
       if (transition.received !== null) receipts.push(transition)
       transition = transition[direction]
     }

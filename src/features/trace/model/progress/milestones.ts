@@ -2,7 +2,7 @@
 // committed. The checker uses them to say whether the cluster was stuck when the run ended.
 //
 // A transition is one line of the trace, with the server's state before and after. A "contact" is a transition that
-// completes a round in which a leader has reached a majority of the voters.
+// shows a leader in touch with a majority: it wins, commits, or has reached enough voters since its previous contact.
 
 import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
@@ -37,8 +37,8 @@ export class Milestones {
   /** How many contacts the leaders have had with such an entry since then. */
   pendingContacts = 0
   /**
-   * The elections that have led to nothing: those won since the last commit, and since a leader last kept its majority
-   * for a whole election timeout.
+   * The elections that were won to no effect. The list starts over at each commit, and whenever a leader still has its
+   * majority a whole election timeout into its term.
    */
   fruitlessWins: TraceTransition[] = []
   private readonly timeoutMicros: number

@@ -1,4 +1,4 @@
-// A Raft cluster can hang without breaking any rule. This file looks only at how a traced run ends, and tells the user
+// A Raft cluster can hang without breaking any rule. This file looks only at how a traced run ends, and reports
 // whether the cluster was still making progress. It asks, in this order:
 // 1. Are leaders being deposed one after another?
 // 2. Is a leader in contact with a majority? If not, why not?
@@ -130,9 +130,7 @@ export function assessProgress(history: TraceHistory): RunProgress {
   }
 }
 
-/**
- * Collects the evidence about a run's end. Returns `null` if the trace would not show progress even if there was some.
- */
+/** Collects the evidence about a run's end. Returns `null` if the trace records too little to show progress. */
 function gatherEvidence(history: TraceHistory): RunEnd | null {
   const [first] = history.transitions
   if (first === undefined || !history.hasOrder || !wouldShowHeartbeats(history)) return null
@@ -345,7 +343,10 @@ function findStraggler(last: TraceTransition, { leader }: QuorumContact, end: Ru
   return null
 }
 
-/** Returns the last transition at which a server started, stepped down as leader, or received a leader's request. */
+/**
+ * Returns the last transition at which a server started, stepped down as leader, or received a leader's request.
+ * Returns its first transition if it did none of these.
+ */
 function findLastTimeWithLeader(last: TraceTransition): TraceTransition {
   const isInContact = ({ event, received, role, oldRole }: TraceTransition) =>
     event.starts || isLeaderRequest(received) || (oldRole === 'leader' && role !== 'leader')
@@ -354,7 +355,7 @@ function findLastTimeWithLeader(last: TraceTransition): TraceTransition {
   return transition
 }
 
-/** Returns the transition since which a server's commitIndex has stood still below the leader's, if it does. */
+/** Returns the transition since which a server's commitIndex has been stuck below the leader's, or `null`. */
 function findMissedCommit(
   last: TraceTransition,
   leader: number,

@@ -8,10 +8,8 @@ import type { TraceTransition } from '../history/transition.ts'
 
 /** An entry is overdue after this many times the heartbeat interval or the run's slowest apply, whichever is longer. */
 const OVERDUE_FACTOR = 4
-/**
- * The server must also have written more than this many lines while the entry was due, to show that it kept running.
- */
-const MAX_LINES_WHILE_DUE = 4
+/** The server must also have written this many lines while the entry was due, to show that it kept running. */
+const MIN_LINES_WHILE_DUE = 5
 
 /** A committed entry that a server should apply next. */
 interface UnappliedEntry {
@@ -45,7 +43,7 @@ export function findUnappliedEntry(end: TraceTransition, history: TraceHistory):
   return {
     index,
     transitionsWhileDue,
-    isOverdue: transitionsWhileDue.length > MAX_LINES_WHILE_DUE && waitMicros > limitMicros,
+    isOverdue: transitionsWhileDue.length >= MIN_LINES_WHILE_DUE && waitMicros > limitMicros,
     mayLackLines: transitionsSince.some(({ followsGap }) => followsGap),
   }
 }

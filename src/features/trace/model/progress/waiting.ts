@@ -20,9 +20,9 @@ const DEFAULT_TIMEOUT_MICROS = 1_000_000
 
 /** A lower bound on how long a run went on after some transition. */
 export interface Wait {
-  /** It is 0 if the trace has no timestamps. */
+  /** The length of the wait, or 0 if the trace has no timestamps. */
   readonly micros: number
-  /** The same time in election timeouts. */
+  /** The length in election timeouts, which is estimated even without timestamps. */
   readonly timeouts: number
 }
 
@@ -58,6 +58,7 @@ export function listTransitionsSince(
 
 /**
  * Estimates the length in µs of one of a run's longer election timeouts, from the silences before its `timeout` lines.
+ * The estimate is never less than a few heartbeat intervals.
  */
 export function estimateElectionTimeout({ transitions, habits }: TraceHistory): number {
   const silences = transitions.filter(({ event }) => event.kind === 'timeout').map(measurePause)

@@ -20,11 +20,11 @@ import { holds, unchecked, violates } from './rule-result.ts'
 const NO_REQUEST = { peer: null, leaderCommit: null }
 
 /**
- * 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry), and no higher.
+ * Step 5: If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry), and no higher.
  *
  * A follower may also commit what a snapshot covers, or act on a request later. A cluster's only voter is excused if it
- * may have led a term that no line shows. Going beyond the request's last entry is only a warning if it stays within
- * leaderCommit, and within the part of the log that is known to match the leader's.
+ * may have led a term that no line shows. A commitIndex beyond the request's last entry is merely a warning, provided
+ * that it exceeds neither leaderCommit nor the part of the log that is known to match the leader's.
  */
 const followerCommitIndex = defineRule({
   section: '§5.3',

@@ -23,10 +23,10 @@ export function namesPreviousEntry(transition: TraceTransition): boolean {
 }
 
 /**
- * 2. Reply false if the log has no entry at prevLogIndex whose term matches prevLogTerm.
+ * Step 2: Reply false if the log has no entry at prevLogIndex whose term matches prevLogTerm.
  *
- * Success without `prev` is excused in two cases: the reply acknowledges only the part of the log before `prev`, or the
- * follower may have gained `prev` since its previous line.
+ * A follower that lacks `prev` and still reports success is excused in two cases: its reply acknowledges only the part
+ * of the log before `prev`, or it may have gained `prev` since its previous line.
  */
 const consistencyCheck = defineRule({
   section: '§5.3',

@@ -32,7 +32,7 @@ export function showsRequests(transition: TraceTransition, history: TraceHistory
 }
 
 /**
- * 3. Delete entries only if they conflict with the leader's. Figure 13 says the same of snapshots.
+ * Step 3: Delete entries only if they conflict with the leader's. Figure 13 says the same of snapshots.
  *
  * A deletion is excused if a restart that was not logged may have lost entries that the server had not acknowledged.
  */
@@ -119,8 +119,8 @@ function mayBeLostInUnloggedRestart(deletion: Deletion, history: TraceHistory): 
 }
 
 /**
- * Whether a follower's acknowledgments would show on its own lines. If none does, they are still assumed to, as long as
- * the program logs its other replies and no leader received one: the run may have ended before any was sent.
+ * Whether a follower would log the acknowledgments that it sends. A run can end before any is sent. So this is also
+ * assumed if the program logs its other replies, and no leader received an acknowledgment.
  */
 function showsAcknowledgments({ recordedKinds, habits }: TraceHistory): boolean {
   if (recordedKinds.has('send AppendEntriesReply')) return true
@@ -137,8 +137,8 @@ function wereUnacknowledged({ transition, first }: Deletion, history: TraceHisto
 }
 
 /**
- * Whether the deleted entries were beyond the server's commitIndex before the transition. A line other than the
- * request's own may hide a restart, which resets commitIndex, so there the commitIndex after the transition counts too.
+ * Whether the deleted entries were beyond the server's old commitIndex. A line other than the request's own may hide a
+ * restart, which resets commitIndex. On such a line, it is enough that they are beyond the new commitIndex.
  */
 function wereUncommitted({ transition, first, request }: Deletion): boolean {
   if (first > (transition.oldCommit ?? 0)) return true
@@ -175,7 +175,7 @@ type StorageFault = {
 }
 
 /**
- * 3 and 4. On accepting a request, delete a conflicting entry and all that follow it, and append any new entries.
+ * Steps 3 and 4: On accepting a request, delete a conflicting entry and all that follow it, and append new entries.
  *
  * The entries may show only on a later line of the handler, or on the reply's. A log that lacks even the entry at
  * prevLogIndex is left to `ConsistencyCheck`.
@@ -215,7 +215,7 @@ function replacesEntryUpTo({ oldLog, unchangedLength }: TraceTransition, index: 
 }
 
 /**
- * 4. A follower appends nothing but the entries of a leader's request.
+ * Step 4: A follower appends nothing but the entries of a leader's request.
  *
  * Other entries are excused if the server may have appended them as leader between two lines, or have received them
  * along with a snapshot.

@@ -18,13 +18,13 @@ const MAX_OVERTAKING_LINES = 100
  */
 const MAX_HANDLER_DELAY_RATIO = 100
 
-/** A server's nearest transitions before and after a series of `apply` transitions. */
+/** A server's lines just before and just after a series of consecutive `apply` lines. */
 interface Neighbors {
   readonly previous: TraceTransition | null
   next: TraceTransition | null
 }
 
-/** The neighbors of each `apply` transition. The transitions of one series share the same object. */
+/** The neighbors of each `apply` line. The lines of one series share the same object. */
 const neighborsOfApplies = oncePerRun(({ transitions }) => {
   const neighbors = new Map<TraceTransition | null, Neighbors>()
   for (const transition of transitions.filter(({ event }) => event.kind === 'apply')) {
@@ -61,7 +61,7 @@ function isFromBeforeRestart({ event, previous }: TraceTransition): boolean {
  * Apply an entry only once it is committed.
  *
  * An `apply` line that is ahead of commitIndex proves nothing yet, because the new commitIndex may show only on the
- * line after the `apply` lines. It takes one more piece of evidence:
+ * line after the `apply` lines. The rule reports it only in one of these cases:
  * - The entry is still uncommitted on that line.
  * - The entry has just come from a leader that had not committed it, and the program does not apply inside handlers.
  * - The trace shows no messages, and a follower's lines end without the commit.
@@ -145,7 +145,7 @@ const appliesInOrder = defineRule({
     const goesBack = index <= lastIndex
     const transitionsSince = listTransitionsAfter(lastApply, transition)
     if (transitionsSince.some(({ followsGap }) => followsGap)) return unchecked('previousLine')
-    if (goesBack && transitionsSince.some((transition) => mayHideRestart(transition, index)))
+    if (goesBack && transitionsSince.some((between) => mayHideRestart(between, index)))
       return unchecked('previousLine')
 
     const snapshotIndexes = listRestorableSnapshots(
@@ -158,10 +158,10 @@ const appliesInOrder = defineRule({
   },
 })
 
-/** For each server, the last `apply` transition checked since it started. */
+/** For each server, the last `apply` line that was checked since the server started. */
 const lastApplies = oncePerRun((): (TraceTransition | undefined)[] => [])
 
-/** Remembers an `apply` transition, or forgets the last one at a restart. Returns the one remembered until now. */
+/** Remembers an `apply` line, or forgets the last one at a restart. Returns the one remembered until now. */
 function swapLastApply(transition: TraceTransition, history: TraceHistory): TraceTransition | undefined {
   const byServer = lastApplies(history)
   const lastApply = byServer[transition.node]
@@ -172,12 +172,11 @@ function swapLastApply(transition: TraceTransition, history: TraceHistory): Trac
 /** Lists a server's transitions after `start`, up to and including `end`, the latest first. */
 function listTransitionsAfter(start: TraceTransition, end: TraceTransition): TraceTransition[] {
   const transitions: TraceTransition[] = []
-  for (
-    let transition: TraceTransition | null = end;
-    transition !== null && transition !== start;
-    transition = transition.previous
-  )
+  let transition: TraceTransition | null = end
+  while (transition !== null && transition !== start) {
     transitions.push(transition)
+    transition = transition.previous
+  }
   return transitions
 }
 
@@ -191,15 +190,16 @@ function mayHideRestart(
   appliedIndex: number,
 ): boolean {
   if (commit === null || oldCommit === null || commit >= oldCommit) return false
-  const skipsCommittedEntries = log !== null && commit > log.base && appliedIndex === commit + 1
+  const resumesAfterCommitIndex = log !== null && commit > log.base && appliedIndex === commit + 1
   const copiesLeaderCommit = commit === leaderCommit
-  return !(copiesLeaderCommit && skipsCommittedEntries)
+  return !(copiesLeaderCommit && resumesAfterCommitIndex)
 }
 
-/** Two successive `apply` transitions of a server, and its transitions after the first up to the second. */
+/** Two successive `apply` lines of a server. */
 interface SuccessiveApplies {
   readonly lastApply: TraceTransition
   readonly apply: TraceTransition
+  /** The server's transitions after `lastApply`, up to and including `apply`. */
   readonly transitionsSince: readonly TraceTransition[]
 }
 

@@ -44,8 +44,8 @@ const clusterMakesProgress = defineRule({
  *
  * The evidence is a server that logs no crash, but writes no line for five timeouts while the others make progress. (If
  * they make none, `ClusterMakesProgress` reports that instead.) A leader or a server with PreVote also writes nothing
- * when it is merely cut off, so its silence is excused. The exception is a leader that fell silent just as it was sent
- * a higher term, and so had to step down.
+ * when it is merely cut off, so its silence is excused. The exception is a silent leader that is sent a reply with a
+ * higher term, which should have made it step down.
  */
 const serverKeepsRunning = defineRule({
   section: '§5.2',
@@ -56,7 +56,7 @@ const serverKeepsRunning = defineRule({
     const progress = progressAtEnd(history)
     if (progress.status !== 'progressing') return holds()
     // A straggler is a server that has long taken no part in the others' progress.
-    const straggler = progress.stragglers.find((straggler) => straggler.node === node)
+    const straggler = progress.stragglers.find((server) => server.node === node)
     if (straggler === undefined) return holds()
     const { symptom, since, wait } = straggler
     const wasLeader = since.role === 'leader'
@@ -110,7 +110,7 @@ function findLastReceiptOrStart(end: TraceTransition): TraceTransition {
   return transition
 }
 
-/** Lists the later transitions at which other servers reply to a transition's server. */
+/** Lists the transitions, from the given one on, that send a reply to its server. */
 const listRepliesAfter = (
   { node, causalPosition }: TraceTransition,
   { transitions }: TraceHistory,
@@ -146,9 +146,7 @@ const leadersStayInOffice = defineRule({
   },
 })
 
-/**
- * The streaks of leaders that were deposed by their followers, each keyed by the timeout that deposed its first leader.
- */
+/** The streaks of leaders that were deposed by their followers, each keyed by its first timeout. */
 const streaksByFirstTimeout = oncePerRun(
   (history) => new Map(listDepositionStreaks(history).map((streak) => [streak[0]?.timeout, streak])),
 )

@@ -1,6 +1,8 @@
 // Finds out why the elections in a trace produce no leader (§5.2). A single failure can be chance, so the rule waits
-// for a streak of failed terms. It reads transitions: lines of the trace, each with the server's state before and
-// after.
+// for a streak of failed terms.
+//
+// A transition is one line of the trace, with the server's state before and after. `node` is the server that wrote the
+// line, and `peer` is the other end of its message.
 
 import { greatest, group } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
@@ -56,7 +58,7 @@ function listStreakFrom(firstTerm: number, failures: ReadonlyMap<number, FailedE
   }
 }
 
-/** The RequestVote messages of one term that reached other servers before those had moved on to a later term. */
+/** The RequestVote messages of one term whose receivers had not yet moved on to a later term. */
 interface Election {
   readonly term: number
   readonly firstRequest: TraceTransition
@@ -70,7 +72,7 @@ type FailureCause =
   | 'splitVote'
   /** A candidate received a majority of the votes in time, but did not become leader. */
   | 'majorityIgnored'
-  /** The same, but some of the replies carried an earlier term. */
+  /** Like `majorityIgnored`, but some of the replies carried an earlier term. */
   | 'outdatedVotes'
   /** The deciding votes arrived after the candidate had moved on to a later term. */
   | 'lateVotes'
@@ -127,7 +129,7 @@ function listElections(transitions: readonly TraceTransition[]): Election[] {
   return [...elections.values()]
 }
 
-/** Whether a transition receives another server's RequestVote, and has not yet moved on to a later term. */
+/** Whether a server receives another's RequestVote at a transition, and has not yet moved on to a later term. */
 function receivesTimelyVoteRequest(
   transition: TraceTransition,
 ): transition is TransitionWith<'messageTerm' | 'peer'> {
@@ -156,7 +158,8 @@ function findFailureCause(election: Election, history: TraceHistory): FailureCau
 }
 
 /**
- * Says why a candidate for which a majority voted did not win, given the transitions at which it received those votes.
+ * Says why a candidate did not win although a majority voted for it. `grants` are the transitions at which it received
+ * votes. Returns `null` if too few of them arrived.
  */
 function explainUnusedVotes(
   grants: Iterable<TraceTransition>,

@@ -39,8 +39,8 @@ const heartbeatResetsTimer = defineRule({
 })
 
 /**
- * Whether a timeout may have lost a race with the leader's last request. That is possible if the timer, as reset by the
- * request before that one, could have expired by `timeoutAt`.
+ * Whether the timer may have expired just before the leader's last request was handled. That is possible if the
+ * request before that one came at least the shortest timeout before `timeoutAt`.
  */
 function mayHaveExpiredFirst(
   lastContact: TraceTransition,
@@ -79,13 +79,12 @@ function hadSteadyHeartbeats(lastContact: TraceTransition, timeoutAt: number, in
   return true
 }
 
-/** How many undisturbed timeouts a run needs for their range to be trusted. */
+/** How many undisturbed timeouts (with no refused request during the wait) are needed to trust their range. */
 const MIN_TIMEOUT_SAMPLES = 3
-/**
- * How many postponed timeouts form a pattern. A single timeout is enough if it was postponed very far, by at least this
- * many refused requests.
- */
+/** How many postponed timeouts form a pattern. */
 const MIN_POSTPONEMENTS = 3
+/** A single timeout is enough if it was postponed very far, during a wait with at least this many refused requests. */
+const MIN_REFUSALS_IN_ONE_WAIT = 3
 /**
  * How many times the longest measured timeout a wait must last to count as postponed, or as postponed very far.
  * The margin is needed because the samples may miss the longest possible timeout.
@@ -98,8 +97,7 @@ const TIMEOUT_TOLERANCE = 0.1
 /**
  * Only a current leader's request or a granted vote resets the election timer. A refused request does not.
  *
- * A trace does not show timers. The evidence is that servers which keep refusing requests wait much longer than
- * any undisturbed timeout in the run.
+ * The evidence is that servers which keep refusing requests wait much longer than any undisturbed timeout in the run.
  */
 const timerResetsOnlyForCause = defineRule({
   section: '§5.2',
@@ -114,7 +112,7 @@ const timerResetsOnlyForCause = defineRule({
   },
 })
 
-/** A server's stretch from one reason to reset its timer to the next, with the requests that it refused meanwhile. */
+/** The time from one reason for a server to reset its timer to the next, with the requests refused meanwhile. */
 interface TimerWait {
   readonly start: TraceTransition
   end: TraceTransition
@@ -242,7 +240,8 @@ function isOneTimeoutAfter(
 function formsPattern(postponed: readonly PostponedTimeout[]): boolean {
   if (postponed.length >= MIN_POSTPONEMENTS) return true
   return postponed.some(
-    ({ micros, count, longest }) => count >= MIN_POSTPONEMENTS && micros > FAR_POSTPONED_FACTOR * longest,
+    ({ micros, count, longest }) =>
+      count >= MIN_REFUSALS_IN_ONE_WAIT && micros > FAR_POSTPONED_FACTOR * longest,
   )
 }
 

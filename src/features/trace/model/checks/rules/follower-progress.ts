@@ -61,7 +61,7 @@ function recordMissedChance(transition: TransitionWith<'commit'>, history: Trace
   return { count: series.length, hasJustBecomeStuck: !wasStuck && isStuck(series, MIN_REPEATS, history) }
 }
 
-/** A delay in applying an entry is unusual once it is this many times the longest that any applied entry had. */
+/** A delay in applying an entry is unusual once it is this many times the longest delay of any applied entry. */
 const UNUSUAL_DELAY_FACTOR = 2
 
 /**
@@ -106,8 +106,9 @@ const followerCatchesUp = defineRule({
   when: ({ next, role }) => next === null && role === 'follower',
   needs: ['term', 'log'],
   check(end, history) {
-    const requests = listRequestsWithoutProgress(history.inTerm(end.node, end.term).transitions).filter(
-      (request) => lacksCommittedEntry(request, history),
+    const { transitions } = history.inTerm(end.node, end.term)
+    const requests = listRequestsWithoutProgress(transitions).filter((request) =>
+      lacksCommittedEntry(request, history),
     )
     const [first] = requests
     if (first === undefined || !isStuck(requests, MIN_FRUITLESS_REQUESTS, history)) return holds()
@@ -160,10 +161,11 @@ function lacksCommittedEntry(request: TraceTransition, { committed }: TraceHisto
 }
 
 /** What keeps a lagging follower from getting the entries that it lacks. */
-type Obstacle = 'snapshotIgnored' | 'snapshotNotSent' | 'rejected' | 'entriesIgnored' | 'entriesNotSent'
+type CatchUpObstacle =
+  'snapshotIgnored' | 'snapshotNotSent' | 'rejected' | 'entriesIgnored' | 'entriesNotSent'
 
 /** Names what keeps a follower from catching up, given the requests that made no progress. */
-function nameObstacle(requests: readonly TraceTransition[], needsSnapshot: boolean): Obstacle {
+function nameObstacle(requests: readonly TraceTransition[], needsSnapshot: boolean): CatchUpObstacle {
   if (requests.some((request) => receives(request, 'InstallSnapshot'))) return 'snapshotIgnored'
   if (needsSnapshot) return 'snapshotNotSent'
   // Skip the first request, which may be the rejection that still counted as progress.

@@ -30,7 +30,7 @@ type SnapshotFault = {
  * A snapshot covers only committed entries, and records the last one's term (§7). A follower that installs a snapshot
  * which conflicts with its log discards the entire log (Figure 13, step 7).
  *
- * A snapshot from the leader may be ahead of the follower's commitIndex, so only a server's own are compared with that.
+ * Only a snapshot that the server took itself is compared with its commitIndex. One from the leader may be ahead.
  */
 const snapshotIsCommitted = defineRule({
   section: '§7',

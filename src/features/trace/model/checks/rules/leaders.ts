@@ -102,7 +102,7 @@ interface RequestMismatch {
   readonly own: number
 }
 
-/** Returns the first entry that the request carries or refers to, but that is not in the leader's log. */
+/** Describes the first entry that the request carries or refers to but the leader's log lacks, if there is one. */
 function findForeignEntry(
   transition: TransitionWith<'messageTerm'>,
   history: TraceHistory,
@@ -117,7 +117,7 @@ function findForeignEntry(
   return null
 }
 
-/** Returns the request's leaderCommit if it is higher than the leader's commitIndex can have been. */
+/** Describes the request's leaderCommit if it is higher than the leader's commitIndex can have been. */
 function findExcessiveCommit(
   transition: TransitionWith<'messageTerm'>,
   history: TraceHistory,
@@ -163,7 +163,7 @@ const commitsOwnTerm = defineRule({
     if (!commitsEntryOfOtherTerm(transition) || commitsOnlySnapshot(transition)) return holds()
     return violates(
       { index, entryTerm: findTerm(log, index), term: leaderTermOf(transition) },
-      { isSafeVariant: knowsAllStoreEntry(transition, history) },
+      { isSafeVariant: knowsEveryVoterHasEntry(transition, history) },
     )
   },
 })
@@ -207,9 +207,9 @@ function commitsOnlySnapshot({ commit, before }: TransitionWith<'commit'>): bool
 
 /**
  * Whether the leader can know that every voter stores the entry at its commitIndex. In that case, §5.4.2 allows
- * for committing an entry from an earlier term.
+ * committing an entry from an earlier term.
  */
-function knowsAllStoreEntry(transition: TransitionWith<'commit'>, history: TraceHistory): boolean {
+function knowsEveryVoterHasEntry(transition: TransitionWith<'commit'>, history: TraceHistory): boolean {
   const voters = history.votersAt(transition) ?? history.servers
   const copies = tallyCopies(history, transition, {
     term: leaderTermOf(transition),

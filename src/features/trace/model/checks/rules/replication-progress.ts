@@ -170,8 +170,8 @@ const leaderMakesProgress = defineRule({
     if (index === null) return holds()
 
     const repliesByCause = listRepliesWhileStalled({ leader, term, index, voters }, history)
-    const cause = STALL_CAUSES.find((cause) =>
-      isStuck(repliesByCause[cause], MIN_BACKGROUND_REPEATS, history),
+    const cause = STALL_CAUSES.find((suspect) =>
+      isStuck(repliesByCause[suspect], MIN_BACKGROUND_REPEATS, history),
     )
     if (cause === undefined) return holds()
     const [firstReply = lastAsLeader, ...laterReplies] = repliesByCause[cause]
@@ -235,7 +235,7 @@ function listWaitingFollowers({ term, index, voters }: StalledEntry, history: Tr
   })
 }
 
-/** A leader's transition that receives a follower's reply. */
+/** A follower's reply, with the transition at which the leader receives it. */
 interface Reply {
   readonly transition: TraceTransition
   readonly follower: number

@@ -147,7 +147,7 @@ function findBindingVote(transition: TraceTransition, history: TraceHistory): Sh
   if (role === 'leader') return { voter: node, candidate: node, term }
   if (receivesUntracedVote(transition, history))
     return peer === null ? null : { voter: peer, candidate: node, term: transition.messageTerm }
-  // A vote that only the state shows counts as announced unless the server may have crashed in that term.
+  // A vote that only the state shows counts as binding, unless the server may have crashed in that term.
   if (!showsVoteOnlyInState(transition, history) || mayHaveCrashedInTerm(transition, history)) return null
   return { voter: node, candidate: grantsVoteInOwnTerm(transition) ? peer : transition.vote, term }
 }
@@ -239,10 +239,8 @@ const votesForUpToDateLog = defineRule({
     const votersLast = findVotersLastEntry(transition)
     if (votersLast === null) return unchecked('log')
     const isLogKnown = transition.log !== null
-    if (
-      isLessUpToDate(candidatesLast, votersLast) &&
-      !mayRepeatValidVote(transition, candidatesLast, history)
-    )
+    const isCandidateBehind = isLessUpToDate(candidatesLast, votersLast)
+    if (isCandidateBehind && !mayRepeatValidVote(transition, candidatesLast, history))
       return violates(
         {
           peer: transition.peer,
@@ -336,7 +334,7 @@ const grantsVote = defineRule({
     const votersLast = lastEntryOf(transition.log)
     if (!canCompareLogs(votersLast, candidatesLast)) return unchecked('entryId')
     if (isLessUpToDate(candidatesLast, votersLast)) return holds()
-    if (hasNoUseForCandidate(transition) || mayWaitForLeader(transition, history)) return holds()
+    if (hasNoUseForCandidate(transition) || mayProtectLeader(transition, history)) return holds()
     if (mayBeReplyToEarlierRequest(transition)) return holds()
     if (hasVotedForAnother(transition, history)) return holds()
     return violates({ peer, term })
@@ -344,8 +342,8 @@ const grantsVote = defineRule({
 })
 
 /**
- * Whether the trace shows enough to tell which log is more up-to-date. Unless one log is empty, that takes the
- * terms of both last entries.
+ * Whether the trace shows enough to tell which log is more up-to-date. Unless the voter's log is empty, neither last
+ * entry may have an unknown term.
  */
 function canCompareLogs(votersLast: RecordedEntryId, candidatesLast: RecordedEntryId): boolean {
   const hasUnknownTerm = ({ index, term }: RecordedEntryId) => index > 0 && term === UNKNOWN_ENTRY_TERM
@@ -362,7 +360,7 @@ function hasNoUseForCandidate({ role, term, lastLeaderContact }: TransitionWith<
  * Whether a refusal may be meant to protect a current leader. With PreVote or Thesis §4.2.3, a server refuses
  * votes for as long as it believes that there is a leader.
  */
-function mayWaitForLeader(
+function mayProtectLeader(
   { term, oldTerm }: TraceTransition,
   { habits, recordedKinds }: TraceHistory,
 ): boolean {

@@ -49,9 +49,7 @@ interface Leadership {
   readonly term: number
 }
 
-/**
- * Returns the leader that a transition shows: the sender of its AppendEntries, or else its own server if that leads.
- */
+/** Returns the leader that a transition shows, if any: the sender of its AppendEntries, or else its own server. */
 function findLeadership({
   event,
   sender,
@@ -131,9 +129,7 @@ function recordLog({ node, log }: TransitionWith<'log'>, history: TraceHistory):
 /** The transition whose log first held each entry, keyed by index and term. */
 const firstCopies = oncePerRun(() => new Map<string, TransitionWith<'log'>>())
 
-/**
- * Remembers an entry of a transition's log, and returns the earlier transition that first showed it, if there is one.
- */
+/** Remembers the entry at `index`. Returns the earlier transition that first showed it, or `null` if it is new. */
 function recordEntry(
   transition: TransitionWith<'log'>,
   index: number,
@@ -238,7 +234,7 @@ function checkCommittedEntries(transition: TraceTransition, history: TraceHistor
   return holds()
 }
 
-/** The five safety properties. They look at states, and so hold whichever messages the program uses. */
+/** The five safety properties. They look at states, and so apply whichever messages the program uses. */
 export const SAFETY_RULES = {
   ElectionSafety: electionSafety,
   LeaderAppendOnly: leaderAppendOnly,

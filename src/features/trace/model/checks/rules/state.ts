@@ -35,7 +35,7 @@ const termIncreases = defineRule({
 
 /** Whether the server is now in a lower term than one of its earlier messages had. */
 function fallsBelowAnnouncedTerm({ term, announcedTerm, event }: TransitionWith<'term'>): boolean {
-  // etcd logs a message when it is queued, before the term is saved. After a restart, it may never have been sent.
+  // etcd logs a message when it is queued, before the term is saved. A crash can then keep it from being sent.
   const mayHaveCrashedBeforeSending = event.starts && event.isLoggedBeforeHandling
   return term < announcedTerm && !mayHaveCrashedBeforeSending
 }
@@ -191,23 +191,23 @@ function losesCountedEntry(transition: TraceTransition): boolean {
 }
 
 /**
- * Whether the lost vote or entries date from the server's last transition before a restart, and that transition's
- * message never arrived. A server can be stopped after it has logged a change and its message, but before it saves the
- * change and sends the message.
+ * Whether the lost vote or entries date from the server's last line before a restart, and that line's message never
+ * arrived. A server can be stopped after it has logged a change and its message, but before it saves the change and
+ * sends the message.
  */
 function mayHaveStoppedWhileSaving(
   restart: TraceTransition,
   lost: 'vote' | 'log',
   history: TraceHistory,
 ): boolean {
-  const lastTransition = restart.previous
-  if (lastTransition === null || lastTransition.sent === null) return false
-  const wouldShowArrival = history.recordedKinds.has(`recv ${lastTransition.sent.kind}`)
-  const changedVote = lastTransition.before.vote !== lastTransition.vote
+  const lastLine = restart.previous
+  if (lastLine === null || lastLine.sent === null) return false
+  const wouldShowArrival = history.recordedKinds.has(`recv ${lastLine.sent.kind}`)
+  const changedVote = lastLine.before.vote !== lastLine.vote
   const wroteLostEntries =
-    lastTransition.log !== lastTransition.oldLog && lastTransition.unchangedLength <= restart.unchangedLength
+    lastLine.log !== lastLine.oldLog && lastLine.unchangedLength <= restart.unchangedLength
   const wroteWhatWasLost = lost === 'vote' ? changedVote : wroteLostEntries
-  return wouldShowArrival && wroteWhatWasLost && !mayHaveArrived(lastTransition, history)
+  return wouldShowArrival && wroteWhatWasLost && !mayHaveArrived(lastLine, history)
 }
 
 /** Whether the peer received a reply that can be the one which `sending` sent. */
@@ -325,9 +325,9 @@ const repliesWithCurrentTerm = defineRule({
   check(transition, history) {
     const { term, messageTerm, peer, replyTransition, next } = transition
     // Judge only a reply on the same line, or on the next with the same time. Others may answer an earlier request.
-    const repliesAtOnce =
+    const isImmediateReply =
       replyTransition === transition || (replyTransition === next && next?.event.at === transition.event.at)
-    if (!replyTransition?.sent || !repliesAtOnce) return holds()
+    if (!replyTransition?.sent || !isImmediateReply) return holds()
     const { term: replyTerm, kind } = replyTransition.sent
     const isSenderBehind = messageTerm < term
     const isLeftUnset = replyTerm === 0 && !isSenderBehind && !fillsInTermTooEarly(history)
