@@ -5,8 +5,8 @@ export interface ScheduledHeapItem {
 }
 
 /**
- * A binary min-heap that yields the earliest item first. Sequence numbers break ties. The tree is stored in an array,
- * where the children of position i are at 2i + 1 and 2i + 2.
+ * A binary min-heap that yields the earliest item first. The tree is stored in an array, where the children of
+ * position i are at 2i + 1 and 2i + 2.
  */
 export class MinHeap<T extends ScheduledHeapItem> {
   private items: T[]

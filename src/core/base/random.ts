@@ -90,7 +90,7 @@ export class RandomSequence {
     return low + this.below(high - low + 1)
   }
 
-  /** Returns true with the given probability, from 0 to 100. */
+  /** Returns true with a probability of `percent` / 100. */
   chance(percent: number): boolean {
     return this.below(100) < percent
   }

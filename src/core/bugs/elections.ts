@@ -2,8 +2,9 @@
 //
 // A bug's `override` replaces functions of the Raft core, and receives the originals as `correct`. Whenever the bug
 // departs from Raft, it marks a rule as broken in the Algorithm panel: `report.breaksLast` marks the rule that was just
-// evaluated, and `report.breaksNext` one that is about to be. Both return `true`. `amendFact` corrects the records from
-// which captions are written. `BugPatch` describes the other fields.
+// reported, and `report.breaksNext` one that is about to be. Both return `true`. A bug that bypasses the correct
+// function reports the rule itself, through a helper from `raft/reports`. `amendFact` corrects the records from which
+// captions are written. `BugPatch` describes the other fields.
 
 import { NEVER, term } from '../base/ids.ts'
 import { postponeElection, resetElectionTimer } from '../raft/election/election-timer.ts'
@@ -39,7 +40,7 @@ export const ELECTION_BUGS = {
         const silent = report.silence(context)
         if (!correct.hasVotedForAnother(server, request, silent))
           return correct.hasVotedForAnother(server, request, context)
-        // Report the bug only if it leads to a second vote, which also takes an up-to-date log.
+        // Report the bug only if it leads to a second vote, for which the candidate's log must also be up-to-date.
         if (context.procedures.isLogUpToDate(server, request, silent)) {
           votedForChecked(server, request, true, context)
           report.breaksLast(context)
@@ -177,7 +178,7 @@ export const ELECTION_BUGS = {
     override: (correct, report) => ({
       isCandidateStale(server, request, context) {
         const isStale = correct.isCandidateStale(server, request, context)
-        // A server that has voted would refuse anyway.
+        // The bug applies only to a server that still has a vote to give.
         if (!isStale || server.votedFor !== null) return isStale
         report.breaksLast(context)
         return false

@@ -43,12 +43,9 @@ export const EXTENSION_BUGS = {
       confirmLeadership(server, read, context) {
         const { reads, heartbeatInterval } = context.settings
         const isMajorityByItself = hasQuorum(currentConfiguration(server), (id) => id === server.id)
-        if (
-          reads === 'lease' ||
-          isMajorityByItself ||
-          !hasMajorityReplied(server, heartbeatInterval, context)
-        )
-          return correct.confirmLeadership(server, read, context)
+        const reusesReplies =
+          reads !== 'lease' && !isMajorityByItself && hasMajorityReplied(server, heartbeatInterval, context)
+        if (!reusesReplies) return correct.confirmLeadership(server, read, context)
         context.rules?.report('read.start', true, { readIndex: server.commitIndex })
         report.breaksLast(context)
         answerRead(server, read, asReadMethod({ kind: 'local' }), context)
@@ -212,7 +209,7 @@ export function asReadMethod(method: UnsafeReadMethod): ReadMethod {
   return method as never
 }
 
-/** Whether the replies of a majority have arrived within the last `duration`, whenever they were sent. */
+/** Whether replies from a majority have arrived within the last `duration`, no matter when their requests were sent. */
 function hasMajorityReplied(server: Server, duration: Micros, { now }: RaftContext): boolean {
   const hasReplied = (id: ServerId): boolean => {
     const peer = findPeer(server, id)

@@ -12,7 +12,7 @@ import { currentConfiguration, type Server } from '../raft/model/server.ts'
 import { quorumSize } from './bugs.ts'
 import { type BugPatch, LOST_ENTRY } from './patch.ts'
 
-/** The bug in the one definition that elections, commitment and reads share. */
+/** Bugs with the size of a quorum. There is only one. */
 export const MAJORITY_BUGS = {
   countMinority: {
     section: '§5.2',

@@ -120,7 +120,8 @@ export const REPLICATION_BUGS = {
     amendFact: afterBug('CommitLearned', { isUnverified: true }),
   },
 
-  // A follower sets commitIndex to min(leaderCommit, index of last new entry) even if leaderCommit is not higher.
+  // A follower sets commitIndex to min(leaderCommit, index of last new entry) without first checking that
+  // leaderCommit > commitIndex, so its commitIndex can fall.
   lowerCommitIndex: {
     section: 'Fig. 2',
     rules: ['appendEntries.commit'],
@@ -295,7 +296,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
-  // A leader decrements nextIndex again on the rejection of a request that it has already backed up from.
+  // A leader decrements nextIndex on a late or duplicate rejection, although it has already done so for that index.
   backUpOnStaleRejection: {
     section: '§5.3',
     rules: ['server.staleReply'],
@@ -347,7 +348,7 @@ export const REPLICATION_BUGS = {
     }),
   },
 
-  // A leader does not send a new command at once, so it may wait until the next heartbeat.
+  // A leader does not send a new command at once, so the command may have to wait for the next heartbeat.
   waitForHeartbeat: {
     section: '§5.3',
     rules: ['leader.send'],

@@ -87,7 +87,8 @@ export class CommitDurabilityChecker {
     const { committed: lastCommitted } = this.committedLog
     const unchangedCount = countUnchangedLogEntries(log, previousLog)
     const last = Math.min(previousLog.length, lastCommitted)
-    // A server with the latest membership change also has every entry before it.
+    // Start at the last committed membership change. By Log Matching, a disk that has that entry also has every entry
+    // before it.
     const from = Math.max(unchangedCount + 1, this.committedLog.lastConfigurationUpTo(lastCommitted))
     for (let index = from; index <= last; index++) {
       const record = this.committedLog.at(index)
@@ -137,8 +138,9 @@ export class CommitDurabilityChecker {
 const INITIAL_CONFIGURATION: readonly number[] = [0]
 
 /**
- * Returns the log indexes of the configurations that a server may have used during one event. Index 0 stands
- * for the initial configuration.
+ * Returns the log indexes of the configurations that a server may have used during one event.
+ * @param configurations The indexes of the configuration entries in its log after the event.
+ * @param previous The index of the configuration in effect before the event.
  */
 function candidateConfigurations(configurations: readonly number[], previous: number): readonly number[] {
   if (configurations.length === 0) return INITIAL_CONFIGURATION

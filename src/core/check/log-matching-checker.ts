@@ -1,7 +1,5 @@
 // Part of the safety checker, which runs after every event of a simulation. Instead of comparing all logs with each
 // other, it compares each new entry with the first entry that was ever seen with the same index and term.
-//
-// An unsafe edit is a change that the user makes by hand to a server or a message, and that Raft does not tolerate.
 
 import { assert } from '../base/assert.ts'
 import { type ServerId, type Term, term } from '../base/ids.ts'
@@ -49,7 +47,8 @@ export class LogMatchingChecker {
     const { index, term } = added.entry
     const firstSeen = this.history.find(added.entry)
     if (firstSeen === null) return this.history.add(added)
-    // An unsafe edit may have replaced every copy of an entry. After one, compare only with the current logs.
+    // The user can edit servers and messages by hand, in ways that Raft does not tolerate. Such an edit may have
+    // replaced every copy of `firstSeen`, so from then on, compare only with the current logs.
     const isEdited = hasUnsafeEdit({ hosts })
     if (!isEdited && !conflicts(added, firstSeen)) return
     // Prefer to report a conflict with an entry that is still in a log, if possible on the server that had it first.
@@ -84,15 +83,15 @@ function listConflictingCopies(added: KnownEntry, hosts: readonly Host[]): Known
 const conflicts = (a: KnownEntry, b: KnownEntry): boolean =>
   doTermsDiffer(a.previousTerm, b.previousTerm) || !haveSameEntryContent(a.entry, b.entry)
 
-/** What `termBefore` returns if there is no preceding entry. Terms count from 1. */
-const NO_TERM = 0
+/** Stands for the term of an entry that does not exist. Real entries have terms from 1 on. */
+const NO_TERM = term(0)
 
 /** Whether two terms differ. `NO_TERM` matches any term. */
 const doTermsDiffer = (a: Term, b: Term): boolean => a !== b && a !== NO_TERM && b !== NO_TERM
 
-/** Returns the term of the entry before `index`, or 0 if there is none. */
+/** Returns the term of the entry before `index`, or `NO_TERM` if there is none. */
 const termBefore = (log: Log, index: number): Term =>
-  index === 1 ? term(0) : (findEntryIn(log, index - 1)?.term ?? log.baseTerm)
+  index === 1 ? NO_TERM : (findEntryIn(log, index - 1)?.term ?? log.baseTerm)
 
 /** An entry that has appeared in some server's log. */
 interface KnownEntry {

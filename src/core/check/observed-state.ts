@@ -24,7 +24,7 @@ export interface ObservedServerState {
   length: number
   /** The indexes of the configuration entries in the log. `updateObservedServerState` leaves these to its caller. */
   configurations: number[]
-  /** The log on disk. */
+  /** The stored log: the one in the page cache if there is one, or else the one on disk. */
   logOnDisk: { buffer: readonly LogEntry[]; base: number; length: number }
   /** The number of disk failures so far. */
   diskFailureCount: number
@@ -172,7 +172,7 @@ export function haveSameEntryContent(a: LogEntry, b: LogEntry): boolean {
   )
 }
 
-/** Whether two entry payloads are equal. Independent of core/raft, so that a bug there cannot hide from the checker. */
+/** Whether two entry payloads are equal. Not shared with the Raft core, so that a bug there cannot hide here. */
 function samePayload(a: EntryPayload, b: EntryPayload): boolean {
   if (a === b) return true
   if (a.kind === 'NoOp') return b.kind === 'NoOp'

@@ -33,7 +33,7 @@ export type SafetyPropertyId = SafetyViolation['kind']
 /** A violated safety property, with when it occurred and who was involved. `servers[0]` is the offender. */
 export type SafetyViolation = {
   readonly at: Micros
-  /** The number of the event that caused the violation, or −1 if the initial state did. */
+  /** The index of the event that caused the violation, or −1 if the initial state did. */
   readonly event: number
   readonly servers: readonly ServerId[]
 } & SafetyViolationDetails
@@ -178,7 +178,7 @@ export type ViolationReporter = (servers: readonly ServerId[], details: SafetyVi
 export const violatesRaftGuarantee = (details: SafetyViolationDetails): boolean =>
   details.kind !== 'ExactlyOnce' || details.promised
 
-/** Reports that the checker gave up on a key's linearizability, because checking it took too much work. */
+/** Reports that the checker gave up on a key's linearizability: the key was incremented, or took too much work. */
 interface UndecidedKeyNote {
   readonly kind: 'UndecidedKey'
   readonly at: Micros

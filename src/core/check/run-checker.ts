@@ -70,7 +70,7 @@ const BEFORE_FIRST_EVENT = -1
 
 /** Feeds the simulated clients' requests and responses to a `LinearizabilityChecker`. */
 class ClientChecker {
-  /** The store keys for which it has already been reported that the linearizability checker gave up. */
+  /** The store keys that have been reported as undecided, because the linearizability checker gave up on them. */
   private undecidedKeys: readonly string[] = []
   private readonly checker = new LinearizabilityChecker()
   private readonly committedLog: CommittedLog
@@ -82,7 +82,7 @@ class ClientChecker {
     this.recordInitialLogs(world)
   }
 
-  /** Checks the client activity of the event just executed. Returns new violations and keys too expensive to check. */
+  /** Checks the client activity of the event just executed. Returns new violations and newly undecided keys. */
   afterEvent(world: World): readonly NonFatalCheckerFinding[] {
     let notes = NO_FINDINGS
     for (let i = 0; i < world.clients.length; i++) {

@@ -71,7 +71,7 @@ export class SafetyChecker {
   private fatalViolation: SafetyViolation | null = null
   /** The non-fatal violations of the last event. Each kind is reported only once per run. */
   notes: readonly SafetyViolation[] = NO_VIOLATIONS
-  /** For each kind of non-fatal violation, the number of the event in which it first occurred. */
+  /** For each kind of non-fatal violation, the index of the event in which it first occurred. */
   private readonly firstViolatedAt = new Map<string, number>()
 
   constructor(world: SafetyCheckerInput) {

@@ -1,9 +1,9 @@
 // Translates the app's text into the user's language. Messages are written in English in the source code, in ICU
 // MessageFormat syntax. A catalog holds one language's translations, keyed by the English. See docs/translating.md.
 //
-// Module-level constants may call `t`, for three reasons. The page and each worker activate a catalog before they
-// evaluate any other module. A lazily loaded chunk of code waits for its own translations. And the language cannot
-// change without a reload.
+// It is safe to call `t` in a module-level constant: the page and each worker activate a catalog before they evaluate
+// any other module, a lazily loaded chunk of code waits for its own translations, and the language cannot change
+// without a reload.
 
 import { IntlMessageFormat } from 'intl-messageformat'
 

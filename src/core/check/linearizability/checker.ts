@@ -1,5 +1,5 @@
 // Checks that the responses that clients get are linearizable: each operation must appear to take effect at one instant
-// between its invocation and its response. The history is linearizable if it is for every key (Herlihy & Wing 1990).
+// between its invocation and its response. It is enough to check each key by itself (Herlihy & Wing 1990).
 //
 // Invocations and responses are numbered in the order in which they happen, and that number is called their place.
 // Evidence is a small set of operations that proves a violation to the user.

@@ -17,7 +17,7 @@ import {
 import { inferKeyValueAccess, type KeyValueAccess, type StoredKeyValue } from './client-operation.ts'
 import { ExtensionSearch } from './extension-search.ts'
 
-/** The order that has no operations yet. */
+/** The candidate that has no operations yet. */
 const EMPTY_ORDER: CandidateLinearization = {
   value: null,
   appliedIds: [],
@@ -155,7 +155,7 @@ export class PerKeyLinearizationSet {
     return new PerKeyLinearizationSet({ kind: 'no', possible }, [], [], [])
   }
 
-  /** Handles the response to an operation that overlaps no other. Returns `null` if a full search is needed. */
+  /** A shortcut for the response to the only unanswered operation. Returns `null` if a full search is needed. */
   private answerWithoutConcurrency(
     { invoked }: PendingOperation,
     { valueRead, valueWritten }: KeyValueAccess,
@@ -235,7 +235,7 @@ const HALF_PLACE = 0.5
 
 /**
  * Moves `place` back to just after the last invocation among `operations` that precedes it. Returns `NO_PLACE` if none
- * does. A candidate's places are only ever compared with invocations, so this loses nothing.
+ * does. This loses nothing, because all that matters about a candidate's places is which invocations precede them.
  */
 function roundDownToInvocation(place: number, operations: readonly PendingOperation[]): number {
   let rounded = NO_PLACE
@@ -245,8 +245,8 @@ function roundDownToInvocation(place: number, operations: readonly PendingOperat
 
 /**
  * Whether `a` can explain every future response that `b` can, given that both are in the same group. That is so if the
- * last put or delete of `a` is no earlier, `a` has used up no other operations, and it had each past value of `b` at
- * least as recently.
+ * last put or delete of `a` is no earlier, `a` has applied no operation that `b` has not, and `a` had each past value
+ * of `b` at least as recently.
  */
 function subsumes(a: CandidateLinearization, b: CandidateLinearization): boolean {
   return (
