@@ -184,10 +184,12 @@ function fireExtensionTimers(server: Server, context: RaftContext): void {
   if (server.change !== null && server.change.due <= now) abandonMembershipChange(server, context)
 }
 
-/** Describes what a finished disk write stored. `logVersion` reveals whether the log was truncated during the write. */
+/** What a finished disk write stored. */
 export interface CompletedDiskWrite {
   readonly term: Term
+  /** The index of the last log entry. */
   readonly upTo: LogIndex
+  /** The server's `logVersion` when the write began. A different one now means that the log was truncated since. */
   readonly logVersion: number
 }
 

@@ -95,6 +95,7 @@ function applyMembershipCommand(
   const { voters } = current
   const learners = listLearners(current)
   if (command.kind === 'AddLearner') return createConfiguration(voters, sorted([...learners, command.server]))
+  // PromoteLearner adds its server as a voter.
   const { add, remove } = command.kind === 'ChangeMembers' ? command : { add: [command.server], remove: [] }
   const stays = (id: ServerId) => !remove.some((removed) => removed === id)
   return createConfiguration(
@@ -151,6 +152,7 @@ function reasonToHold(
   const { commitIndex, change } = server
   const configurationIndex = server.configurations.at(-1)?.index ?? logIndex(0)
   const isCatchingUp = change !== null
+  // An earlier change is under way until its final configuration is committed.
   const isBusy =
     isCatchingUp || configurationIndex > commitIndex || currentConfiguration(server).next !== null
   context.rules?.report('membership.oneChange', isBusy, { configurationIndex, commitIndex, isCatchingUp })
@@ -160,7 +162,7 @@ function reasonToHold(
 
 /**
  * Whether a change must wait because the leader has not committed an entry in its term yet. Only joint consensus is
- * safe without this wait, so turning `changeAfterOwnEntry` off has no effect here on the other methods.
+ * safe without this wait, so with any other method, this function ignores the `changeAfterOwnEntry` setting.
  */
 export function mustHoldChange(server: Server, context: RaftContext): boolean {
   const { changeAfterOwnEntry, membership } = context.settings
@@ -241,7 +243,7 @@ function startCatchUp(
   queueAppendEntries(peers, 'Heartbeat')
 }
 
-/** Appends the `wanted` configuration, or the joint one that leads to it if the voters change (§6). */
+/** Appends the `wanted` configuration or, if the voters change by joint consensus, the one that leads to it (§6). */
 function changeTo(
   server: Server,
   wanted: Configuration,
@@ -267,9 +269,9 @@ export function continueMembershipChange(server: Server, context: RaftContext): 
 }
 
 /**
- * Checks whether the joining servers have finished a round of catching up (Thesis §4.2.1). If it took less
- * than the minimum election timeout, they become voters. Otherwise the leader starts another round or gives
- * up.
+ * Checks whether the joining servers have finished a round of catching up (Thesis §4.2.1). A round ends when they have
+ * every entry that the leader had at its start. If it took less than the minimum election timeout, they become voters.
+ * Otherwise the leader starts another round or gives up.
  */
 function continueCatchUp(server: Server, context: RaftContext): void {
   const { change } = server

@@ -26,7 +26,7 @@ export function onClientRequest(server: Server, request: ClientRequest, context:
   else onExtensionRequest(server, request, context)
 }
 
-/** Appends a client's command to the leader's log and replicates it. The leader responds once it has applied the entry. */
+/** Appends a client's command to the leader's log and replicates it. The response follows once it is applied. */
 export function appendCommand(
   server: Server,
   request: ClientRequest,

@@ -53,8 +53,8 @@ export function onReadIndex(server: Server, request: ReadIndex, context: RaftCon
 }
 
 /**
- * Records the readIndex of a waiting read, or fails the read if the leader refused. A readIndex stays valid
- * even if its leader has since been deposed, because the entries up to it are committed.
+ * Records the readIndex of a waiting read, or fails the read if the leader refused. A readIndex stays valid even if its
+ * leader has since been deposed: it covers only committed entries, including all those committed before the read.
  */
 export function onReadIndexReply(server: Server, reply: ReadIndexReply, context: RaftContext): void {
   const { from: leader, client, serial, readIndex: index } = reply

@@ -20,7 +20,7 @@ import {
 import { hasCommittedInCurrentTerm } from '../replication/commit.ts'
 import * as report from '../reports/commitment.ts'
 
-/** Handles a Get on the leader. If `request` names a follower, the leader sends it the readIndex instead of the value. */
+/** Handles a Get on the leader. If `request` names a follower, that follower gets the readIndex instead. */
 export function onReadRequest(
   server: Server,
   request: Omit<PendingRead, 'index' | 'after'>,
@@ -53,7 +53,7 @@ export function mustHoldRead(server: Server, context: RaftContext): boolean {
   return mustWait
 }
 
-/** Answers a read at once if the leader's lease is valid (Thesis §6.4.1). Returns whether it is. */
+/** Answers a read at once if the leader's lease is valid (Thesis §6.4.1). Returns whether it did. */
 export function answerUnderLease(server: Server, read: PendingRead, context: RaftContext): boolean {
   const left = Math.max(0, leaseExpiryTime(server, context) - context.now) as Micros
   context.rules?.report('read.lease', left > 0, { remaining: left })
@@ -94,6 +94,7 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
     server.reads = server.reads.map((read) => (read.index === null ? startRead(server, read, context) : read))
   for (const read of server.reads) {
     if (read.index === null) continue
+    // A voter confirms the leadership by answering an RPC that was sent after the read started.
     const agrees = (_: Server, id: ServerId) =>
       id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
     if (!context.procedures.hasMajority(server, agrees, 'read.confirm', context)) continue
@@ -145,7 +146,8 @@ export function sendReadResult(
 
 /**
  * Returns when the leader's read lease expires, on its local clock (Thesis §6.4.1). A lease starts when the leader
- * sends heartbeats that a majority acknowledges, and lasts for the minimum election timeout.
+ * sends heartbeats that a majority acknowledges, and lasts for the minimum election timeout. Unlike in the thesis, it
+ * is not shortened to allow for clock drift.
  */
 export function leaseExpiryTime(
   server: Server,

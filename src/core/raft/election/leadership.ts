@@ -24,7 +24,7 @@ export function becomeLeader(server: Server, context: RaftContext): void {
   queueAppendEntries(server.peers, 'Heartbeat')
 }
 
-/** Figure 2, "Volatile state on leaders": every nextIndex starts at the last log index + 1, and every matchIndex at 0. */
+/** Figure 2, "Volatile state on leaders": each nextIndex starts at the last log index + 1, each matchIndex at 0. */
 export function initializeProgress(server: Server, context: RaftContext): void {
   resetPeers(server)
   server.lastRpcId = 0

@@ -13,7 +13,7 @@ import type { RaftSettings } from './settings.ts'
 export interface RaftEffects {
   /** Hands a message to the network, which may lose, delay, duplicate or reorder it. */
   send(message: Message): void
-  /** Writes currentTerm, votedFor, log and snapshot to disk. Messages that depend on the write wait for it (§5.1). */
+  /** Writes currentTerm, votedFor, log and snapshot to disk. Messages that depend on that wait for it (Figure 2). */
   persist(server: Server): void
   /** Records what the server did and why. Captions and the event log are written from these facts. */
   fact(fact: RaftFact): void

@@ -82,14 +82,21 @@ export type ElectionFact =
 export const PRE_VOTE_RULE = 'Thesis §9.6'
 
 /**
- * Why a server became a candidate, other than by a normal timeout (`TimedOut`):
+ * Why a server became a candidate:
+ * - `TimedOut`: its election timer ran out.
  * - `Forced`: the user fired its election timer.
  * - `PreVotes`: it won a pre-vote (Thesis §9.6).
  * - `Transfer`: the leader sent TimeoutNow (Thesis §3.10).
  */
 export type CandidacyReason = 'TimedOut' | 'Forced' | 'PreVotes' | 'Transfer'
 
-/** Why a server ignored the reply to a request for a vote or pre-vote. */
+/**
+ * Why a server ignored the reply to a request for a vote or pre-vote:
+ * - `OldElection`, `LaterElection`: the reply does not belong to the election of the server's current term.
+ * - `NotCandidate`: the server is no longer a candidate in that election, for example because it has won.
+ * - `PreVoteOver`: the server is no longer asking for pre-votes in the term that the reply is for.
+ * - `CountedBefore`: the server already has this voter's answer.
+ */
 export type IgnoredVoteReason =
   'OldElection' | 'LaterElection' | 'NotCandidate' | 'PreVoteOver' | 'CountedBefore'
 
@@ -129,6 +136,7 @@ export type PreVoteFact =
 
 /** Reports that a leader stepped down on its own, or that a server may not start an election. */
 export type LeaderEligibilityFact =
+  /** The leader lost contact with a majority (`heard` lists the voters that still replied), or is no longer a voter. */
   | {
       readonly kind: 'SteppedDown'
       readonly term: Term

@@ -138,7 +138,7 @@ type AppendEntriesRefusalReason =
   | { readonly kind: 'LogTooShort'; readonly prevLogIndex: LogIndex; readonly lastLogIndex: LogIndex }
   | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
 
-/** What a server can report about committing and applying entries (§5.3, §5.4.2). Index ranges are inclusive. */
+/** What a server can report about committing and applying entries (§5.3, §5.4.2). */
 export type CommitFact =
   | {
       readonly kind: 'Committed'

@@ -56,11 +56,11 @@ export interface Server extends PersistentState {
   /** The other voters and any learners, sorted by ID. */
   peers: RaftPeerState[]
 
-  /** When the election timer fires. `NEVER` for a leader. */
+  /** When the election timer fires. `NEVER` for a leader, and for a server that may not start elections. */
   electionDue: Micros
   /** When the election timer was last set. */
   electionSetAt: Micros
-  /** When the server last heard from a leader. Starts as `LONG_AGO`. */
+  /** When the server last heard from a leader, or `LONG_AGO`. With lease reads, starting up counts as hearing one. */
   heardAt: Micros
   /** Whether the current election was triggered by a leadership transfer (Thesis §3.10). */
   byTransfer: boolean
@@ -130,8 +130,8 @@ export interface RaftPeerState {
   /** When to repeat the unanswered RPC. */
   retryDue: Micros
   /**
-   * How the leader updates this peer: `probe` searches for the last matching entry, `replicate` pipelines
-   * entries, and `snapshot` sends a snapshot.
+   * How the leader updates this peer. In `probe` mode, nextIndex moves only when a reply arrives, as in Figure 2.
+   * `replicate` pipelines entries (Thesis §10.2.2), and `snapshot` sends a snapshot.
    */
   mode: 'probe' | 'replicate' | 'snapshot'
   /** Unanswered RPCs, oldest first. Tracked only for pipelining and lease reads. */
@@ -217,7 +217,7 @@ export const initialConfiguration = (voters: readonly ServerId[]): Configuration
 })
 
 /**
- * Creates a follower from its persistent state, as on startup or after a crash (§5.1). It uses the `initial`
+ * Creates a follower from its persistent state, as on startup or after a crash. It uses the `initial`
  * configuration if the disk has none. No timers run until it receives a `Started` or `Restarted` input.
  */
 export function startServer(id: ServerId, initial: ConfigurationWithLogIndex, disk: PersistentState): Server {
@@ -301,8 +301,8 @@ export function currentConfiguration(server: Server): Configuration {
 export const isVotingMember = (server: Server): boolean => isVoter(currentConfiguration(server), server.id)
 
 /**
- * Reinitializes all per-peer state, as required when starting an election or becoming leader. Only a leader
- * has learners as peers, because a candidate does not ask them for votes.
+ * Reinitializes all per-peer state, as required when starting an election or becoming leader. Learners are included
+ * only for a leader, because a candidate does not ask them for votes.
  */
 export function resetPeers(server: Server): void {
   const last = lastIndex(server.log)

@@ -3,8 +3,9 @@ import { micros, millis } from '../../base/ids.ts'
 
 /**
  * Adjustable protocol settings. Durations are measured on each server's local clock.
- * A value that is described as unsafe or stale takes effect only when a deliberate bug from `core/bugs` implements
- * it. Without that bug, the server treats the value like one of the safe ones.
+ *
+ * The values that are described as unsafe or stale are implemented in `core/bugs/unsafe-settings.ts`, which the
+ * simulator applies. By itself, the Raft core treats each like one of the safe values.
  */
 export interface RaftSettings {
   /** The lower bound of the randomized election timeout (§5.2). */
@@ -27,7 +28,7 @@ export interface RaftSettings {
    * refuse to vote while they hear from a leader (Thesis §4.2.3).
    */
   readonly checkQuorum: boolean
-  /** The number of applied entries in the log that triggers a snapshot (§7). 0 disables snapshots. */
+  /** How many entries a server applies after its last snapshot before it takes the next (§7). 0 disables snapshots. */
   readonly snapshotAt: number
   /**
    * How many of the entries that a new snapshot covers stay in the log, so that a follower that is slightly

@@ -10,7 +10,7 @@ import * as report from '../reports/replication.ts'
 import { setCommitIndex } from './commit.ts'
 import { adoptConfigurationsIn, rollBackConfigurations } from './membership.ts'
 
-/** Handles a leader's entries or heartbeat (§5.3; Figure 2, "Receiver implementation"). Call `adoptHigherTerm` first. */
+/** Handles entries or a heartbeat (§5.3; Figure 2, "Receiver implementation"). Call `adoptHigherTerm` first. */
 export function onAppendEntries(server: Server, request: AppendEntries, context: RaftContext): void {
   const { procedures } = context
 
@@ -77,8 +77,8 @@ export function appendNewEntries(server: Server, request: AppendEntries, context
 }
 
 /**
- * Step 5. It stops at the request's last entry, because the ones after that may differ from the leader's. That minimum
- * is what must exceed commitIndex: taken literally, the figure would let a delayed request lower it.
+ * Step 5. commitIndex stops at the request's last entry, because the entries after that may differ from the leader's.
+ * It is also never lowered, although the figure, taken literally, would do that for a request that ends before it.
  */
 export function followLeaderCommit(server: Server, request: AppendEntries, context: RaftContext): void {
   const index = logIndex(Math.min(request.leaderCommit, indexOfLastNewEntry(request)))

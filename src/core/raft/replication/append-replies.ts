@@ -71,7 +71,7 @@ export function onAppendRejected(
   follower.sendReason = 'AfterRefusal'
 }
 
-/** Chooses the nextIndex to try after a rejection. It stays above matchIndex, up to which the logs are known to match. */
+/** Chooses the nextIndex to try after a rejection. It stays above matchIndex, up to which the logs match. */
 function chooseLowerNextIndex(
   server: Server,
   { nextIndex: from, matchIndex }: RaftPeerState,
@@ -94,8 +94,8 @@ function skipConflictingTerm(
 ): Omit<BackUp, 'from'> {
   if (conflictTerm === null) return { to: conflictIndex, why: 'LogEnds' }
   const leaderLastInTerm = lastIndexOfTerm(log, conflictTerm, logIndex(rejectedIndex - 1))
-  // If the leader has entries of that term too, resume after its last one. In hand-written initial logs, a term may
-  // start at different indexes on different servers, so that entry can lie before `conflictIndex`.
+  // If the leader has entries of that term too, resume after its last one, but not before `conflictIndex`. That limit
+  // matters for hand-written initial logs, in which a term may start at different indexes on different servers.
   if (leaderLastInTerm !== null && leaderLastInTerm >= conflictIndex)
     return { to: logIndex(leaderLastInTerm + 1), why: 'ToOwnTerm' }
   return { to: conflictIndex, why: 'PastTerm' }
@@ -161,7 +161,7 @@ export function endSnapshotTransfer(peer: RaftPeerState): void {
 
 /** If last log index ≥ nextIndex for the follower, sends it more, unless a request or a batch is still pending. */
 function queueRemainingEntries(server: Server, peer: RaftPeerState): void {
-  // Once the whole log is acknowledged, any outstanding retry no longer needs a reply.
+  // Once the whole log is acknowledged, there is nothing left to resend.
   if (peer.matchIndex >= server.log.length) stopRetrying(peer)
   else if ((peer.unackedRpcId === 0 || peer.mode === 'replicate') && !awaitsBatch(server, peer))
     peer.sendReason = 'StillBehind'

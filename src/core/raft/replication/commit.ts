@@ -70,7 +70,7 @@ export function applyNextEntry(server: Server, context: RaftContext): void {
 }
 
 /**
- * Sends an applied entry's result to its client. Only the leader that appended the entry responds (§8). A joint
+ * Sends an applied entry's result to its client (§5.3). Only the leader that appended the entry responds. A joint
  * configuration gets no response, because the client is answered when the final configuration is applied.
  */
 function respondToClient(server: Server, entry: LogEntry, outcome: ApplyEntryResult, context: RaftContext) {

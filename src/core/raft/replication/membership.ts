@@ -117,7 +117,7 @@ export function rollBackConfigurations(server: Server, from: LogIndex, context: 
 
 /**
  * Continues a change once its configuration is committed (§6). After a joint configuration, the leader appends
- * the final one. After the final one, it steps down if it is no longer a member.
+ * the final one. After the final one, it steps down if it is no longer a voter.
  */
 export function finishConfigurationChange(server: Server, context: RaftContext): void {
   const latest = server.configurations[server.configurations.length - 1]

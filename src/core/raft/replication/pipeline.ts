@@ -1,7 +1,7 @@
 // Extension: pipelining, by which a leader sends more entries without waiting for replies (Thesis §10.2.2).
 // A follower starts in `probe` mode, with one request at a time, until the leader knows where their logs match. In
 // `replicate` mode, nextIndex then runs ahead of the replies, with up to `settings.pipeline` requests in flight. A
-// rejection or a timeout leads back to `probe`. If the setting is 0, nextIndex moves only when a reply arrives.
+// rejection or a timeout leads back to `probe`. If the setting is 0, a follower never enters `replicate` mode.
 // This file also tracks which RPCs each follower has answered, which CheckQuorum and reads depend on.
 
 import { type LogIndex, logIndex, type Micros } from '../../base/ids.ts'

@@ -63,7 +63,7 @@ export function queueDueHeartbeats(server: Server, { now }: RaftContext): void {
   for (const peer of server.peers) if (peer.heartbeatDue <= now) peer.sendReason ??= 'Heartbeat'
 }
 
-/** Sends what the handlers have queued. It runs last in `handleInput`, so that every message has the latest commitIndex. */
+/** Sends what the handlers have queued. It runs last in `handleInput`, so that leaderCommit is up to date. */
 export function sendQueuedAppendEntries(server: Server, context: RaftContext): void {
   let heartbeats: RaftPeerState[] | null = null
   for (const peer of server.peers) {
