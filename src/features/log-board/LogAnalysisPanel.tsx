@@ -84,6 +84,7 @@ function ReachabilitySection({ board, result, isStale, onChange }: ReachabilityP
   const assumption = describeEarlierEntries(board)
   const { largerCluster } = result
   // The logs and the run that reaches them: with the user's servers if possible, or else with added ones.
+  // If both exist, only the larger cluster's run ends at the entered commit index, so "Watch how" prefers that run.
   const playable = result.kind === 'possible' ? { board, replay: result.replay } : largerCluster
   return (
     <section>

@@ -77,19 +77,22 @@ export function buildWatchHowScenario(
   }
 }
 
-/** Puts the steps in order. The conclusion merges with another step that is at the same time. */
+/**
+ * Puts the steps in order. If a leader's step is at the same time as the conclusion, their texts are joined. An empty
+ * run gets a single step, with the conclusion's text.
+ */
 function joinSteps(
-  first: ScenarioStep,
+  introduction: ScenarioStep,
   leaderSteps: readonly ScenarioStep[],
-  last: ScenarioStep,
+  conclusion: ScenarioStep,
 ): ScenarioStep[] {
-  const isRunEmpty = last.at === 0
-  if (isRunEmpty) return [{ ...first, text: last.text }]
+  const isRunEmpty = conclusion.at === 0
+  if (isRunEmpty) return [{ ...introduction, text: conclusion.text }]
   const merged = leaderSteps.map((step) =>
-    step.at === last.at ? { ...step, text: joinSentences(step.text, last.text) } : step,
+    step.at === conclusion.at ? { ...step, text: joinSentences(step.text, conclusion.text) } : step,
   )
-  const hasFinalStep = leaderSteps.at(-1)?.at === last.at
-  return hasFinalStep ? [first, ...merged] : [first, ...merged, last]
+  const hasFinalStep = leaderSteps.at(-1)?.at === conclusion.at
+  return hasFinalStep ? [introduction, ...merged] : [introduction, ...merged, conclusion]
 }
 
 function describeAddedServers(board: LogBoardState, enteredCount: number): string {

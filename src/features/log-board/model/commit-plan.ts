@@ -12,7 +12,7 @@ import type { LeaderTermHistory, ReconstructedLeaderTerm } from './history.ts'
 export interface TermCommitPlan {
   /** The index that this leader must commit, or `null` if that is another leader's task. */
   readonly commitIndex: number | null
-  /** The replies to entries after this index must be lost, or the leader would commit those too. `null` if none must. */
+  /** Replies to entries after this index must be lost, or the leader would commit those too. `null` if none must. */
   readonly loseRepliesAfter: number | null
 }
 

@@ -6,8 +6,8 @@
 // 4. It can win after other leaders have changed the voters' logs.
 //
 // An example of case 4, with each entry written as its term: S1 `1 2 4`, S2 empty, S3 `1 5`, S4 `3`, S5 `1 2 4 4`.
-// Every server that can win now has the entry from term 1. But S1 can win and change S3's log to `1 2`. S2 and S3 then
-// vote for S4, which overwrites that entry.
+// Every server that can win now has the entry from term 1. But S1 can win, change S3's log to `1 2` and crash. S2 and
+// S3 then vote for S4, which overwrites that entry.
 
 import { dequal } from 'dequal'
 import {
@@ -60,7 +60,7 @@ export function findLogEntryOverwritePlan(
   const winner =
     predictElectionsFromLogs(board).find(winsWithoutEntry) ?? afterOwnRestart.find(winsWithoutEntry)
   if (winner !== undefined) return toPlan(winner)
-  const allUp = board.map((candidate) => ({ ...candidate, up: true }))
+  const allUp = board.map((state) => ({ ...state, up: true }))
   const winnerIfAllUp = predictElectionsFromLogs(allUp).find(winsWithoutEntry)
   if (winnerIfAllUp !== undefined) return toPlan(winnerIfAllUp, { votersMustRestart: true })
   return findLaterOverwritePlan(allUp, cell)
@@ -79,6 +79,8 @@ export function findLogEntryOverwritePlan(
  *   electable. One copies its log to the other servers, and the other overwrites the copies with a single old entry.
  * - If the results are all the same, no leader can make another leader's log old enough to vote for the candidate,
  *   and the remaining servers are not a majority.
+ *
+ * In the example above, testing S4 cuts S1's log back to `1 2` and S3's to `1`. These differ, so S4 can win.
  */
 function findLaterOverwritePlan(board: LogBoardState, cell: LogBoardCell): LogEntryOverwritePlan | null {
   const winners = predictElectionsFromLogs(board).filter(({ wins }) => wins)

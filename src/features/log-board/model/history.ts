@@ -7,7 +7,7 @@
 //    had any log before, and an empty one is the best assumption: it votes for everyone and has nothing to explain.
 // 3. Check that a majority can vote for the leader with the resulting logs (§5.4.1). If not, try another leader.
 //
-// For example, with each entry written as its term:
+// For example, with each entry written as its term and an empty log as a dash:
 //
 //                                    S1     S2     S3
 //   entered                          1 2    1 3    1
@@ -82,7 +82,7 @@ export interface UnwinnableElection {
  * Finds a history that produces the logs in `board`, or returns `null`. If the board names a current leader, that
  * leader's term is the last one. Going term by term loses no history, because an event never affects an earlier term.
  *
- * For boards without votes, the search is proven complete for up to five servers, and `history.test.ts`
+ * For boards without votes, the search is proven complete for up to five servers, and `history-models.test.ts`
  * compares it with an exhaustive search. The proof shows that emptying a follower's log (step 2 above) is harmless.
  * Lemma: if a board is reachable by some term, so is any board D obtained by truncating its logs, provided that a
  * server able to vote in that term has an empty log in D. By induction, consider the last leader, elected with log B,
@@ -90,7 +90,7 @@ export interface UnwinnableElection {
  * - If one of these servers still has all of B, make it the leader. The others may have been empty before.
  * - If at most one of them has entries, the previous term has a board like D with longer logs.
  * - Otherwise, the one with the most entries leads that term and appends nothing. It gets its own vote, that
- * of another of these servers, and that of the server with the empty log: a majority of five.
+ *   of another of these servers, and that of the server with the empty log. Three votes are a majority of five.
  *
  * A vote specified on the board may require a nonempty log, because the candidate's log had to be as
  * up-to-date as the voter's. With votes, followers may therefore also have had prefixes of other logs
@@ -416,10 +416,12 @@ class HistorySearch {
       keepsCommitted && this.keepsRunning !== undefined
         ? [...new Set([shortest, log.before(term)])]
         : [shortest]
+    if (this.priorLogs === 'nothing') return ownPrefixes
+
+    // Other logs are worth trying only if the entered votes may depend on them.
     const mayNeedCandidacy =
       awaitingReply.length > 0 ||
       listLogBoardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
-    if (this.priorLogs === 'nothing') return ownPrefixes
     const lastTermWithRelevantVotes = keepsCommitted ? term : term - 1
     if (!mayNeedCandidacy && !this.hasVotesUpTo(lastTermWithRelevantVotes)) return ownPrefixes
 
@@ -478,9 +480,9 @@ function* combinations<T>(choices: readonly (readonly T[])[]): Generator<readonl
 }
 
 /**
- * Returns the terms in which the search considers a leader. These are the terms on the log board and the
- * first N terms of each gap around them, for N servers. More are not needed: a leader that appends nothing
- * matters only if it supplies some follower's entire log.
+ * Returns the terms in which the search considers a leader. For N servers, these are the first N terms, the terms on
+ * the board, and the N terms after each of those, as far as any server may have reached. More are not needed: a leader
+ * that appends nothing matters only if it supplies some follower's entire log.
  */
 function relevantTerms(logs: readonly (readonly Term[])[], maxTerms: readonly number[]): number[] {
   const boardTerms = [0, ...logs.flat(), ...maxTerms.filter((term) => term < Infinity)]

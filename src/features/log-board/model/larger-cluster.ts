@@ -81,7 +81,7 @@ function findShortLog(board: LogBoardState): Log {
   return committed.length > onEveryServer.length ? committed : onEveryServer
 }
 
-/** Appends a running server for each log. If its default name is taken, it gets the first free one of S1, S2 and so on. */
+/** Appends a running server for each log. One whose default name is taken gets the first free one of S1, S2, … */
 export function withAddedServers(board: LogBoardState, logs: readonly Log[]): LogBoardState {
   const { firstIndex } = getLogBoardNumbering(board)
   const servers = [...board]

@@ -4,7 +4,7 @@
 //
 // Going from the last intervention to the first, try to drop it, or to merge it with the next partition. For example,
 // "split off S1, S2 and S3" followed by "split off S1 and S2" may work as well with the second alone, done earlier.
-// Rerun the simulation after each change, and keep the change if the states at all checkpoints are the same.
+// Rerun the simulation after each change, and keep the change if each term and the run still end in the same state.
 
 import { findLogBoardCommit, findLogBoardLeader, type LogBoardState } from '#analysis/logs/board.ts'
 import { type Micros, type ServerId, serverId } from '#core/base/ids.ts'

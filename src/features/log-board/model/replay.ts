@@ -8,8 +8,8 @@
 // 3. Connect it to the followers that receive entries, send it commands, and cut each follower off once it has enough.
 // Finally, bring each server to its entered term, and crash the servers that are marked as down.
 //
-// For example, for the logs S1 `1 1`, S2 `1` and S3 empty: partition {S1, S2} from S3, time out S1, write one entry,
-// isolate S1, and write another.
+// For example, S1 has two entries from term 1, S2 has one, and S3 has none. The script partitions S1 and S2 from S3,
+// times out S1, writes one entry, isolates S1, and writes another.
 
 import {
   findLogBoardCommit,
@@ -88,7 +88,7 @@ interface EarlyRequest {
   readonly term: Term
 }
 
-/** Thrown when the replay needs a server to learn a term from a reply, but the server has no request pending. */
+/** Thrown when `server` has to learn `term` from a reply by the server `to`, but has no request in flight. */
 class MissingRequestError extends ScriptDivergedError {
   readonly server: ServerId
   readonly to: ServerId
@@ -164,11 +164,11 @@ class ReplayBuilder {
 
   /** Returns the terms with a leader, a vote that the board gives or an early request, in order. */
   private listTerms(): Term[] {
-    const voted = this.board.flatMap(({ currentTerm, votedFor }) =>
+    const termsWithVotes = this.board.flatMap(({ currentTerm, votedFor }) =>
       votedFor === null ? [] : (currentTerm ?? []),
     )
-    const others = [...this.history, ...this.earlyRequests].map(({ term }) => term)
-    return [...new Set([...voted, ...others])].sort((a, b) => a - b)
+    const plannedTerms = [...this.history, ...this.earlyRequests].map(({ term }) => term)
+    return [...new Set([...termsWithVotes, ...plannedTerms])].sort((a, b) => a - b)
   }
 
   /** Simulates one term, and returns its end. Returns `null` for a term without a leader. */
@@ -218,7 +218,7 @@ class ReplayBuilder {
     const lateVoters = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader && server !== leader && !leaderTerm.voters.includes(server) ? [server] : [],
     )
-    this.startElection(leader, term, [...this.electorate(leaderTerm), ...lateVoters])
+    this.startElection(leader, term, [...this.chooseElectorate(leaderTerm), ...lateVoters])
     for (const voter of lateVoters) cluster.delay(leader, voter)
     cluster.runUntil(() => cluster.server(leader).role === 'leader')
     this.announceTermToNonVoters(leaderTerm)
@@ -236,7 +236,10 @@ class ReplayBuilder {
     cluster.runUntil(() => nonVoters.every((server) => cluster.server(server).currentTerm === term))
   }
 
-  /** Appends the leader's entries, and disconnects each follower as soon as its log reaches the target length. */
+  /**
+   * Appends the leader's entries, and disconnects each follower as soon as its log reaches its target length. Each
+   * round of the loop lets the followers catch up, and then either disconnects some of them or appends more entries.
+   */
   private replicate(
     { leader, to: finalLength, recipients }: ReconstructedLeaderTerm,
     lateVoters: readonly ServerId[],
@@ -286,6 +289,8 @@ class ReplayBuilder {
     else cluster.write(leader, length, board)
   }
 
+  // These two wrap the methods of `ScriptedCluster`, to avoid restarting a server that must keep running.
+
   private startElection(candidate: ServerId, term: Term, recipients: readonly ServerId[]): void {
     if (this.mustKeepRunning(candidate)) this.depose(candidate, term - 1)
     this.cluster.startElection(candidate, term, recipients)
@@ -304,19 +309,22 @@ class ReplayBuilder {
     return server === this.commit?.server && this.cluster.server(server).commitIndex >= this.commit.index
   }
 
-  /** If `server` leads, makes it step down by showing it a later term up to `maxTerm`, provided that another server can. */
+  /**
+   * Has `server` send a heartbeat to a peer in a later term (at most `maxTerm`), whose reply makes it step down. Does
+   * nothing if `server` is not a leader, or if no peer can be in such a term.
+   */
   private depose(server: ServerId, maxTerm: number): void {
     const { board, cluster } = this
     const termOf = (id: ServerId) => cluster.server(id).currentTerm
     const nextTerm = (termOf(server) + 1) as Term
     if (cluster.server(server).role !== 'leader' || nextTerm > maxTerm) return
-    const others = cluster.ids.filter((id) => id !== server && termOf(id) <= maxTerm)
-    const other =
-      others.find((id) => termOf(id) >= nextTerm) ??
-      others.find((id) => couldHaveBeenCandidate(board, id, nextTerm))
-    if (other === undefined) return
-    cluster.raiseTerm(other, nextTerm)
-    cluster.connect([server, other])
+    const peers = cluster.ids.filter((id) => id !== server && termOf(id) <= maxTerm)
+    const peer =
+      peers.find((id) => termOf(id) >= nextTerm) ??
+      peers.find((id) => couldHaveBeenCandidate(board, id, nextTerm))
+    if (peer === undefined) return
+    cluster.raiseTerm(peer, nextTerm)
+    cluster.connect([server, peer])
     cluster.intervene({ kind: 'Heartbeat', server })
     cluster.runUntil(() => cluster.server(server).role !== 'leader')
   }
@@ -325,7 +333,12 @@ class ReplayBuilder {
    * Chooses the servers that a candidate asks for votes. If the followers it will replicate to are enough, it
    * asks only them, which saves a partition change. Otherwise it asks every server that may vote for it.
    */
-  private electorate({ term, leader, voters, recipients }: ReconstructedLeaderTerm): readonly ServerId[] {
+  private chooseElectorate({
+    term,
+    leader,
+    voters,
+    recipients,
+  }: ReconstructedLeaderTerm): readonly ServerId[] {
     const sendsEarlyRequest = (id: ServerId) =>
       this.earlyRequests.some((request) => request.server === id && request.term === term)
     const eligible = this.cluster.ids.filter(
@@ -404,19 +417,19 @@ class ReplayBuilder {
    */
   private provokeReplyFromTerm(term: Term, server: ServerId): void {
     const { board, cluster } = this
-    const others = cluster.ids.filter((id) => id !== server && couldHaveBeenCandidate(board, id, term))
+    const peers = cluster.ids.filter((id) => id !== server && couldHaveBeenCandidate(board, id, term))
     const earlyRequest = this.earlyRequests.find((request) => request.server === server)
-    const other =
-      earlyRequest?.to ?? others.find((id) => cluster.server(id).currentTerm === term) ?? others[0]
-    if (other === undefined) throw new ScriptDivergedError()
-    this.raiseTerm(other, term)
-    if (earlyRequest === undefined && cluster.server(server).currentTerm === term - 1)
-      throw new MissingRequestError(server, other, term)
-    if (earlyRequest === undefined) this.startElection(server, (term - 1) as Term, [other])
-    else {
-      cluster.connect([server, other])
-      cluster.release(server, other)
+    const peer = earlyRequest?.to ?? peers.find((id) => cluster.server(id).currentTerm === term) ?? peers[0]
+    if (peer === undefined) throw new ScriptDivergedError()
+    this.raiseTerm(peer, term)
+    if (earlyRequest !== undefined) {
+      cluster.connect([server, peer])
+      cluster.release(server, peer)
+      return
     }
+    const previousTerm = (term - 1) as Term
+    if (cluster.server(server).currentTerm === previousTerm) throw new MissingRequestError(server, peer, term)
+    this.startElection(server, previousTerm, [peer])
   }
 }
 

@@ -12,7 +12,7 @@ import { type EntryToken, TAKEN, tokenizeLog, VERB_COMMAND } from './entry-token
 export interface BoardLine {
   readonly text: string
   readonly label: string | null
-  /** Whether a colon follows the label, which makes the line a log even if it has no entries. */
+  /** Whether the line has a `:` or `=` outside its keywords, as in `S1:`. That makes it a log even without entries. */
   readonly hasColon: boolean
   readonly entries: readonly EntryToken[]
   readonly term: string | null
@@ -78,8 +78,8 @@ const BARE_LABEL = String.raw`(?!(?:[ti]\d+)+\b|(?:null|nil|none|empty)\b)(${NUM
 /** A label in any of the three forms above, each of which has one capture group. */
 const LABEL = new RegExp(`^(?:${LABEL_WITH_COLON}|${LIST_NUMBER}|${BARE_LABEL})`, 'iu')
 /**
- * A command where the label could be. In `A=1`, the letter is a label. It is a key only if no term follows, and
- * either it is x, y or z, or another assignment follows.
+ * A command that could be mistaken for a label. `A=1` is the log of server A, but `x=1` and `a=1 b=2` are commands.
+ * No term may follow the assignment, and unless its key is x, y or z, a second assignment must.
  */
 const LEADING_COMMAND = new RegExp(
   String.raw`${VERB_COMMAND}(?![^:]*:(?!=))|(?<=^|\s)(?:[x-z] *:?= *[\w-]+|[a-z]=\w+[ ,]+[a-z]=\w+)(?!\w|.*(?<![=←] *)[\s,]\d)`,

@@ -82,7 +82,8 @@ function parseIndexRow({ entries }: BoardLine): IndexRow | null {
  * - All other lines have labels, and those are not S2, S3 and so on.
  * - As a log, it would contradict another log and make the number of servers even.
  *
- * Without evidence, the user is asked if the line starts above every log's first term, as `10 11 12` usually would.
+ * Without evidence, it is a log. The exception is a line such as `10 11 12`, which starts above every log's first term
+ * and is long enough to number all entries. Unless it could be the missing S1, the user is asked which is meant.
  */
 function inferIndexRow(
   [line, ...otherLines]: readonly BoardLine[],
