@@ -7,7 +7,7 @@ import type { Log } from '#core/raft/model/log.ts'
 import type { Role } from '#core/raft/model/server.ts'
 import type { TraceEventKind, TraceMessage } from './parsed-line.ts'
 
-/** One normalized event of a trace. Indexes and terms count from 1, whatever the program's conventions. */
+/** One normalized event of a trace. Log indexes and terms count from 1, whatever the program's conventions. */
 export interface TraceEvent {
   /** The line number, starting at 1 and continuing across merged files. See `locateTraceLine`. */
   readonly line: number
@@ -64,7 +64,10 @@ export interface TraceServerState {
   readonly log: Log | null
   /** The snapshot's lastIncludedIndex, or 0 for no snapshot. Unlike `log.base`, it is never inferred. */
   readonly snapshot: LogIndex | null
-  /** The voters in this server's configuration, or `null` if it is joint. One that is not in the trace is negative. */
+  /**
+   * The voters in this server's configuration, as indexes into `ParsedTrace.names`. A voter that never appears in the
+   * trace has a negative number. A joint configuration counts as unknown.
+   */
   readonly members: readonly number[] | null
 }
 

@@ -61,7 +61,7 @@ export interface RecordedLog {
 
 /** A log entry as written in a trace. */
 export interface RecordedLogEntry {
-  /** If the trace does not show the term, this is `NaN` before normalization and 0 after it. */
+  /** `NaN` or 0 if the trace does not show the term. Normalization turns `NaN` into 0. */
   readonly term: number
   /** `null` if the trace records only the terms of entries. */
   readonly command: string | null

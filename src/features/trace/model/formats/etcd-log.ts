@@ -26,7 +26,7 @@ import { coerceToString } from './fields.ts'
 // Lines can be megabytes long, so every pattern must fail in linear time: `\b` keeps a search from restarting inside a
 // word, and the `s` flag keeps `.*$` from failing at a stray carriage return.
 
-/** `1->2 MsgApp Term:2 Log:1/3 Commit:2`, after any prefix, such as a timestamp, except `dropped:` */
+/** `1->2 MsgApp Term:2 Log:1/3 Commit:2`, which may follow a prefix such as a timestamp, but not `dropped:` */
 const MESSAGE =
   /(?:^|(?<!dropped:)\s)(?<from>\w+)->(?<to>\w+) (?<type>Msg\w+) Term:(?<term>\d+) Log:(?<logTerm>\d+)\/(?<index>\d+)(?<tail>.*)$/s
 /** `2/4 EntryNormal "x"` */
@@ -89,8 +89,8 @@ export class EtcdLogReader implements TraceLineReader {
   /** Whether this is the output of a test. An ordinary log has no headings, and does not show appended entries. */
   private hasHeadings = false
   /**
-   * A Ready prints its commit index before the entries that the index covers. The index is reported only after those
-   * entries, so that the server does not seem to commit entries that it lacks.
+   * A commit index that is not reported yet. A Ready prints its commit index before the entries that the index covers.
+   * Reporting it after those entries keeps the server from seeming to commit entries that it lacks.
    */
   private deferredCommit: { readonly node: string; readonly commit: number } | null = null
 
@@ -130,7 +130,7 @@ export class EtcdLogReader implements TraceLineReader {
     [CONFIGURATION, (groups) => this.readConfiguration(groups)],
   ]
 
-  /** A test has switched logging off, so any server can change without a line to show it. */
+  /** Forgets the servers' states when a test switches logging off, since they can then change unseen. */
   private forgetServerStates(): void {
     for (const server of this.servers.values())
       Object.assign(server, { term: 0, members: null, log: null, followsGap: true })
@@ -250,6 +250,7 @@ export class EtcdLogReader implements TraceLineReader {
   private readVote({ node = '', peer = '', verb, vote, ...numbers }: Groups): LineParseResult {
     const [term, granted] = [Number(numbers['term']), verb === 'cast']
     const last = { index: Number(numbers['peerIndex']), term: Number(numbers['peerTerm']) }
+    // A test's output shows each appended entry, so a log that is already known needs no update.
     const log = this.hasHeadings && this.server(node).log ? undefined : this.readLastEntry(node, numbers)
     const earlierVote = vote === NO_SERVER_ID ? null : vote
     return {
@@ -262,6 +263,7 @@ export class EtcdLogReader implements TraceLineReader {
   }
 
   private readVoteReply({ node = '', peer = '', term, rejection }: Groups): LineParseResult {
+    // A test also prints the message itself, and a candidate's vote for itself is not an RPC.
     if (this.hasHeadings || peer === node) return null
     const message = {
       kind: 'RequestVoteReply',

@@ -30,7 +30,7 @@ const EVENT_KINDS = new Map<string, TraceEventKind>([
   ['receive', 'recv'],
 ])
 
-/** Limits names and a message's strings. Longer strings are payloads, such as snapshot data, which no check needs. */
+/** The longest name or string that is kept. Longer strings in a message are payloads, which no check needs. */
 const MAX_NAME_LENGTH = 100
 /** How many fields of each object in a message are read, and how deeply those objects may be nested. */
 const MAX_OBJECT_FIELDS = 30
@@ -85,8 +85,8 @@ export class NativeTraceReader implements TraceLineReader {
   }
 
   /**
-   * Reads the server's state. A field that is absent gives `undefined`, for unchanged, and one that cannot be read
-   * gives `null`, for unknown. A `null` in the line counts as absent, except in `vote` and `members`.
+   * Reads the server's state. A field that is absent gives `undefined`, for unchanged. A term, role, commit or log that
+   * cannot be read gives `null`, for unknown. A `null` in the line counts as absent, except in `vote` and `members`.
    */
   private readState(node: string, fields: JsonFieldReader): RecordedServerState {
     const read = <Value>(value: unknown, convert: (value: unknown) => Value | undefined) =>

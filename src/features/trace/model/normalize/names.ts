@@ -1,11 +1,11 @@
 // Translates the messages in a trace from the program's own names to the paper's. For example, a `Ballot` with the
-// fields `{ epoch: 2, lastIdx: 5, lastTerm: 1 }` becomes a RequestVote for term 2.
+// fields `{ epoch: 2, lastLogIdx: 5, lastLogTerm: 1 }` becomes a RequestVote for term 2.
 //
 // 1. Decide which RPC each message is, and group the messages of each type into a schema.
 // 2. Decide what the fields of each schema mean. Some messages omit fields, so this looks at all of them together.
 // 3. Convert each message according to its schema.
 //
-// The user's `mapping` overrides any of these decisions.
+// The user's `mapping` of names to meanings overrides the decisions in steps 1 and 2.
 
 import { group } from 'd3-array'
 import type { NumberedTraceLine, RawTraceMessage, TraceMessage } from '../events/parsed-line.ts'
@@ -143,6 +143,8 @@ function toTraceMessage(
       return { kind, term, rpc, granted: outcome('voteGranted') }
     case 'AppendEntries': {
       const list = read('entries')
+      // A request has no entries if it leaves out the list that others of its type have, or if its type is a heartbeat
+      // that never has a list. Without a list, the entries of any other request are unknown.
       const isEmpty = list === null || list === 0 || (list === undefined && /heartbeat/i.test(type))
       const entriesIfNoList = isEmpty ? [] : null
       const entries = Array.isArray(list) ? list : entriesIfNoList
@@ -179,7 +181,7 @@ function parseFlag(value: unknown): boolean | null {
   return /^(false|0|fail\w*)$/i.test(text) ? false : null
 }
 
-/** Whether a type name such as `VoteDenied` or `VoteGranted` shows a rejection, or `null` if it shows no outcome. */
+/** Returns true for a type name such as `AppendReplyFailed`, false for one such as `VoteGranted`, or else `null`. */
 function isRejectionType(type: string): boolean | null {
   if (/fail|reject|denied/i.test(type)) return true
   return /success|granted/i.test(type) ? false : null

@@ -1,8 +1,8 @@
 // Infers from a trace how the program that wrote it numbers its entries and terms and lays out its log. For example,
 // a follower that receives one entry with prevLogIndex -1 and then has a log of length 1 counts entries from 0.
 //
-// Most of these conventions are decided by a tally over the whole trace, in which each line that gives evidence casts
-// a ballot, so that a few odd or buggy lines do not shift all the others. "The paper's numbering" counts entries and
+// Where lines can disagree, as about the first index, each piece of evidence counts as a ballot and the most common
+// answer wins, so that a few odd or buggy lines do not shift all the others. "The paper's numbering" counts entries and
 // terms from 1. A dummy is a placeholder that some programs keep in front of the first real entry.
 
 import { greatest } from 'd3-array'
@@ -119,6 +119,7 @@ const lastIndexReceived = ({ event, message }: NumberedTraceLine): number | null
     ? message.prev.index + message.entries.length
     : null
 
+/** Infers the program's index for the first entry from three kinds of evidence, each of which yields ballots. */
 function inferFirstIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const { firstIndex: choices } = TRACE_CONVENTION_CHOICES
   return mostCommon(choices, [
@@ -150,7 +151,8 @@ function* firstIndexesFromFirstEntries(lines: readonly NumberedTraceLine[], { fi
   for (const { message } of lines) {
     if (message?.kind !== 'AppendEntries' || message.prev === null) continue
     const { prev, entries } = message
-    const carriesEntry = (entries?.[0]?.term ?? -1) >= firstTerm
+    const firstEntry = entries?.[0]
+    const carriesEntry = firstEntry !== undefined && firstEntry.term >= firstTerm
     if (carriesEntry && (prev.term < firstTerm || prev.index < 0)) yield prev.index + 1
   }
 }
@@ -245,9 +247,10 @@ export function compactsWithoutSnap(lines: readonly NumberedTraceLine[], numberi
     // A follower's bugs can look like compaction, so only what a leader does counts.
     const isLeading =
       event === 'propose' || event === 'state' || (event === 'recv' && message?.kind === 'AppendEntriesReply')
-    const hasChanged = before !== undefined && (after.last < before.last || commit > oldCommit)
+    const hasShrunkOrCommitted = before !== undefined && (after.last < before.last || commit > oldCommit)
+    // `commit` is in the program's numbering, which is one higher than the paper's if the first index is 2.
     const highestPossibleCommit = after.last + Math.max(0, numbering.firstIndex - 1)
-    if (isLeading && hasChanged && commit > highestPossibleCommit) return true
+    if (isLeading && hasShrunkOrCommitted && commit > highestPossibleCommit) return true
   }
   return false
 }
@@ -259,6 +262,7 @@ export function compactsWithoutSnap(lines: readonly NumberedTraceLine[], numberi
 function inferFirstCommitIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const { firstIndex, dummyEntry } = numbering
   if (firstIndex === 1 || lines.some(({ state }) => state.commit === -1)) return firstIndex
+  // The most by which a commitIndex exceeds the length of its log.
   let highestExcess = Number.NEGATIVE_INFINITY
   for (const { line, after } of trackLogs(lines, numbering))
     if (after.last > 0) highestExcess = Math.max(highestExcess, (line.state.commit ?? 0) - after.last)

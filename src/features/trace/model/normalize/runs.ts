@@ -6,6 +6,8 @@
 // 2. Put all segments in the order in which they begin.
 // 3. Begin a new run at a segment if the previous cluster falls silent there. A server that loses its state while its
 //    cluster goes on stays in the same run, so that the loss is reported.
+//
+// A trace without any `start` lines is split at long pauses instead.
 
 import { group, min } from 'd3-array'
 import type { NumberedTraceLine } from '../events/parsed-line.ts'
@@ -68,7 +70,8 @@ function splitAtFreshStarts(
   const runs: { readonly segments: Segment[]; readonly current: Map<string, Segment> }[] = []
   segments.forEach((segment, i) => {
     const [first] = segment.lines
-    // A server's later segments all begin with a fresh start. Its first one counts as fresh even if it has a log.
+    // A server's later segments all begin with a fresh start. Its first segment is fresh if it begins with a `start`
+    // line in the initial term, even if that line shows a log.
     const isFresh =
       segment.ordinal > 0 || (first?.event === 'start' && (first.state.term ?? 0) <= initialTerm)
     let run = runs.at(-1)
@@ -166,7 +169,8 @@ function beginsRun(
   const contact = segment.firstContact ?? segment.end
   if (others.some(({ node, end, hasNext }) => end > contact || (!hasNext && peers.has(node)))) return false
 
-  // A new cluster needs a second server, unless its only server goes on without receiving any message.
+  // A new cluster needs a second server, so another segment must follow. The exception is a cluster of one: a server
+  // that starts afresh and then goes on without receiving any message.
   const runsAlone = isRestart && segment.firstContact === null && segment.lines.length > 1
   return following !== undefined || runsAlone
 }
@@ -206,7 +210,7 @@ function findSegments(
   return segments.sort((a, b) => a.start - b.start)
 }
 
-/** A file that switches between servers this many times per segment is taken to be in the order of events. */
+/** A file that switches between servers at least this many times per segment is taken to be in the order of events. */
 const INTERLEAVED_CHANGES_PER_SEGMENT = 4
 
 /** Returns an empty segment, and marks the server's previous one as continued. */

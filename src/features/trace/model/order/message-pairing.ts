@@ -24,9 +24,9 @@ interface IdenticalMessages {
   readonly received: number[]
 }
 
-/** A file that switches between servers this many times per server is taken to be in the order of events. */
+/** A file that switches between servers at least this many times per server is taken to be in the order of events. */
 const INTERLEAVED_SWITCHES_PER_SERVER = 4
-/** A file still counts as chronological if one in this many messages seems to arrive before it is sent. */
+/** A file still counts as chronological if up to one in this many messages seems to arrive before it is sent. */
 const MESSAGES_PER_TOLERATED_MISPAIRING = 20
 
 /** Pairs sends and receives by `id`, or else by sender, receiver and content. Duplicates can share one send. */

@@ -143,8 +143,8 @@ export class TraceParser {
   }
 
   /**
-   * Parses a file's last line if it has no line break. Unfinished JSON there is treated as an empty line rather than as
-   * an error, because a program that is killed leaves such a line.
+   * Parses a file's last line if it has no line break. A program that is killed can leave unfinished JSON there, so
+   * such a line counts as empty rather than as an error, provided that an earlier line was understood.
    */
   private takeLastLine(): void {
     const { partialLine } = this

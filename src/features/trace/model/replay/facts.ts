@@ -1,6 +1,6 @@
 // Lets the page narrate a replayed trace as it does a simulation. The simulator emits facts, which are structured
 // records such as BecameLeader or VoteRefused, and captions are written from them. A trace has no facts, so they are
-// derived here from each transition: one line of the trace, with the server's state before and after.
+// derived here from each event: one line of the trace, with the server's state before and after it.
 
 import {
   deriveStateFacts,
@@ -46,7 +46,7 @@ export function deriveReplayFacts(replay: TraceReplay, eventIndex: number): read
   return facts.map((fact) => markRepeatedCommit(fact, context))
 }
 
-/** Describes a transition in the form that `deriveStateFacts` needs to turn a change of state into facts. */
+/** Describes an event in the form that `deriveStateFacts` needs to turn a change of state into facts. */
 function observe({
   server,
   before,
@@ -74,8 +74,8 @@ function observe({
 }
 
 /**
- * For a vote that the built-in Raft would not grant, or that the trace shows too little to explain. A caption leaves
- * out the reasons for a vote that are marked as broken, so marking both keeps it from making one up.
+ * The rules to mark as broken in a vote that the built-in Raft would refuse, or that the trace shows too little to
+ * explain. A caption cites only unbroken rules as reasons for a vote, so marking both keeps it from inventing a reason.
  */
 const WITHOUT_REASON = ['voteTwice', 'voteWithoutComparing'] as const
 
@@ -116,13 +116,13 @@ function referenceFacts(event: ReplayedEvent, kinds: readonly Fact['kind'][]): S
   const { term: currentTerm, log } = before
   if (event.kind !== 'recv' || request === null || currentTerm === null || log === null) return []
   const hasUnknownField = Object.values(request).includes(null)
-  const lacksVote = 'last' in request && before.vote === null
-  if (hasUnknownField || lacksVote) return []
+  const needsUnknownVote = 'last' in request && before.vote === null
+  if (hasUnknownField || needsUnknownVote) return []
   const message = toPeerMessage(request, null, nodeIndexToServerId(peer), server, replay.recording.logs)
   if (message === null) return []
-  const blank = startServer(server, initialConfiguration(replay.ids), emptyPersistentState())
+  const initialState = startServer(server, initialConfiguration(replay.ids), emptyPersistentState())
   const state = {
-    ...blank,
+    ...initialState,
     currentTerm,
     log,
     commitIndex: before.commit ?? log.base,

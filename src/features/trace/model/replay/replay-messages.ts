@@ -1,6 +1,6 @@
 // Lists the messages that the replay of a trace draws in flight. A trace may log both ends of a message or only one, so
-// a missing time is estimated. A transition is one line of the trace, with the server's state before and after. Here it
-// is identified by its index in the timeline, which has the lines in chronological order.
+// a missing time is estimated. An event is one line of the trace. It is identified by its index in the timeline, which
+// has the events in chronological order.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { NO_PEER, type TraceEvent } from '../events/event.ts'
@@ -17,14 +17,14 @@ export interface ReplayMessage {
   readonly said: TraceMessage
   /** The request that this message replies to, if both were logged on one line. */
   readonly request: TraceMessage | null
-  /** The transition that sent the message, or `NOT_LOGGED`. */
+  /** The index of the event that sent the message, or `NOT_LOGGED`. */
   readonly sent: number
-  /** The transition that received the message, or `NOT_LOGGED`. */
+  /** The index of the event that received the message, or `NOT_LOGGED`. */
   readonly arrived: number
   /** When the message appears, and when it arrives or disappears, in µs. */
   readonly sentAt: number
   readonly endsAt: number
-  /** The transition after which the message is in flight, or -1 if it is in flight before the first one. */
+  /** The index of the event after which the message is in flight, or -1 if it is in flight before the first one. */
   readonly after: number
 }
 
@@ -81,7 +81,7 @@ export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] 
   return messages.sort((a, b) => a.after - b.after || a.sentAt - b.sentAt)
 }
 
-/** Returns the message that a transition receives, as if it had been sent `halfLatency` µs earlier. */
+/** Returns the message that an event receives, as if it had been sent `halfLatency` µs earlier. */
 function estimateSending(
   { events, times }: TraceTimeline,
   eventIndex: number,
@@ -110,6 +110,7 @@ function findSentMessage({ kind, peer, message, reply }: TraceEvent): TraceMessa
   return kind === 'send' ? message : reply
 }
 
+/** Returns the request that an event's outgoing message replies to, if the event is a `recv` line. */
 const requestOf = (event: TraceEvent | undefined): TraceMessage | null =>
   event?.kind === 'recv' ? event.message : null
 

@@ -1,9 +1,8 @@
 // Answers questions about a trace at any point of its playback, such as a server's state or its term's leader.
 //
-// A transition is one line of the trace, with the server's state before and after. Here it is identified by its index
-// in the timeline, which has the lines in chronological order. An `eventCount` names the point after that many
-// transitions. A run is the life of one cluster: a trace can hold several, and no state carries over from one to the
-// next.
+// An event is one line of the trace. An `eventIndex` is its place in the timeline, which is in chronological order, and
+// an `eventCount` names the point after that many events. A `node` is a server's index in the trace's list of names.
+// A run is the life of one cluster: a trace can hold several, and no state carries over from one to the next.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '#core/base/ids.ts'
@@ -32,12 +31,12 @@ export class TraceReplay {
   readonly statusChanges: readonly ServerStatusChange[]
   /** The ID of each server, in the order of `recording.names`. */
   readonly ids: readonly ServerId[]
-  /** The transitions of each server, in ascending order. */
-  private readonly eventIndexes: readonly (readonly number[])[]
+  /** The indexes of each server's events, in ascending order. */
+  private readonly eventIndexesByNode: readonly (readonly number[])[]
   /** For each line number, the number of events up to and including that line's, or 0 if the line has no event. */
   private readonly eventCountByLine: Int32Array
-  /** For each transition, the one that has reached the highest commitIndex so far in the same run. */
-  private readonly highestCommitTransitions: Int32Array
+  /** For each event, the index of the event that reached the highest commitIndex up to that point of its run. */
+  private readonly highestCommitEvents: Int32Array
   /** The leader of each term, keyed by run and term. */
   private readonly leaders = new Map<string, ServerId>()
 
@@ -47,18 +46,18 @@ export class TraceReplay {
     this.ids = names.map((_, node) => nodeIndexToServerId(node))
     this.timeline = buildTraceTimeline(recording.runs)
     this.messages = collectReplayMessages(this.timeline)
-    const eventIndexes: number[][] = names.map(() => [])
+    const eventIndexesByNode: number[][] = names.map(() => [])
     this.timeline.events.forEach(({ node, before, after }, eventIndex) => {
-      eventIndexes[node]?.push(eventIndex)
+      eventIndexesByNode[node]?.push(eventIndex)
       if (after.role === 'leader' && after.term !== null && after !== before)
         this.leaders.set(`${this.runOf(eventIndex)} ${after.term}`, nodeIndexToServerId(node))
     })
-    this.eventIndexes = eventIndexes
+    this.eventIndexesByNode = eventIndexesByNode
     this.eventCountByLine = new Int32Array((events.at(-1)?.line ?? 0) + 1)
     this.timeline.events.forEach(({ line }, eventIndex) => {
       this.eventCountByLine[line] = eventIndex + 1
     })
-    this.highestCommitTransitions = this.listHighestCommitTransitions()
+    this.highestCommitEvents = this.listHighestCommitEvents()
     this.statusChanges = this.listStatusChanges()
   }
 
@@ -80,11 +79,10 @@ export class TraceReplay {
     return vote === null || vote === NO_VOTE ? null : nodeIndexToServerId(vote)
   }
 
-  /** Returns the leader of the term that a transition's server is in, or `null` if the trace shows none. */
+  /** Returns the leader of the term that an event's server is in, or `null` if the trace shows none. */
   leaderAt(eventIndex: number): ServerId | null {
-    return (
-      this.leaders.get(`${this.runOf(eventIndex)} ${this.timeline.events[eventIndex]?.after.term}`) ?? null
-    )
+    const term = this.timeline.events[eventIndex]?.after.term
+    return this.leaders.get(`${this.runOf(eventIndex)} ${term}`) ?? null
   }
 
   /** Returns the voters in a state's configuration, or all servers of the run if the trace does not name them. */
@@ -96,11 +94,12 @@ export class TraceReplay {
     return nodes?.map(nodeIndexToServerId) ?? []
   }
 
+  /** Returns the index, in `recording.runs`, of the run to which an event belongs. */
   private runOf(eventIndex: number): number {
     return Math.max(0, countLeadingMatches(this.timeline.starts, (start) => start <= eventIndex) - 1)
   }
 
-  /** Returns the first transition of the run to which the given one belongs. */
+  /** Returns the index of the first event of the run to which the given event belongs. */
   runStartOf(eventIndex: number): number {
     return this.timeline.starts[this.runOf(eventIndex)] ?? 0
   }
@@ -109,12 +108,12 @@ export class TraceReplay {
     return Math.round(this.timeline.times[eventIndex] ?? 0) as Micros
   }
 
-  /** Returns the number of transitions up to and including the event on `line`, or 0 if the line has no event. */
+  /** Returns the number of events up to and including the one on `line`, or 0 if the line has no event. */
   transitionsThroughLine(line: number): number {
     return this.eventCountByLine[line] ?? 0
   }
 
-  /** Returns the number of transitions at or before time `at` (µs). */
+  /** Returns the number of events at or before time `at` (µs). */
   transitionsBy(at: number): number {
     return countLeadingMatches(this.timeline.times, (time) => Math.round(time) <= at)
   }
@@ -128,16 +127,17 @@ export class TraceReplay {
 
   /** Returns a server's state after `eventCount` events. It is unknown until the server's first line in the run. */
   serverAt(node: number, eventCount: number): { readonly state: TraceServerState; readonly isUp: boolean } {
-    const eventIndexes = this.eventIndexes[node] ?? []
-    const last =
-      eventIndexes[countLeadingMatches(eventIndexes, (eventIndex) => eventIndex < eventCount) - 1] ?? NO_EVENT
-    const event = last < this.runStartOf(eventCount - 1) ? undefined : this.timeline.events[last]
+    const eventIndexes = this.eventIndexesByNode[node] ?? []
+    const serverEventCount = countLeadingMatches(eventIndexes, (eventIndex) => eventIndex < eventCount)
+    const lastEventIndex = eventIndexes[serverEventCount - 1] ?? NO_EVENT
+    const isInCurrentRun = lastEventIndex >= this.runStartOf(eventCount - 1)
+    const event = isInCurrentRun ? this.timeline.events[lastEventIndex] : undefined
     return { state: event?.after ?? UNKNOWN_SERVER_STATE, isUp: event?.kind !== 'crash' }
   }
 
-  /** Returns the server's last transition before `before`, in the same run, that `matches`, or `NO_EVENT` (-1). */
+  /** Returns the index of the server's last matching event before event `before` in the same run, or `NO_EVENT`. */
   findLastEventIndex(node: number, before: number, matches: (event: TraceEvent) => boolean): number {
-    const eventIndexes = this.eventIndexes[node] ?? []
+    const eventIndexes = this.eventIndexesByNode[node] ?? []
     const runStart = this.runStartOf(before)
     for (let i = countLeadingMatches(eventIndexes, (eventIndex) => eventIndex < before) - 1; i >= 0; i--) {
       const eventIndex = eventIndexes[i] as number
@@ -163,15 +163,15 @@ export class TraceReplay {
   }
 
   /**
-   * Returns the servers whose votes a leader had when the given transition elected it, including itself. Returns an
+   * Returns the servers whose votes a leader had when the given event elected it, including itself. Returns an
    * empty list if the trace does not show a majority.
    */
   votersOf(eventIndex: number): readonly ServerId[] {
     const { events } = this.timeline
     const { node, after } = events[eventIndex] as TraceEvent
     const voters = new Set([node])
-    const eventIndexes = this.eventIndexes[node] ?? []
-    // Go back through the leader's transitions in this term.
+    const eventIndexes = this.eventIndexesByNode[node] ?? []
+    // Go back through the leader's events in this term.
     for (let i = countLeadingMatches(eventIndexes, (index) => index <= eventIndex) - 1; i >= 0; i--) {
       const earlier = eventIndexes[i] as number
       const { message, peer, after: earlierState, kind } = events[earlier] as TraceEvent
@@ -192,10 +192,10 @@ export class TraceReplay {
 
   /** Returns the server state with the highest commitIndex so far in the current run, after `eventCount` events. */
   findHighestCommit(eventCount: number): TraceServerState | undefined {
-    return this.timeline.events[this.highestCommitTransitions[eventCount - 1] ?? NO_EVENT]?.after
+    return this.timeline.events[this.highestCommitEvents[eventCount - 1] ?? NO_EVENT]?.after
   }
 
-  private listHighestCommitTransitions(): Int32Array {
+  private listHighestCommitEvents(): Int32Array {
     const { events } = this.timeline
     let highest = 0
     return Int32Array.from(events, ({ after }, eventIndex) => {
@@ -212,8 +212,8 @@ export class TraceReplay {
       statusChanges.push(change)
       latest[change.server] = change
     }
-    // Each run begins with all servers as followers in term 0. That status is drawn as a plain lane, so it also serves
-    // for a server whose state is not known yet.
+    // Each run begins with all servers as followers in term 0. The page draws that status without any highlight, so it
+    // also suits a server whose state is not known yet.
     const reset = (event: number) => {
       for (const server of this.ids)
         record({ event, at: this.timeOf(event), server, role: 'follower', term: 0, state: 'up' })

@@ -1,23 +1,20 @@
 // Lays out the events of a trace on the single time axis that playback needs. The servers' clocks may disagree or be
 // missing, and a file may hold several runs, each the life of one cluster, which are played one after another.
-//
-// A transition is one line of the trace, with the server's state before and after. Here it is identified by its index
-// in `TraceTimeline.events`.
 
 import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
 import { NO_SENDER, pairSendsWithReceives, type SendReceivePairing } from '../order/message-pairing.ts'
 
-/** A trace's events in chronological order on one clock. */
+/** A trace's events in chronological order on one clock. An event is identified by its index in `events`. */
 export interface TraceTimeline {
   readonly events: readonly TraceEvent[]
-  /** Each transition's time in microseconds from the start, nondecreasing. */
+  /** Each event's time in microseconds from the start, nondecreasing. */
   readonly times: readonly number[]
-  /** For each transition, the one that sent its message, or `NO_SENDER`. */
+  /** For each event, the event that sent its message, or `NO_SENDER`. */
   readonly senders: Int32Array
-  /** The first transition of each run in the file. */
+  /** The first event of each run in the file. */
   readonly starts: readonly number[]
-  /** Whether the trace has timestamps. Without them, transitions are spaced 1 ms apart. */
+  /** Whether the trace has real timestamps. Without them, events are spaced 1 ms apart. */
   readonly hasClock: boolean
 }
 
@@ -25,7 +22,7 @@ export interface TraceTimeline {
 const RUN_GAP_MICROS = 200_000
 /** Timestamps that advance by fewer µs per event than this are treated as sequence numbers. */
 const MIN_MICROS_PER_EVENT = 10
-/** The time between transitions in a trace without timestamps. */
+/** The time between events in a trace without timestamps. */
 const EVENT_SPACING_MICROS = 1000
 
 /** Sorts trace events chronologically, corrects clock skew, and places consecutive runs on one time axis. */
@@ -34,26 +31,27 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
   const times: number[] = []
   const senders = new Int32Array(runs.reduce((sum, run) => sum + run.events.length, 0))
   const starts: number[] = []
-  let end = 0
+  let endMicros = 0
   for (const { events: run } of runs) {
     const first = events.length
     starts.push(first)
     const pairs = pairSendsWithReceives(run)
     const order = computeCausalOrder(run, pairs)
-    // `order` and `pairs` refer to events by their index in the run's file order. This maps those to transitions.
-    const eventIndexes = new Int32Array(run.length)
+    // `order` and `pairs` refer to events by their index in the run's file order, not by their index in the timeline.
+    const timelineIndexes = new Int32Array(run.length)
     order.forEach((fileIndex, i) => {
-      eventIndexes[fileIndex] = first + i
+      timelineIndexes[fileIndex] = first + i
       events.push(run[fileIndex] as TraceEvent)
     })
     const nearest = nearestSenders(pairs)
     order.forEach((fileIndex, i) => {
       const sender = nearest[fileIndex] as number
-      senders[first + i] = sender === NO_SENDER ? NO_SENDER : (eventIndexes[sender] as number)
+      senders[first + i] = sender === NO_SENDER ? NO_SENDER : (timelineIndexes[sender] as number)
     })
-    end = assignTimes(events, senders, times, first, first === 0 ? 0 : end + RUN_GAP_MICROS)
+    const beginMicros = first === 0 ? 0 : endMicros + RUN_GAP_MICROS
+    endMicros = assignTimes(events, senders, times, first, beginMicros)
   }
-  const hasClock = end >= MIN_MICROS_PER_EVENT * events.length
+  const hasClock = endMicros >= MIN_MICROS_PER_EVENT * events.length
   return {
     events,
     times: hasClock ? times : times.map((_, eventIndex) => eventIndex * EVENT_SPACING_MICROS),
@@ -82,7 +80,7 @@ function nearestSenders({ senders, equals, isInOrder }: SendReceivePairing): Int
 }
 
 /**
- * Fills in the times of the run that begins with transition `first` at time `beginMicros`, and returns its end time. A
+ * Fills in the times of the run that begins with event `first` at time `beginMicros`, and returns its end time. A
  * server's clock is shifted forward whenever it would receive a message before it was sent.
  */
 function assignTimes(

@@ -1,7 +1,7 @@
 // Writes the "Not checked" section of a trace's report. The checker skips a rule wherever the trace lacks evidence that
 // the rule needs, such as the servers' logs or a message's term. For each kind of missing evidence, this section lists
-// the skipped rules and says how to supply it: by logging more, or with a mapping, which explains the program's own
-// names.
+// the skipped rules and says how to supply the evidence: by logging more, or with a mapping, which tells the checker
+// what the program's own names mean.
 
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -77,7 +77,8 @@ function describeStatus(
       isLasting ? '' : t('The trace ends too soon to tell whether it would have recovered.'),
     )
     const { sentence: observation, hint = '' } = STALL_TEXT[symptom]
-    // A stall that the test may have caused on purpose gets no warning, so its hint goes here. A warning has its own.
+    // The report's warning about a stall normally carries the hint. There is no warning if the test may have caused the
+    // stall on purpose, so the hint goes here instead.
     const onset = joinSentences(observation, describeWait(wait.micros), mayBeIntended ? hint : '')
     return { status: 'stalled', sentence, since: [{ line: since.event.line, sentence: onset }] }
   }

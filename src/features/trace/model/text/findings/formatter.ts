@@ -1,6 +1,6 @@
-// What the texts of the trace checker's findings, its reports of a violated rule, have in common. The checker numbers
-// entries and terms from 1, as the paper does. The texts convert them back, so that the author of a program that counts
-// from 0 reads the same numbers in the report as in the trace.
+// The formatter and the types for the texts that explain a violated rule in the trace checker's report. The checker
+// numbers entries and terms from 1, as the paper does. The formatter converts them back, so that the author of a
+// program that counts from 0 reads the same numbers in the report as in the trace.
 
 import { formatList } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'

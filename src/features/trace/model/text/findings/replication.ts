@@ -174,7 +174,8 @@ export const REPLICATION_FINDINGS = {
     name: t('snapshots cover committed entries'),
     field: 'snap',
     hint: t('Check where lastIncludedIndex and lastIncludedTerm are set, and which entries stay in the log.'),
-    // `other` is what contradicts the snapshot: the entry's real term or, in the last case, the server's commitIndex.
+    // `other` is the value that contradicts the snapshot. It is the server's commitIndex if the snapshot covers
+    // uncommitted entries, and otherwise the term that the entry at `index` has in the log or the leader's request.
     describe: (server, { fault, index, term, other }, format) => {
       const values = { server, index: format.index(index), term: format.term(term) }
       if (fault === 'wrongTerm')
@@ -236,8 +237,9 @@ export const REPLICATION_FINDINGS = {
   RequestMatchesLeader: {
     name: t('requests match the leader’s state'),
     hint: t('Build the whole request under the lock, after checking that the server is still the leader.'),
-    // For a wrong entry, `value` is its term in the request, and `own` its term in the leader's log, which is negative
-    // if the log has no such entry. For a wrong leaderCommit, `index` is that, and `own` the leader's commitIndex.
+    // If an entry is wrong, `value` is its term in the request, and `own` is its term in the leader's log, or negative
+    // if the log has no such entry. If leaderCommit is wrong, `index` is leaderCommit, and `own` is the highest
+    // commitIndex that the leader can have had.
     describe: (server, { fault, peer, index, value, own }, format) => {
       const follower = format.server(peer)
       return fault === 'entry'
