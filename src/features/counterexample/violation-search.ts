@@ -238,7 +238,7 @@ class SearchCoordinator {
     const best = this.findEarliestCandidate()
     if (best === undefined) {
       if (this.activeWorkers.size > 0) return
-      // A worker searches until there is a counterexample, so only failures can have left none.
+      // Workers keep searching until one finds a counterexample. If all have stopped without one, they have failed.
       stopCoordinator(this.run)
       return this.store.setState({ kind: 'failed' })
     }

@@ -2,7 +2,7 @@
 // quotes the lines at the playhead, explains what the checker found there, and ends with the result for the whole
 // trace.
 //
-// A *finding* is a problem, which violates a safety rule, or a less serious warning. A playback position is an
+// A *finding* is either a problem (a safety rule is violated) or a less serious warning. A playback position is an
 // `eventCount`: the number of trace events played so far.
 
 import { useEffect, useState } from 'react'
@@ -91,8 +91,8 @@ export function TracePanel() {
 }
 
 /**
- * Returns the problem to explain: the one at the playhead or else, while the playhead is before it, the one that was
- * there last. Its explanation thus stays visible while the user steps back through its causes.
+ * Returns the problem to explain, which is normally the one at the playhead. If the user moves back from a problem,
+ * that problem is still returned, so that its explanation stays visible while the user steps through its causes.
  */
 function useExplainedProblem(
   currentProblem: SeekableTraceProblem | null,

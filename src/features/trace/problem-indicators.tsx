@@ -1,7 +1,6 @@
-// Points out the checker's findings during the playback of a *trace*, the event log of the user's own Raft
-// implementation: in the caption bar, in a status chip, and on the timeline. A *finding* is a problem, which violates a
-// safety rule, or a less serious warning. A playback position is an `eventCount`: the number of trace events played so
-// far.
+// The caption bar, status chip and timeline markers that point out the checker's findings during the playback of a
+// *trace*, the event log of the user's own Raft implementation. A *finding* is either a problem (a safety rule is
+// violated) or a less serious warning. Its `eventCount` is its playback position: the number of events played.
 
 import { Check, CircleHelp, TriangleAlert, X } from 'lucide-react'
 import { useRef } from 'react'
@@ -74,6 +73,7 @@ function NextFindingButton() {
   )
 }
 
+/** Labels of the button that opens the result of a trace without findings, unless parts of it were not checked. */
 const RESULT_LABELS: { readonly [Outcome in ReturnType<typeof getTraceOutcome>]?: string } = {
   clean: t('No problems found'),
   stalled: t('See how the run ended'),

@@ -168,7 +168,10 @@ function getAskedQuestion({ original }: RunComparison): WhatIfQuestion | null {
   return question?.kind === 'what if' && activeComparison()?.title === question.text ? question : null
 }
 
-/** Heads a presented comparison like a slide: with the question and, once both runs have played, the explanation. */
+/**
+ * The slide heading of a presented comparison. It shows the question's `text` while the runs play, and its `reply`,
+ * which explains the result, once they have reached the time `until`.
+ */
 function QuestionHeading({ question: { text, reply, until } }: { question: WhatIfQuestion }) {
   const hasPlayed = useRunState(({ frame }) => (frame?.time ?? 0) >= until)
   const [title, body] = hasPlayed && reply !== '' ? splitOffTitle(reply) : [text, '']

@@ -20,7 +20,7 @@ export class CounterexampleSearcher {
   private readonly clock: () => number
   private task: Task | null = null
   private job: SearchJob | null = null
-  /** Exclusive upper bound on the scenario indexes to search. There is none until another worker finds a failure. */
+  /** Exclusive upper bound on the scenario indexes to search. It is set when another worker finds a counterexample. */
   private endIndex = Number.POSITIVE_INFINITY
   /** The shrinking in progress, or `null` if there is none. */
   private shrinking: ShrinkAttempts | null = null

@@ -10,16 +10,15 @@ const searcher = new CounterexampleSearcher((report: ViolationSearchWorkerMessag
 
 // Posting a message to this channel schedules the next slice. Unlike `setTimeout`, that has no minimum delay.
 const scheduler = new MessageChannel()
-/** Whether a slice is already scheduled. */
-let isWorking = false
+let isSliceScheduled = false
 scheduler.port1.onmessage = () => {
-  isWorking = searcher.runSlice()
-  if (isWorking) scheduler.port2.postMessage(null)
+  isSliceScheduled = searcher.runSlice()
+  if (isSliceScheduled) scheduler.port2.postMessage(null)
 }
 
 self.onmessage = ({ data }: MessageEvent<ViolationSearchRequest>) => {
   searcher.handleRequest(data)
-  if (isWorking) return
-  isWorking = true
+  if (isSliceScheduled) return
+  isSliceScheduled = true
   scheduler.port2.postMessage(null)
 }

@@ -28,7 +28,7 @@ interface Member {
   readonly source: string
 }
 
-/** The fields that hold a server's state, in display order. Like all names here, they are normalized. */
+/** The fields that hold a server's state, in display order. Names here are as `normalizeName` returns them. */
 const STATE_NAMES = ['role', 'term', 'vote', 'commit', 'log', 'logfrom', 'snap', 'members']
 /** The fields that the title and the Message and Reply groups already show. */
 const TITLE_AND_MESSAGE_NAMES = ['node', 'event', 'peer', 'type', 'msg', 'reply']

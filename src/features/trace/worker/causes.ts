@@ -1,8 +1,8 @@
 // Explains how something came about in a *trace*, the event log of the user's own Raft implementation. A trace does not
 // record causes, so they are inferred: a receipt is caused by its send, and a send by what the sender did before.
 //
-// A *transition* is one line of the trace, with the server's state before and after. The functions here identify a
-// transition, or its event, by its index in playback order.
+// Each event is one line of the trace, with its server's state `before` and `after`. An `eventIndex` is its place in
+// playback order.
 
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
 import type { TraceEvent } from '../model/events/event.ts'
@@ -12,18 +12,19 @@ import type { TraceReplay } from '../model/replay/replay.ts'
 
 /** How many of the latest crashes an explanation includes. */
 const MAX_CRASHES = 6
-/** The index that stands for no transition, here and in the results of `TraceReplay`. */
+/** The index that stands for no event, here and in the results of `TraceReplay`. */
 const NOT_FOUND = -1
 
 /**
- * Returns the events that led to a trace event, oldest first: its chain of causes, the chain behind its server's last
- * change of log or vote, and recent crashes. The event and that change are marked as milestones.
+ * Returns the events that explain a violation at a trace event, oldest first: the event's chain of causes, the chain
+ * behind its server's last change of log or vote, and recent crashes. The event and that change are *milestones*,
+ * which the explanation must show even if nothing notable happened in them.
  */
-export function findTraceEventCauses(replay: TraceReplay, event: number): CausalEvent[] {
-  const milestones = [event, lastChangeBefore(replay, event)]
+export function findTraceEventCauses(replay: TraceReplay, violationIndex: number): CausalEvent[] {
+  const milestones = [violationIndex, findLastLogOrVoteChange(replay, violationIndex)]
   const eventIndexes = new Set([
     ...milestones.flatMap((milestone) => chainTo(replay, milestone)),
-    ...recentCrashes(replay, event),
+    ...listRecentCrashes(replay, violationIndex),
   ])
   return [...eventIndexes]
     .sort((a, b) => a - b)
@@ -34,12 +35,12 @@ export function findTraceEventCauses(replay: TraceReplay, event: number): Causal
 }
 
 /** Returns a trace event and its chain of causes, newest first. */
-export const findTraceCausalChain = (replay: TraceReplay, event: number): CausalEvent[] =>
-  chainTo(replay, event).map((eventIndex) => toCausalEvent(replay, eventIndex))
+export const findTraceCausalChain = (replay: TraceReplay, eventIndex: number): CausalEvent[] =>
+  chainTo(replay, eventIndex).map((index) => toCausalEvent(replay, index))
 
 function toCausalEvent(replay: TraceReplay, eventIndex: number): CausalEvent {
   const at = replay.timeOf(eventIndex)
-  // Several transitions can share a time. `skip` is this one's place among them, counted from 1.
+  // Several events can share a time. `skip` is this one's place among them, counted from 1.
   const countBeforeThatTime = replay.transitionsBy(at - 1)
   const skip = eventIndex + 1 - countBeforeThatTime
   return {
@@ -51,19 +52,18 @@ function toCausalEvent(replay: TraceReplay, eventIndex: number): CausalEvent {
   }
 }
 
-/** Returns `event` followed by its transitive causes, newest first. */
-function chainTo(replay: TraceReplay, event: number): number[] {
+/** Returns an event, its cause, the cause of that, and so on. The chain of `NOT_FOUND` is empty. */
+function chainTo(replay: TraceReplay, eventIndex: number): number[] {
   const chain: number[] = []
-  for (
-    let eventIndex = event;
-    eventIndex !== NOT_FOUND && !chain.includes(eventIndex);
-    eventIndex = causeOf(replay, eventIndex)
-  )
-    chain.push(eventIndex)
+  let current = eventIndex
+  while (current !== NOT_FOUND && !chain.includes(current)) {
+    chain.push(current)
+    current = causeOf(replay, current)
+  }
   return chain
 }
 
-/** Returns the transition that directly caused the given one, or `NOT_FOUND`. */
+/** Returns the event that directly caused the given one, or `NOT_FOUND`. */
 function causeOf(replay: TraceReplay, eventIndex: number): number {
   const { events, senders } = replay.timeline
   const { kind, message, node, peer, after } = events[eventIndex] as TraceEvent
@@ -87,20 +87,20 @@ function causeOf(replay: TraceReplay, eventIndex: number): number {
   )
 }
 
-/** Returns the same server's last transition before `event` that changed its log or cast a vote, or `NOT_FOUND`. */
-function lastChangeBefore(replay: TraceReplay, event: number): number {
-  const { node } = replay.timeline.events[event] as TraceEvent
-  return replay.findLastEventIndex(node, event, ({ before, after }) => {
+/** Returns the same server's last earlier event that changed its log or cast a vote, or `NOT_FOUND`. */
+function findLastLogOrVoteChange(replay: TraceReplay, eventIndex: number): number {
+  const { node } = replay.timeline.events[eventIndex] as TraceEvent
+  return replay.findLastEventIndex(node, eventIndex, ({ before, after }) => {
     const hasVoted = replay.votedFor(after) !== null && after.vote !== before.vote
     return before.log !== after.log || hasVoted
   })
 }
 
-/** Returns the last few crashes before `event`, ignoring any earlier runs of the cluster in the same trace. */
-function recentCrashes(replay: TraceReplay, event: number): number[] {
-  const start = replay.runStartOf(event)
+/** Returns the last few crashes before an event, ignoring any earlier runs of the cluster in the same trace. */
+function listRecentCrashes(replay: TraceReplay, eventIndex: number): number[] {
+  const runStart = replay.runStartOf(eventIndex)
   const crashes = replay.statusChanges.filter(
-    ({ event: eventIndex, state }) => eventIndex >= start && eventIndex < event && state === 'down',
+    ({ event, state }) => event >= runStart && event < eventIndex && state === 'down',
   )
   return crashes.slice(-MAX_CRASHES).map((crash) => crash.event)
 }

@@ -1,5 +1,5 @@
 // The messages between the "Check your Raft" page and its worker, which parses and checks a *trace*: the event log of
-// the user's own Raft implementation. Line numbers start at 1, and run on from one file of a trace to the next.
+// the user's own Raft implementation. Line numbers start at 1, and continue from one file of a trace to the next.
 
 import type { Numbering } from '#core/base/display-format.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'

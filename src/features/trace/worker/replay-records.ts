@@ -2,9 +2,9 @@
 // the *records* for the timeline (messages, and *facts* that say what happened in an event), and the messages in
 // flight.
 //
-// A *transition* is one line of the trace, with the server's state before and after, and is identified by its index in
-// playback order. A `ReplayMessage` names the transitions that `sent` it, at which it `arrived`, and `after` which it
-// is in flight. A message's *serial* is its index in send order.
+// Each event is one line of the trace, and is identified by its index in playback order. A playback position is an
+// `eventCount`, the number of events played. A `ReplayMessage` names three events: the one that `sent` it, the one at
+// which it `arrived`, and the one `after` which it is in flight. A message's *serial* is its index in send order.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -22,7 +22,7 @@ import type { RunRecordsSource } from '#engine/worker/record-sync.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'
 import { toPeerMessage } from '../model/replay/peer-message.ts'
 import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'
-import type { ReplayMessage } from '../model/replay/replay-messages.ts'
+import { NOT_LOGGED, type ReplayMessage } from '../model/replay/replay-messages.ts'
 
 /** How many trace events before the playback position to build records for. */
 const EVENTS_BEFORE = 3000
@@ -42,17 +42,17 @@ const EVENTS_PER_DEADLINE_CHECK = 50
 export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   /** The messages whose outcome changed after they were recorded. It stays empty, since a trace never changes. */
   readonly changed = new Set<number>()
-  /** The index of the next transition to record. */
+  /** The index of the next event to record. */
   end: number
   private readonly replay: TraceReplay
   /** The serial number of the next message to record. */
   private nextSerial: number
 
-  /** Creates a cache that begins a little before `position`, a number of trace events. `fillAround` fills it. */
-  constructor(replay: TraceReplay, position: number) {
+  /** Creates a cache that begins `EVENTS_BEFORE` events before `eventCount`. `fillAround` fills it. */
+  constructor(replay: TraceReplay, eventCount: number) {
     super()
     this.replay = replay
-    this.end = Math.max(0, position - EVENTS_BEFORE)
+    this.end = Math.max(0, eventCount - EVENTS_BEFORE)
     this.completeFromEvent = this.end
     this.statusChanges.push(...replay.statusChanges)
     this.nextSerial = countLeadingMatches(replay.messages, ({ after }) => after < this.end)
@@ -61,23 +61,20 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
       if ((replay.messages[i]?.arrived ?? 0) >= this.end) this.writeMessage(i)
   }
 
-  /** Whether these records cover `position` (an event count) or can be extended to cover it. */
-  isNear(position: number): boolean {
-    const isWithinReach = position <= this.end + EVENTS_AFTER
+  /** Whether these records cover `eventCount` or can be extended to cover it. */
+  isNear(eventCount: number): boolean {
+    const isWithinReach = eventCount <= this.end + EVENTS_AFTER
     const hasEnoughHistory =
-      this.completeFromEvent === 0 || position >= this.completeFromEvent + MIN_EVENTS_BEFORE
+      this.completeFromEvent === 0 || eventCount >= this.completeFromEvent + MIN_EVENTS_BEFORE
     return isWithinReach && hasEnoughHistory
   }
 
-  /**
-   * Fills the cache until it reaches past `position`, which is a number of trace events. Returns false if the
-   * deadline passes first.
-   */
-  fillAround(position: number, isPastDeadline: () => boolean): boolean {
+  /** Fills the cache until it reaches well past `eventCount`. Returns false if the deadline passes first. */
+  fillAround(eventCount: number, isPastDeadline: () => boolean): boolean {
     const { replay } = this
-    const requiredEnd = Math.min(replay.length, position + MIN_EVENTS_AFTER)
+    const requiredEnd = Math.min(replay.length, eventCount + MIN_EVENTS_AFTER)
     if (this.end >= requiredEnd) return true
-    const refilledEnd = Math.min(replay.length, position + EVENTS_AFTER)
+    const refilledEnd = Math.min(replay.length, eventCount + EVENTS_AFTER)
     while (this.end < refilledEnd) {
       if (this.end % EVENTS_PER_DEADLINE_CHECK === 0 && isPastDeadline()) return false
       this.writeEvent(this.end)
@@ -87,7 +84,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
     return true
   }
 
-  /** Records a transition's facts, except the least important ones, and the messages that it puts in flight. */
+  /** Records an event's facts, except the least important ones, and the messages that it puts in flight. */
   private writeEvent(eventIndex: number): void {
     for (const fact of deriveReplayFacts(this.replay, eventIndex))
       if (factImportance(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, eventIndex, fact))
@@ -118,7 +115,7 @@ const BLOCK_SIZE = 64
 /** Looks up which messages of a replayed trace are in flight at a given position. */
 export class InFlightMessageIndex {
   private readonly replay: TraceReplay
-  /** The time (µs) at which each block of messages has left the network. Lookups skip blocks that have ended. */
+  /** For each block, the time (µs) at which the last of its messages leaves the network. */
   private readonly blockEndTimes: number[] = []
   /** The messages that the last lookup returned, so that the next one can reuse the same objects. */
   private cache = new Map<number, InFlightMessage>()
@@ -160,9 +157,9 @@ export class InFlightMessageIndex {
   }
 }
 
-// A `ReplayMessage` has -1 for a transition that the trace does not contain. The time of that end is an estimate.
-const isSendingLogged = ({ sent }: ReplayMessage): boolean => sent >= 0
-const isArrivalLogged = ({ arrived }: ReplayMessage): boolean => arrived >= 0
+// A trace may log only the sending or only the arrival of a message. The time of the other is then an estimate.
+const isSendingLogged = ({ sent }: ReplayMessage): boolean => sent !== NOT_LOGGED
+const isArrivalLogged = ({ arrived }: ReplayMessage): boolean => arrived !== NOT_LOGGED
 
 /** A message leaves the network with the event that receives it or, if none does, at its estimated time. */
 const hasLeftNetwork = (message: ReplayMessage, eventCount: number, time: number): boolean =>
@@ -197,7 +194,8 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
     seq: serial,
     copies: 0,
     legAt: Math.round(sentAt) as Micros,
-    // A message whose sending was not logged appears halfway along its path.
+    // The animation starts at time `legAt`, from the point `legFrom` of the path. A message whose sending was not
+    // logged starts halfway.
     legFrom: isSendingLogged(traced) ? 0 : MESSAGE_PROGRESS_AT_ARRIVAL / 2,
     // A message that never arrives vanishes halfway, so it moves as if its flight took twice as long.
     arrivesAt: Math.round(isLost ? 2 * endsAt - sentAt : endsAt) as Micros,

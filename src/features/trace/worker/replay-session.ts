@@ -1,9 +1,9 @@
 // Plays back a *trace*, the event log of the user's own Raft implementation, through the same requests that the page
 // sends to a simulation. The main one asks for a *frame*: the state of the cluster at one playback position.
 //
-// A *transition* is one line of the trace, with the server's state before and after, and is identified by its index in
-// playback order. A position is an `eventCount`, the number of transitions played, so the latest is `eventCount - 1`.
-// A `node` is a server's index, counted from 0. *Facts* are structured notes of what happened in a transition.
+// Each event is one line of the trace, with its server's state `before` and `after`. `eventCount` is the number of
+// events played, so the latest has the index `eventCount - 1`. A `node` is a server's index, counted from 0. *Facts*
+// are structured notes of what happened in an event.
 
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import {
@@ -82,7 +82,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     }
   }
 
-  /** Returns the playback position just after a line's transition, and the server that wrote the line. */
+  /** Returns the playback position just after a line's event, and the server that wrote the line. */
   positionOf(line: number): TraceLinePosition {
     const eventCount = this.replay.transitionsThroughLine(line)
     const server = nodeIndexToServerId(this.replay.timeline.events[eventCount - 1]?.node ?? 0)
@@ -95,7 +95,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     return { links: find(this.replay, event) }
   }
 
-  /** Returns the lines of the file around the latest transition played, or around the first if none has been. */
+  /** Returns the lines of the file around the latest event played, or around the first if none has been. */
   async lines({ eventCount }: WorkerRequestParams['lines']): Promise<WorkerResponseMap['lines']> {
     const { replay } = this
     const { line } = replay.timeline.events[Math.max(0, eventCount - 1)] ?? { line: 1 }
@@ -113,7 +113,7 @@ export class TraceReplaySession implements TraceWorkerApi {
   /** Returns the frame at a position. What a trace does not record, such as cut links and clients, is left empty. */
   frame({ position, window, lastDelta }: WorkerRequestParams['frame']): Frame {
     const { replay } = this
-    const eventCount = this.transitionsAt(position)
+    const eventCount = this.eventCountAt(position)
     const traceEndsAt = replay.timeOf(replay.length - 1)
     const lastEventAt = eventCount === 0 ? ZERO : replay.timeOf(eventCount - 1)
     const nextEventAt = eventCount < replay.length ? replay.timeOf(eventCount) : Number.POSITIVE_INFINITY
@@ -128,7 +128,9 @@ export class TraceReplaySession implements TraceWorkerApi {
       eventCount,
       time,
       reached: true,
+      // The frame stays valid until the next event, or until a message appears or vanishes without one.
       until: Math.min(nextEventAt, Math.ceil(flightsChangeAt)) as Micros,
+      // How many of the events played have the same time as the latest.
       eventCountNow: eventCount === 0 ? 0 : eventCount - replay.transitionsBy(lastEventAt - 1),
       committed: replay.committedBy(eventCount),
       at: lastEventAt,
@@ -165,13 +167,13 @@ export class TraceReplaySession implements TraceWorkerApi {
     return { ...batch, knownTo: traceEndsAt, unfinished: !isFilled || batch.upTo < this.records.end }
   }
 
-  /** Returns the number of transitions that have been played at a position. */
-  private transitionsAt(position: RunPosition): number {
+  /** Returns the number of events that have been played at a position. */
+  private eventCountAt(position: RunPosition): number {
     const { replay } = this
     if (position.kind === 'events') return Math.max(0, Math.min(replay.length, position.eventCount))
     const { at, eventCountAtTime } = position
     if (eventCountAtTime === undefined) return replay.transitionsBy(at)
-    // Count all transitions before that time, and at most `eventCountAtTime` of those at exactly that time.
+    // Count all events before that time, and at most `eventCountAtTime` of those at exactly that time.
     return Math.min(replay.transitionsBy(at), replay.transitionsBy(at - 1) + eventCountAtTime)
   }
 
@@ -179,14 +181,14 @@ export class TraceReplaySession implements TraceWorkerApi {
   find({ what, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {
     const { replay } = this
     const searchedTo = replay.timeOf(replay.length - 1)
-    // Going backward, skip the transition at `from - 1`, which would lead to the current position again.
+    // Going backward, skip the event at `from - 1`, which would lead to the current position again.
     const start = direction === 1 ? from : from - 2
     for (let eventIndex = start; eventIndex >= 0 && eventIndex < replay.length; eventIndex += direction)
       if (this.isLandmark(what, eventIndex)) return { eventCount: eventIndex + 1, searchedTo }
     return { eventCount: null, searchedTo }
   }
 
-  /** Whether a transition is of the kind to jump to. `act` stands for an outside action on the cluster. */
+  /** Whether an event is of the kind to jump to. `act` stands for an outside action on the cluster. */
   private isLandmark(what: WorkerRequestParams['find']['what'], eventIndex: number): boolean {
     const facts = deriveReplayFacts(this.replay, eventIndex)
     switch (what) {
@@ -204,7 +206,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     }
   }
 
-  /** Finds the transition that put the entry at `index` into a server's log: the last one that changed its term. */
+  /** Finds the event that put an entry into a server's log: the last one that changed the term stored at `index`. */
   origin({ eventCount, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
     const node = server - 1
     const entryTermIn = ({ log }: TraceServerState) =>
@@ -242,7 +244,7 @@ function firstVisibleIndex(replay: TraceReplay, eventCount: number, { first, col
   return logIndex(Math.max(1, lastVisibleIndex - columns + 1))
 }
 
-/** Returns the latest of `eventCount` transitions with its facts, or `null` if there is none or it has no facts. */
+/** Returns the latest of `eventCount` events with its facts, or `null` if there is none or it has no facts. */
 function describeLastEvent(replay: TraceReplay, eventCount: number): Frame['lastEvent'] {
   if (eventCount === 0) return null
   const event = eventCount - 1
@@ -251,7 +253,7 @@ function describeLastEvent(replay: TraceReplay, eventCount: number): Frame['last
   return { event, at: replay.timeOf(event), cause: replay.timeline.senders[event] ?? NO_EVENT, facts }
 }
 
-/** Lists the variables that a transition changed. A value that was or is unknown does not count as changed. */
+/** Lists the variables that an event changed. A value that was or is unknown does not count as changed. */
 function listRecordedChanges(replay: TraceReplay, eventIndex: number): VariableChange[] {
   const event = replay.timeline.events[eventIndex]
   if (event === undefined) return []

@@ -1,6 +1,6 @@
 // The trace worker's handling of a *trace*, the event log of the user's own Raft implementation: parsing its files,
 // checking it, and preparing the result for the page. It also keeps the text of the lines, so that the page can quote
-// them. Line numbers start at 1, and run on from one file of a trace to the next.
+// them. Line numbers start at 1, and continue from one file of a trace to the next.
 
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'

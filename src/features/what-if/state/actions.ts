@@ -31,18 +31,15 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
   if (frame === null || variantFrame === null) return
   const { name, seed, servers, settings, initial, script } = scenario
   const [firstAddedItem] = findScriptItemsOnlyInFirstRun(scenario, original.state.getState().scenario)
-  // If the variant adds nothing to the script, assume that it differs from the start, as with other settings.
+  // If the variant adds nothing to the script, assume that it differs from the start, such as in a setting.
   const divergesAt = firstAddedItem?.at ?? 0
-  editScenario(
-    original,
-    original.player.currentPosition(frame),
-    variant.player.currentPosition(variantFrame),
-    (draft: Draft<Scenario>) => {
-      Object.assign(draft, { name, seed, servers, settings, initial, script })
-      // Drop the scenario's explanatory steps from there on, since they describe a history that no longer happens.
-      draft.steps = draft.steps.filter(({ at }) => at < divergesAt)
-    },
-  )
+  const positionForUndo = original.player.currentPosition(frame)
+  const positionForRedo = variant.player.currentPosition(variantFrame)
+  editScenario(original, positionForUndo, positionForRedo, (draft: Draft<Scenario>) => {
+    Object.assign(draft, { name, seed, servers, settings, initial, script })
+    // Drop the scenario's explanatory steps from there on, since they describe a history that no longer happens.
+    draft.steps = draft.steps.filter(({ at }) => at < divergesAt)
+  })
   endComparison()
   showToast(t('The “What if” run is now your scenario.'), 'plain', {
     label: t('Undo'),
@@ -63,17 +60,17 @@ export function stepComparedRunsByEvent({ original, variant }: RunComparison, by
   else goToPreviousEvent(original, originalFrame, variantFrame)
 }
 
-/** A frame is a run's displayed state. Its `until` is the time of that run's next event. */
+/** Seeks to the earlier of the runs' next events. A frame is a run's displayed state, valid `until` its next event. */
 function goToNextEvent(original: Run, originalFrame: Frame, variantFrame: Frame): void {
   if (variantFrame.until < originalFrame.until) seekToTime(original, variantFrame.until)
   else stepPlaybackByEvent(original, 1)
 }
 
-/** Takes back the latest event of either run. A frame's `at` is the time of its run's latest event, in µs. */
+/** Seeks to just before the latest event of either run. A frame's `at` is the time (µs) of its latest event. */
 function goToPreviousEvent(original: Run, originalFrame: Frame, variantFrame: Frame): void {
   if (variantFrame.at > originalFrame.at) return seekToTime(original, variantFrame.at - 1)
   // If the original's latest event is the only one at its time, seek to just before that time. Going back to the
-  // original's previous event would also take back all of the variant's events since then.
+  // original's previous event would also skip all of the variant's events since then.
   const isOnlyLatestEvent = originalFrame.at > variantFrame.at && originalFrame.eventCountNow === 1
   if (isOnlyLatestEvent) seekToTime(original, originalFrame.at - 1)
   else stepPlaybackByEvent(original, -1)
@@ -89,12 +86,8 @@ export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, c
   const position =
     seekTarget?.kind === 'time' ? toStoredPosition(seekTarget) : run.player.currentPosition(frame)
   const script = rescheduleScriptItem(scenario.script, item, at)
-  editScenario(
-    run,
-    position,
-    position,
-    (draft) => void Object.assign(draft, { script }),
-    toRunPosition(afterEventsAt(position.at)),
-    coalesce,
-  )
+  const replaceScript = (draft: Draft<Scenario>) => void Object.assign(draft, { script })
+  const positionToShow = toRunPosition(afterEventsAt(position.at))
+  // Both undo and redo return to `position`.
+  editScenario(run, position, position, replaceScript, positionToShow, coalesce)
 }

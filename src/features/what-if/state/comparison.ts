@@ -62,6 +62,7 @@ export function startRunComparison(
     initialView: view,
   }
   if (edits !== null) void variant.open(edits.scenario, edits)
+  // A what-if intervention is inserted into the script. Normally, adding one discards all the later ones.
   variant.keepsLaterInterventions = true
   // Show the original's frame until the variant's worker responds.
   const canReuseFrame = frame !== null && edits === null && original.isCurrentFrame(frame)

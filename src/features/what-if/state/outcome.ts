@@ -23,7 +23,7 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
  * Describes what has happened in two runs since they diverged. Returns a `[headline, detail]` pair for the original,
  * and then one for the variant.
  * @param divergedAt The time of the runs' first difference, or `undefined` if none is known.
- * @param lags Their `delay` is positive if the variant is the later run.
+ * @param lags A lag's `delay` is positive if the variant is the later run.
  */
 export function describeComparisonOutcomes(
   original: Run,
@@ -31,7 +31,7 @@ export function describeComparisonOutcomes(
   divergedAt: Micros | undefined,
   lags: readonly LagBetweenRuns[],
 ) {
-  // Use the frames' time, which may trail the playhead, because their values are the ones described.
+  // The captions describe the displayed frames, which may trail the playhead, so pick the lags by the frames' time.
   const at = Math.max(...[original, variant].map(({ state }) => state.getState().frame?.at ?? 0))
   const variantLags = lags.filter(({ from, to }) => from <= at && at < to)
   const originalLags = variantLags.map((lag) => ({ ...lag, delay: -lag.delay }))
@@ -95,7 +95,8 @@ function differencesBetween(
 ): Pick<ComparedRunOutcome, keyof typeof NO_DIFFERENCES> {
   const { servers } = frame
   const lagIn = (metric: RunComparisonMetric) => lags.find((lag) => lag.measure === metric)
-  // One element for each server that leads differently in the two runs: the lag that explains it, or `undefined`.
+  // Find the servers that lead in only one run, or in different terms. Map each to the lag that explains the
+  // difference, or to `undefined` if no lag does.
   const leaderLags = servers
     .filter((server) => termLedBy(server) !== termLedBy(otherFrame.servers[server.id - 1]))
     .map(({ id }) => lagIn(`leads ${id}`))
