@@ -21,7 +21,7 @@ export interface StageTest {
   readonly play: (start: StartRun<ProgramRun>) => ProgramRun
   /** Waits for a goal after `play`. The goal must stay reachable if some interventions are left out. */
   readonly expectGoal?: ((run: ProgramRun) => unknown) | undefined
-  /** By violated rule, interventions to add after the failure, so that a learner who plays on sees the harm. */
+  /** For each violated rule, interventions to add after the failure, so that a learner who plays on sees the harm. */
   readonly sequels?: {
     readonly [Rule in FailureName]?: readonly (readonly [msAfterFailure: number, act: Intervention])[]
   }
@@ -91,8 +91,8 @@ export function shrinkFailedRun(failed: FailedRun, sandbox: ProgramSandbox): Fai
     if (isFatal(result.failure)) budgetEvents = 0
     return result.position.eventCount <= maxEvents && isSameFailure(result.failure, failure) ? result : null
   }
-  // The shrinker resets settings to these values. A stall keeps its own, because a mixture of its timings and
-  // the basic ones could stall even a correct program.
+  // The shrinker tries to reset each setting to the value given here. A run that stalls keeps its own settings,
+  // because a mixture of its timings and the basic ones could stall even a correct program.
   const settings = isStall ? setup.settings : BASIC_CLUSTER_SETTINGS
   const shrinker = shrinkStepwise(failed, { settings }, reproduce)
   let bestSoFar = shrinker.next()

@@ -55,7 +55,7 @@ const TRACE_LIMITS: JobLimits = { silent: 3, total: 10 }
  */
 export async function checkProgramInWorker(source: string, options: CheckOptions): Promise<ProgramCheck> {
   const { lastStage, shrinks = false, signal, onTestStarted, onVerdict } = options
-  // Each report overwrites the field of the same name.
+  // The fields of every report are copied here, so this holds the latest value that was reported for each.
   const latest = {
     test: { stage: 1, index: 0 },
     line: 1,

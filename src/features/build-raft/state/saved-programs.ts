@@ -91,9 +91,7 @@ export function replaceProgram(id: string, source: string): boolean {
   const otherVersions = listEarlierPrograms(id).filter(
     (version) => ![oldSource, source].includes(version.source),
   )
-  const versions = [{ source: oldSource, savedAt: Date.now() }, ...otherVersions].slice(
-    0,
-    MAX_EARLIER_VERSIONS,
-  )
+  const newestVersion = { source: oldSource, savedAt: Date.now() }
+  const versions = [newestVersion, ...otherVersions].slice(0, MAX_EARLIER_VERSIONS)
   return store(keyOf(id, 'earlier'), JSON.stringify(versions), () => oldSource) && isSaved
 }

@@ -85,7 +85,7 @@ function useLineMarks(view: EditorView | null, height: number): void {
 
 function reveal(view: EditorView, firstLine: number, lastLine: number): void {
   const { from } = getLine(view, firstLine)
-  // A handler can end in a method that is declared above it.
+  // `lastLine` is above `firstLine` if the handler ended in a method that is declared earlier. Then show `firstLine`.
   const { to } = getLine(view, Math.max(firstLine, lastLine))
   view.dispatch({ effects: revealRange(from, to) })
 }

@@ -3,8 +3,8 @@
 // numbered stages, and a rule counts only from the stage that teaches it.
 //
 // Each rule is a function of one call's record. There, `before` and `state` hold the server's variables before and
-// after the call. `lines` holds line numbers of the program: the `first` and `last` that ran, and the last that had
-// each effect. For example, `lines.timer` is undefined unless the call reset the election timer.
+// after the call. `lines` holds line numbers of the program: the handler's `first`, the `last` that ran, and the last
+// that had each effect. For example, `lines.timer` is undefined unless the call reset the election timer.
 
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { HandlerCallRecord } from '../cluster/program-cluster.ts'
@@ -113,8 +113,8 @@ function onlyLeaderSends({ sends, state, before }: HandlerCallRecord) {
 }
 
 /**
- * Returns the peer for whose sake a call should reset the election timer: a candidate that gets the server's vote,
- * or the current term's leader. Returns `null` if the message is from neither.
+ * Returns the peer whose request should make a call reset the election timer: a candidate that gets the server's
+ * vote, or the current term's leader. Returns `null` if the message is from neither.
  */
 function findPeerToWaitFor({ message, reply, state }: HandlerCallRecord): number | null {
   if (message?.kind === 'RequestVote') return reply?.voteGranted ? message.from : null
@@ -173,8 +173,8 @@ function appliesLoggedCommand({ applies }: HandlerCallRecord) {
 
 /**
  * matchIndex is the highest entry known to be replicated on a server, so it starts at 0 and does not exceed what that
- * server has acknowledged. After the call that wins the election, an unacknowledged matchIndex is tolerated if it
- * points at an entry from an earlier term, because only an entry from the leader's own term can commit anything.
+ * server has acknowledged. The call that wins the election has to meet this exactly. In later calls, an unacknowledged
+ * matchIndex is tolerated if it points at an entry from an earlier term, because such an entry cannot commit anything.
  */
 function matchIndexIsAcknowledged(call: HandlerCallRecord, acknowledgedBy: AcknowledgedIndex) {
   const { matchIndexes, peers, state, lines } = call

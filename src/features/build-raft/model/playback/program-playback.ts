@@ -23,7 +23,7 @@ import { deriveProgramFacts, updatePeers } from './program-facts.ts'
 export interface ProgramEvent {
   /** The handler calls. An event has several if a paused server resumes. */
   readonly calls: readonly CallSummary[]
-  /** What the simulator did, such as crash a server or lose a message. */
+  /** The simulator's note of what it did itself, such as crash a server or lose a message. */
   readonly fact: Fact | null
   /** Whether nothing worth a caption happened, as with a heartbeat that changes no state. */
   readonly isRoutine: boolean

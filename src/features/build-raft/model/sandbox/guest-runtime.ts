@@ -1,40 +1,28 @@
+// The code that runs beside a learner's Raft program, inside the sandbox's JavaScript interpreter (the *guest*). It
+// provides `Server`, the class that the program extends, calls the program's handlers, and records what they do. The
+// guest takes it as source text, which `GUEST_RUNTIME` at the end of this file assembles from the parts below.
+//
+// The parts share these variables:
+// - `instances` holds each server's object, peers and random seed by ID. `instance` is the one being called.
+// - `result` collects the effects of the current call.
+//
+// The program can tamper with all of this, so the code outside the sandbox trusts none of it.
+
+// How much of a program's values and console output the page shows.
+const MAX_FIELDS = 30
+const MAX_KEYS = 40
+const MAX_ITEMS = 9
+const MAX_STRING_LENGTH = 60
+const MAX_TEXT_LENGTH = 200
+const MAX_OUTPUT_LINES = 10
+
 /**
- * The source of the code that runs beside a learner's Raft program, inside the sandbox's JavaScript interpreter (the
- * guest). It provides `Server`, the class that the program extends (docs/build-raft.md). Its value is an object with:
- * - `call`, which takes the program and a `HandlerCall` as JSON, runs one handler, and returns its effects as JSON.
- * - `inspectLastCall`, which returns a `CallInspection` as JSON.
- * - `traceLines`, which takes a function to call with each line that is about to run.
- * - `probe`, to which the program reports its progress, through code that `instrument.ts` has inserted. `probe.line` is
- *   the line that is running, and `probe.ran` maps the first line of each range that has run to its last line.
- *
- * Its functions share these variables:
- * - `instances` holds each server's object, peers and random seed by ID, and `instance` is the one being called.
- * - `result` collects the effects of the current call. The methods of `Server` only write there.
- * - `seen` holds the Raft variables as they were after the previous statement. After each statement that can assign,
- *   `noteChanges` compares them, and records in `result.lines` which line changed which variable. For a reply to
- *   AppendEntries, `seen.peer` is the peer whose matchIndex is watched too. `isWatching` turns all this on and off.
- * - `tracer`, once `traceLines` has set it, takes the place of `probe.ran` and reports every write to it.
- *
- * Its parts are, in order:
- * 1. Formatting for the page (`listFields` to `inspect`). The numbers there limit how many fields, items, lines and
- *    characters are shown.
- * 2. Watching the variables (`note` to `probe`).
- * 3. `Server`, and the functions that start a server and call its handlers.
- * 4. Making the globals deterministic. `Math.random` becomes a linear congruential generator with a seed per server.
- *
- * The program can tamper with all of this, so the host trusts none of it.
+ * Formats values for the page. `show` abbreviates any value, `print` stands in for `console.log`, and `inspect` adds
+ * the lines that ran and the server's fields to `result`.
  */
-export const GUEST_RUNTIME = `(() => {
-  'use strict'
-  const { parse, stringify } = JSON
-  const instances = []
-  let instance, result, seen, tracer, isWatching = false
-
-  const copy = (value) => parse(stringify(value) ?? 'null')
-  const indexFor = (indexes, peer) => (indexes instanceof Map ? indexes.get(peer) : indexes?.[peer])
-
+const FORMATTING = `
   // Getters are skipped, so that looking at a run does not change it.
-  const listFields = (object) => Object.keys(object).slice(0, 40)
+  const listFields = (object) => Object.keys(object).slice(0, ${MAX_KEYS})
     .map((name) => [name, Object.getOwnPropertyDescriptor(object, name)])
     .filter(([, field]) => 'value' in field && typeof field.value !== 'function')
     .map(([name, { value }]) => [name, value])
@@ -42,32 +30,43 @@ export const GUEST_RUNTIME = `(() => {
     try { return describe(value, depth) } catch { return '…' }
   }
   function describe(value, depth) {
-    if (typeof value === 'string') return "'" + value.slice(0, 60) + "'"
+    if (typeof value === 'string') return "'" + value.slice(0, ${MAX_STRING_LENGTH}) + "'"
     if (typeof value === 'function') return 'function'
     if (typeof value !== 'object' || value === null) return String(value)
     if (depth === 0) return '…'
     const inner = (item) => show(item, depth - 1)
-    const join = (items, format) => items.slice(0, 9).map(format).join(', ') + (items.length > 9 ? ', …' : '')
-    const firstItems = () => [...value[Symbol.iterator]().take(10)]
+    const join = (items, format) => items.slice(0, ${MAX_ITEMS}).map(format).join(', ') + (items.length > ${MAX_ITEMS} ? ', …' : '')
+    const firstItems = () => [...value[Symbol.iterator]().take(${MAX_ITEMS + 1})]
     if (Array.isArray(value) || ArrayBuffer.isView(value)) return '[' + join(firstItems(), inner) + ']'
     if (value instanceof Set) return '{' + join(firstItems(), inner) + '}'
     const pairs = value instanceof Map ? firstItems() : listFields(value)
     return '{' + join(pairs, ([key, item]) => (typeof key === 'string' ? key : inner(key)) + ': ' + inner(item)) + '}'
   }
   function print(...values) {
-    if (!(result.output?.length < 10)) return
-    result.output.push(values.map((value) => (typeof value === 'string' ? value : show(value, 3))).join(' ').slice(0, 200))
+    if (!(result.output?.length < ${MAX_OUTPUT_LINES})) return
+    result.output.push(values.map((value) => (typeof value === 'string' ? value : show(value, 3))).join(' ').slice(0, ${MAX_TEXT_LENGTH}))
   }
   function inspect(server) {
     result.ran = Object.entries(probe.ran).map(([first, last]) => ({ first: Number(first), last }))
     result.fields = listFields(server)
       .filter(([name]) => name !== 'id' && name !== 'peers')
       .map(([name, value]) => (name === 'log' ? ['log.length', value?.length] : [name, value]))
-      .slice(0, 30)
-      .map(([name, value]) => ({ name, value: show(value).slice(0, 200) }))
+      .slice(0, ${MAX_FIELDS})
+      .map(([name, value]) => ({ name, value: show(value).slice(0, ${MAX_TEXT_LENGTH}) }))
     result.nextIndexes = instance.peers.map((peer) => indexFor(server.nextIndex, peer))
   }
+`
 
+/**
+ * Finds out which line changed which Raft variable. The program reports its progress to `probe`, through code that
+ * `instrument.ts` has inserted. `probe.line` is the line that is running, and `probe.ran` maps the first line of each
+ * range that has run to its last line.
+ *
+ * While `isWatching`, each statement that can assign is followed by `noteChanges`. It compares the variables with their
+ * previous values in `seen`, and records the line of each change in `result.lines`. During a reply to AppendEntries, it
+ * also watches the matchIndex of the replying peer, `seen.peer`.
+ */
+const LINE_TRACKING = `
   const note = (name, value, line) => {
     if (Object.is(seen[name], value)) return
     seen[name] = value
@@ -96,7 +95,10 @@ export const GUEST_RUNTIME = `(() => {
       isWatching = true
     },
   })
+`
 
+/** The API that a program inherits (docs/build-raft.md). Its methods only record their effects in `result`. */
+const SERVER_CLASS = `
   const send = (kind, peer, request) => void result.sends.push({ kind, peer, request: copy(request), line: probe.line })
   class Server {
     id = instance.id
@@ -107,7 +109,16 @@ export const GUEST_RUNTIME = `(() => {
     persist() { result.saved = stringify({ currentTerm: this.currentTerm, votedFor: this.votedFor, log: this.log }) }
     apply(index, command) { result.applies.push({ index, command: copy(command), line: probe.line }) }
   }
+`
 
+/**
+ * The functions that the sandbox calls from outside:
+ * - `call` takes the program and a `HandlerCall` as JSON, runs one handler, and returns its effects as JSON.
+ * - `inspectLastCall` returns a `CallInspection` as JSON, even if the last call failed.
+ * - `traceLines` takes a function to call with each line that is about to run. It replaces `probe.ran` with `tracer`,
+ *   a proxy that reports every write.
+ */
+const ENTRY_POINTS = `
   // Each server evaluates the program for itself, so that its top-level variables are its own and a crash resets them.
   function boot(program, id, { peers, seed, saved }) {
     instance = instances[id] = { id, peers, seed }
@@ -157,7 +168,10 @@ export const GUEST_RUNTIME = `(() => {
   const traceLines = (onLine) => {
     tracer = probe.ran = new Proxy({}, { set: (_, line) => (onLine(Number(line)), true) })
   }
+`
 
+/** Makes the globals deterministic. `Math.random` becomes a linear congruential generator with a seed per server. */
+const GLOBALS = `
   // A run depends only on its scenario: no clock, no garbage collector to observe, and seeded random numbers.
   for (const name of ['Date', 'WeakRef', 'FinalizationRegistry']) delete globalThis[name]
   Math.random = () => (instance.seed = (Math.imul(instance.seed, 1664525) + 1013904223) >>> 0) / 2 ** 32
@@ -165,5 +179,16 @@ export const GUEST_RUNTIME = `(() => {
   for (const name of ['log', 'debug', 'info', 'warn', 'error', 'table', 'dir', 'trace']) console[name] = print
   globalThis.structuredClone = copy
   Object.preventExtensions(globalThis)
-  return { probe, call, inspectLastCall, traceLines }
+`
+
+/** The source of the guest's runtime. It evaluates to an object with `probe` and the entry points. */
+export const GUEST_RUNTIME = `(() => {
+  'use strict'
+  const { parse, stringify } = JSON
+  const instances = []
+  let instance, result, seen, tracer, isWatching = false
+
+  const copy = (value) => parse(stringify(value) ?? 'null')
+  const indexFor = (indexes, peer) => (indexes instanceof Map ? indexes.get(peer) : indexes?.[peer])
+${FORMATTING}${LINE_TRACKING}${SERVER_CLASS}${ENTRY_POINTS}${GLOBALS}  return { probe, call, inspectLastCall, traceLines }
 })()`

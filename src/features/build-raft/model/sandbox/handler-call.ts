@@ -107,12 +107,13 @@ export interface HandlerResult {
   readonly reply: ProgramReply | null
   /** What `onCommand` returned, if that was a Boolean. */
   readonly acceptsCommand: boolean | null
-  /** The handler's first and last lines to run, and the last line that had each effect. */
+  /** The line that declares the handler, the last line to run, and the last line that had each effect. */
   readonly lines: { readonly first: number; readonly last: number } & {
     readonly [Effect in LineEffect]?: number
   }
 }
 
+const ROLES = ['follower', 'candidate', 'leader'] as const
 const MAX_LOG_LENGTH = 500
 /** A leader may send each entry that a follower lacks in a request of its own. */
 const MAX_SENDS_PER_CALL = MAX_LOG_LENGTH
@@ -176,12 +177,7 @@ export function parseHandlerResult(
   return {
     state: {
       ...readSaved(fields),
-      role: atField('role').oneOf(
-        'role',
-        fields['role'],
-        ['follower', 'candidate', 'leader'] as const,
-        'role',
-      ),
+      role: atField('role').oneOf('role', fields['role'], ROLES, 'role'),
       commitIndex: atField('commitIndex').integer('commitIndex', fields['commitIndex']),
     },
     matchIndexes: readIndexes(matchIndexes),

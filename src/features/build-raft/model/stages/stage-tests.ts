@@ -33,8 +33,9 @@ const HEAL: Intervention = { kind: 'Heal' }
 const DUPLICATE_ALL: Intervention = { kind: 'Change', settings: { duplicate: 1_000_000 } }
 
 /**
- * How many entries a follower lacks. Some bugs show only in a request that ends before the leader's log does, so
- * the longest backlog exceeds a batch of 256. The shorter ones give a shorter failing run for smaller batches.
+ * How many entries a follower lacks. A program may limit the entries in one request to a *batch*, and some bugs show
+ * only when a request ends before the leader's log does. The longest backlog exceeds a batch of 256 entries. The
+ * shorter backlogs give a shorter failing run if the program's batches are smaller.
  */
 const BACKLOGS = [12, 70, 260]
 
@@ -288,7 +289,7 @@ const REPAIR = [
     act(run, ...lateRequests)
     expectAgreement(run)
   }),
-  // A batch size that is mistaken for an index does no harm until the log is longer than that.
+  // This catches a leader that uses its batch size as an index, as in `slice(nextIndex, 100)`.
   directedTest(t('The logs have more than a hundred entries'), Array(3).fill(repeat(105, 1)), (run) => {
     elect(run, 1)
     expectAgreement(run)
@@ -353,7 +354,8 @@ const KEEP_COMMITTED = [
       act(run, timeOut(1)),
     ),
   ),
-  // Once a leader has an entry of its own, such as a no-op, only a request that ends before that entry leads to Figure 8.
+  // A leader that appends a no-op normally replicates its old entries together with that entry from its own term. It
+  // can then commit too early, as in Figure 8, only after a batch that ends before the no-op.
   ...BACKLOGS.map(
     (count): StageTest => ({
       ...directedTest(

@@ -17,7 +17,7 @@ import { EDITOR_THEME } from './theme.ts'
  */
 export function createEditor(host: HTMLElement, session: ProgramSession): EditorView {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
-  const run = () => {
+  const runCode = () => {
     session.runCode()
     // This tells CodeMirror that the key was handled.
     return true
@@ -30,7 +30,7 @@ export function createEditor(host: HTMLElement, session: ProgramSession): Editor
     CODE_EDITOR_SETUP,
     autocompletion({ override: [completeMember], icons: false }),
     keymap.of([
-      { key: 'Mod-s', run },
+      { key: 'Mod-s', run: runCode },
       { key: 'Tab', run: acceptCompletion },
       indentWithTab,
       ...defaultKeymap,
