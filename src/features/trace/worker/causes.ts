@@ -41,7 +41,7 @@ export const findTraceCausalChain = (replay: TraceReplay, eventIndex: number): C
 function toCausalEvent(replay: TraceReplay, eventIndex: number): CausalEvent {
   const at = replay.timeOf(eventIndex)
   // Several events can share a time. `skip` is this one's place among them, counted from 1.
-  const countBeforeThatTime = replay.transitionsBy(at - 1)
+  const countBeforeThatTime = replay.countEventsUpTo(at - 1)
   const skip = eventIndex + 1 - countBeforeThatTime
   return {
     event: eventIndex,

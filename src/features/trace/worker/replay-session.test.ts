@@ -17,7 +17,7 @@ const replay = new TraceReplay(recording)
 const session = new TraceReplaySession(replay, new TraceLineStore(), () => 0)
 
 test('the causes of a problem are derived from the trace', () => {
-  const event = replay.transitionsThroughLine(checkTrace(recording).findings[0]?.line ?? 0) - 1
+  const event = replay.countEventsThroughLine(checkTrace(recording).findings[0]?.line ?? 0) - 1
   const links = captionCausalEvents(session.causes({ event }).links)
   expect(
     links.map(({ event, isMilestone, sentences }) => [

@@ -84,7 +84,7 @@ export class TraceReplaySession implements TraceWorkerApi {
 
   /** Returns the playback position just after a line's event, and the server that wrote the line. */
   positionOf(line: number): TraceLinePosition {
-    const eventCount = this.replay.transitionsThroughLine(line)
+    const eventCount = this.replay.countEventsThroughLine(line)
     const server = nodeIndexToServerId(this.replay.timeline.events[eventCount - 1]?.node ?? 0)
     return { eventCount, at: this.replay.timeOf(eventCount - 1), server }
   }
@@ -101,7 +101,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     const { line } = replay.timeline.events[Math.max(0, eventCount - 1)] ?? { line: 1 }
     const texts = this.lineStore.readLines(replay.recording, listLinesAround(replay.recording, line))
     const lines = [...texts].map(([nearbyLine, text]): TraceFileLine => {
-      const lineEventCount = replay.transitionsThroughLine(nearbyLine)
+      const lineEventCount = replay.countEventsThroughLine(nearbyLine)
       const event = replay.timeline.events[lineEventCount - 1]
       return event === undefined
         ? { line: nearbyLine, text, server: null, eventCount: null }
@@ -131,7 +131,7 @@ export class TraceReplaySession implements TraceWorkerApi {
       // The frame stays valid until the next event, or until a message appears or vanishes without one.
       until: Math.min(nextEventAt, Math.ceil(flightsChangeAt)) as Micros,
       // How many of the events played have the same time as the latest.
-      eventCountNow: eventCount === 0 ? 0 : eventCount - replay.transitionsBy(lastEventAt - 1),
+      eventCountNow: eventCount === 0 ? 0 : eventCount - replay.countEventsUpTo(lastEventAt - 1),
       committed: replay.committedBy(eventCount),
       at: lastEventAt,
       scriptDone: 0,
@@ -172,9 +172,9 @@ export class TraceReplaySession implements TraceWorkerApi {
     const { replay } = this
     if (position.kind === 'events') return Math.max(0, Math.min(replay.length, position.eventCount))
     const { at, eventCountAtTime } = position
-    if (eventCountAtTime === undefined) return replay.transitionsBy(at)
+    if (eventCountAtTime === undefined) return replay.countEventsUpTo(at)
     // Count all events before that time, and at most `eventCountAtTime` of those at exactly that time.
-    return Math.min(replay.transitionsBy(at), replay.transitionsBy(at - 1) + eventCountAtTime)
+    return Math.min(replay.countEventsUpTo(at), replay.countEventsUpTo(at - 1) + eventCountAtTime)
   }
 
   /** Returns the position just after the next or previous event of a kind, searching from the event count `from`. */

@@ -49,7 +49,7 @@ test('a replayed trace matches the original run’s state at all times', () => {
   const world = new World(setup)
   for (let time = 5; time < 1500; time += 5) {
     advanceWorldTo(world, millis(time))
-    const over = replay.transitionsBy(millis(time))
+    const over = replay.countEventsUpTo(millis(time))
     for (const [node, { server, up }] of world.hosts.entries()) {
       const { currentTerm, role, commitIndex, log, votedFor } = server
       const shown = replay.serverAt(node, over)
@@ -135,5 +135,5 @@ test('an entry stays committed after the only server that knew it has restarted'
     deriveReplayFacts(replay, eventIndex),
   ).flat()
   expect(facts.findLast(({ kind }) => kind === 'Committed')).toMatchObject({ last: 3, committedBefore: 2 })
-  expect(replay.committedBy(replay.transitionsBy(millis(150)))).toBe(2)
+  expect(replay.committedBy(replay.countEventsUpTo(millis(150)))).toBe(2)
 })

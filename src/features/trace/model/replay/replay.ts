@@ -109,12 +109,12 @@ export class TraceReplay {
   }
 
   /** Returns the number of events up to and including the one on `line`, or 0 if the line has no event. */
-  transitionsThroughLine(line: number): number {
+  countEventsThroughLine(line: number): number {
     return this.eventCountByLine[line] ?? 0
   }
 
   /** Returns the number of events at or before time `at` (µs). */
-  transitionsBy(at: number): number {
+  countEventsUpTo(at: number): number {
     return countLeadingMatches(this.timeline.times, (time) => Math.round(time) <= at)
   }
 
