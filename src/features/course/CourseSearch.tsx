@@ -10,7 +10,8 @@ import { useQueryLanguage } from '#ui/hooks/use-query-language.ts'
 
 /** A search field for the lessons, with results that link to the matching steps, and to related library scenarios. */
 export function CourseSearch() {
-  // Following a result records the query in the browser's history entry, so that Back returns to the results.
+  // Following a result records the query in the browser's history entry, so that Back returns to the results. Typing
+  // clears that record.
   const [query, setQuery] = useState(getHistoryEntryQuery)
   // A query in another language needs that translation of the course. Until it has loaded, a notice says so.
   const languageNotice = useQueryLanguage(query)
@@ -33,7 +34,7 @@ export function CourseSearch() {
       source: t('Scenario in the library'),
     })),
   ]
-  // The number of matches is only for screen readers. Everyone sees why there are no matches.
+  // The status line is visible only if it explains why no lesson is listed. The count of matches is for screen readers.
   const isStatusVisible = languageNotice !== null || hasNoMatchingLesson
   return (
     <>

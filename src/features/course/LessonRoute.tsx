@@ -79,7 +79,7 @@ const EXERCISES_ACTION = {
  */
 function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'lesson'> }) {
   const { stepNumber, notice } = resolveLessonStep(opened, route)
-  const numbered = useMemo(() => withCourseNumber(opened), [opened])
+  const numberedLesson = useMemo(() => withCourseNumber(opened), [opened])
   // Follow the author's edits only if the address is the saved lesson's ID. A link that encodes the lesson keeps
   // showing the version that it encodes, even in the author's browser.
   const savedId = route.id === opened.savedId ? route.id : undefined
@@ -95,8 +95,9 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
   }, [isDone, isInCourse, lesson])
   const onStepChange = useCallback(
     (step: number, isLast: boolean, address: string | number | null) => {
-      // The lesson's plain address opens its title slide, where `address` is `null`. Readers see that slide only if it
-      // has credits, so otherwise the plain address can stand for step 1. A saved lesson may gain credits later.
+      // `address` names the step in a URL, and is `null` on the title slide. A URL without a step opens the title slide
+      // if the lesson has credits, such as an author, and otherwise step 1. Leave step 1 out of the URL in that case,
+      // unless the lesson is a saved one, to which its author may still add credits.
       const opensAtFirstStep = savedId === undefined && !hasCredits(opened)
       const isStart = address === null || (step === 1 && opensAtFirstStep)
       const fragment = lessonUrlFragment(savedId ?? opened.id, isStart ? undefined : address)
@@ -112,7 +113,7 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
   }
   return (
     <LessonPage
-      lesson={numbered}
+      lesson={numberedLesson}
       mode={{ kind: 'reading', onRetry }}
       revision={revision}
       initialStep={stepNumber}

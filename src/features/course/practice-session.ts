@@ -18,7 +18,6 @@ import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 /** What the user can practice: a mix of all kinds of question, or one kind. */
 export const PRACTICE_TOPICS = ['mix', ...PRACTICE_KINDS] as const
 
-/** One kind of question, or `mix`. */
 export type PracticeTopic = (typeof PRACTICE_TOPICS)[number]
 
 /** The question on the practice page and the user's tally, as saved in localStorage. */
@@ -48,7 +47,7 @@ const findTopic = (name: unknown) => PRACTICE_TOPICS.find((topic) => topic === n
 
 type QuestionAddress = Pick<PracticeSession, 'topic' | 'seed'>
 
-/** Returns a session's question. */
+/** Generates the question that a topic and a seed identify. */
 export const getSessionQuestion = (question: QuestionAddress): PracticeQuestion =>
   generatePracticeQuestion(getKind(question), question.seed)
 

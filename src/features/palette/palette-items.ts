@@ -59,7 +59,7 @@ const CATEGORIES = [
 
 /** One result in the command palette. */
 export interface PaletteItem {
-  /** Set on the common questions, which are too many to list before anything is typed. */
+  /** Hides the item until something is typed. It is set on the frequently asked questions, which are many. */
   readonly needsQuery?: boolean
   readonly category: (typeof CATEGORIES)[number]
   readonly label: string
@@ -295,7 +295,7 @@ export const openLesson = (
   run: () => goTo(lessonUrlFragment(lesson.id, step === null ? undefined : getStepAddress(lesson, step - 1))),
 })
 
-/** Lists the lessons and the common questions by their titles. The course's search covers their keywords and text. */
+/** Lists the lessons and the frequently asked questions by title. The course's search covers keywords and text. */
 function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
   return lessons.flatMap((lesson): PaletteItem[] => {
     const { id, title, description, chapter } = lesson

@@ -9,7 +9,7 @@ import { type CourseSearchResult, dropUnfinishedWord, searchCourse } from '#cont
 import { isCitation } from '#content/search/tokenize.ts'
 import { openLesson, type PaletteItem, searchPaletteItems } from './palette-items.ts'
 
-/** The most commands that are offered for sharing only some words with the query. */
+/** The most commands that are offered because they share terms with the query. */
 const MAX_SUGGESTED_COMMANDS = 3
 /** The share of a query's terms that such a command must have: half for a "how do I…" question, and otherwise all. */
 const MIN_COVERAGE = { howTo: 0.5, other: 1 } as const

@@ -42,7 +42,7 @@ export function toClipboardText(text: string, findUrl: (id: string) => string | 
   return `${HEADER_START}${computeChecksum(body)}\n${body}`
 }
 
-/** Reads untrusted text from the clipboard. Returns an error message unless it is an intact result of `toClipboardText`. */
+/** Reads untrusted clipboard text. Returns an error message unless it is an intact result of `toClipboardText`. */
 export function parseClipboardText(pasted: string): CopiedSteps | string {
   const isTooLong = pasted.length > MAX_LESSON_FILE_BYTES
   // Windows changes the line endings of text on the clipboard.

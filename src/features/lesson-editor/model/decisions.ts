@@ -42,8 +42,8 @@ function findDecisionChoice(
   // Only a leader decides to commit, on receiving a reply. A follower merely learns of the commit.
   if (decision === 'commit' && next.message.kind !== 'AppendEntriesReply') return null
 
-  const [, text] = describeDecision(next)
-  const question = buildDecisionQuestion(scene, step, { ...query, text, reply: '' })
+  const [_situation, questionText] = describeDecision(next)
+  const question = buildDecisionQuestion(scene, step, { ...query, text: questionText, reply: '' })
   // A string is the reason why the question cannot be asked.
   if (typeof question === 'string') return null
 

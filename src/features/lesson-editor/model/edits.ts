@@ -2,7 +2,7 @@
 //
 // A lesson is a list of *steps*, or slides. Most steps show one moment of a simulated run, whose scenario is the step's
 // `scene`. A step is either the lesson's *own*, or *included*: a reference to a step of a built-in lesson (its
-// `origin`), with some fields overridden.
+// `origin`), with some fields overridden. Several steps can be *selected*, but the editor *shows* only one of them.
 
 import { range } from 'd3-array'
 import { dequal } from 'dequal'
@@ -75,7 +75,7 @@ function toOwnStep(step: LessonStep): LessonStep {
   return origin === undefined ? step : { ...fields, section: getWrittenSection(step) }
 }
 
-/** Changes the selected step. An included step stays a reference, unless its run, moment or answer changes. */
+/** Changes the shown step. An included step stays a reference, unless its run, moment or answer changes. */
 export function updateStep(draft: Draft, change: Partial<LessonStep>): Draft {
   return replaceStep(draft, (step) => ({ ...step, ...change }))
 }
@@ -94,7 +94,7 @@ export const updateTitleSlide = (draft: Draft, change: Partial<TitleSlideFields>
   lesson: { ...draft.lesson, ...change },
 })
 
-/** Makes an image the picture of the selected slide, or removes it. A step keeps its words, but loses any run. */
+/** Sets or removes the image of the shown slide. A step keeps its words, but loses its run and any question on it. */
 export function setImage(draft: Draft, image: LessonImage | undefined): Draft {
   if (draft.index === TITLE_INDEX) {
     const { image: _, ...lesson } = draft.lesson
@@ -116,14 +116,14 @@ export function setImage(draft: Draft, image: LessonImage | undefined): Draft {
 export const needsRun = (question: ScenarioStep['question']): boolean =>
   question !== null && question.kind !== 'choice' && question.kind !== 'number'
 
-/** Puts an image on the selected slide. If that would replace a step's picture, adds a step for the image instead. */
+/** Puts an image on the shown slide. If that would replace a step's picture, adds a step for the image instead. */
 export function placeImage(draft: Draft, image: LessonImage): Draft {
   const step = getShownStep(draft)
   const canTakeImage = step === undefined || (isTextStep(step) && step.image === undefined)
   return canTakeImage ? setImage(draft, image) : insertImageStep(draft, image)
 }
 
-/** Adds a step with only an image after the selected one. */
+/** Adds a step with only an image after the shown step. */
 export const insertImageStep = (draft: Draft, image: LessonImage): Draft =>
   insertSteps(draft, [{ ...BLANK_STEP, image }])
 
@@ -149,6 +149,7 @@ export function pasteSteps(draft: Draft, pasted: readonly LessonStep[]): Draft {
   const start = Math.max(TITLE_INDEX, ...listSelectedIndexes(draft)) + 1
   const keepsSections = pasted.every((step) => getWrittenSection(step) !== '')
   const steps = insertSteps(draft, pasted, start).lesson.steps.map((step, i) => {
+    // `insertSteps` has put the pasted steps into their neighbor's section. For any other step, `source` is undefined.
     const source = pasted[i - start]
     return source && keepsSections ? moveToSection(step, source.section) : step
   })
@@ -195,6 +196,7 @@ export function deleteSteps(draft: Draft): Draft {
   const selected = listSelectedIndexes(draft)
   const steps = draft.lesson.steps.filter((_, i) => !selected.includes(i))
   if (selected.length === 0 || steps.length === 0) return draft
+  // Show the step that has taken the place of the first deleted one, or else the last step.
   return withSteps(draft, steps, Math.min(...selected, steps.length - 1))
 }
 
@@ -243,8 +245,8 @@ function covers(existing: HighlightTarget, target: HighlightTarget): boolean {
 
 /**
  * Applies an edit of the shown step's run, such as a crash that the author has added, to that step and to the lesson's
- * own steps of the same run. Steps after the edit are marked for review. If such a step asks about a server's decision
- * that no longer happens, it keeps the former run instead.
+ * own steps of the same run. Steps after the edit are marked for review. If such a step asks about a server's
+ * *decision* (a vote, an append or a commit) that no longer happens, it keeps the former run instead.
  * @param scene The edited scenario.
  * @param edit Where the run was changed: at the time `at`, after `skip` of the events at that time.
  */
@@ -273,7 +275,10 @@ export function changeRun(draft: Draft, scene: Scenario, edit: StoredPosition): 
 const isSameRun = (a: Scenario | null, b: Scenario | null): boolean =>
   a === b || (a !== null && a.script.length > 0 && isSameScene(a, b))
 
-/** Updates a step's question about a decision, if it has one, for an edited run. Returns `null` if that fails. */
+/**
+ * If a step asks about a decision, finds that decision in the edited run, and updates the step's question and moment.
+ * Returns `null` if the question can no longer be asked.
+ */
 function findDecisionAgain(step: LessonStep, scene: Scenario): LessonStep | null {
   if (step.question?.kind !== 'decide') return step
   const { until: _, ...query } = step.question

@@ -47,11 +47,11 @@ export interface EditorState {
   /** The document. Both views change it, and it is what is saved. */
   readonly text: string
   readonly view: 'slides' | 'markdown'
-  /** The lesson in `text`, or the last one that could be read. The Markdown view does not update it while it is open. */
+  /** The lesson in `text`, or the last one that could be parsed. Typing in the Markdown view does not update it. */
   readonly draft: Draft | null
-  /** Why `text` cannot be read. The slides cannot be edited meanwhile. */
+  /** Why `text` cannot be parsed. The slides cannot be edited meanwhile. */
   readonly mistake: LessonMistake | null
-  /** Counts the calls of `select`. Each returns the picture to the step's moment, even if it was already shown. */
+  /** Counts the calls of `select`, so that listeners notice one even if it selects the step that is already shown. */
   readonly selectCallCount: number
   /** What an app update has changed in the included steps. Empty if nothing has, or once it is dismissed. */
   readonly notice: string
@@ -165,7 +165,7 @@ export class EditorSession {
   }
 
   /**
-   * Shows a step or the title slide, and returns the picture to its moment.
+   * Shows a step or the title slide. If the author has played the step's simulation, it goes back to the step.
    * @param selection The steps to select. If `index` is not among them, the first is shown.
    */
   select(index: number, selection: readonly number[] = [index]): void {
@@ -202,7 +202,7 @@ export class EditorSession {
     this.saveIncludedChecksums()
   }
 
-  /** Brings `draft` and `mistake` up to date with the text, and returns the mistake. The selected step stays selected. */
+  /** Parses the text, if it has changed, into `draft` or `mistake`. Returns the mistake, or `null` if there is none. */
   read(): LessonMistake | null {
     const { text, draft, mistake } = this.state.getState()
     if (text === this.parsedText) return mistake
@@ -248,7 +248,7 @@ export class EditorSession {
     const parsed = parseLessonFile(text)
     const shownIndex = draft?.index ?? 0
     if (!parsed.ok) return shownIndex
-    const [, pieceAfterFrontMatter] = parsed.document.pieces
+    const [_frontMatter, pieceAfterFrontMatter] = parsed.document.pieces
     if (pieceAfterFrontMatter !== undefined && line < pieceAfterFrontMatter.line) return TITLE_INDEX
     // The steps of one `include` block start at the same line. If the shown step is among them, it stays shown.
     const startLines = parsed.lines
@@ -297,7 +297,8 @@ function findRefusal({ steps }: Lesson, text: string, { isTyped }: { isTyped: bo
 
 /**
  * Returns the index of the slide to show after an undo or redo. In order of preference, that is a changed title slide,
- * the first place where steps were added, removed or moved, the shown step if it changed, or the first changed step.
+ * the first index that now has a different step, the shown step if it changed, the first changed step, or else the
+ * shown step.
  */
 function findChangedSlide(former: Lesson, { lesson, index }: Draft): number {
   if (TITLE_SLIDE_FIELDS.some((name) => !dequal(former[name], lesson[name]))) return TITLE_INDEX

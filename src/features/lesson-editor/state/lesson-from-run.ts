@@ -65,7 +65,7 @@ function hasUserIntervenedSince(run: Run, { at }: StoredPosition): boolean {
 
 /**
  * Generates steps with `narrateRun`, in a separate simulation so that the user's run stays where it is.
- * @param watchedTo How far the user's run has been simulated, in µs.
+ * @param watchedTo How far the user has played the run, in µs.
  * @param from The position up to which existing steps explain the run, if any do.
  */
 async function narrateInWorker(scene: Scenario, watchedTo: number, from?: StoredPosition): Promise<RunSteps> {

@@ -45,7 +45,7 @@ export interface NarratedStep {
 const MAX_STEPS = 40
 /** How long to simulate after the script ends, in maximum election timeouts. It allows for several split votes. */
 const SETTLING_TIMEOUTS = 10
-/** A long run evicts old records from its cache. A batch is small enough that its records are read before that. */
+/** A long run evicts old records from its cache, so facts are collected in batches that are small enough to fit. */
 const EVENTS_PER_BATCH = 500
 
 /**
@@ -89,12 +89,13 @@ const toPosition = (at: number): RunPosition => ({ kind: 'time', at: micros(Math
 async function collectFacts(simulation: Simulation, until: number): Promise<FactRecord[]> {
   const { records } = simulation
   const facts: FactRecord[] = []
-  for (let first = 0; ; first += EVENTS_PER_BATCH) {
-    const eventCount = first + EVENTS_PER_BATCH
+  for (let batchStart = 0; ; batchStart += EVENTS_PER_BATCH) {
+    const eventCount = batchStart + EVENTS_PER_BATCH
     const frame = await simulation.frameAt({ kind: 'events', eventCount })
-    const batch = records.facts.slice(records.factsUpTo(first), records.factsUpTo(eventCount))
+    const batch = records.facts.slice(records.factsUpTo(batchStart), records.factsUpTo(eventCount))
     facts.push(...batch.filter((record) => record.at <= until && canAffectOutline(record)))
-    if (frame.at > until || frame.eventCount < eventCount) return facts
+    const hasRunEnded = frame.eventCount < eventCount
+    if (frame.at > until || hasRunEnded) return facts
   }
 }
 
@@ -124,7 +125,10 @@ const toMoment = (frame: Frame, records: RunRecordsCache): PlaybackMoment => ({
   ageOf: () => 0,
 })
 
-/** Returns the step for some key events. Their caption is its title and text, and the technical line its notes. */
+/**
+ * Returns the step for some key events. Its title and text are their captions, and its speaker notes describe the last
+ * event in Raft terminology.
+ */
 function narrateItems(scene: Scenario, items: readonly OutlineItem[], moment: PlaybackMoment): NarratedStep {
   const subjects = items.map((item) => findSubject(item, moment))
   const claims = subjects.flatMap((subject) => chooseCaption(subject, moment).claims)

@@ -30,9 +30,9 @@ const problemCache = new Map<string, readonly LessonProblem[]>()
 
 /** Simulates a step, and lists the assertions and goals that fail. A step from a built-in lesson is not checked. */
 export function checkStep(step: LessonStep): readonly LessonProblem[] {
-  const { id, scene, at, skip, claims, question, origin } = step
+  const { id, scene, at, skip, claims: assertions, question, origin } = step
   if (origin !== undefined) return []
-  const key = JSON.stringify([id, scene, at, skip, claims, question], (name, value) =>
+  const key = JSON.stringify([id, scene, at, skip, assertions, question], (name, value) =>
     WORDING_FIELDS.includes(name) ? undefined : value,
   )
   if (problemCache.size > MAX_CACHED_STEPS) problemCache.clear()
@@ -73,6 +73,7 @@ export async function listProblems(text: string, isOutdated = () => false): Prom
     })),
   ]
   for (const step of parsed.lesson.steps) {
+    // The part of the Markdown in which the step is written. An included step has none.
     const section = parsed.document.sections.find(({ id }) => id === step.id)
     if (section === undefined) continue
     // Let the page respond to input between simulations.
@@ -80,6 +81,7 @@ export async function listProblems(text: string, isOutdated = () => false): Prom
     if (isOutdated()) break
     const review = step.needsReview ? [{ field: 'review', sentence: REVIEW_MESSAGE }] : []
     const problems = [...checkStep(step), ...review]
+    // Report each problem at the line of the field that it concerns, or else at the step's first line.
     mistakes.push(
       ...problems.map(({ field, sentence }) => ({
         line: (readMap(section.fields).get(field) ?? section).line,

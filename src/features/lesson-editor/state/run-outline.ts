@@ -27,7 +27,7 @@ export interface OutlineItem extends KeyEventCategory {
   readonly facts: readonly FactRecord[]
 }
 
-/** Topics that get no step. Their events only lead up to another, and are still seen when the lesson plays. */
+/** Topics that get no step. Their events only lead up to more important ones, and are seen when the lesson plays. */
 const OMITTED_TOPICS: readonly KeyEventTopic[] = [
   'voteGranted',
   'concession',
@@ -112,10 +112,12 @@ function isRedundant({ record: { fact, event, at }, reason }: OutlineItem, runHa
         runHas('BecameLeader', ({ server, term }) => server === fact.candidate && term === fact.term)
       )
     case 'ClientSent':
+      // The step in which a leader appends the command covers its sending.
       return runHas('CommandAppended', (other, record) => record.event > event && isSameCommand(other))
     case 'ClientAnswered':
       return fact.result.kind === 'Done' || fact.result.kind === 'SessionOpened'
     case 'ClientGaveUp':
+      // An earlier step has already said that the command is lost.
       return runHas('CommandLost', (other, record) => record.event < event && isSameCommand(other))
     case 'Committed': {
       const hasUserCommand = fact.commands !== undefined
@@ -131,6 +133,7 @@ function isRedundant({ record: { fact, event, at }, reason }: OutlineItem, runHa
     case 'CommitHeld':
       return fact.alreadyCommitted === true
     case 'CommandRedirected':
+      // A redirection is routine if the server can name a leader.
       return fact.leader !== null
     case 'MessageLost':
       // The step about a crash covers the messages that are lost with it.
@@ -158,7 +161,7 @@ function sharesCaption({ record: earlier }: OutlineItem, { record: later }: Outl
   return isOneAction || canShareSentence(earlier, later)
 }
 
-/** Applies `REPETITIVE_TOPICS`. The progress of a command that the user sent is never dropped. */
+/** Drops the repeated events of `REPETITIVE_TOPICS`, except those about a command that the user sent. */
 function dropRepetitions(items: readonly OutlineItem[]): OutlineItem[] {
   const seenSinceFault = new Set<string>()
   return items.filter(({ topic, kind, record: { fact } }) => {

@@ -69,7 +69,7 @@ async function writeToClipboard(
   return copyTextToClipboard(Promise.all(unloaded.map(loadImage)).then(() => toClipboardText(text, findUrl)))
 }
 
-/** Pastes the steps on the system clipboard or, if the browser does not reveal it, those just copied in this browser. */
+/** Pastes the steps on the system clipboard or, if it cannot be read, the last copy that was made in this browser. */
 export async function pasteFromClipboard(session: EditorSession): Promise<void> {
   const lastCopy = loadLastCopy()
   const text = (await readClipboard()) ?? lastCopy

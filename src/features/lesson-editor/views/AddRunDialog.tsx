@@ -28,7 +28,7 @@ const LECTURE_COPIES: readonly (LessonChoice & LessonText)[] = READY_LECTURES.ma
   text: formatBuiltInCopy(lecture),
 }))
 
-/** Lets the user add the simulator's run to one of their lessons, or to a new copy of a lecture, at a place they choose. */
+/** Offers the user's own lessons, followed by the built-in lectures. */
 export function AddRunDialog() {
   const runSteps = useRunSteps()
   const ownLessons = useOwnLessonChoices()
@@ -82,7 +82,7 @@ export function AddRunDialog() {
   )
 }
 
-/** Returns the simulator's run as steps, once it has been simulated. If that fails, closes the dialog with a message. */
+/** Returns the simulator's run as steps, or `undefined` until they are ready. A failure closes the dialog. */
 function useRunSteps(): RunSteps | undefined {
   const run = useRun()
   const [steps, setSteps] = useState<RunSteps>()

@@ -73,7 +73,7 @@ const BUILT_IN_SOURCES: readonly Source[] = [
   })),
 ]
 
-/** Lets the user pick another lesson of theirs, or a built-in lesson, scenario or experiment, and which of its steps to add. */
+/** Offers the user's other lessons, followed by the built-in sources. Every step is checked at first. */
 export function IncludeDialog() {
   const session = useEditor()
   const search = useRef<HTMLInputElement>(null)
@@ -97,13 +97,13 @@ export function IncludeDialog() {
   const toKey = ({ id }: LessonStep) => `${source?.id} ${id}`
   const offered = typeof content === 'string' ? [] : content.steps
   const skipped = offered.filter((step) => skippedKeys.includes(toKey(step)))
-  const steps = offered.filter((step) => !skipped.includes(step))
+  const checkedSteps = offered.filter((step) => !skipped.includes(step))
   const setSkipped = (unchecked: readonly LessonStep[]) => {
     const keysOfOtherSources = difference(skippedKeys, offered.map(toKey))
     setSkippedKeys([...keysOfOtherSources, ...unchecked.map(toKey)])
   }
   const add = () => {
-    session.edit((draft) => insertSteps(draft, steps))
+    session.edit((draft) => insertSteps(draft, checkedSteps))
     closeDialog()
   }
   return (
@@ -112,8 +112,8 @@ export function IncludeDialog() {
       shape="wide"
       initialFocus={() => search.current}
       footer={
-        <Button variant="primary" disabled={steps.length === 0} onClick={add}>
-          {t('Add {count, plural, one {# step} other {# steps}}', { count: steps.length })}
+        <Button variant="primary" disabled={checkedSteps.length === 0} onClick={add}>
+          {t('Add {count, plural, one {# step} other {# steps}}', { count: checkedSteps.length })}
         </Button>
       }
     >

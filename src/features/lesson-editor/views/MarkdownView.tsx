@@ -39,6 +39,15 @@ function goToLine(view: EditorView, line: number): void {
   view.focus()
 }
 
+/** Changes the part of the editor's text that differs from `text`, and puts the cursor after the change. */
+function replaceText(view: EditorView, text: string): void {
+  const editorText = view.state.doc.toString()
+  if (text === editorText) return
+  const { start, length, text: insert } = diffText(editorText, text)
+  const selection = { anchor: start + insert.length }
+  view.dispatch({ changes: { from: start, to: start + length, insert }, selection, scrollIntoView: true })
+}
+
 /**
  * The lesson's Markdown, with its problems at their lines and in a list. It opens at the selected step.
  * @param props.cursorLine Receives the 1-based line of the cursor.
@@ -84,16 +93,10 @@ export function MarkdownView({ cursorLine }: { readonly cursorLine: RefObject<nu
     const view = new EditorView({ doc: session.state.getState().text, extensions, parent: root, root })
     editor.current = view
     goToLine(view, session.findSelectedLine())
-    // Copy the changes that undo and other tabs make into the editor, and put the cursor after them.
-    const stop = session.state.subscribe(({ text }) => {
-      const editorText = view.state.doc.toString()
-      if (text === editorText) return
-      const { start, length, text: insert } = diffText(editorText, text)
-      const selection = { anchor: start + insert.length }
-      view.dispatch({ changes: { from: start, to: start + length, insert }, selection, scrollIntoView: true })
-    })
+    // Undo and other tabs change the session's text too.
+    const unsubscribe = session.state.subscribe(({ text }) => replaceText(view, text))
     return () => {
-      stop()
+      unsubscribe()
       editor.current = null
       view.destroy()
     }

@@ -48,11 +48,11 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
   const update = (change: Partial<LessonStep>, field?: string) =>
     session.edit((draft) => updateStep(draft, change), field)
   // Remember the multiple-choice question, so that switching to another kind and back restores its options.
-  const lastChoice = useRef<ChoiceQuestion>(BLANK_CHOICE)
+  const lastMultipleChoice = useRef<ChoiceQuestion>(BLANK_CHOICE)
   function setKind(kind: string): void {
-    if (question?.kind === 'choice') lastChoice.current = question
+    if (question?.kind === 'choice') lastMultipleChoice.current = question
     if (kind === 'none') update({ question: null })
-    else if (kind === 'choice') update({ question: lastChoice.current })
+    else if (kind === 'choice') update({ question: lastMultipleChoice.current })
     else if (kind === 'winners')
       update({ question: { kind, text: t('Who can win an election now?'), reply: '' } })
     else if (kind === 'decide') {

@@ -94,7 +94,7 @@ const isBlank = (step: LessonStep): boolean =>
 /** Focuses the form field for a clicked part of the slide. For an image, that is its alternative text. */
 const editPart = (part: SlidePart): void => focusStepField(part === 'image' ? 'alt' : part)
 
-/** The title slide, with a prompt in place of each empty line. */
+/** The title slide, with a prompt in place of a missing title, author or course. */
 function TitlePane() {
   const lesson = useEditorState(({ draft }) => draft?.lesson)
   if (lesson === undefined) return null

@@ -32,8 +32,8 @@ import { listStepMenuItems, STEP_ACTIONS, type StepAction } from './step-actions
 const CLUSTER_SIZES = [3, 5, 7]
 
 /** The title slide is the first row of the list, so each step's row is one more than its index. */
-const toRow = (index: number): number => index - TITLE_INDEX
-const toStepIndex = (row: number): number => row + TITLE_INDEX
+const toRow = (index: number): number => index + 1
+const toStepIndex = (row: number): number => row - 1
 
 /** The lesson's thumbnails, which select, reorder, copy and delete steps, and the buttons that add some. */
 export function StepList() {
@@ -46,6 +46,7 @@ export function StepList() {
   const shouldMoveFocus = useRef(false)
   const [dropIndex, setDropIndex] = useState<number | null>(null)
   const shownId = lesson.steps[shownIndex]?.id
+  // When another step is shown or the shown step is moved, scroll to its thumbnail.
   useEffect(() => {
     const button = list.current?.querySelectorAll<HTMLElement>('.step-thumbnail')[toRow(shownIndex)]
     if (shownId !== undefined || shownIndex === TITLE_INDEX)
@@ -146,7 +147,7 @@ function NewClusterMenu({ session }: { readonly session: EditorSession }) {
   return <DropdownMenu trigger={trigger} items={items} side="top" />
 }
 
-/** Acts on the selected steps or changes the selection, as in other slide editors. Returns whether the key does either. */
+/** Edits the selected steps or changes the selection, as in other slide editors. Returns false for any other key. */
 function handleThumbnailKey(session: EditorSession, draft: Draft, event: KeyboardEvent): boolean {
   const { key, shiftKey, ctrlKey, metaKey } = event
   const { index, lesson } = draft

@@ -1,5 +1,5 @@
 // Thumbnails of a lesson's steps (slides). A step shows one moment of a simulated scenario, its *scene*. To draw it, a
-// shared worker simulates the scene up to that moment, and the result is copied into a *frozen run*: a still snapshot
+// web worker simulates the scene up to that moment, and the result is copied into a *frozen run*: a still snapshot
 // that the ordinary slide components can render. Only the thumbnails that are in view are drawn.
 
 import { ChartScatter } from 'lucide-react'
@@ -29,12 +29,12 @@ export function ThumbnailProvider({ children }: { readonly children: ReactNode }
     const run = startRunToFreeze()
     let queue: Promise<Run | null> = Promise.resolve(null)
     const enqueue: Capture = (scene, moment, signal) => {
-      const capture = async () => {
+      const seekAndFreeze = async () => {
         if (signal.aborted) return null
         await seekInScenario(run, scene, moment)
         return freezeRun(run, null)
       }
-      queue = trackWork(queue.then(capture).catch(() => null))
+      queue = trackWork(queue.then(seekAndFreeze).catch(() => null))
       return queue
     }
     setCapture(() => enqueue)
