@@ -1,5 +1,5 @@
 // The entry point of the three homework pages: a teacher puts an assignment together, a student works on it, and the
-// teacher grades the files that students hand in. There is no server. A link holds the whole assignment, and the
+// teacher grades the files that students hand in. The app has no backend, so a link holds the whole assignment. The
 // route's `source` is that encoded text.
 
 import { useEffect, useState } from 'react'
@@ -57,9 +57,7 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   return <StudentAssignment assignment={assignment} route={route} />
 }
 
-/**
- * Downloads all the homework that this browser stores, which includes the answers to assignments that no longer open.
- */
+/** Downloads all the homework in this browser, including the answers to assignments that no longer open. */
 function DownloadHomeworkButton() {
   const stored = listStoredHomework()
   if (stored.length === 0) return null

@@ -38,8 +38,8 @@ import './presentation.css'
 export function PresentationView({ endAction }: { endAction: LessonEndAction | null }) {
   usePresentationZoom()
   const run = useRun()
-  // The first call of each getter starts watching the lesson: one plays the slides that set a goal, and the other
-  // records the answers that Back shows again.
+  // These getters are called for their side effect, which is to start watching the lesson. One controls playback on
+  // slides with a goal to steer the cluster to, and the other records the answers that Back shows again.
   useEffect(() => {
     getGoalPlayer(run)
     getShownAnswers(run)
@@ -81,7 +81,7 @@ function LessonPreloader() {
   return hasExperiment && <FeatureSlot name="experimentPreloader" />
 }
 
-/** The slide with what only the audience window has: live experiments, the debugger and the timeline. */
+/** The slide, with the parts that the speaker window lacks: live experiments, the debugger and the timeline. */
 function LiveSlide() {
   const step = useCurrentStep()
   return (

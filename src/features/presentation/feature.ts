@@ -14,7 +14,8 @@ export const presentationFeatureModule: FeatureModule = {
       () => import('./PresentationView.tsx').then((module) => module.PresentationView),
       { onCancel: stopPresenting },
     ),
-    // For a view that replaces the slides, such as the What if comparison, and must still obey the presenter's remote.
+    // The What if comparison replaces the slides. It mounts this, so that the presenter's remote and notes window still
+    // control it.
     remoteControl: lazyComponent(() =>
       import('./speaker/connection.ts').then((module) => module.SpeakerWindowConnection),
     ),

@@ -65,6 +65,7 @@ export function QrCodeDialog() {
   const popup = useRef<HTMLDivElement>(null)
   const fragment = fallback?.to ?? target?.to ?? null
   const isLocal = useLinkReach().kind === 'local'
+  // The web page on which the lesson is published, if any. It takes precedence over a link into this app.
   const page = target?.page
   const url = page?.url ?? (fragment === null ? null : buildPublicUrl(fragment, { keepsLanguage: true }))
   const worksOnlyOnThisComputer = isLocal && page === undefined
@@ -185,7 +186,7 @@ function Heading({ fragment }: { fragment: string | null }) {
 /** Draws the code, and below it the URL, if the audience could type that in. */
 function QrCodeFigure({ code: { path, width }, url }: { code: QrCode; url: string }) {
   const displayUrl = url.replace(/^https?:\/\//, '')
-  // Encoded content, unlike the ID of something built in, puts a period in the fragment.
+  // A period in the fragment means that it encodes a whole scenario or lesson, instead of naming a built-in one.
   const hasEncodedContent = /#.*\./.test(displayUrl)
   const isTypeable = displayUrl.length <= MAX_DISPLAYED_URL_LENGTH && !hasEncodedContent
   return (
@@ -271,6 +272,7 @@ function Alternatives({ display, fallback, onFallback, onShowAnyway }: Alternati
   )
 }
 
+/** Offers a scenario as a file instead of a code. Renders nothing on a lesson's page. */
 function SaveScenarioButton({ isPrimary }: { readonly isPrimary: boolean }) {
   const run = useRun()
   if (currentRoute().kind === 'lesson') return null

@@ -53,12 +53,13 @@ export function assignOwnLesson(
  * winners as its correct answer. Returns any other step unchanged, and also one that exceeds the budget of events.
  */
 function withWinners(step: LessonStep): LessonStep {
-  const { scene, question, claims } = step
+  const { scene, question, claims: assertions } = step
   if (scene === null || question?.kind !== 'winners') return step
   try {
-    const forecasts = forecastElections(scene, new WatchedRun(scene).advanceTo(step).world.snapshot())
+    const stateAtStep = new WatchedRun(scene).advanceTo(step).world.snapshot()
+    const forecasts = forecastElections(scene, stateAtStep)
     const winners = forecasts.filter(({ wins }) => wins).map(({ server }) => server)
-    return { ...step, claims: { ...claims, winners } }
+    return { ...step, claims: { ...assertions, winners } }
   } catch (error) {
     if (error instanceof EventBudgetError) return step
     throw error

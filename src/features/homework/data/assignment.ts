@@ -1,4 +1,4 @@
-// A homework assignment, and its encoding as a link. There is no server, so the link holds the whole assignment.
+// A homework assignment, and its encoding as a link. The app has no backend, so the link holds the whole assignment.
 //
 // An assignment has four kinds of *items*:
 // - Lessons, which are built into the course or written by the teacher (*own* lessons).
@@ -143,7 +143,7 @@ export function isAssignmentDefinition(value: unknown): value is AssignmentDefin
   )
 }
 
-/** The fields that a link has, but that are no part of the assignment's ID. */
+/** The fields that are written to a link, but left out of the checksum that is the assignment's ID. */
 interface LinkOnlyFields {
   /** The result of `hashLessonQuestions`, if the assignment has lessons. */
   readonly questionsChecksum?: string | undefined
@@ -220,7 +220,7 @@ export const hasAssignedItem = (
 export const listLessonPointIds = ({ lessons }: Assignment): string[] =>
   lessons.flatMap(listLessonPoints).map(({ id }) => id)
 
-/** Returns a checksum of the lessons' points, which does not depend on their wording. */
+/** Returns a checksum of what is worth a point in the lessons. Rewording a question does not change it. */
 const hashLessonQuestions = (assignment: Assignment): string =>
   new Hasher().string(listLessonPointIds(assignment).join()).value().toString(36)
 
@@ -258,7 +258,7 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
 
 interface LinkContents {
   readonly definition: AssignmentDefinition
-  /** The checksum of the lessons' points, or `null` if the link has none. */
+  /** What `hashLessonQuestions` returned when the link was made. `null` or empty if the link does not say. */
   readonly questionsChecksum: unknown
   /** The link's `GOALS_VERSION`, or `UNSTATED_GOALS_VERSION`. */
   readonly goalsVersion: number

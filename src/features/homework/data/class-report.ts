@@ -45,7 +45,7 @@ export interface ClassReport {
 }
 
 /**
- * Groups graded files by student, and merges each student's files with `mergeSubmissions`. Names that are merely similar
+ * Groups graded files by student, and merges each student's files with `mergeSubmissions`. Merely similar names
  * stay apart, since they have different practice questions and may belong to different people.
  */
 export function buildClassReport(files: readonly (GradedFile | RejectedFile)[]): ClassReport {

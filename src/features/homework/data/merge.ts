@@ -39,12 +39,13 @@ export function mergeSubmissions(first: GradedSubmission, ...others: GradedSubmi
 
   /** Adds the answer that counts for a question to `answers`. Returns its mark, or `undefined` if there is none. */
   function mergeAnswers({ answerId }: Mark, versions: readonly MarkedSubmission[]): Mark | undefined {
-    // Asking to see the solution is an attempt too. It is stored as an answer, although its mark says unanswered.
+    // Asking to see the solution is an attempt too. It is stored as an empty answer, which a lesson marks unanswered.
     const attempts = versions.filter(({ submission }) => submission.answers[answerId] !== undefined)
     const missed = attempts.filter(({ mark }) => !mark.isCorrect)
     const hasCorrectAttempt = missed.length < attempts.length
     if (missed.length > 0 && hasCorrectAttempt) conflicts++
     const wrongAttempt = missed.find(({ mark }) => mark.isAnswered)
+    // In order of precedence: a wrong answer, a revealed solution, and a correct answer.
     const counted = wrongAttempt ?? missed[0] ?? attempts[0]
     const answer = counted?.submission.answers[answerId]
     if (answer !== undefined) answers.set(answerId, answer)

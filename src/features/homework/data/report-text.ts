@@ -51,7 +51,7 @@ export function describeIrregularities({
         /* id: codeNotChecked */ 'The check of the code could not run. Check your connection, and add the file again.',
       ),
     )
-  if (files.every(isOutdated)) notes.push(...describeGaps(grade.items))
+  if (files.every(isOutdated)) notes.push(...describePointsLostToUpdate(grade.items))
   notes.push(...describeConflicts(conflicts))
   if (similarNames.length > 0)
     notes.push(
@@ -77,7 +77,7 @@ function mayHaveLostPointsToUpdate({ kind, score, answered, total }: ItemGrade):
 }
 
 /** Names the items in which an app update may have cost the student points. */
-function describeGaps(items: readonly ItemGrade[]): string[] {
+function describePointsLostToUpdate(items: readonly ItemGrade[]): string[] {
   const titles = items.filter(mayHaveLostPointsToUpdate).map(({ title }) => t('“{title}”', { title }))
   if (titles.length === 0) return []
   return [
@@ -112,8 +112,8 @@ export function describeOutdatedFile({ outdatedCount = 0 }: GradedFile): string[
 
 /** Says so if the score or the stage that a file states differs from what grading has found. */
 function describeScoreMismatch({ statedScore, grade, submission, check }: GradedFile): string[] {
-  // The programming exercise gives a point per stage of tests. Even an honest file can be off in either direction: its
-  // code may pass more stages than the student ran, which makes this negative, or fewer on a slower computer.
+  // The programming exercise gives a point per stage of tests. Even an honest file's code can pass fewer stages than
+  // it states, on a slower computer, or more stages than the student ran. In the latter case, this count is negative.
   const unconfirmedStages = (check?.statedStage ?? 0) - (submission.program?.passedStage ?? 0)
   if (check?.verdict && unconfirmedStages > 0)
     return [

@@ -51,7 +51,7 @@ export interface ParsedResult {
 /** Why a file is not a result of the assignment that is being graded. `scenario` means a saved simulation. */
 export type ResultFileProblem = 'damaged' | 'scenario' | 'notResult' | 'otherAssignment' | 'otherVersion'
 
-/** Whether untrusted data has the shape of an answer. A wrong answer can be any number that was typed. */
+/** Whether untrusted data has the shape of an answer. Any number is allowed, because a student can type one. */
 export const isAnswer = (value: unknown): value is readonly number[] =>
   Array.isArray(value) && value.length <= MAX_ANSWER_LENGTH && value.every((item) => typeof item === 'number')
 
@@ -71,7 +71,7 @@ export const listQuestionIds = (assignment: Assignment): readonly string[] => [
   ...listAnyStudentsPractice(assignment).map(({ id }) => id),
 ]
 
-/** Lists the practice questions for a blank name. Only their seeds depend on the name, not their IDs or names. */
+/** Lists the practice questions for an arbitrary student. Their `id` and `name` are the same for all students. */
 const listAnyStudentsPractice = (assignment: Assignment) => getAssignmentVariant(assignment, '').practice
 
 /**
@@ -87,7 +87,7 @@ export function readAnswers(
   const practice = getAssignmentVariant(assignment, student).practice.map(({ id, name, kind, seed }) => {
     const answer = read(id)
     if (answer !== undefined) return [id, answer] as const
-    // Earlier versions saved some answers in another form, under the question's name instead of its ID.
+    // Earlier versions of the app saved some answers in another form, under the question's `name` instead of its `id`.
     const formerAnswer = read(name)
     if (!isAnswer(formerAnswer)) return [id, formerAnswer] as const
     return [id, upgradePracticeAnswer(generatePracticeQuestion(kind, seed), formerAnswer)] as const

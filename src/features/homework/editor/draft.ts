@@ -27,7 +27,8 @@ export function changeDraft(
   const before = resolveAssignment(draft)
   const challenges = draft.challenges.filter((id) => !before.removedChallengeIds.includes(id))
   const next = { ...draft, challenges, ...change }
-  if (change.counted !== undefined) return next
+  const hasChosenPoints = change.counted !== undefined
+  if (hasChosenPoints) return next
   const counted = resolveAssignment(next).lessons.map((lesson) => {
     const earlier = before.lessons.find(({ source }) => source === lesson.source)
     const points = earlier === undefined ? listDefaultPoints(lesson) : carryOverPoints(earlier, lesson)
@@ -57,7 +58,7 @@ function listDefaultPoints(lesson: Lesson): readonly LessonPoint[] {
  */
 export function addOwnLesson(draft: AssignmentDefinition, text: string): AssignmentDefinition {
   const title = peekLessonTitle(text)
-  // A text without a title, such as the empty one, gets a placeholder, which identifies no lesson.
+  // All untitled lessons get the same placeholder as the empty text does, so that title identifies no lesson.
   const hasTitle = title !== peekLessonTitle('')
   const studentText = removeSpeakerNotes(text)
   const isSameLesson = (otherText: string) =>

@@ -66,16 +66,16 @@ export function loadDraft(): AssignmentDefinition {
 export const saveDraft = (draft: AssignmentDefinition): boolean =>
   safeLocalStorage.set(DRAFT_KEY, JSON.stringify(draft))
 
-const studentKey = ({ id }: Assignment) => `whitewater.homework.${id}.student`
+const currentStudentKey = ({ id }: Assignment) => `whitewater.homework.${id}.student`
 
 /** Returns who is working on the assignment in this tab. A new tab asks again, since computers are shared. */
 export const loadCurrentStudent = (assignment: Assignment): string | null =>
-  safeSessionStorage.get(studentKey(assignment))
+  safeSessionStorage.get(currentStudentKey(assignment))
 
 /** Records who is working on the assignment in this tab, and remembers the name. `null` signs the student out. */
 export function saveCurrentStudent(assignment: Assignment, student: string | null): void {
-  if (student === null) return safeSessionStorage.remove(studentKey(assignment))
-  safeSessionStorage.set(studentKey(assignment), student)
+  if (student === null) return safeSessionStorage.remove(currentStudentKey(assignment))
+  safeSessionStorage.set(currentStudentKey(assignment), student)
   safeLocalStorage.set(getAnswerKey(assignment, student, NAME_ID), JSON.stringify(student))
 }
 
@@ -132,12 +132,12 @@ export function saveFirstAnswer(
   if (!isAnswer(safeLocalStorage.getJson(key))) saveHomeworkAnswer(key, answer)
 }
 
-const furthestKey = (assignment: Assignment, student: string, lessonId: string) =>
+const furthestStepKey = (assignment: Assignment, student: string, lessonId: string) =>
   getAnswerKey(assignment, student, `furthest-${lessonId}`)
 
 /** Returns the index of the furthest step of a lesson that a student has seen in this browser, or 0. */
 export function loadFurthestIndex(assignment: Assignment, student: string, lessonId: string): number {
-  const index = safeLocalStorage.getJson(furthestKey(assignment, student, lessonId))
+  const index = safeLocalStorage.getJson(furthestStepKey(assignment, student, lessonId))
   return typeof index === 'number' ? Math.max(0, Math.floor(index)) : 0
 }
 
@@ -149,7 +149,7 @@ export function saveSeenIndex(
   index: number,
 ): number {
   const furthest = Math.max(index, loadFurthestIndex(assignment, student, lessonId))
-  safeLocalStorage.set(furthestKey(assignment, student, lessonId), JSON.stringify(furthest))
+  safeLocalStorage.set(furthestStepKey(assignment, student, lessonId), JSON.stringify(furthest))
   return furthest
 }
 

@@ -43,7 +43,8 @@ export function AssignedLessonPage({
 }: Props & { lesson: Lesson }) {
   const { source, stepNumber } = route
   const { student } = submission
-  // The 0-based index of the furthest step (page) seen, which can limit how far ahead the student may jump.
+  // The index of the furthest step (page) seen. If finishing the lesson is worth a point, the student cannot skip
+  // ahead of it.
   const [furthestIndex, setFurthestIndex] = useState(() => loadFurthestIndex(assignment, student, lesson.id))
   const onStepChange = useCallback(
     (newStepNumber: number) => {

@@ -3,7 +3,7 @@
 //
 // Each *step* of the lesson is a slide, and most show a position in a simulation, the *run*. Two things can temporarily
 // take a slide's place: a *detour*, which shows other steps and then returns, and a *comparison* of two runs side by
-// side. A lesson that only *explains a scenario* is a list of notes on the user's own run.
+// side. A scenario from the simulator can be presented too. Its steps then form a lesson that *explains a scenario*.
 
 import { useEffect, useEffectEvent, useMemo } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -41,8 +41,9 @@ import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { getShownAnswers } from './shown-answers.ts'
 
 /**
- * Handles the "Next" command: reveals the slide's answer, moves to the next step, or else plays to the next caption. It
- * stops at the end of a lesson, so that one press too many does not take the audience somewhere else.
+ * Handles the "Next" command: reveals the slide's answer, or else moves to the next step. At the last step, it finishes
+ * the lesson but stays on its page, so that one press too many does not take the audience somewhere else. If no step is
+ * ahead and playback is not at one, it plays to the next caption.
  */
 export function advancePresentation(run: Run): void {
   if (leaveTitleSlide(run)) return
@@ -74,8 +75,8 @@ function goBackThroughAnswer(run: Run, state: LessonState): boolean {
   }
   // On the closing slide, `index` is still that of the last step.
   const previousIndex = isFinished ? index : index - 1
-  const previous = lesson.steps[previousIndex]
-  const answer = previous && getShownAnswers(run).get(previous)
+  const previousStep = lesson.steps[previousIndex]
+  const answer = previousStep && getShownAnswers(run).get(previousStep)
   if (!answer?.isAnswerRevealed) return false
   void jumpToStep(run, previousIndex, answer)
   return true
@@ -132,6 +133,7 @@ export function getPresentationNextLabel(run: Run): string {
 function hasDepartedFromSlide(run: Run): boolean {
   const state = getLessonStore(run).getState()
   if (state.lesson.steps.length === 0) return false
+  // An action has begun if the presenter has picked a tool, such as Crash, or if the action is waiting for a leader.
   const hasBegunAction =
     run.state.getState().tool !== 'select' || getWaitingActionsStore(run).getState().actions.length > 0
   const isAttemptingGoal = state.attempt?.phase === 'trying'

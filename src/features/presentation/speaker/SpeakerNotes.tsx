@@ -92,7 +92,7 @@ function listAnswerParagraphs(question: Question): string[] {
   if (question.kind === 'choice') {
     // An open question has no correct option, so every option is listed.
     const options = question.options.filter((_, i) => question.right === null || i === question.right)
-    // The replacement drops the separator of an option that has no reply.
+    // `reply` is the feedback on an option. If it is empty, the separator is removed too.
     return options.map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
   }
   const correct = findCorrectAnswer(question)

@@ -125,7 +125,7 @@ function SpeakerControls({
   const { isBlank, isSuspended, nextLabel, hasDialog } = status
   const stepNumber = useLessonState(getPresentedStepNumber)
   const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
-  const goToStep = (target: number) => send({ kind: 'goToStep', stepNumber: target })
+  const goToStep = (newStepNumber: number) => send({ kind: 'goToStep', stepNumber: newStepNumber })
   useOfferPresentedLesson(goToStep)
   const { typed, bindings: typedStepBindings } = useTypedStep(goToStep)
   useClicker()
@@ -150,6 +150,7 @@ function SpeakerControls({
       }),
       ...singleEventBindings.map((binding) => ({ ...binding, ...forwardCommand(binding.id) })),
       ...typedStepBindings,
+      // Forward every other command that the audience window can run, except the one that opens this window.
       ...status.commands
         .filter((id) => !runsInSpeakerWindow(id) && id !== 'presentation.speakerWindow')
         .map(forwardCommand),

@@ -23,13 +23,11 @@ export interface PresentationStatus {
   readonly position: StoredPosition
   readonly playback: PlaybackStatus
   /**
-   * The exact place at which playback has stopped, if the presenter is using the ‹ and › buttons or playback is partway
-   * through showing an event. `position` cannot express that. Otherwise `null`. Unrelated to a lesson's steps.
+   * Where playback has stopped, more exactly than `position` can say. It is `null` unless the presenter is using the
+   * ‹ and › buttons or playback is partway through showing an event. Despite its name, it is not a step of the lesson.
    */
   readonly step: Rest | null
-  /**
-   * The open tab of the debugger pane, or `null` if it is closed. While it is open, the arrows move by single events.
-   */
+  /** The tab of the debugger pane, or `null` if that is closed. While it is open, arrow keys move by single events. */
   readonly debuggerTab: PersistentDebuggerTab | null
   /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */
   readonly lessonState: LessonState | null
@@ -59,7 +57,7 @@ export type PresenterCommand =
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
   /** A seek to a time on the seek bar, in ms of playback. Both windows compute the same times for a run. */
   | { readonly kind: 'seek'; readonly viewingMs: number }
-  /** Plays a stretch that the seek bar marks, such as an election, again. */
+  /** Replays a stretch of the run that the seek bar marks, such as an election. */
   | ({ readonly kind: 'replay' } & Pick<Episode, 'start' | 'end'>)
   /** An answer that was entered on the speaker window's picture. */
   | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)

@@ -32,8 +32,9 @@ export function mirrorPresentation(
   let isSuspended = false
   let playback: PlaybackStatus = 'pausedBySlide'
   setPausedStatusSource(run, () => playback)
-  // A lesson counts as suspended (left to try something out) if the run's scenario is not the object in `opened`.
-  // Messages are copied, so here it never is. Clearing `opened` is therefore what marks the lesson as not suspended.
+  // A lesson is *suspended* while the presenter tries something out. `isLessonSuspended` detects that by comparing the
+  // run's scenario with `opened.scenario` by identity. Messages are cloned, so in this window the two always differ.
+  // Clear `opened` unless the audience window is suspended, so that both windows get the same result.
   const showLesson = () =>
     store.setState({ ...audienceState, opened: isSuspended ? audienceState.opened : null }, true)
   const channel = openSpeakerWindowChannel('audience', id, (status) => {
@@ -48,7 +49,6 @@ export function mirrorPresentation(
     isSuspended = status.isSuspended
     playback = status.playback
     showPosition(run, status)
-
     getDebuggerStore(run).setState({ tab: status.debuggerTab })
     showLesson()
     onStatus(status)
@@ -58,7 +58,8 @@ export function mirrorPresentation(
     // Opening or editing a scenario resets the lesson store, so restore the audience window's state.
     showLesson()
     const edit = operations.at(-1)
-    if (edit === undefined || operations.length <= before.operations.length) return
+    const hasNewEdit = edit !== undefined && operations.length > before.operations.length
+    if (!hasNewEdit) return
     channel.send({ kind: 'edit', step: edit })
     const isMoveTowardGoal = !isSuspended && audienceState.attempt !== null
     if (!isMoveTowardGoal) return
@@ -100,9 +101,10 @@ function showPosition(run: Run, { scenario, position, step: rest }: Presentation
     scenario === null ||
     dequal(pickSimulationConfig(scenario), pickSimulationConfig(run.state.getState().scenario))
   // A rest can be found only once its event has been simulated, so seek first if the run has not gotten that far.
+  const needsSeek = rest === null || run.records.knownTo < rest.at
   if (!hasSameHistory)
     void run.open({ ...scenario, view: { ...scenario.view, ...position, selection: null } })
-  else if (rest === null || run.records.knownTo < rest.at) void run.player.seek(toRunPosition(position))
+  else if (needsSeek) void run.player.seek(toRunPosition(position))
   if (rest !== null) run.withSettledFrame(() => void run.player.jumpToRest(rest.kind, rest))
 }
 
