@@ -174,5 +174,5 @@ function toEpisode(
   { isComplete }: Pick<Episode, 'isComplete'>,
 ): Episode {
   const kind = typeof command === 'string' || isKeyValueCommand(command) ? 'command' : 'membership'
-  return { kind, command, start, end, isComplete, ...(outcome && { fate: outcome }) }
+  return { kind, command, start, end, isComplete, ...(outcome && { outcome }) }
 }

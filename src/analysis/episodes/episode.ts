@@ -33,7 +33,7 @@ export type Episode = {
       /** A trace has only the text of a command, which may be empty. */
       readonly command: ClientCommand | string
       /** The outcome. Absent while the client waits and the command is neither committed nor lost, and in a trace. */
-      readonly fate?: CommandEpisodeOutcome
+      readonly outcome?: CommandEpisodeOutcome
     }
   | {
       /**

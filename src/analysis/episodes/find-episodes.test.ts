@@ -140,7 +140,7 @@ function checkAgainstOracle({ seen, episodes }: ReturnType<typeof observe>): voi
     expect(won.find(({ end }) => end.event === event)?.start.event).toBeLessThanOrEqual(stoodIn)
 
   const listEnds = (fate: string) =>
-    episodes.flatMap((it) => ('fate' in it && it.fate === fate ? it.end.event : [])).sort()
+    episodes.flatMap((it) => ('outcome' in it && it.outcome === fate ? it.end.event : [])).sort()
   const listOutcomes = (fate: string) =>
     [...seen.outcomes.values()].flatMap((it) => (it.fate === fate ? it.event : [])).sort()
   for (const fate of ['answered', 'lost']) expect(listEnds(fate)).toEqual(listOutcomes(fate))

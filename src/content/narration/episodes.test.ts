@@ -76,7 +76,7 @@ test('a command ends at its append if the client only gives up later', () => {
   ])
 })
 
-test('a command is still lost after the client has given up, and its retry has a fate of its own', () => {
+test('a command is still lost after the client has given up, and its retry has an outcome of its own', () => {
   const marks = listMarks(
     [90, isolateServer(1)],
     [100, send(1, 'x')],

@@ -71,7 +71,7 @@ type CommandEpisode = Extract<Episode, { command: unknown }>
 
 function describeCommand(episode: CommandEpisode): string {
   const command = formatCommand(episode)
-  switch (episode.fate) {
+  switch (episode.outcome) {
     case 'lost':
       return t('Replay the command {command} (lost)', { command })
     case 'committed':

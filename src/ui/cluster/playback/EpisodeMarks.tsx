@@ -128,7 +128,7 @@ function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onClick }:
 
 function chooseIcon({ episode, count }: EpisodeMark): LucideIcon {
   if (episode.kind === 'election' && episode.winner === null) return Vote
-  if (episode.kind === 'command' && episode.fate === 'lost' && count === 1) return X
+  if (episode.kind === 'command' && episode.outcome === 'lost' && count === 1) return X
   return ICONS[episode.kind]
 }
 
