@@ -13,11 +13,11 @@ export interface ClusterConditions {
   readonly leaders?: Items<number> | Amount
   /** The servers that are down, or how many there are. */
   readonly down?: Items<number> | Amount
-  /** The currentTerm of some servers, or the highest of all. */
+  /** The currentTerm of the listed servers. A single amount is compared with the highest term in the cluster. */
   readonly terms?: ByServer<Amount> | Amount
-  /** The last index in the logs of some servers, or the highest of all. */
+  /** The last log index of the listed servers, or the highest in the cluster. */
   readonly lastIndexes?: ByServer<Amount> | Amount
-  /** The last index in the snapshots of some servers, or the highest of all. It is 0 without a snapshot. */
+  /** The last index in the snapshots of the listed servers (0 without a snapshot), or the highest in the cluster. */
   readonly snapshots?: ByServer<Amount> | Amount
   /** The highest committed log index. */
   readonly committed?: Amount
@@ -30,8 +30,8 @@ export interface ClusterConditions {
   /** Values in each server's key-value store; `null` means the key is absent. */
   readonly data?: readonly (readonly [server: number, key: string, value: string | null])[]
   /**
-   * The voting members in the latest configuration of some servers. A plain list is compared with the voters of the
-   * newest running leader, whose configuration must be committed and not joint.
+   * The voting members in the latest configuration of the listed servers. A plain list is compared with the voters of
+   * the newest running leader, whose configuration must be committed and not joint.
    */
   readonly voters?: ByServer<readonly number[]> | readonly number[]
   /**
@@ -41,7 +41,7 @@ export interface ClusterConditions {
   readonly replies?: Items<string | null>
   /** Some command has been waiting for its reply for this long, or longer. */
   readonly clientWaiting?: Micros
-  /** The safety properties violated so far, in that order, such as `LeaderCompleteness`. */
+  /** The safety properties violated so far, such as `LeaderCompleteness`, in the order of their first violation. */
   readonly violations?: Items<string>
   /** Situations that the cluster is in. */
   readonly now?: readonly ClusterSituation[]
@@ -65,7 +65,7 @@ export interface AtLeast<T> {
 export type Amount = number | AtLeast<number>
 /** A list, exactly or at least. */
 export type Items<T> = readonly T[] | AtLeast<readonly T[]>
-/** A value for each of some servers, by their ID. */
+/** Values for some or all of the servers, keyed by server ID, such as `{ 1: 3, 2: 4 }`. */
 export type ByServer<T> = Readonly<Record<number, T>>
 
 /** Whether a condition's value is a minimum. */

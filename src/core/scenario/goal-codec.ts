@@ -109,7 +109,8 @@ const CONDITION_CODECS: FieldCodecs<Required<ClusterConditions>> = {
   extraEntries: amountCodec,
   stored: objectCodec({ index: nonNegativeIntegerCodec, term: nonNegativeIntegerCodec, on: serverListCodec }),
   logs: byServer(shortTextCodec),
-  // A row is `[server, key, value]`. It is validated as an object keyed by index, whose last item is required.
+  // A row is `[server, key, value]`. It is validated as an object keyed by index, whose last item is required. A row
+  // that is not an array becomes `false`, which fails validation.
   data: listOf(
     jsonCodec((row) =>
       validateFields(

@@ -102,7 +102,10 @@ export function scheduleGoalMoves(stepAt: Micros, moves: readonly GoalMove[]): S
 export const listScriptUpTo = (script: readonly ScriptItem[], position: StoredPosition): ScriptItem[] =>
   script.filter((item) => hasRunAt(item, position))
 
-/** Several events can share a time. `skip` counts those that come first, and `null` stands for all of them. */
+/**
+ * Whether a script item comes before a position. Several events can have the same time, so both have a `skip`: the
+ * number of events at that time that come earlier. A position with a `skip` of `null` is after all of them.
+ */
 function hasRunAt(item: ScriptItem, { at, skip }: StoredPosition): boolean {
   if (item.at !== at) return item.at < at
   return skip === null || item.skip < skip

@@ -71,7 +71,10 @@ const ENCODED_SETTINGS = [
   ...BUG_IDS.map((key) => ({ key, number: BUG_TRAITS[key].number, codec: booleanCodec })),
 ]
 
-/** Adds the settings of deliberate bugs that were removed, so that validation can name the one that a link needs. */
+/**
+ * The settings that decoding recognizes. They include the deliberate bugs that the app no longer has, so that the error
+ * for an old link can name the bug that it uses.
+ */
 const READABLE_SETTINGS = [
   ...ENCODED_SETTINGS,
   ...Object.entries(REMOVED_BUG_NUMBERS).map(([key, number]) => ({ key, number, codec: booleanCodec })),
@@ -219,7 +222,7 @@ const editedNumberCodec = integerCodec<number>(0, MAX_EDITED_NUMBER)
 const editedTermCodec = integerCodec<Term>(1, MAX_EDITED_NUMBER)
 const editedIndexCodec = integerCodec<LogIndex>(1, MAX_EDITED_NUMBER)
 
-/** Encodes an entry's term, doubled and with 1 added if a command follows. */
+/** Encodes a log entry as twice its term, plus 1 if it has a command, which then follows. */
 const editedEntryCodec: Codec<EditedEntry> = {
   validate: (entry) =>
     validateFields(entry, { term: editedTermCodec, command: keyValueCommandCodec }, ['term']),
@@ -235,7 +238,7 @@ const editedEntryCodec: Codec<EditedEntry> = {
   referencedServers: () => [],
 }
 
-/** Encodes `false` as 0, `true` as 1 and a number n as n + 2. */
+/** The value of an edited message field. Encodes `false` as 0, `true` as 1 and a number n as n + 2. */
 const messageValueCodec: Codec<number | boolean> = {
   validate: (value) => (typeof value === 'boolean' ? null : editedNumberCodec.validate(value)),
   write: (writer, value) => void writer.varint(typeof value === 'boolean' ? Number(value) : value + 2),

@@ -92,7 +92,10 @@ export function countScenarioServers({ servers, script }: Pick<Scenario, 'server
   return Math.max(servers, ...script.flatMap(({ act }) => listServersAddedBy(act)))
 }
 
-/** Returns the custom name of each server in ID order, with `undefined` for one that keeps its default, such as S1. */
+/**
+ * Returns the custom name of each server in ID order, with `undefined` for one that keeps its default, such as S1. The
+ * list is empty if the scenario gives no initial state.
+ */
 export const listServerNames = (initial: Scenario['initial']): (string | undefined)[] =>
   initial?.map(({ name }) => name) ?? []
 

@@ -66,7 +66,7 @@ export const DECISION_KINDS = ['vote', 'append', 'commit', 'reply', 'snapshot'] 
 /** One of `DECISION_KINDS`. */
 export type DecisionKind = (typeof DECISION_KINDS)[number]
 
-/** Asks the user to handle the next message from `sender` in place of `server`. Build it with `buildDecisionQuestion`. */
+/** Asks the user to handle the next message from `sender` in place of `server`. See `buildDecisionQuestion`. */
 export interface DecisionQuestion {
   readonly kind: 'decide'
   readonly text: string

@@ -3,6 +3,7 @@
 // and a message takes 10 ms.
 //
 //   initialDiskState(1, 3, '11')   a server with currentTerm 1, a vote for S3 and two entries from term 1
+//   cutLink(1, 3)                  blocks the messages from S1 to S3; `disconnect` blocks both directions
 //   delay(2, 1, 3, 50)             delays the third message from S2 to S1 by 50 ms
 //   dropNthMessage(2, 1, 3)        drops that message
 
@@ -28,7 +29,7 @@ const TWO_CANDIDATES: Demonstration = {
   outcome: { kind: 'violation', property: 'ElectionSafety', atMs: 21 },
 }
 
-/** S1 and S3 cannot reach each other. S2 votes for S1, restarts, and is then asked by S3 in the same term. */
+/** S1 and S3 cannot reach each other. S2 votes for S1, restarts, and then votes for S3 in the same term. */
 const RESTART_BETWEEN_VOTES: Demonstration = {
   script: [
     [1, ...disconnect(1, 3), timeOut(1)],
@@ -39,7 +40,7 @@ const RESTART_BETWEEN_VOTES: Demonstration = {
   outcome: { kind: 'violation', property: 'ElectionSafety', atMs: 60 },
 }
 
-/** S2 wins term 2 while S1 is cut off. Afterward, S1 can reach only S3. */
+/** S1 leads term 1, and is cut off while S2 wins term 2. Afterward, S1 can reach only S3. */
 const S1_IS_DEPOSED: Demonstration['script'] = [
   [1, timeOut(1)],
   [40, isolateServer(1), timeOut(2)],

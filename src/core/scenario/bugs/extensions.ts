@@ -3,8 +3,12 @@
 // servers, S1 to S3, in which a message takes 10 ms. A row of its script is `[time in ms, ...actions]`.
 //
 //   put(1, 'x', '2'), get(1, 'x')   the client asks S1 to write or read x
+//   cutLink(1, 2)                   blocks the messages from S1 to S2; `disconnect` blocks both directions
 //   delay(1, 2, 3, 50)              delays the third message from S1 to S2 by 50 ms
 //   setClockRate(3, 250)            runs S3's clock at a quarter of the normal rate, which is 1000
+//
+// The scripts with leases begin at 151 ms, because with leases a server that has just started takes no part in an
+// election for one election timeout (150 ms).
 
 import { millis } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
@@ -25,7 +29,7 @@ import { type Demonstration, disconnect, get, put, staleReadAt } from './demonst
 
 /**
  * S2 stops hearing from the leader, S1, and asks for S3's vote just after S3 has renewed S1's lease. S2 then commits a
- * write, which a read from S1 misses.
+ * write, which a read from S1 misses. The actions in `beforeElection` happen just before S2 times out.
  */
 const electS2DuringLease = (...beforeElection: Intervention[]): Demonstration => ({
   settings: { reads: 'lease', noOp: true },
@@ -39,7 +43,10 @@ const electS2DuringLease = (...beforeElection: Intervention[]): Demonstration =>
   outcome: staleReadAt(421),
 })
 
-/** S1 starts a transfer to S2, and its TimeoutNow is delayed by `ms`. (It follows a RequestVote and the no-op.) */
+/**
+ * S1 starts to transfer its leadership to S2, and the TimeoutNow is delayed by `ms`. It is S1's third message to S2,
+ * after a RequestVote and the no-op.
+ */
 const delayTransfer = (ms: number): Demonstration['script'] => [
   [151, timeOut(1)],
   [200, transfer(1, 2)],
@@ -57,7 +64,7 @@ export const EXTENSION_BUG_TEXT = {
     warning: t(
       'Reads can be stale. To see this, ask a new leader for a value before it has committed an entry from its own term.',
     ),
-    // S1 crashes before any follower has learned that the write is committed.
+    // S1 crashes before any follower has learned that the write is committed, so its successor has not applied it.
     demonstration: {
       settings: { reads: 'readIndex' },
       script: [
@@ -99,7 +106,8 @@ export const EXTENSION_BUG_TEXT = {
     warning: t(
       'Reads can be stale. To see this, delay a heartbeat’s reply, and cut the leader off once the reply has arrived.',
     ),
-    // S3 replies to S1's last heartbeat at 231 ms, but the reply takes 110 ms.
+    // S3 replies to S1's last heartbeat at 231 ms, but the reply takes 110 ms. S1's lease therefore still runs after
+    // S3 has elected S2.
     demonstration: {
       settings: { reads: 'lease', noOp: true },
       script: [
@@ -196,7 +204,8 @@ export const EXTENSION_BUG_TEXT = {
     warning: t(
       'Reads can be stale. To see this, delay a TimeoutNow until the leader has abandoned the transfer, then cut the leader off.',
     ),
-    // TimeoutNow arrives at 510 ms, just after S1 has abandoned the transfer.
+    // TimeoutNow arrives at 510 ms, just after S1 has abandoned the transfer. S2 takes over and commits a write, which
+    // a read under S1's lease misses.
     demonstration: {
       settings: { reads: 'lease', noOp: true },
       script: [...delayTransfer(300), [511, isolateServer(1)], [530, put(2, 'x', '1')], [571, get(1, 'x')]],
@@ -212,7 +221,8 @@ export const EXTENSION_BUG_TEXT = {
     warning: t(
       'Reads can be stale. To see this, delay a TimeoutNow until another server leads, then cut that leader off.',
     ),
-    // S1 gives up on S2 and hands over to S3. S2 receives the old TimeoutNow at 610 ms.
+    // S1 abandons the transfer to S2 and hands over to S3. S2 receives the old TimeoutNow at 610 ms, takes over and
+    // commits a write, which a read under S3's lease misses.
     demonstration: {
       settings: { reads: 'lease', noOp: true },
       script: [

@@ -23,7 +23,7 @@ import {
 import type { BugText } from './bug.ts'
 import { type Demonstration, get, put } from './demonstration.ts'
 
-/** S1 needs S2 for a majority, and S2 lacks the entry that S1 was elected with. */
+/** S3 is down, so the leader, S1, needs S2 for a majority. But S2 lacks the first entry in S1's log. */
 const FOLLOWER_IS_BEHIND = {
   initial: [initialDiskState(1, 1, '1'), initialDiskState(1, 1, ''), initialDiskState(1, 1, '1')],
   script: [
@@ -127,7 +127,7 @@ export const REPLICATION_BUG_TEXT = {
     warning: t(
       'Log Matching can be violated. To see this, give a follower entries that no other server has, then let another leader replicate to that follower.',
     ),
-    // S3's first entry differs from S1's, but S3 appends S1's second entry after it.
+    // S3's first entry differs from S1's, but S3 appends S1's second entry anyway.
     demonstration: {
       initial: [initialDiskState(2, 1, '2'), initialDiskState(2, 1, '2'), initialDiskState(1, 3, '1')],
       script: [
@@ -176,7 +176,7 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A follower sets commitIndex from every request that it accepts. A new leader may not know yet how much is committed, so the follower’s commitIndex can decrease.',
     ),
-    // S1 commits x←1, but S2 is elected before it has learned of the commit.
+    // S1 commits x←1. S2 is elected without knowing that, so its first heartbeat lowers S1's commitIndex.
     demonstration: {
       script: [
         [1, timeOut(1)],
@@ -192,8 +192,8 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A reelected leader acts on an acknowledgment from its earlier term. Its log may have changed since then, so it can commit an entry that only a minority has.',
     ),
-    // S2's acknowledgment of index 2 is delayed. Meanwhile S3 replaces S1's log, and S1 is reelected and appends another
-    // entry at that index.
+    // S2's acknowledgment of index 2 is delayed. Meanwhile S3 replaces S1's log, and S1 is reelected and appends
+    // another entry at that index. When the old acknowledgment arrives, S1 commits the new entry, which only it stores.
     demonstration: {
       initial: [initialDiskState(2, null, '11'), initialDiskState(2, 3, ''), initialDiskState(2, 3, '2')],
       script: [

@@ -84,7 +84,7 @@ export const SNAPSHOT_BUG_TEXT = {
     warning: t(
       'State machines can diverge. To see this, turn on client sessions, restart a server that has a snapshot, then send another command.',
     ),
-    // S2 restarts from its snapshot, and no longer knows the session of the second write.
+    // S2 restarts from its snapshot without the client's session, so it skips the second write.
     demonstration: {
       settings: { snapshotAt: 2, sessions: true },
       script: [

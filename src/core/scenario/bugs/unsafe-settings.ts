@@ -60,7 +60,8 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: '2015 erratum',
     unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
     safeSettings: { changeAfterOwnEntry: true },
-    // S1 removes S4, and S2 removes S3. Then S1 and S3 are a majority, and so are S2 and S4.
+    // S1 removes S4, and its successor, S2, removes S3. Then S1 and S3 are a majority of S1's configuration, and S2
+    // and S4 are a majority of S2's.
     demonstration: {
       servers: 4,
       script: [
@@ -184,8 +185,8 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: '§8',
     unsafeSettings: { sessions: false },
     safeSettings: { sessions: true },
-    // S1 replicates the second write, but crashes before it can reply. The client's retry is applied again.
-    // The first write is there to open a session when the same script runs with sessions on.
+    // S1 replicates the second write, but crashes before it can reply. The client retries, so the write is applied
+    // twice. The first write is there to open a session when the same script runs with sessions on.
     demonstration: {
       settings: { clientTimeout: millis(100) },
       script: [

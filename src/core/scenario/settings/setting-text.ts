@@ -4,7 +4,7 @@ import type { SettingDefinition, SettingKey } from './definition.ts'
 
 /**
  * The label and description that the settings panel shows for each simulation setting, except the deliberate bugs.
- * They are apart from the types and ranges in `SETTING_TABLE` so that the page can load them on demand.
+ * They are kept separate from the types and ranges in `SETTING_TABLE` so that the page can load them on demand.
  */
 export const SETTING_TEXT: Readonly<
   Record<Exclude<SettingKey, BugId>, Pick<SettingDefinition, 'label' | 'about'>>

@@ -82,6 +82,7 @@ interface SitePair {
 }
 
 function describeSiteLatency(pair: SitePair): string {
+  // The sites of the built-in layouts are stored under English names, which have translations.
   const site = t(pair.from)
   const other = t(pair.to)
   const latency = formatMs(pair.latency)
@@ -94,7 +95,7 @@ function describeSiteLatency(pair: SitePair): string {
       })
 }
 
-/** Returns the sites of the two servers with the longest latency between them, or `null` if there are none. */
+/** Returns the sites of the two servers with the longest latency between them, or `null` if no two are at sites. */
 function findSlowestSitePair({ sites, latencies }: Topology): SitePair | null {
   const pairs: SitePair[] = []
   for (const [i, from] of sites.entries()) {
