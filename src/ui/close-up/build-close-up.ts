@@ -62,16 +62,14 @@ interface CloseUpSubject {
   readonly step: ScenarioStep
   /** The run's state at the step, or `null` if the step has no run or lies too far into it. */
   readonly replay: StepReplay | null
-  /** The logs at the stages that come before the step's own. */
+  /** In a story like Figure 8, the logs at the stages (a), (b), … that come before the step's own. */
   readonly earlierStages: readonly Stage[]
 }
 
-/** Returns the letter of the stage that a step shows. A stage is one panel, such as (b), of a story like Figure 8. */
+/** Returns the letter of the stage that a step shows, if any. */
 const findStageName = ({ targets }: ScenarioStep) => targets.find((target) => target.kind === 'stage')?.name
 
-/**
- * Simulates the run up to the step at `index`, and up to each earlier stage. Returns `null` if there is no such step.
- */
+/** Simulates the run up to the step at `index`, and up to each earlier stage. `null` if there is no such step. */
 export function loadCloseUpSubject(steps: readonly LessonStep[], index: number): CloseUpSubject | null {
   const current = steps[index]
   if (current === undefined) return null

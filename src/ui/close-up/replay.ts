@@ -51,7 +51,8 @@ export function replayToStep(scenario: Scenario, step: ScenarioStep): StepReplay
 }
 
 /**
- * Returns a test for the message that a step highlights, or else for any on its link. `null` if it highlights neither.
+ * Returns a test that matches the message that a step highlights, or else any message on the link that it highlights.
+ * Returns `null` if the step highlights neither.
  */
 function createHighlightTest({ targets }: ScenarioStep): ((flight: InFlightMessage) => boolean) | null {
   const id = targets.find((target) => target.kind === 'message')?.message

@@ -119,7 +119,8 @@ const hasOnlyTitle = (step: LessonStep): boolean =>
   isTextStep(step) && step.image === undefined && step.text === '' && !step.question?.text
 
 /**
- * Returns the words to show now and, as `possibleWords`, the step's words before and after any question is answered.
+ * Returns the words to show now. `possibleWords` has the step's words before and after any question is answered, so
+ * that the slide can reserve space for both.
  */
 function useSlideText(): { words: SlideText; possibleWords: readonly SlideText[] } {
   const { lesson, index, chosenAnswers, electionForecasts, isAnimating, showsExplanation } = useLessonState(

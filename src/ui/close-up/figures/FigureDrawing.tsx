@@ -24,7 +24,8 @@ interface Props {
 }
 
 /**
- * Draws a figure. Its servers come last, outside the group that screen readers treat as one image: they are buttons.
+ * Draws a figure. Screen readers treat it as one image, except for the servers. Those are buttons, so they are drawn
+ * outside the image's group, on top of it.
  */
 export function FigureDrawing({ scene, minFontSize, interaction }: Props) {
   const { shapes, description, width, height } = scene
@@ -70,7 +71,7 @@ const paintAttributes = ({ term, opacity }: Pick<LineShape, 'term' | 'opacity'>)
   opacity: opacityAttribute(opacity),
 })
 
-/** The largest corner radius of a panel that stands for a span of time, and of any other. */
+/** The largest corner radius of a panel. A span of time, such as an election, has tighter corners. */
 const MAX_CORNER_RADIUS_PX = { timeSpan: 5, other: 12 } as const
 
 type ShapeProps = Pick<Props, 'minFontSize'> & { readonly shape: Exclude<FigureShape, ServerShape> }

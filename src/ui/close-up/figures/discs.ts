@@ -24,7 +24,9 @@ export interface Spot extends Point {
 /** The radius of the smallest disc that holds a server's name, in ems. */
 export const MIN_RADIUS_EM = 0.85
 /** How far a crown reaches above its disc, in radii. */
-export const CROWN_HEIGHT = 0.6
+const CROWN_HEIGHT = 0.6
+/** The vertical distance between two discs at which the lower one's crown just clears the upper one, in radii. */
+export const CROWNED_PITCH = 2.1 + CROWN_HEIGHT
 /** The distance between the centers of two neighboring discs, in radii. */
 const PITCH = 2.4
 /** The font size of a server's name when its disc has no second line, in radii. */
@@ -49,8 +51,8 @@ export function serverShape(
   const { moment, omitted, minFontSize } = options
   const { frame, now } = moment
   const { radius } = spot
-  const standing = listServerLabelSources(frame)[server.id - 1] as ServerLabelSource
-  const disc = describeDisc(standing, frame, {
+  const labelSource = listServerLabelSources(frame)[server.id - 1] as ServerLabelSource
+  const disc = describeDisc(labelSource, frame, {
     radius: 0.9 * radius,
     minFontSize: Math.max(minFontSize, 0.38 * radius),
   })
@@ -79,7 +81,7 @@ export function serverShape(
 
 /**
  * Returns the crown that a leader wears, or the one that is falling off a former leader, or else `null`. Unlike on the
- * ring, a fallen crown fades at once, because a figure may move the server elsewhere.
+ * ring, a crown fades as it falls, because a figure may move the server elsewhere.
  */
 function findCrown(options: FigureOptions, { id }: ServerViewModel): SceneCrown | null {
   const { statusChanges, frame } = options.moment

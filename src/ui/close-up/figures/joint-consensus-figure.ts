@@ -2,8 +2,7 @@
 // - A chart with one line each for C_old, C_old,new and C_new, which grows as the change proceeds.
 // - Below the chart, the old and the new set of servers, and the majority that a decision needs from each.
 //
-// Sizes are in pixels unless their name says ems. `progressOf` gives the progress, from 0 to 1, of a change's
-// animation.
+// Sizes are in pixels unless their name says ems. `progressOf` goes from 0 to 1 while a change is being animated.
 
 import { sum } from 'd3-array'
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
@@ -38,9 +37,7 @@ const NAMES = { old: 'C_old', joint: 'C_old,new', new: 'C_new' } as const
 /** The width for which the font size is chosen. */
 const WIDTH_EM = 38
 const MIN_WIDTH_EM = 28
-/**
- * For the box of a set of servers: the height of its title and of its tally, its padding, and the gap between boxes.
- */
+/** The box around a set of servers. `line` is the height of its title and of its tally. `gap` is between two boxes. */
 const SET_EM = { line: 1.5, padding: 0.2, gap: 1 } as const
 /** The heights of the figure's parts, from top to bottom. `row` and `set` are scaled to the available height. */
 const BAND_EM = { title: 1.5, row: 1.45, axis: 1.5, set: 5.9 } as const
@@ -60,6 +57,7 @@ const STAGES = Object.keys(STAGE_WIDTHS) as Stage[]
 interface Change {
   /** The server whose log is taken to have the cluster's current configuration. */
   readonly source: ServerViewModel
+  /** The voters of C_old. */
   readonly old: readonly ServerId[]
   /** The voters of C_new, or `null` if no change has begun. They are known while new servers still catch up. */
   readonly next: readonly ServerId[] | null
@@ -92,14 +90,15 @@ function findChange(moment: PlaybackMoment): Change | null {
     return { source, old: members.voters, next: members.next, stages, removedLeader: undefined }
   }
 
-  // The server is in C_old: either the leader has yet to append an entry for its target, or no change is on record.
+  // The server is in C_old. Either a change to the voters `target` has been requested and its entry is not appended
+  // yet, or no change of the voters is on record.
   const target = leaderState?.change?.target ?? null
   const previous = latestAppend?.fact.was
   const haveVotersChanged = previous !== undefined && !isSameServerSet(previous.voters, members.voters)
   if (target !== null || latestAppend === undefined || !haveVotersChanged)
     return { source, old: members.voters, next: target, stages, removedLeader: undefined }
 
-  // The server is in C_new. It got there through C_old,new, unless this was a single-server change.
+  // The server is in C_new. It got there through C_old,new, unless the change did not use joint consensus.
   if (previous.next !== null) {
     const jointAppend = appends.findLast(
       ({ event, fact }) => event <= latestAppend.event && isSameConfiguration(fact.configuration, previous),
@@ -196,7 +195,7 @@ function buildChart(options: FigureOptions, change: Change, area: Box, fontSize:
   const right = rightOf(area)
   const oldEnd = xOf(hasJoint ? 'jointCommitted' : 'newCommitted')
   const newStart = xOf('newCreated')
-  // In a single-server change, the two periods overlap. Each title stays out of the overlap.
+  // Without a joint configuration, the two periods overlap. Each title stays out of the overlap.
   const oldPeriod = buildPeriod(chart, NAMES.old, {
     shaded: [left, oldEnd],
     title: [left, Math.min(oldEnd, newStart)],
@@ -338,7 +337,7 @@ interface ServerSet {
   readonly fontSize: number
 }
 
-/** Builds the box of a set of servers. If its majority is needed, a tally counts who has `source`'s last entry. */
+/** Builds the box of a set of servers. If its majority is needed, a tally counts the copies of the newest entry. */
 function buildSet(options: FigureOptions, { source }: Change, set: ServerSet): FigureScene {
   const { name, ids, isNeeded, box, fontSize } = set
   const { minFontSize } = options

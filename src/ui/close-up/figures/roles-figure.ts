@@ -3,8 +3,7 @@
 // *tray* above the followers. Below the boxes, a line of text lists the *resets*: what the latest transition did to its
 // server's variables and timer.
 //
-// Sizes are in pixels unless their name says ems. `progressOf` gives the progress, from 0 to 1, of a change's
-// animation.
+// Sizes are in pixels unless their name says ems. `progressOf` goes from 0 to 1 while a change is being animated.
 
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -57,7 +56,7 @@ const MIN_WIDTH_EM = 29
 const MAX_WIDTH_EM = 1.5 * WIDTH_EM
 /** The width that the resets need to fit on one line, in ems of their own font. */
 const ONE_LINE_RESETS_EM = 40
-/** The width of the labels that share the figure's left half with the tray. */
+/** The part of the figure's left half that the labels on either side of the tray need. */
 const BESIDE_TRAY_EM = 12
 const BOX_PADDING_EM = 0.2
 /** The heights of the figure's parts. */
@@ -172,7 +171,7 @@ export function buildRolesFigure(options: FigureOptions, hasTermsBar = false): F
 const hasResets = ({ omitted }: FigureOptions) => !omitted.includes('names') && !omitted.includes('terms')
 
 function layOut(options: FigureOptions, wantsTermsBar: boolean): Layout {
-  // If the pane is too low for everything, drop the resets first, and then the bar of terms.
+  // If the pane is not tall enough for everything, drop the resets first, and then the bar of terms.
   const spareEm = options.height / options.minFontSize - measureRolesFigure(options).height
   const hasTermsBar = wantsTermsBar && spareEm >= TERMS_BAR_EM + BAND_EM.aboveBar
   const barEm = hasTermsBar ? TERMS_BAR_EM + BAND_EM.aboveBar : 0
@@ -420,6 +419,7 @@ function buildResets(
   if (resets.length === 0) return []
   const { server, term } = transition.after
   const text = t('{server}: {changes}', { server: formatServerName(server), changes: joinPhrases(...resets) })
+  // The text has the color of its term, except for term 0, which is gray.
   const style = { fontSize: smallSize, style: 'strong', term: term || undefined } as const
   const line = fitText([text], centerOf(area), {
     ...style,
@@ -431,6 +431,7 @@ function buildResets(
     : stackText(wrapText(text, smallSize, area.width), centerOf(area), style, 'both')
 }
 
+/** Says for screen readers which servers have each role, and which are crashed. */
 const describePlaces = (servers: readonly ServerViewModel[]): string[] =>
   [...ROLES, 'crashed' as const].flatMap((place) => {
     const names = servers.filter((server) => getPlace(server) === place).map(({ id }) => formatServerName(id))

@@ -41,7 +41,7 @@ import { createSkipTest } from '../../cluster/selectors/skipped-commands.ts'
 import { formatServerName } from '../../components/format.ts'
 import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
 import { buildClients, measureClients } from './clients.ts'
-import { CROWN_HEIGHT, isCutOff, MIN_RADIUS_EM, serverShape } from './discs.ts'
+import { CROWNED_PITCH, isCutOff, MIN_RADIUS_EM, serverShape } from './discs.ts'
 import {
   colorTermOf,
   type FactRecordOf,
@@ -144,7 +144,7 @@ export function buildStateMachinesFigure(options: FigureOptions): FigureScene {
   }
 }
 
-/** A state machine's least share of the width that it divides with the log. */
+/** The log and the state machine share a width, of which the state machine gets at least this fraction. */
 const MACHINE_SHARE = 0.36
 
 function layOut(options: FigureOptions): Layout {
@@ -221,7 +221,7 @@ function boxInRow({ rows, options }: Layout, server: number, span: Pick<Box, 'x'
 /** Returns the least height of an entry that has its term above its command. */
 const measureTwoLineEntry = ({ minFontSize }: FigureOptions): number => 2 * minFontSize + 6
 
-/** A cell's width as a fraction of its column, and its usual greatest height as a fraction of its width. */
+/** A cell's width as a fraction of its column, and the limit on its height as a fraction of its width. */
 const CELL_RATIO = { width: 0.93, height: 0.78 } as const
 
 /** Returns the box of the entry at `index` in a server's log. */
@@ -305,7 +305,7 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
 function getDiscRadius({ options, fontSize, columns, rows, rowPitch }: Layout, row: Box): number {
   const maxForRow = 0.4 * row.height
   const maxForColumn = ((columns.disc - ELLIPSIS_EM) * fontSize) / 2
-  const maxForCrown = rows.length > 1 ? rowPitch / (2.1 + CROWN_HEIGHT) : Infinity
+  const maxForCrown = rows.length > 1 ? rowPitch / CROWNED_PITCH : Infinity
   const fitting = Math.min(maxForRow, maxForColumn, maxForCrown)
   return Math.max(MIN_RADIUS_EM * options.minFontSize, fitting)
 }
@@ -460,9 +460,7 @@ function buildApplyingEntries(layout: Layout, server: ServerViewModel): FigureSh
   })
 }
 
-/**
- * How far the curve between two logs bulges to the right: its limits, and its growth per pixel of vertical distance.
- */
+/** How far the curve between two logs bulges to the right. It grows by `perPixel` with their vertical distance. */
 const SWING = { minColumns: 1.2, maxColumns: 1.8, perPixel: 0.2 } as const
 
 /**
@@ -470,7 +468,7 @@ const SWING = { minColumns: 1.2, maxColumns: 1.8, perPixel: 0.2 } as const
  * is left out if it will be lost or rejected, or if its recipient already has it.
  */
 function buildReplication(layout: Layout): FigureShape[] {
-  const { options, cellPitch, fontSize } = layout
+  const { options } = layout
   const { frame, now } = options.moment
   // Several requests can carry the same entry to the same server. Draw it only once.
   const drawn = new Set<string>()
@@ -483,33 +481,44 @@ function buildReplication(layout: Layout): FigureShape[] {
       ({ index }) => !drawn.has(`${message.to} ${index}`),
     )
     for (const { index } of entries) drawn.add(`${message.to} ${index}`)
-    return entries.flatMap((entry) => {
-      const from = cellBox(layout, message.from, entry.index)
-      const [start, end] = [centerOf(from), centerOf(cellBox(layout, message.to, entry.index))]
-      // The entry travels on a curve, so that it does not seem to be stored in the logs that it passes.
-      const swing = Math.min(
-        SWING.maxColumns * cellPitch,
-        SWING.minColumns * cellPitch + SWING.perPixel * Math.abs(end.y - start.y),
-      )
-      const route = sampleCurve(start, { ...start, x: start.x + swing }, { ...end, x: end.x + swing }, end)
-      const isPastCells = ({ x }: { readonly x: number }) => x > rightOf(from) + 0.1 * fontSize
-      const arrow = lineShape(route.filter(isPastCells), 0.1 * fontSize, {
-        term: colorTermOf(options, entry.term),
-      })
-      // The arrow fades in over the first `JUST_LEFT` of the path, and out over the last. While the arrow is
-      // visible, the entry's height shrinks by up to 20%.
-      const visibility = smoothstep(Math.min(progress, 1 - progress) / JUST_LEFT)
-      const heightScale = clamp(1 - 0.2 * visibility, (1.5 * options.minFontSize) / from.height, 1)
-      const box = boxAround(pointAlong(route, progress), {
-        width: from.width,
-        height: Math.min(1, heightScale) * from.height,
-      })
-      return [
-        ...fade(entry === entries.at(-1) ? [arrow] : [], visibility),
-        ...fade(buildEntry(layout, entry, box, 'stored'), progress / JUST_LEFT),
-      ]
-    })
+    return entries.flatMap((entry) =>
+      buildTravelingEntry(layout, message, entry, { progress, hasArrow: entry === entries.at(-1) }),
+    )
   })
+}
+
+/** Builds an entry that has traveled `progress`, from 0 to 1, of the path from the sender's log to the recipient's. */
+function buildTravelingEntry(
+  layout: Layout,
+  message: AppendEntries,
+  entry: LogEntry,
+  { progress, hasArrow }: { progress: number; hasArrow: boolean },
+): FigureShape[] {
+  const { options, cellPitch, fontSize } = layout
+  const from = cellBox(layout, message.from, entry.index)
+  const [start, end] = [centerOf(from), centerOf(cellBox(layout, message.to, entry.index))]
+  // The entry travels on a curve, so that it does not seem to be stored in the logs that it passes.
+  const swing = Math.min(
+    SWING.maxColumns * cellPitch,
+    SWING.minColumns * cellPitch + SWING.perPixel * Math.abs(end.y - start.y),
+  )
+  const route = sampleCurve(start, { ...start, x: start.x + swing }, { ...end, x: end.x + swing }, end)
+  const isPastCells = ({ x }: { readonly x: number }) => x > rightOf(from) + 0.1 * fontSize
+  const arrow = lineShape(route.filter(isPastCells), 0.1 * fontSize, {
+    term: colorTermOf(options, entry.term),
+  })
+  // The arrow fades in over the first `JUST_LEFT` of the path, and out over the last. While the arrow is
+  // visible, the entry's height shrinks by up to 20%.
+  const visibility = smoothstep(Math.min(progress, 1 - progress) / JUST_LEFT)
+  const heightScale = clamp(1 - 0.2 * visibility, (1.5 * options.minFontSize) / from.height, 1)
+  const box = boxAround(pointAlong(route, progress), {
+    width: from.width,
+    height: Math.min(1, heightScale) * from.height,
+  })
+  return [
+    ...fade(hasArrow ? [arrow] : [], visibility),
+    ...fade(buildEntry(layout, entry, box, 'stored'), progress / JUST_LEFT),
+  ]
 }
 
 /** Lists the entries that a request would add to a server's log if it arrived now. */

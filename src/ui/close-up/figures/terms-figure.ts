@@ -2,8 +2,7 @@
 // phases, usually an election and then a leader. Below the bar, a *lane* for each server shows its own term and role
 // over the same time. The bar can also go under another figure, without lanes.
 //
-// Sizes are in pixels unless their name says ems. `progressOf` gives the progress, from 0 to 1, of a change's
-// animation.
+// Sizes are in pixels unless their name says ems. `progressOf` goes from 0 to 1 while a change is being animated.
 
 import { sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
@@ -18,7 +17,7 @@ import { type Box, centerOf, clamp, lerp, rightOf } from '../../cluster/scene/ge
 import { ROLE_NAMES } from '../../cluster/selectors/roles.ts'
 import { formatServerName } from '../../components/format.ts'
 import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
-import { CROWN_HEIGHT, MIN_RADIUS_EM, serverShape } from './discs.ts'
+import { CROWNED_PITCH, MIN_RADIUS_EM, serverShape } from './discs.ts'
 import { type FigureOptions, type FigureScene, listStatusChanges, progressOf } from './figure.ts'
 import { buildTimeAxis, type FigureShape, lineShape, panelShape } from './figure-shapes.ts'
 
@@ -29,7 +28,7 @@ export const TERMS_BAR_EM = 1.7
 const WIDTH_EM = 36
 /** The heights of the full figure's parts. The font size is chosen for lanes of `fittedLane`. */
 const BAND_EM = { names: 1.4, bar: 2.4, axis: 1.6, fittedLane: 1.5, maxLane: 2.6 } as const
-/** Each term gets at least this much of the width. Older ones are left out. */
+/** The bar shows one term per this much of its width. Older terms are left out. */
 const MIN_TERM_EM = 6
 /** Until the terms span this much simulated time, the bar grows instead of filling its whole width. */
 const MIN_SPAN_MICROS = 100_000
@@ -208,10 +207,11 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
     BAND_EM.maxLane * fontSize,
     (height - margin - topEm * fontSize) / servers.length,
   )
-  // Each lane begins with its server's disc, so the lanes are left out if they are too low for one.
+
+  // Each lane begins with its server's disc, so the lanes are left out if they are not tall enough for a disc.
   const hasLanes = heightPerLane >= 2 * MIN_RADIUS_EM * minFontSize
   const pitch = hasLanes ? heightPerLane : 0
-  const radius = Math.max(MIN_RADIUS_EM * minFontSize, pitch / (2.1 + CROWN_HEIGHT))
+  const radius = Math.max(MIN_RADIUS_EM * minFontSize, pitch / CROWNED_PITCH)
   const top = (height - topEm * fontSize - servers.length * pitch) / 2
   const x = margin + (hasLanes ? 2 * radius + 0.6 * fontSize : 0)
   const bar = {
@@ -220,18 +220,13 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
     width: width - margin - x,
     height: BAND_EM.bar * fontSize,
   }
+
   const phases = placePhases(options, bar, smallSize, (phase, term) => {
     if (showsOutcome(phase, term)) return MIN_PHASE_EM.outcome
     return phase.kind === 'election' ? MIN_PHASE_EM.election : MIN_PHASE_EM.other
   })
   const terms = listShownTerms(phases)
-  const names = terms.flatMap((term) => {
-    const termPhases = phases.filter((phase) => phase.term === term)
-    const maxWidth = sum(termPhases, (phase) => phase.width)
-    const anchor = { x: (termPhases[0]?.x ?? 0) + maxWidth / 2, y: top + 0.55 * fontSize }
-    const style = { fontSize, minFontSize, maxWidth, style: 'strong', term: term.term } as const
-    return fitText([nameTerm(term), abbreviateTerm(term)], anchor, style)
-  })
+  const names = terms.flatMap((term) => buildTermName(options, term, phases, top + 0.55 * fontSize, fontSize))
   const listTexts = (phase: PlacedPhase) => {
     const { kind, term } = phase
     if (!showsOutcome(phase, term)) return [kind === 'election' ? t('election') : t('no leader')]
@@ -258,6 +253,21 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
     ],
     description: terms.length === 0 ? [t('No term has begun yet')] : terms.map(describeTerm),
   }
+}
+
+/** Centers a term's name over its phases, at the height `y`. The name is abbreviated if it does not fit. */
+function buildTermName(
+  { minFontSize }: FigureOptions,
+  term: Term,
+  phases: readonly PlacedPhase[],
+  y: number,
+  fontSize: number,
+): FigureShape[] {
+  const termPhases = phases.filter((phase) => phase.term === term)
+  const maxWidth = sum(termPhases, (phase) => phase.width)
+  const anchor = { x: (termPhases[0]?.x ?? 0) + maxWidth / 2, y }
+  const style = { fontSize, minFontSize, maxWidth, style: 'strong', term: term.term } as const
+  return fitText([nameTerm(term), abbreviateTerm(term)], anchor, style)
 }
 
 /**

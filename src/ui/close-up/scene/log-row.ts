@@ -59,7 +59,7 @@ const CELL_TEXT_RATIO = 0.85
 /** Whether a server is drawn with a leader's crown. */
 const isLeading = ({ role, state }: ServerViewModel): boolean => role === 'leader' && state !== 'down'
 
-/** The space between two cells: at most, and as a fraction of a column. */
+/** The space between two cells is `ratio` of a column, up to `maxEm`. */
 const CELL_GAP = { maxEm: 0.35, ratio: 0.12 } as const
 
 /**
@@ -169,7 +169,7 @@ export const nameShape = (
   opacity: 1,
 })
 
-/** A disc's diameter: as a fraction of its row's height, and at least. */
+/** A disc's diameter is `ratio` of its row's height, but at least `minEm`. */
 const DISC_SIZE = { ratio: 0.86, minEm: 1.7 } as const
 
 /** Builds a server's disc at `x`. A crashed server has a cross after it. */

@@ -59,7 +59,7 @@ const SENDER_LOG_FIELDS: readonly CloseUpField[] = [
   'lastLogTerm',
 ]
 
-/** A snapshot that fits in one message is shown by what it holds, without the fields that are about chunks. */
+/** The fields of a snapshot that fits in one message. Its contents replace `offset`, `data` and `done`. */
 const WHOLE_SNAPSHOT_FIELDS: readonly CloseUpField[] = [
   'term',
   'leaderId',

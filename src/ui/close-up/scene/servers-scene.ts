@@ -34,6 +34,7 @@ import {
   POINTER_LINE_EM,
   type RowColumns,
   type RowContents,
+  STAGGER_EM,
   withoutPointers,
 } from './variables.ts'
 
@@ -91,8 +92,6 @@ function listStorageVariables(
 /** The height of the titles “On disk” and “In memory”. */
 const TITLE_EM = 2
 const HEADING_EM = 1.5
-/** The extra height of the headings when every other one is raised by a line. */
-const STAGGER_EM = 1.15
 /** The height of a row. The font size is chosen for `wanted`. */
 const ROW_EM = { min: 1.3, wanted: 2.2, max: 2.8 } as const
 const ROW_GAP_EM = 0.5

@@ -130,9 +130,7 @@ export const withoutPointers = ({ pointerLines, after, ...unchanged }: RowConten
 
 const isLeaderVariable = (name: CloseUpField) => name === 'nextIndex' || name === 'matchIndex'
 
-/**
- * Returns a column's heading. nextIndex and matchIndex are marked as the leader's, since they are in followers' rows.
- */
+/** Returns a column's heading. nextIndex and matchIndex appear in followers' rows, so it says whose they are. */
 const formatHeading = (name: BoxedVariable): string =>
   isLeaderVariable(name) ? t('leader’s {name}', { name }) : formatFieldName(name)
 
@@ -155,10 +153,12 @@ const MAX_FITTED_COLUMNS = 12
 const MIN_LOG_COLUMNS = 2
 /** Keeps a rounding error from changing the layout when the font size was chosen to make the rows fit exactly. */
 const ROUNDING_TOLERANCE = 0.01
-/** The least width of the boxes after the log, which may be headed “In memory”. */
+/** The minimum total width of the boxes after the log, so that the title “In memory” fits above them. */
 const MIN_AFTER_EM = 6.6
 /** The least width of a box under a staggered heading, as a share of that heading's. */
 const STAGGERED_HEADING_SHARE = 0.65
+/** How far every other heading moves away from its row when the headings are staggered. */
+export const STAGGER_EM = 1.15
 const BOX_GAP_EM = 0.6
 const MAX_BOX_WIDTH_EM = 12
 /** How far a pointer's label can reach beyond the last column. */
@@ -292,7 +292,7 @@ export function buildHeadings(
   const logEnd = grid.x + (grid.last - grid.first + 1) * grid.pitch
   const gap = BOX_GAP_EM * fontSize
   return columns.boxes.map(({ name, x, width }, i) => {
-    const offset = columns.isStaggered && i % 2 === 1 ? away * 1.15 * fontSize : 0
+    const offset = columns.isStaggered && i % 2 === 1 ? away * STAGGER_EM * fontSize : 0
     const style = isHighlighted(options, name) ? 'focus' : 'note'
     // A heading that is wider than its box stays on its side of the log, which may have a frame around it.
     const [from, to] =
