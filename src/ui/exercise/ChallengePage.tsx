@@ -20,7 +20,7 @@ interface Props {
   readonly onSolved: (script: readonly ScriptItem[]) => void
 }
 
-/** Plays a challenge. An unfinished attempt survives a reload. As homework, it has no "Show me". */
+/** Plays a challenge. An unfinished attempt survives a reload. As homework, it cannot reveal its solution. */
 export function ChallengePage({ series, challenge, attemptName = challenge.id, onSolved }: Props) {
   const { isAssigned } = series
   const lesson = useMemo(() => {

@@ -16,7 +16,7 @@ interface Props {
   readonly renderPicture: (height: number) => ReactNode
   /**
    * The "Check answer" button, which is disabled while it has a `disabledReason`. It is `null` once the answer has
-   * been checked, and the button then leads on from the exercise.
+   * been checked, and the button then leads to the next exercise, or back to the list.
    */
   readonly check: { readonly onSelect: () => void; readonly disabledReason: string | null } | null
   /** The task, or the feedback. */

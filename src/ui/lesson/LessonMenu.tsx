@@ -40,7 +40,7 @@ export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props
       {isSmallScreen ? <Ellipsis aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
     </button>
   )
-  // A lesson that only explains the open scenario has no ID for the editor to open.
+  // The editor opens a lesson by its ID, which is empty if the lesson merely narrates the simulator's open scenario.
   const isEditable = canCopy && lessonId !== ''
   const hasEditButton = isSavedLesson && !isSmallScreen
   const offersEditing = isEditable && !hasEditButton

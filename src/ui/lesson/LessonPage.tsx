@@ -256,7 +256,10 @@ function useSummary(mode: LessonMode, answers: LessonAnswers): ReactNode {
   return <LessonSummary lesson={lesson} answers={answers} onRetry={onRetry} />
 }
 
-/** A presenter may edit a step's scenario, which suspends the lesson. This undoes such edits after present mode. */
+/**
+ * A presenter may edit a step's scenario, which suspends the lesson. The ordinary page calls this hook to undo such
+ * edits once present mode has ended.
+ */
 function useDiscardPresenterEdits(): void {
   const run = useRun()
   const isSuspended = useIsLessonSuspended()

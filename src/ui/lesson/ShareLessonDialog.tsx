@@ -201,7 +201,7 @@ interface PageLinkFieldProps extends LinkFieldProps {
   readonly prefersStep: boolean
 }
 
-/** The link to a lesson's hosted web page, with what its sender should know. */
+/** The link to a lesson's hosted web page, with any warnings for the user who shares it. */
 function PageLinkField({ page, position, prefersStep, copyVariant, children }: PageLinkFieldProps) {
   const [startsAtStep, setStartsAtStep] = useState(prefersStep)
   const step = position === undefined ? null : findPageStep(page, position.lesson, position.index)
@@ -304,7 +304,7 @@ function SaveButton({ text, variant }: Pick<Props, 'text'> & { readonly variant:
 
 const hasNotes = (text = ''): boolean => removeSpeakerNotes(text) !== text
 
-/** Shares a built-in lesson, a saved one or one from a link. `index` is that of the step that is shown. */
+/** The Share dialog for a built-in lesson, a saved one or one from a link. `index` is the current step's. */
 export function ShareLoadedLessonDialog({
   lesson,
   index = 0,
@@ -330,7 +330,7 @@ export function ShareLoadedLessonDialog({
   )
 }
 
-/** Returns the Markdown in a lesson's link, once it has been decoded. A failed download is reported in a toast. */
+/** Returns the Markdown in a lesson's link, once it has been decoded. Shows a toast if the decoder fails to load. */
 function useLinkedText(link: string | null): string | undefined {
   const [text, setText] = useState<string>()
   useEffect(() => {

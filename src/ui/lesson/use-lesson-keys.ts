@@ -66,7 +66,7 @@ function listStepBindings(
   { canSkipQuestions, lastOpenIndex }: LessonPermissions,
   { hasTitleSlide, hasSummary }: LessonEnds,
 ): ViewCommandHandler[] {
-  // Each function that moves through the lesson returns false if it had nowhere to go.
+  // `returnToTitleSlide` and `leaveTitleSlide` return whether they did anything.
   const back = (run: Run) => {
     if (hasTitleSlide && returnToTitleSlide(run)) return
     goToAdjacentStep(run, -1)

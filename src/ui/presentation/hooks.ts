@@ -37,7 +37,8 @@ const CLICKER_KEYS = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'ArrowDow
 
 /**
  * Returns what the presenter last did, as the `data-activity` attribute of `.presentation`. That decides whether the
- * `.presenter-only` elements are visible. Three seconds after the pointer has moved, the presenter is idle.
+ * `.presenter-only` elements are visible. The presenter is idle three seconds after last using the pointer, and at
+ * once after pressing a key that is not the clicker's.
  */
 export function usePresenterActivity(): PresenterActivity {
   const [activity, setActivity] = useState<PresenterActivity>(isUsingClicker ? 'clicker' : 'pointer')

@@ -226,7 +226,7 @@ function GoalButtons({ question, frame }: ControlsProps) {
   const needsHealButton = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
   const moves = needsHealButton ? [...buttons, { kind: 'Heal' } as const] : buttons
   const hasEnded = frame.end !== null
-  const isStuck = useIsStuck(question) || (suggestsReset && needsSimultaneousMoves(question))
+  const needsReset = useIsStuck(question) || (suggestsReset && needsSimultaneousMoves(question))
   return (
     <div className="action-row goal-actions" role="toolbar" aria-label={t('Actions')}>
       {moves.map((move) => createGoalButton(run, frame, move)).map(renderAction)}
@@ -245,7 +245,7 @@ function GoalButtons({ question, frame }: ControlsProps) {
           {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
           <span>{playing ? t('Pause') : t('Play')}</span>
         </Button>
-        <ResetButton label={t('Reset')} isPrimary={(hasEnded || isStuck) && !playing} />
+        <ResetButton label={t('Reset')} isPrimary={(hasEnded || needsReset) && !playing} />
       </span>
       {isSmallScreen && <HintButton hints={hints} />}
     </div>

@@ -24,8 +24,8 @@ interface Props {
 }
 
 /**
- * Shows the hints while the user tries. Afterward it shows the reply, below the solution unless the user reached the
- * goal. It also reports success to `GoalReachedContext`. On a small screen, `GoalBar` has the Hint button.
+ * Shows the hints while the user tries, and the reply afterward. A user who did not reach the goal also sees the
+ * solution's moves. Success is reported to `GoalReachedContext`. On a small screen, `GoalBar` has the Hint button.
  */
 export function GoalTask({ question, Reply }: Props) {
   const run = useRun()

@@ -43,7 +43,7 @@ const SERVER_CONTROL_INSTRUCTIONS: Partial<Record<GoalControl, string>> = {
   read: t('Select a server to read from it.'),
 }
 
-/** Lists a goal's controls for servers. `crash` includes restarting, so `restart` is left out beside it. */
+/** Lists a goal's controls for servers. It omits `restart` if there is `crash`, which also allows restarting. */
 function listServerControls({ allow }: GoalQuestion): GoalControl[] {
   const controls = allow.filter((control) => control in SERVER_CONTROL_INSTRUCTIONS)
   return allow.includes('crash') ? controls.filter((control) => control !== 'restart') : controls
@@ -130,6 +130,7 @@ function listFaultActions(run: Run, question: GoalQuestion, frame: Frame, server
     'time out': allow.includes('time-out'),
     isolate: allow.includes('isolate'),
   }
+  // An action whose `onSelect` is not a function opens a submenu.
   return listServerActions(run, frame, server).flatMap(({ kind, label, disabledReason, onSelect }) =>
     isAllowedByKind[kind] && typeof onSelect === 'function' ? [{ label, disabledReason, onSelect }] : [],
   )
@@ -153,7 +154,7 @@ function listCommandActions(
   }))
 }
 
-/** Returns the button that performs one specific intervention. */
+/** Returns the label and handler of the button that makes one specific move. */
 export const createGoalButton = (run: Run, frame: Frame, act: Intervention): Action => ({
   label: formatMove(act),
   disabledReason: frame.end === null ? whyMoveHasNoEffect(frame, act) : t('The run has ended.'),
@@ -189,7 +190,7 @@ export const formatSolution = ({ solution, isImpossible }: GoalQuestion): string
         .map(({ acts: [act] }) => formatMove(act))
         .join(' → ')
 
-/** Formats a move as something to do, such as "Crash S1". Rare kinds are described as events instead. */
+/** Formats a move as an instruction, such as "Crash S1". Rare kinds of move fall back on `describeIntervention`. */
 export function formatMove(act: Intervention): string {
   switch (act.kind) {
     case 'Heal':

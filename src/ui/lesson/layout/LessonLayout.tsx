@@ -11,7 +11,10 @@ import '../../workspace/stacked-panes.css'
 import './lesson-layout.css'
 
 interface Props {
-  /** Whether the run belongs to a lesson. Otherwise, the ring can be edited as in the simulator. */
+  /**
+   * Whether the ring offers only the actions that the step allows, as on a lesson's own page. Otherwise, it can be
+   * edited as in the simulator.
+   */
   readonly isLesson: boolean
   /** A bar below the ring and the logs, such as the timeline. */
   readonly footer?: ReactNode
@@ -20,8 +23,8 @@ interface Props {
 }
 
 /**
- * The layout of every lesson: the picture, and beside it the current step. The step's panel stays in place.
- * The picture's space goes to the logs if the step shows them, and otherwise to the ring.
+ * Puts the step's picture beside its panel of text or, on a narrow screen, above it. `data-subject` says which panes
+ * the picture has, and `data-subject-pane` which of them gets the spare height on a small screen.
  */
 export function LessonLayout({ isLesson, footer, children }: Props) {
   const step = useCurrentStep()

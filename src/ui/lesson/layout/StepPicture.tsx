@@ -17,15 +17,17 @@ import { TextSlide } from './TextSlide.tsx'
 import './lesson-layout.css'
 
 /**
- * Returns which panes the picture has: only the ring (`ring`), only the logs (`only-logs`), or both of them, with the
- * emphasis on the logs (`logs`) or without (`both`). Without a step, it is `both`.
- * @param isSlide Whether the picture is on a slide, where a decision board needs no ring if the logs have entries.
+ * Returns which panes the picture has:
+ * - `ring` or `only-logs`: that pane alone.
+ * - `both`: the ring and the logs. This is also the result if there is no step.
+ * - `logs`: both panes too, but with more space for the logs.
+ * @param isSlide Whether the picture is on a slide. There, a decision board hides the ring unless all logs are empty.
  */
 export function usePictureSubject(isSlide = false): 'ring' | 'logs' | 'both' | 'only-logs' {
   const { needsLogsPane, isRingOmitted } = useCloseUp()
   const shows = useCurrentStep()?.shows ?? ['ring', 'logs']
   const showsBoard = useShowsDecisionBoard()
-  // Every tool except `select` is applied to the ring, which must then stay.
+  // Every pointer tool except `select` works by clicking on the ring, so the ring stays while one is active.
   const canBoardFillSlide = useRunState(
     ({ frame, tool }) => tool === 'select' && frame?.servers.some(({ lastIndex }) => lastIndex > 0) === true,
   )
@@ -42,11 +44,14 @@ export function usePictureSubject(isSlide = false): 'ring' | 'logs' | 'both' | '
 const ELECTION_DETAILS: readonly OmittableDetail[] = ['crown', 'terms', 'timers']
 
 interface Props {
-  /** Whether the run belongs to a lesson. Otherwise, the ring can be edited as in the simulator. */
+  /**
+   * Whether the ring offers only the actions that the step allows, as on a lesson's own page. Otherwise, it can be
+   * edited as in the simulator.
+   */
   readonly isLesson: boolean
   /** The smallest font size in CSS pixels, for a slide. */
   readonly minFontSize?: number
-  /** Whether a lecturer enters answers for a class, which then sees them before the solution. */
+  /** Whether the picture is on a slide, where a lecturer enters the class's answer before revealing the solution. */
   readonly hasAudience?: boolean
 }
 

@@ -11,7 +11,7 @@ import { useCurrentStep, useLessonState, useShowsStep } from '../../hooks/use-le
 export function useStepPane(): PicturePane {
   const step = useCurrentStep()
   const showsStep = useShowsStep() && step !== undefined
-  // At a goal, the user acts on the cluster, and only what has happened since the step's time counts.
+  // A goal is a task in which the user acts on the cluster. There, ignore the events from before the step.
   const isGoal = showsStep && step.question?.kind === 'goal'
   const paneForEvents = useSubjectPane(isGoal ? step.at : 0)
   const isSeeking = useLessonState((state) => state.isSeeking)
@@ -25,6 +25,7 @@ export function useStepPane(): PicturePane {
   // A question that asks the user to decide for a server is drawn in the pane of the logs.
   if (question?.kind === 'decide') return 'logs'
   if (isGoal && paneForEvents !== null) return paneForEvents
+  // `shows` lists the panes that the step's author asked for, and `targets` what the step highlights.
   if (!shows.includes('logs')) return 'ring'
   const highlightsEntry = targets.some(({ kind }) => kind === 'entry')
   if (!shows.includes('ring') || highlightsEntry) return 'logs'

@@ -50,6 +50,7 @@ export interface StepNavigationProps {
   readonly lastOpenIndex?: number | undefined
   /** Replaces Back and the progress bar, for an exercise. */
   readonly seriesButtons?: ReactNode
+  /** The shortcut to show for the forward button. */
   readonly hotkey?: string | undefined
 }
 
@@ -94,8 +95,8 @@ function BackButton({ hasTitleSlide }: { readonly hasTitleSlide: boolean }) {
 type ForwardButtonProps = Omit<StepNavigationProps, 'lastOpenIndex' | 'seriesButtons' | 'hasTitleSlide'>
 
 /**
- * Leads through the steps, then to the summary, and then to `endAction`. Every case renders a `Button` in the same
- * place, so that React keeps the element and it keeps the focus.
+ * Leads through the steps, then to the summary, and then to `endAction`. Each of these is a `Button` in the same
+ * place, so React reuses the element, and it keeps the focus.
  */
 function ForwardButton({
   endAction,
@@ -128,7 +129,7 @@ function ForwardButton({
         {t('Finish lesson')}
       </Button>
     )
-  // Show "The end" only while the playhead is actually at the last step.
+  // Show "The end" only while playback is at the last step, and not somewhere after it.
   if (endAction === null && !isAtStep) return null
   return (
     <Button
@@ -154,8 +155,8 @@ function useIsAtEnd(): boolean {
 }
 
 /**
- * Whether the user answers by clicking in the picture, to reach a goal or to decide for a server. The forward button
- * then only skips the task, and is drawn less prominently.
+ * Whether the user answers by clicking in the picture: to steer the cluster to a goal, or to decide how a server
+ * handles a message. The forward button then only skips the task, and is drawn less prominently.
  */
 const hasTaskInPicture = (state: LessonState): boolean =>
   getOpenGoal(state) !== null ||

@@ -57,7 +57,8 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
   const decision = useDecision()
   const chosen = useLessonState((state) => (state.isAnswerRevealed ? state.chosenAnswers[0] : undefined))
   const scene = useCurrentStep()?.scene
-  // A step that still hides the names from Figure 2 is for beginners. They see the harm in the step's own scenario.
+  // A step that still hides the names of Figure 2's variables is for beginners. Show them the harm in the step's own
+  // scenario (its scene), instead of in the bug's standard demonstration.
   const isForBeginners = useLessonState(getOmittedDetails).includes('names')
   const harmScenario = useMemo(() => {
     if (decision === null || chosen === undefined || !scene) return null

@@ -21,6 +21,9 @@ const GROUP_NAMES: Readonly<Record<MajoritiesQuestion['subject'], readonly [stri
   entry: [t('Stores the entry'), t('Elects the next leader')],
 }
 
+/** The smallest cluster for which `buildSharedVoterScenario` works. */
+const MIN_SERVERS_TO_FOLLOW = 3
+
 interface Props {
   readonly question: MajoritiesQuestion
   /** Plays a scenario in which the server in both majorities keeps a committed entry from being lost (§5.4.3). */
@@ -61,7 +64,7 @@ export function MajorityFollowUps({ question, onFollow }: Props) {
   const follow = () => onFollow(buildSharedVoterScenario({ serverCount, holders: first, voters: second }))
   return (
     <>
-      {question.subject === 'entry' && serverCount >= 3 && (
+      {question.subject === 'entry' && serverCount >= MIN_SERVERS_TO_FOLLOW && (
         <button type="button" className="question-option" onClick={follow}>
           <Play aria-hidden="true" /> {t('Follow {server}', { server: formatServerName(shared[0] ?? 1) })}
         </button>

@@ -3,7 +3,8 @@
 // - `servers`: pick the servers that fit a description. `winners`: pick those that could win an election now.
 // - `majorities`: pick two majorities, to see that they overlap.
 // - `goal`: act on the cluster until it reaches some state.
-// - `decide` and `what if` have no inputs here. They use the picture and the forward button.
+// - `decide`: handle a message in a server's place. The inputs are in the picture.
+// - `what if`: guess the effect of an action. It has no inputs, and the forward button shows the outcome.
 // A *prediction* is a question that comes before its answer has been taught, and is not graded.
 
 import { ArrowRight, Check, X } from 'lucide-react'
@@ -43,8 +44,8 @@ const MajorityPicker = lazyPane(() =>
 const GoalTask = lazyPane(() => import('../goal/GoalTask.tsx').then((module) => module.GoalTask))
 
 /**
- * Shows the text and question of the lesson's current step. While playback moves toward the step, it shows only the
- * text. Renders nothing if there is no step.
+ * Shows the text and question of the lesson's current step. While playback moves toward the step, the question is
+ * hidden. Renders nothing if there is no step.
  * @param props.controls The buttons that act on the cluster, to go right below the sentence that asks for them.
  */
 export function StepContent({ controls }: { readonly controls?: ReactNode }) {
@@ -59,7 +60,7 @@ export function StepContent({ controls }: { readonly controls?: ReactNode }) {
   const questionForm = question !== null && <QuestionForm question={question} controls={controls} />
   return (
     <FamiliarTermsContext value={familiarTerms}>
-      {/* A text step's text is drawn in place of the picture, where screen readers do not announce it. */}
+      {/* A text-only step is drawn in place of the picture, outside this live region, so announce its label here. */}
       {isTextStep(step) && <p className="visually-hidden">{getStepLabel(step)}</p>}
       {!showsElectionResults && !isTextStep(step) && (
         <p className="step-text" data-animating={isAnimating ? '' : undefined}>

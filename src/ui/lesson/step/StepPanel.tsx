@@ -15,7 +15,10 @@ import { LessonSources } from './LessonSources.tsx'
 import { StepContent } from './StepContent.tsx'
 import './step-panel.css'
 
-/** The controls of a goal, a task of steering the cluster. Loaded on demand, because it includes the simulator. */
+/**
+ * The controls of a goal, which is a task of steering the cluster into some state. They are loaded on demand, because
+ * they bring the simulation's code onto the main thread.
+ */
 const GoalBar = lazyComponent(() => import('../goal/GoalBar.tsx').then((module) => module.GoalBar))
 
 interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
@@ -25,7 +28,7 @@ interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
   readonly afterStep?: ReactNode
   /** What to show after the last step, if anything. */
   readonly summary?: ReactNode
-  /** Replaces the step while the playhead is elsewhere. By default, the step stays, with a way back to it. */
+  /** Replaces the step while the user is away. By default, the step stays, with a button that returns to it. */
   readonly whileAway?: ReactNode
   /** A notice below the step, such as why the run has stopped. */
   readonly banner?: ReactNode
@@ -55,7 +58,7 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
   return (
     <section className="step-panel" aria-label={t('Current step')} tabIndex={-1} ref={ref}>
       {header}
-      {/* Away from the steps, `ScreenReaderAnnouncer` reads out the events. */}
+      {/* `whileAway` is not announced, because `ScreenReaderAnnouncer` already reads out the events. */}
       <div className="step-content" ref={contentRef} aria-live={isReplaced ? 'off' : 'polite'}>
         {renderContent()}
         {banner}
@@ -139,7 +142,7 @@ function Step({ isAway }: { isAway: boolean }) {
   )
 }
 
-/** Shows the Raft rules that the step teaches. Most steps teach none, so their text is loaded on demand. */
+/** Shows the Raft rules that the step teaches. Most steps teach none, so the rules' text is loaded on demand. */
 function LazyStepRules() {
   return <ToastErrorBoundary>{useAllStepRules().length > 0 && <StepRules />}</ToastErrorBoundary>
 }

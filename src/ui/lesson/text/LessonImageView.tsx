@@ -12,10 +12,12 @@ interface Props {
   readonly isOptional?: boolean
 }
 
-/** Shows a lesson's image as large as its container allows or, if it is missing or damaged, its description. */
+/**
+ * Shows a lesson's image as large as its container allows or, if it is missing or damaged, its description. The key
+ * makes another image start with fresh state.
+ */
 export const LessonImageView = (props: Props) => <LoadedImage key={props.image.id} {...props} />
 
-/** Has the image's ID as its key, so that another image starts with fresh state. */
 function LoadedImage({ image: { id, alt }, isOptional = false }: Props) {
   // `url` is undefined while the image's data loads, and `null` if this browser does not have it.
   const url = useStore(imageStore, (urls) => urls[id])

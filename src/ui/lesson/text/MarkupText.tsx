@@ -1,5 +1,5 @@
 // Renders the subset of Markdown in which lessons are written: paragraphs, lists, tables and code blocks, with
-// emphasis, links and citations of the paper. The first use of a glossary term shows its definition, and pointing at
+// emphasis, links and citations of the paper. The first use of a glossary term offers its definition, and pointing at
 // a server's name highlights that server in the picture.
 
 import { type AriaRole, type ComponentProps, Fragment, type ReactNode, useEffect } from 'react'
