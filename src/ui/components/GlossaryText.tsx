@@ -20,9 +20,7 @@ export function GlossaryText({ text }: { text: string }) {
   return wrapTextRuns(linkGlossaryTerms(text, new Set()))
 }
 
-/**
- * Turns the glossary terms in `text` into definition buttons. Skips terms in `seen` and adds new ones to it.
- */
+/** Turns the glossary terms in `text` into definition buttons. Skips terms in `seen` and adds new ones to it. */
 export function linkGlossaryTerms(text: string, seen: Set<GlossaryEntry>): ReactNode[] {
   // The parts alternate between plain text, which may be empty, and terms.
   const parts = splitAtGlossaryTerms(text)

@@ -6,8 +6,8 @@ import { setElementText } from './dom.ts'
 import { formatMillisWithoutUnit } from './format.ts'
 
 /**
- * Displays the simulated time that playback has reached, in milliseconds. The time changes ten times per second during
- * playback, so it is written straight to the DOM, without a React render.
+ * Displays the simulated time that playback has reached, in milliseconds. The text is updated ten times per second
+ * during playback, straight in the DOM and without a React render.
  */
 export function SimulationClock({ run }: { run: Run }) {
   const time = useRef<HTMLSpanElement>(null)

@@ -24,7 +24,7 @@ export function formatDurationMs(micros: number): string {
   return `${Number.isInteger(ms) ? ms : ms.toFixed(1)} ms`
 }
 
-/** Formats a playback speed, given as a multiple of the default, "Auto": 0.5 becomes "0.5×", and 1 becomes "Auto". */
+/** Formats a multiple of the default playback speed: 0.5 becomes "0.5×", and 1 becomes the default's name, "Auto". */
 export const formatPlaybackSpeed = (autoRate: number): string => (autoRate === 1 ? t('Auto') : `${autoRate}×`)
 
 /** Formats a number with thousands separators, for example "412,000". */

@@ -22,7 +22,7 @@ export interface FeatureModule {
   /** Extra items for a server's More menu. */
   readonly serverActions?: (run: Run, server: ServerViewModel) => readonly ServerAction[]
   /** Extra actions for a message's toolbar and context menu. */
-  readonly messageActions?: (run: Run, inFlight: InFlightMessage) => readonly FeatureMessageAction[]
+  readonly messageActions?: (run: Run, message: InFlightMessage) => readonly FeatureMessageAction[]
   /** Handles a click on a log entry. Returns true to prevent the default, which seeks to where it was appended. */
   readonly onLogEntryClick?: (run: Run, entry: LogEntryRef) => boolean
   /** Restores the feature's view after a page reload. Returns whether there was anything to restore. */
@@ -34,7 +34,7 @@ export interface FeatureSlotProps {
   /** Slot for the full-page "What if" view, which compares a run with a variant of it. */
   comparisonView: {
     whatIf: ComparisonOptions
-    /** Opens a scenario in the main simulator, or `null` if the comparison is already shown there. */
+    /** Opens a scenario in the main simulator. With `null`, the view offers to keep either run instead. */
     onExplore: ((scenario: Scenario) => void) | null
     /** In homework, the comparison cannot be presented, shared, exported or opened in the simulator. */
     isHomework?: boolean
@@ -45,7 +45,7 @@ export interface FeatureSlotProps {
   experimentView: { source: string; onWatch: (scenario: Scenario) => void }
   /** Slot for a still image of an experiment's results. */
   experimentFigure: { source: string }
-  /** Slot for the component that keeps experiments ready to run without a connection. It draws nothing. */
+  /** Slot for the component that keeps experiments ready to run offline. It draws nothing. */
   experimentPreloader: object
   /** Slot for the component that lets a presenter control the current view remotely. */
   remoteControl: object
@@ -97,7 +97,7 @@ export interface ServerActionChoice {
   readonly onSelect: () => void
 }
 
-/** An operation that a feature offers on a message in inFlight. */
+/** An operation that a feature offers on a message in flight. */
 export interface FeatureMessageAction {
   readonly label: string
   /**

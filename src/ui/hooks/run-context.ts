@@ -35,7 +35,7 @@ export function useThrottledRunState<T>(selector: Select<T>): T {
 
 /**
  * Returns the first frame that was shown after the latest edit or intervention (an outside action, such as a crash), or
- * `null` while the run loads. Arrange controls by this frame, so that they do not move under the pointer in playback.
+ * `null` while the run loads. Controls that are laid out from this frame do not move under the pointer as time passes.
  */
 export function useFrameAtLastIntervention(): Frame | null {
   const heldFrame = useRef<Frame | null>(null)

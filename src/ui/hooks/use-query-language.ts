@@ -14,7 +14,7 @@ const searchableLocales = new Set([DEFAULT_LANGUAGE.locale, activeCatalog().loca
  */
 export function useQueryLanguage(query: string): string | null {
   const locale = getQueryLocale(query)
-  // `loaded` is never read. Setting it causes a render, which then finds the locale in `searchableLocales`.
+  // The value `loaded` only serves to cause a render, which then finds the locale in `searchableLocales`.
   const [outcome, setOutcome] = useState<'loaded' | 'failed' | null>(null)
   const pendingQuery = searchableLocales.has(locale) ? null : query
   useEffect(() => {

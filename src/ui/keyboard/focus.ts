@@ -64,7 +64,7 @@ export function useFocusRecovery(): void {
 /** Requests an animation frame if playback is paused and the focused element has become unavailable. */
 function onDomChange(): void {
   if (isAnimating() || lastFocused === null || isAvailable(lastFocused)) return
-  // A hidden or disabled element may still be the active one, and `recoverFocus` waits for the body to be.
+  // A hidden or disabled element may keep the focus. Blur it, because `recoverFocus` acts only once the body has it.
   if (lastFocused instanceof HTMLElement) lastFocused.blur()
   if (document.activeElement === document.body) requestRedraw()
 }

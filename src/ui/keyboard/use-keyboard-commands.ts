@@ -20,8 +20,8 @@ export interface KeyboardOptions extends ViewCommandOverrides {
   /** The run (simulation) that shortcuts act on. Defaults to the one in context. */
   readonly target?: Run
   /**
-   * Decides whether a key press is left to the focused element instead of running a shortcut. Must be
-   * memoized.
+   * Decides whether a key press is left to the focused element instead of running a shortcut. Must be memoized.
+   * Without it, `controlOwnsKey` decides, except that Space and Enter stay shortcuts on a button that was clicked.
    */
   readonly focusOwnsKey?: (event: KeyboardEvent) => boolean
 }

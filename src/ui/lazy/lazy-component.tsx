@@ -17,7 +17,7 @@ interface LazyComponentOptions<Props> {
   readonly onCancel?: (props: Props) => void
   /**
    * What a failed download does: show a `toast`, show a `notice` in the component's place, or `throw` to the nearest
-   * error boundary. The default is a toast or, with `onCancel`, to throw to the boundary that closes the component.
+   * error boundary. The default is `toast`. With `onCancel` it is `throw`, so that the boundary closes the component.
    */
   readonly onFailure?: 'toast' | 'notice' | 'throw'
 }
@@ -45,7 +45,7 @@ export function lazyComponent<Props extends object>(
 export const lazyPane = <Props extends object>(load: Load<Props>) =>
   lazyComponent(load, { onFailure: 'notice' })
 
-/** Like `lazyComponent`, for a whole page. The router shows its failure. */
+/** Like `lazyComponent`, for a whole page. A failed download throws, and the router's error boundary reports it. */
 export const lazyPage = <Props extends object>(load: Load<Props>) =>
   lazyComponent(load, { onFailure: 'throw' })
 

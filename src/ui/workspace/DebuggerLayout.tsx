@@ -108,7 +108,7 @@ export function DebuggerColumn({
   useEffect(() => {
     if (hasTimeline) smoothScrollIntoView(document.querySelector('.workbench-timeline'), 'nearest')
   }, [hasTimeline])
-  // The button that opened the debugger may have asked for a panel, which did not exist to scroll to until now.
+  // The debugger may have been opened in order to show one panel. Scroll to that panel, now that it is on the page.
   useEffect(scrollToRequestedPanel, [])
   return (
     <main className="debugger-column">

@@ -56,11 +56,11 @@ function SideTabs({ tabs }: { tabs: SidePanelTabs }) {
 function getSafetyWarning({ end, safety, eventCount }: Frame): string | null {
   if (end !== null) return t('The run ends here')
   const lastEventIndex = eventCount - 1
-  // Playback pauses after each event that violates a safety property.
+  // `pauseEvents` has the indexes of the events after which playback pauses, such as those that violate a property.
   return safety.pauseEvents.includes(lastEventIndex) ? t('A safety property is violated here') : null
 }
 
-/** A scrolling page with `children` above `safety`. It scrolls to `safety` when that panel is selected. */
+/** A scrolling page with `children` above the safety properties. Selecting the `safety` panel scrolls to those. */
 export function PageWithSafety({ safety, children }: { safety: ReactNode; children: ReactNode }) {
   const page = useRef<HTMLDivElement>(null)
   const firstPart = useRef<HTMLDivElement>(null)

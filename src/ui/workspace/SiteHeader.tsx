@@ -26,7 +26,7 @@ interface Props {
   readonly subject?: ReactNode
   /** An action that precedes `children`, and moves into the menu when a phone needs the space for `subject`. */
   readonly secondaryAction?: ReactNode
-  /** The page's title and controls. They get a second row, except on a phone, where they replace the logo. */
+  /** The page's title and controls. They get a second row, except on a small screen, where they replace the logo. */
   readonly toolbar?: ReactNode
 }
 
@@ -59,8 +59,9 @@ export function SiteHeader({ children, subject, secondaryAction, toolbar }: Prop
 }
 
 /**
- * The links to the sections of the site. A large screen shows them in a row, with the tools in a dropdown. A small
- * screen puts all of them behind a menu button, together with `extraAction`, the appearance menu, Search and Help.
+ * The links to the sections of the site. A large screen shows them in a row, except for those marked `isTool`, which
+ * go in the Tools menu. A small screen puts all of them behind a menu button, together with `extraAction`, the
+ * appearance menu, Search and Help.
  */
 function SiteNavigation({ extraAction }: { readonly extraAction: ReactNode }) {
   const navigationId = useId()

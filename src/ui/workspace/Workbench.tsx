@@ -97,7 +97,8 @@ export function Workbench(props: Props) {
         {showsPromptBesideCaption && prompt}
       </div>
     ),
-    // Show the editable clock only once the debugger has loaded. That remounts the bar, which would cancel an edit.
+    // The editable clock waits for the debugger to load, because the new layout remounts the bar, which would cancel an
+    // edit in progress.
     playback: (
       <Playback hasClock={showsDebugger}>
         {(hasDebugger || hasTimeline) && <TimelineToggle isOpen={hasTimeline} />}
@@ -305,7 +306,10 @@ type DebuggerModule = typeof import('./DebuggerLayout.tsx')
 type DebuggerState =
   /** The debugger is closed, or the user has just opened it and it is still loading. */
   | { readonly kind: 'hidden' }
-  /** The page started with the debugger open, and it is loading. The panes stay empty, so no other layout flashes. */
+  /**
+   * The page started with the debugger open, and its code is loading. A large screen leaves its panes empty meanwhile,
+   * so that the other layout does not flash.
+   */
   | { readonly kind: 'restoring' }
   | { readonly kind: 'shown'; readonly module: DebuggerModule }
 
