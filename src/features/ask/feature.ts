@@ -7,9 +7,7 @@ import { activeComparison, isPresenting, notifyChunkLoadError, uiStore } from '#
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyDialog, lazyPane } from '#ui/lazy/lazy-component.tsx'
 
-/**
- * Registers the panel and dialog that answer questions about the cluster, such as who can win an election.
- */
+/** Registers the panel and dialog that answer questions about the cluster, such as who can win an election. */
 export const clusterQuestionsFeatureModule: FeatureModule = {
   commands: [createDialogCommand('ask', t('Ask about this moment'))],
   dialogs: {

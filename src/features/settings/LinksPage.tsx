@@ -21,6 +21,7 @@ import {
 import './links-page.css'
 
 export const LINKS_PAGE_TITLE = t('Links')
+const TABLE_TITLE = t('One-way latency of each link, in ms')
 
 /** The page of the settings dialog with a table of latencies, which has one cell for each pair of servers. */
 export function useLinksPage(): DialogPage {
@@ -46,6 +47,7 @@ function resetLinks(run: Run): void {
 function LinksPage() {
   const frame = useThrottledRunState((state) => state.frame)
   const errorsId = useId()
+  /** The names, such as "S1–S2", of the links whose cell holds invalid text. */
   const [invalidLinks, setInvalidLinks] = useState<readonly string[]>([])
   if (frame === null) return null
   const ids = frame.servers.map(({ id }) => id)
@@ -125,8 +127,6 @@ function LinksPage() {
 /** Returns the table's first cell for two servers that are not down, or `null` if no such cell is on the page. */
 export const findFirstLatencyCell = (): HTMLElement | null =>
   document.querySelector('.links-table input[data-running]:enabled')
-
-const TABLE_TITLE = t('One-way latency of each link, in ms')
 
 interface CellProps {
   readonly frame: Frame

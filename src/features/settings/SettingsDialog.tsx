@@ -27,7 +27,10 @@ export const SitesDialog = () => <SettingsPages initialPage={SITES_PAGE_TITLE} /
 /** The settings dialog, opened at its Links page. */
 export const LinksDialog = () => <SettingsPages initialPage={LINKS_PAGE_TITLE} />
 
-/** Opens at the page with the setting that the user searched for, or else at the one titled `initialPage`. */
+/**
+ * The dialog, with one tab per page. If it was opened for a particular setting (`focusedSetting`), it starts at that
+ * setting's page. Otherwise, it starts at the page titled `initialPage`.
+ */
 function SettingsPages({ initialPage }: { initialPage: string }) {
   const form = useDraftSettings()
   const pages = usePages(form)

@@ -46,6 +46,7 @@ export async function playDemonstration(run: Run, bug: Bug): Promise<void> {
 export function useCanPlayDemonstration(): boolean {
   const isComparing = useUiState(({ mode }) => mode.comparison !== null)
   const presenting = useUiState(isPresenting)
+  // The index of the current step is -1 if the scenario has no steps.
   const hasSteps = useLessonState(({ index }) => index >= 0)
   return isStandaloneSimulator() && !isComparing && !(presenting && hasSteps)
 }

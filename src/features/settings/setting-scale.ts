@@ -37,10 +37,7 @@ export const getAdjacentSettingValue = (
 /** The round numbers that a slider snaps to. They repeat at every power of ten: 1.5, 15, 150 and so on. */
 const ROUND_MULTIPLIERS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8]
 
-/**
- * Returns the values that a setting's slider snaps to, ascending: round numbers on a roughly logarithmic
- * scale.
- */
+/** Returns the values that a setting's slider snaps to, ascending: round numbers on a roughly logarithmic scale. */
 export function listSliderValues(setting: NumericSettingDefinition): number[] {
   const scale = SCALES[setting.kind]
   const values = new Set([setting.min, setting.max])

@@ -51,9 +51,9 @@ const ledByS1 = (
   })
 
 /**
- * The setup of §9.3: the leader broadcasts heartbeats at time 0 and crashes within its heartbeat interval, which
- * is half of the shortest election timeout. The followers' replies are cut so that their logs stay as given.
- * docs/experiments.md explains the assumptions.
+ * The setup of §9.3: the leader broadcasts heartbeats at time 0 and then crashes. `randomizeLastIntervention` moves the
+ * crash to a random time within the heartbeat interval, which is half of the shortest election timeout. The followers'
+ * replies are cut so that their logs stay as given. docs/experiments.md explains the assumptions.
  */
 export const FIGURE_16_SCENARIO = ledByS1(
   msg('The leader crashes (§9.3)'),

@@ -163,9 +163,7 @@ export function serializeExperiment(definition: ExperimentDefinition, indent = 2
   )
 }
 
-/**
- * Encodes an experiment as URL-safe text such as `e1.…`. Resolves to `null` if it is too large for a link.
- */
+/** Encodes an experiment as URL-safe text such as `e1.…`. Resolves to `null` if it is too large for a link. */
 export async function encodeExperimentLink(definition: ExperimentDefinition): Promise<string | null> {
   const payload = new ByteWriter().text(serializeExperiment(definition, 0)).toBytes()
   const fragment = await encodeUrlFragment(LINK_PREFIX, payload)

@@ -73,6 +73,7 @@ function delayLastIntervention(
 ): readonly ScriptItem[] {
   const last = script.at(-1)
   if (last === undefined) return script
+  // A run needs only one random number for this purpose: the first number of the first stream.
   const stream = 0
   const drawNumber = 0
   const delay = randomIntBetween(

@@ -14,7 +14,10 @@ const PAPER_RESULTS: Readonly<Record<string, string>> = {
   '12-24': t('mean 35 ms, max 152 ms'),
 }
 
-/** Whether an experiment measures what Figure 16 of the paper does. Its network settings may differ. */
+/**
+ * Whether an experiment measures what Figure 16 of the paper does. The scenario is recognized by its name and the
+ * length of its script, so its settings may differ.
+ */
 export const isFigure16Setup = ({ metric, scenario }: ExperimentDefinition): boolean =>
   metric === 'time-without-leader' &&
   scenario.name === FIGURE_16_SCENARIO.name &&

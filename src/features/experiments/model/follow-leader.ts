@@ -20,9 +20,9 @@ export const EXPERIMENT_RUN_LIMITS: RunLimits = { ...DEFAULT_RUN_LIMITS, events:
 /**
  * Returns the script of `run`, adapted so that each intervention treats the leader as it did in `original`.
  *
- * - Where another server leads, the two swap names for the rest of the script, so a later restart reaches the
- *   server that crashed. There is no swap between two changes to either server's links, site, disk or clock, because
- *   the second change may build on the first or undo it.
+ * - If S3 led in `original` and S1 leads here, the two swap names for the rest of the script, so "crash S3" and a later
+ *   "restart S3" both reach S1. There is no swap between two changes to either server's links, site, disk or clock,
+ *   because the second change may build on the first or undo it.
  * - If the first fault struck a cluster with a leader, and this run has none yet, the rest of the script waits
  *   until one heartbeat interval after the election. It does not wait if there is no leader by `limit` (µs).
  *
@@ -36,7 +36,9 @@ export function followLeader(original: SimulationConfig, run: SimulationConfig, 
   const world = new World({ ...run, script }, EXPERIMENT_RUN_LIMITS)
   const names = new ServerNames(run.script)
   const firstFaultIndex = run.script.findIndex(({ at, act }) => at > 0 && isFault(act))
+  /** How much later than written the remaining items happen, in µs. */
   let delay = 0
+  /** Whether the wait for a leader reached `limit`, after which the world is not simulated any further. */
   let hasGivenUp = false
   for (const [i, item] of run.script.entries()) {
     const originalLeader = originalLeaders.get(item.at)

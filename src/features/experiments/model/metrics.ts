@@ -2,7 +2,7 @@
 //
 // A metric is given a `World`, the simulated cluster, at time 0, and advances it event by event. The world's script
 // lists its interventions, such as crashes and client commands, and `scriptDone` counts those applied so far. A world
-// halts if it cannot go on, for example after a safety violation. Times are in µs, but results are reported in ms.
+// halts if it cannot go on, for example after a safety violation. Times are in µs, except in a metric's value.
 
 import { logHasEntry } from '#analysis/queries/world.ts'
 import { type ClientId, isServer, type Micros } from '#core/base/ids.ts'
@@ -57,8 +57,8 @@ const observedUntil = (world: World, limit: Micros): Micros => world.halted?.at 
 /**
  * Adds up the time without a leader that can exchange messages with a quorum.
  *
- * Startup, the wait for the first leader, is not what a fault costs. So each fault, such as a crash, discards the
- * startup time that has been counted so far.
+ * A cluster may start without a leader. That wait (startup) is not caused by a later fault, such as a crash.
+ * So each fault discards the startup time that has been counted so far.
  *
  * If there is no leader when the script ends, the measurement ends as soon as one is elected, as in §9.3. Otherwise, it
  * continues until the limit, because an intervention can cost the leader its role much later.
@@ -78,8 +78,8 @@ function measureTimeWithoutLeader(world: World, limit: Micros): Measurement {
     const { now: previousTime, scriptDone: nextItemIndex } = world
     world.advance()
 
-    // Account for the time since the previous event. Startup ends only once a leader has lasted for some time, and not
-    // if the leader loses its quorum at the instant at which it starts leading.
+    // Account for the time since the previous event. Startup ends with the first leader that lasts longer than an
+    // instant: a leader that loses its quorum in the same microsecond does not end it.
     if (!hasLeader) addGap(gaps, previousTime, world.now)
     else if (world.now > previousTime) startupEnd ??= previousTime
     hasLeader = connectivity.findLeader() !== null
@@ -240,6 +240,7 @@ function measureCommitLatency(world: World, limit: Micros): Measurement {
   // If nothing was answered, every pending command counts, however short its wait.
   const countedPending = answered.length > 0 ? overdue : pending
   const times = [...answered, ...abandoned, ...countedPending]
+  // With no commands at all, the time limit stands in for the mean.
   const mean = times.length > 0 ? times.reduce((sum, time) => sum + time, 0) / times.length : limit
   const isStuck = abandoned.length > 0 || overdue.some((wait) => answered.every((took) => took < wait))
   return { value: mean / 1000, isFinished: world.halted === null && answered.length > 0 && !isStuck }

@@ -149,7 +149,8 @@ const ARROW_KEYS = {
 
 /**
  * Returns the point that a key moves to, or `undefined` if it is not a navigation key. A move within a series covers
- * one percentile. A move between series wraps around, and goes to the median.
+ * one percentile. A move between series wraps around, and goes to the median. If no point is picked yet, every
+ * navigation key goes to the median of the first series.
  */
 function movePoint(
   { kind, series }: PlotLayout,

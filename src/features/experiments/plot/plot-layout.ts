@@ -68,7 +68,7 @@ export interface PlotLayout {
 
 /** Larger series are thinned to evenly spaced ranks. That is still finer than the pixels of a plot. */
 const MAX_POINTS_PER_SERIES = 2000
-/** Values get a logarithmic axis if the largest is this many times the smallest. */
+/** Values get a logarithmic axis if the largest is at least this many times the smallest. */
 const MIN_LOG_SCALE_RATIO = 30
 /** The typical width of a character, as a fraction of the font size. */
 const CHARACTER_WIDTH = 0.6
@@ -109,6 +109,7 @@ export function layOutPlot(data: PlotData, width: number, height: number, fontSi
 /** Lays out the margins and the axis of the measured value, which is vertical in a sweep and otherwise horizontal. */
 function layOutBasis(data: PlotData, width: number, height: number, fontSize: number): PlotBasis {
   const isVertical = data.kind === 'sweep'
+  // The lowest and highest value of any run.
   const [low = 0, high = 1] = extent(
     data.series.flatMap(({ measurements }) => extent(measurements, ({ value }) => value) as number[]),
   )
@@ -126,6 +127,7 @@ function layOutBasis(data: PlotData, width: number, height: number, fontSize: nu
   const valueScale = createValueScale(low, high, isLog).range(pixelRange)
   const tickSpacing = isVertical ? VERTICAL_TICK_SPACING_EM * fontSize : valueLabelWidth + fontSize
   const values = isLog ? listLogTicks(valueScale, tickSpacing) : listLinearTicks(valueScale, tickSpacing)
+  // A label is centered on its tick, so the last label of a horizontal axis can run past the right edge.
   const doesLabelFit = (x: number) => x + valueLabelWidth / 2 - fontSize / 2 <= width
   const ticks = values
     .map((value) => ({ at: valueScale(value), label: data.formatValue(value) }))

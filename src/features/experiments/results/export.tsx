@@ -36,6 +36,9 @@ const FONT_SIZE_PX = 14
 const TITLE_FONT_SIZE_PX = 22
 const TITLE_BASELINE_PX = 42
 const SUBTITLE_BASELINE_PX = 66
+/** The center of a series' symbol, relative to the left end of its row's baseline. */
+const SYMBOL_CENTER_PX = { x: 7, y: -5 }
+const SERIES_LABEL_INDENT_PX = 20
 /** The PNG has this many pixels per pixel of the SVG, in each direction. */
 const PNG_SCALE = 2
 /** Message loss is stored in parts per million. */
@@ -46,6 +49,7 @@ export async function exportExperiment(format: 'file' | 'csv' | 'svg' | 'png'): 
   const { definition, results } = experimentStore.getState()
   if (definition === null) return
   const save = (extension: string, content: BlobPart, type: string) => {
+    // Name the file like a scenario's, `<title>.whitewater.json`, but with this format's extension.
     const name = toScenarioFileName(getExperimentTitle(definition)).replace('whitewater.json', extension)
     downloadFile(name, content, type)
     showToast(t('Saved as {name}', { name }))
@@ -129,8 +133,8 @@ function Figure({ results }: { results: ExperimentResults }) {
           </g>
           {data.series.map(({ label, measurements }, i) => (
             <g key={seriesColor(i) + label} transform={`translate(0 ${(i + 1) * ROW_HEIGHT_PX})`}>
-              <SeriesSymbol series={i} x={7} y={-5} size={FONT_SIZE_PX} />
-              <text x={20} fontWeight={650} fill={seriesColor(i)}>
+              <SeriesSymbol series={i} {...SYMBOL_CENTER_PX} size={FONT_SIZE_PX} />
+              <text x={SERIES_LABEL_INDENT_PX} fontWeight={650} fill={seriesColor(i)}>
                 {label}
               </text>
               {renderCells([

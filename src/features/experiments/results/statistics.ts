@@ -1,4 +1,4 @@
-// Turns an experiment's measurements into the figures of its table, the input of its plot, and CSV. A series is one
+// Turns an experiment's measurements into the numbers of its table, the input of its plot, and CSV. A series is one
 // variant of the experiment's scenario, with one measurement per run. A run is unfinished if it was stopped before its
 // metric had a final value.
 
@@ -24,7 +24,7 @@ export const STATISTICS = [
 ] as const
 
 /**
- * Formats the mean of a series, or its value at a quantile. The text starts with "≥" if the figure could have been
+ * Formats the mean of a series, or its value at a quantile. The text starts with "≥" if the number could have been
  * higher had the unfinished runs continued.
  */
 export function formatStatistic(

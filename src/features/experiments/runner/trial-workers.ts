@@ -19,8 +19,9 @@ const spares = new Set<ReusableWorker>()
 let isReserved = false
 
 /**
- * Returns a connection to a spare worker, or to a new one. Its `terminate` makes the worker a spare again. A
- * worker that is still busy 200 ms later is really terminated, and is replaced if it has been borrowed since.
+ * Returns a connection to a spare worker, or to a new one. Its `terminate` makes the worker a spare again. Unless
+ * `reserveTrialWorker` is in effect, a worker that is still busy with the old requests after `MAX_DRAIN_MS` is really
+ * terminated, and is replaced if it has been borrowed since.
  */
 export function borrowTrialWorker(): TrialPort {
   const [worker = new ReusableWorker()] = spares
