@@ -43,6 +43,7 @@ export function startEditingMessage(run: Run): void {
     if (flight === undefined)
       showToast(t('No message between servers is in flight. Step forward until one is sent.'))
     else {
+      // A message is identified by its ends, its number `n` on that link, and which duplicate it is.
       const { from, to, n, copy } = flight.name
       openField(run, { kind: 'message', message: { from, to, n, copy } }, 'message')
     }

@@ -48,16 +48,14 @@ interface Props {
   readonly fullAppUrl: string
 }
 
-/**
- * The compact player in the embed iframe: the ring and a caption, with optional logs, debugger pane and
- * playback controls.
- */
+/** The compact player: the ring and a caption, with optional logs, debugger pane and playback controls. */
 export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   const run = useRun()
   const step = useCurrentStep()
+  // This is also true if there is no step, as in a plain scenario.
   const hasCluster = step?.scene !== null
   const layout = useLayout(hasCluster, options)
-  // The ring or the logs, whichever matters now. In a narrow iframe, the style sheet enlarges the logs when they do.
+  // Whether the ring or the logs best show what is happening. If the logs do, a narrow iframe gives them more space.
   const subjectPane = useStepPane()
   useLayoutEffect(() => setDebuggerTab(run, options.panel), [run, options.panel])
   if (content.comparison !== null)

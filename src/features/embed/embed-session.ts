@@ -91,11 +91,12 @@ export class EmbedSession {
       return executeHostPageCommand(this.state.getState().loaded?.run ?? null, command, this.post)
     const { src } = command
     if (typeof src !== 'string') return '“load” needs “src”: the address of a scenario.'
+    // Only the part from `#` on matters, so a link made by any copy of the app works.
     const fragment = src.replace(/^[^#]*/, '')
     return this.load(fragment)
   }
 
-  /** Loads and shows the content at a URL fragment. Resolves to an error message, or to `null` on success. */
+  /** Loads and shows the content at a URL fragment. Resolves to an error message, or else to `null`. */
   private async load(fragment: string): Promise<string | null> {
     const content = await loadEmbedContent(fragment, this.options).catch(() =>
       t('This content could not be loaded. Check your connection, then reload the page.'),

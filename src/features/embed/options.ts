@@ -8,7 +8,10 @@ import { PERSISTENT_DEBUGGER_TABS } from '#ui/hooks/debugger-state.ts'
 
 /** Appearance and behavior of an embedded player, set in the query string of its iframe. */
 export interface EmbedOptions {
-  /** The color theme, or `null` to follow the system's. preferences.ts applies it, before the app has loaded. */
+  /**
+   * The color theme, or `null` for the visitor's saved choice or else the system's. It is only validated here:
+   * preferences.ts reads it from the query string and applies it.
+   */
   readonly theme: 'light' | 'dark' | null
   readonly hasControls: boolean
   readonly hasLogs: boolean
@@ -19,9 +22,7 @@ export interface EmbedOptions {
   /** Start and end of playback in simulated milliseconds. `null` means no limit. */
   readonly from: number | null
   readonly to: number | null
-  /**
-   * Origin of the embedding page, the only one with which messages are exchanged. `null` disables messaging.
-   */
+  /** Origin of the embedding page, the only one with which messages are exchanged. `null` disables messaging. */
   readonly host: string | null
   /** Whether the iframe is on a reveal.js slide and must wait for `slide:start`. */
   readonly isOnSlide: boolean

@@ -171,7 +171,8 @@ function usePausedState(run: Run): PausedState | null {
       const moment = player.getMoment()
       if (isCanceled || moment === null) return
       const defaultRange = getDefaultVideoRange(run.state.getState(), player.schedule, moment.now)
-      // Playback can pause partway through an event, after one of its stages. Roll the new frame back to that stage.
+      // Playback can pause partway through an event, such as after a follower has deleted entries but before it appends
+      // new ones. Roll the fetched frame back to that stage.
       const frame =
         exportFrame === null ? moment.frame : getFrameAfterStage(exportFrame, moment.position.stage)
       setState({ moment: { ...moment, frame }, defaultRange })
@@ -193,7 +194,7 @@ function useRenderedImage(
 ): { image: SvgImage | null; isOutdated: boolean } {
   const [image, setImage] = useState<SvgImage | null>(null)
   const [isOutdated, setOutdated] = useState(true)
-  // These two make the image emphasize the same servers, entries and messages as the page, in the same way.
+  // The image emphasizes the same servers, entries and messages (the `subject`) as the page, and in the same way.
   const subject = useSubject()
   const isAtRest = useIsAtRest()
   useLayoutEffect(() => {

@@ -100,11 +100,14 @@ export function VideoRangeFields({ range, onChange }: Props) {
 /** Converts microseconds to milliseconds with one decimal place. */
 const toRoundedMillis = (timeMicros: number): number => Math.round(timeMicros / 100) / 10
 
-const formatEpisodeOption = (episode: Episode): string =>
-  t('{name}, {time} ms', {
-    name: formatEpisodeLabel(episode, 0),
+function formatEpisodeOption(episode: Episode): string {
+  // The seek bar can give several episodes one label, but this menu lists each separately.
+  const othersSharingLabel = 0
+  return t('{name}, {time} ms', {
+    name: formatEpisodeLabel(episode, othersSharingLabel),
     time: formatMillisWithoutUnit(episode.start.at),
   })
+}
 
 /** Offers the speeds of the playback bar. */
 function SpeedField({ range, onChange }: Props) {

@@ -59,11 +59,11 @@ interface ImageLayout {
   readonly height: number
 }
 
-/** What a still image emphasizes, so that it matches the paused page. A video has no focus. */
+/** What a still image emphasizes, so that it matches the paused page. A video is rendered without this. */
 export interface ImageFocus {
   /** The servers, entries and messages to emphasize. */
   readonly subject: PictureSubject
-  /** Whether playback has stopped at a lesson's step, or after ‹ or ›. Nothing is then drawn half faded. */
+  /** Whether playback is paused at a page of a lesson, or after stepping with ‹ or ›. Nothing is then half faded. */
   readonly isAtRest: boolean
 }
 

@@ -102,9 +102,7 @@ function SavedScenarioRow({ saved }: { saved: SavedScenario }) {
   )
 }
 
-/**
- * Offers to download saved scenarios that cannot be read because they are corrupt or from another version.
- */
+/** Offers to download saved scenarios that cannot be read because they are corrupt or from another version. */
 function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableStoredRecord[] }) {
   return (
     <div className="saved-unreadable">
@@ -121,10 +119,7 @@ function UnreadableRow({ unreadable }: { unreadable: readonly UnreadableStoredRe
   )
 }
 
-/**
- * Lists restorable versions of the scenario that Redo can no longer reach because the user edited after
- * undoing.
- */
+/** Lists restorable versions of the scenario that Redo can no longer reach because the user edited after undoing. */
 export function UndoneScenarioVersionList() {
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)

@@ -51,11 +51,7 @@ export function ShareDialog() {
   const [tab, setTab] = useState<'share' | 'export'>(
     uiStore.getState().dialog === 'export' ? 'export' : 'share',
   )
-  const [hasLinkTab] = useState(
-    () =>
-      tab === 'share' ||
-      (canOpenDialog('share') && listUiCommandStates(run).some(({ id }) => id === 'dialog.share')),
-  )
+  const [hasLinkTab] = useState(() => tab === 'share' || isLinkSharingOffered(run))
   const panel = tab === 'share' ? <LinkPanel /> : <FeatureSlot name="imageExport" />
   return (
     <DialogFrame title={hasLinkTab ? t('Share') : t('Export')} shape={tab === 'share' ? 'small' : 'wide'}>
@@ -69,6 +65,10 @@ export function ShareDialog() {
     </DialogFrame>
   )
 }
+
+/** Whether the current mode allows the Link tab, and the current page has the command that opens it. */
+const isLinkSharingOffered = (run: Run): boolean =>
+  canOpenDialog('share') && listUiCommandStates(run).some(({ id }) => id === 'dialog.share')
 
 /** A link to the scenario at the current position, and other ways to pass the scenario on. */
 function LinkPanel() {

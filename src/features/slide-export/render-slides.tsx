@@ -69,6 +69,7 @@ export async function renderSlides<Result>(
     )
   }
   try {
+    // `null` stands for the title slide.
     const slides = [null, ...listDeckSlides(lesson)]
     const results: Result[] = []
     for (const [i, slide] of slides.entries()) {
@@ -130,6 +131,7 @@ function shrinkOverflowingText(container: HTMLElement): void {
     let scale = Number(box.style.getPropertyValue('--fit') || 1)
     while (scale > MIN_TEXT_SCALE && overflows(box)) {
       scale *= TEXT_SCALE_FACTOR
+      // Lift the minimum font size of a text-only slide, which would keep its text from shrinking.
       box.style.setProperty('--text-slide-min-size', '0px')
       box.style.setProperty('--fit', `${scale}`)
     }

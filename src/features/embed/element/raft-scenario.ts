@@ -106,9 +106,7 @@ class RaftScenario extends HTMLElement {
     this.append(frame)
   }
 
-  /**
-   * Builds the iframe's URL. Takes only the `#…` part of the `src` attribute, so no other site can be loaded.
-   */
+  /** Builds the iframe's URL. Takes only the `#…` part of the `src` attribute, so no other site can be loaded. */
   private buildFrameUrl(): string {
     const url = new URL('embed.html', SCRIPT_URL)
     for (const name of OPTIONS) {
@@ -127,9 +125,7 @@ class RaftScenario extends HTMLElement {
     this.frame?.contentWindow?.postMessage({ ...payload, whitewater: type }, SCRIPT_URL.origin)
   }
 
-  /**
-   * Sends `slide:start` to the iframe if its slide is already showing, a case that reveal.js does not report.
-   */
+  /** Sends `slide:start` to the iframe if its slide is already showing, a case that reveal.js does not report. */
   private notifyIfSlideVisible(): void {
     if (this.closest(HIDDEN_SLIDE) === null)
       this.frame?.contentWindow?.postMessage('slide:start', SCRIPT_URL.origin)

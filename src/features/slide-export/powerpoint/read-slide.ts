@@ -172,12 +172,18 @@ function readTextStyle(element: Element): Omit<TextRun, 'text'> {
   const hasDefaultColor = color === getComputedStyle(getSlide(element)).color
   return {
     fontSize: Number.parseFloat(fontSize),
-    color: hasDefaultColor ? undefined : normalizeColor(color)[0],
+    color: hasDefaultColor ? undefined : toHexColor(color),
     isBold: Number(fontWeight) >= MIN_BOLD_WEIGHT,
     isItalic: fontStyle === 'italic',
     isCode: element.closest('code') !== null,
     url: element.closest('a')?.href,
   }
+}
+
+/** Converts a CSS color to `#rrggbb`, without its opacity. */
+function toHexColor(color: string): string {
+  const [hex] = normalizeColor(color)
+  return hex
 }
 
 const getSlide = (element: Element): HTMLElement => element.closest('.still-slide') ?? document.body
