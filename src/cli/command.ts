@@ -48,7 +48,7 @@ const escapeLines = (text: string): string => text.split('\n').map(escapeControl
 export const formatCount = (count: number, noun: string): string =>
   `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 
-/** Formats a simulated time in µs as the milliseconds that begin a line of output. */
+/** Formats a simulated time in milliseconds, right-aligned for the first column of the output. */
 export const formatTime = (micros: number): string => (micros / 1000).toFixed(3).padStart(10)
 
 /** Returns the message of anything that was thrown. */

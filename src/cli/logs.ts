@@ -2,8 +2,8 @@
 // Given such a set of logs (a "board"), it says whether correct Raft can produce them, which servers could win an
 // election, which entries are committed, and which could still be overwritten.
 //
-// The user's logs may start at a later index than 1. The board then puts filler entries in front of every log. `hidden`
-// is their number, and the output leaves them out.
+// If the user's logs start after index 1, the board puts filler entries in front of every log. The code calls their
+// number `hidden`, because the output leaves them out.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '#analysis/logs/board.ts'
@@ -64,7 +64,7 @@ interface Report {
 
 interface LargerClusterReport {
   readonly servers: number
-  /** One line for each of the cluster's logs, in the log board's notation. */
+  /** The lines that describe the whole cluster in the log board's notation. */
   readonly logs: readonly string[]
   /** A link to a run that produces the logs. */
   readonly link: string

@@ -72,7 +72,10 @@ function describeCheckerNote(
   return { kind, at, event, breaksGuarantee, sentence }
 }
 
-/** Describes why the simulation halted, or returns `null` if it has not. */
+/**
+ * Describes why the simulation halted, as when it reached a limit, or returns `null` if it has not. A violation that
+ * ends the run does not count as a halt: it is among the `notes`.
+ */
 function describeHalt(
   history: SafetyCheckedSimulationHistory,
   notes: readonly NonFatalCheckerFinding[],

@@ -70,9 +70,7 @@ const BATCH_SIZE = 50
 const MAX_SEARCH_SECONDS = 24 * 60 * 60
 const MAX_SEED = 2 ** 32 - 1
 
-/**
- * The settings for correct Raft. Client sessions are on, so that no command is applied twice (Thesis §6.3).
- */
+/** The settings for correct Raft. Client sessions are on, so that no command is applied twice (Thesis §6.3). */
 const CORRECT_SETTINGS: Settings = { ...DEFAULT_SETTINGS, sessions: true }
 
 interface Options {

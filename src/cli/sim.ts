@@ -72,6 +72,17 @@ const OPTIONS = {
   link: { type: 'boolean' },
 } as const
 
+const EXIT_CODES: Readonly<Record<RunVerdict['verdict'], number>> = { safe: 0, violated: 1, undecided: 2 }
+
+/** Without `--until`, a run continues for this long after its view and its last intervention. */
+const DEFAULT_EXTRA_MICROS = 1_000_000
+const MIN_DEFAULT_RUN_MICROS = 2_000_000
+const MAX_RUN_MICROS = 1_000_000_000_000
+const MICROS_PER_MS = 1000
+
+const EDITS_IN_TRACE_WARNING =
+  'A trace has no way to record an edit, so a trace checker may take its effects for bugs in the servers.'
+
 async function main(): Promise<void> {
   const { values, positionals } = parseArguments(USAGE, { allowPositionals: true, options: OPTIONS })
   const [source] = positionals
@@ -81,7 +92,8 @@ async function main(): Promise<void> {
       '--link does not run the scenario, so it cannot be combined with --trace or --until.',
     )
   const { scenario, expectedHash } = breakRules(await loadScenario(source), values.break ?? [])
-  const hash = expectedHash !== null || values.link ? hashAtView(scenario) : null
+  const needsHash = expectedHash !== null || values.link
+  const hash = needsHash ? hashAtView(scenario) : null
   warnIfReplayDiffers(scenario, expectedHash, hash)
   if (values.link) return printOutput(await encodeScenarioLink({ ...scenario, engine: ENGINE_VERSION }, hash))
   const until = values.until === undefined ? getDefaultEndTime(scenario) : parseEndTime(values.until)
@@ -112,13 +124,15 @@ function printRunAsJson(scenario: Scenario, until: Micros): void {
   printOutput(JSON.stringify({ hash: formatHash(history.world), ...verdict }))
 }
 
-/** Findings go to standard error, so that the output remains a valid trace. */
+/** Prints the run in the format of docs/trace.md. Findings go to standard error, so that the trace stays valid. */
 function printRunAsTrace(scenario: Scenario, until: Micros): void {
   const { history, verdict } = runScenario(scenario, until)
-  const { eventCount, scriptDone } = history.world
+  const { eventCount, scriptDone: executedInterventionCount } = history.world
   printTrace(scenario, eventCount)
   // An edit is an intervention that overwrites part of the state, such as a server's term.
-  const hasRunAnEdit = scenario.script.slice(0, scriptDone).some(({ act }) => isEditKind(act.kind))
+  const hasRunAnEdit = scenario.script
+    .slice(0, executedInterventionCount)
+    .some(({ act }) => isEditKind(act.kind))
   if (hasRunAnEdit) printError(EDITS_IN_TRACE_WARNING)
   for (const line of formatFindings(verdict)) printError(line)
 }
@@ -139,11 +153,6 @@ const formatFindings = ({ findings }: RunVerdict): string[] =>
   findings.map(({ at, sentence }) => `${formatTime(at)}  ${sentence}`)
 
 const formatHash = (world: World): string => hashWorldState(world).toString(16).padStart(8, '0')
-
-const EDITS_IN_TRACE_WARNING =
-  'A trace has no way to record an edit, so a trace checker may take its effects for bugs in the servers.'
-
-const EXIT_CODES: Readonly<Record<RunVerdict['verdict'], number>> = { safe: 0, violated: 1, undecided: 2 }
 
 interface LoadedScenario {
   readonly scenario: Scenario
@@ -202,12 +211,6 @@ function hashAtView(scenario: Scenario): number {
   advanceWorldTo(world, scenario.view.at, scenario.view.skip ?? undefined)
   return hashWorldState(world)
 }
-
-/** Without `--until`, a run continues for this long after its view and its last intervention. */
-const DEFAULT_EXTRA_MICROS = 1_000_000
-const MIN_DEFAULT_RUN_MICROS = 2_000_000
-const MAX_RUN_MICROS = 1_000_000_000_000
-const MICROS_PER_MS = 1000
 
 /** Returns a time that covers the scenario's view, its interventions and the steps that narrate it. */
 function getDefaultEndTime({ view, steps, script }: Scenario): Micros {

@@ -122,6 +122,7 @@ function locateInFiles(trace: ParsedTrace, report: TraceReport): object {
   }
 }
 
+/** Returns the text report on one trace. `prefix` begins its first line, to tell the reports of several files apart. */
 function formatReport(prefix: string, trace: ParsedTrace, report: TraceReport): string {
   const { servers, events, problems, warnings, progress, notChecked, unreadable, conventions } = report
   const runs = trace.runs.length > 1 ? `, ${formatCount(trace.runs.length, 'run')}` : ''
@@ -179,7 +180,10 @@ function formatFinding(trace: ParsedTrace, finding: ReportedTraceProblem): strin
   ]
 }
 
-/** Returns the lines on a lack of progress. `since` says where the cluster, or each server left behind, stopped. */
+/**
+ * Returns the lines that say whether the cluster was making progress at the end of a run. If it was not, `since` has
+ * the line of the trace at which the cluster, or each lagging server, stopped.
+ */
 function formatProgress(trace: ParsedTrace, { sentence, since, lastActions }: ReportedProgress): string[] {
   const formatNote = (note: (typeof since)[number]) =>
     `${formatTraceLines(trace, [note.line])}: ${note.sentence}`

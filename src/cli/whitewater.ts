@@ -12,10 +12,7 @@ const USAGE = `Usage: whitewater COMMAND …
   experiment  measures a scenario over many seeds
 For a command's options, run whitewater COMMAND --help.`
 
-/**
- * A loader for each subcommand, by name. Importing the module runs the subcommand, which reads
- * `process.argv`.
- */
+/** A loader for each subcommand, by name. Importing the module runs the subcommand, which reads `process.argv`. */
 const COMMANDS: Readonly<Record<string, () => Promise<unknown>>> = {
   sim: () => import('./sim.ts'),
   search: () => import('./search.ts'),
