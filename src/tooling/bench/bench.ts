@@ -1,5 +1,5 @@
 // The benchmark (`npm run bench`). It measures the built app, mostly in Chromium, and prints a table that compares each
-// result with its budget. With `--baseline`, most sections also measure an older checkout and print the ratio.
+// result with its budget. With `--baseline`, some sections also measure an older checkout and print the ratio.
 //
 // "Slow" in a result's name means a throttled CPU, and for page loads a throttled network too, like a phone in a
 // lecture hall. docs/performance.md discusses the results.
@@ -62,7 +62,7 @@ Exits with status 1 if a budget is missed. Relative budgets are checked only wit
 
 /** The length of the long run with which memory and the simulator's speed are measured. */
 const EVENT_COUNT = 1_000_000
-/** About how long playback at Auto speed takes from sending a command to committing it. */
+/** About how long it takes to watch a command from its sending to its commit, at the playback speed *Auto*. */
 const COMMAND_VIEWING_MS = 6000
 const PHONE_VIEWPORT = { width: 390, height: 664 }
 /** The Markdown of a teacher's own lesson, which includes a built-in lecture. */
@@ -133,12 +133,18 @@ try {
 
 /** Measures how soon a visitor sees anything, both in the app and in a lesson that was saved as a web page. */
 async function measureOpening(): Promise<void> {
-  const appTimes = await compareInBrowser(5, async (page, { url }) => {
+  const appTimes = await compareInBrowser({ rounds: 5 }, async (page, { url }) => {
     await measureSlowStartupMs(page, url)
     return readFirstContentMs(page)
   })
   report('first content, slow, ms', appTimes, { max: 0.45, relative: true })
+  // A saved lesson must show something about as soon as the current app does.
+  const [currentAppMs = Number.NaN] = appTimes
+  await measureSavedLesson(Math.round((1 + TOLERANCE) * currentAppMs))
+}
 
+/** Serves a lecture that each checkout has saved as a web page, and measures how soon it shows content and a slide. */
+async function measureSavedLesson(maxFirstContentMs: number): Promise<void> {
   const folder = await mkdtemp(resolve(tmpdir(), 'whitewater-bench-'))
   const host = await startStaticServer(folder, 0, { gzip: true })
   const pageName = (checkout: Checkout) => `lecture-${checkouts.indexOf(checkout)}.html`
@@ -149,17 +155,14 @@ async function measureOpening(): Promise<void> {
   }
   for (const language of ['en', 'zh-CN']) {
     const contentTimes = new Map(checkouts.map((checkout): [Checkout, number[]] => [checkout, []]))
-    const slideTimes = await compareInBrowser(3, async (page, checkout) => {
+    const slideTimes = await compareInBrowser({ rounds: 3 }, async (page, checkout) => {
       const url = `${host.url}${pageName(checkout)}?lang=${language}#/page/${SLIDE_WITH_CLUSTER}`
       const slideMs = await measureSlowStartupMs(page, url)
       contentTimes.get(checkout)?.push(await readFirstContentMs(page))
       return slideMs
     })
     const contentMedians = [...contentTimes.values()].map((times) => median(times) ?? Number.NaN)
-    // A saved lesson must show something about as soon as the current app does.
-    const [currentAppMs = Number.NaN] = appTimes
-    const appLimitMs = Math.round((1 + TOLERANCE) * currentAppMs)
-    report(`saved lesson, ${language}, first content, slow, ms`, contentMedians, { max: appLimitMs })
+    report(`saved lesson, ${language}, first content, slow, ms`, contentMedians, { max: maxFirstContentMs })
     report('  first slide, ms', slideTimes, { max: 0.6, relative: true })
   }
   host.close()
@@ -192,7 +195,7 @@ async function measureStartup(): Promise<void> {
   for (const [name, fragmentFor] of Object.entries(fragments))
     for (const language of ['en', 'zh-CN']) {
       const kilobytes = new Map<Checkout, number>()
-      const times = await compareInBrowser(5, async (page, checkout) => {
+      const times = await compareInBrowser({ rounds: 5 }, async (page, checkout) => {
         const firstRequest = checkout.requests.length
         const url = `${checkout.url}?lang=${language}${await fragmentFor(checkout)}`
         const ms = await measureSlowStartupMs(page, url)
@@ -233,7 +236,7 @@ async function measureDownloads(): Promise<void> {
 /** Measures the frame rate with a throttled CPU: after a user's action, and under a steady load of commands. */
 async function measureFrameRates(): Promise<void> {
   for (const hasDebugger of [false, true]) {
-    const rates = await compareInBrowser(4, async (page, checkout) => {
+    const rates = await compareInBrowser({ rounds: 4 }, async (page, checkout) => {
       await playSlowly(page, checkout, DEFAULT_SCENARIO, { hasDebugger })
       await page.getByRole('button', { name: 'Send a command', exact: true }).click()
       return measureFrameRate(page, COMMAND_VIEWING_MS)
@@ -245,7 +248,7 @@ async function measureFrameRates(): Promise<void> {
     ['a command', 'Send a command'],
     ['a split', 'Split the network'],
   ] as const) {
-    const rates = await compareInBrowser(4, async (page, checkout) => {
+    const rates = await compareInBrowser({ rounds: 4 }, async (page, checkout) => {
       await page.setViewportSize(PHONE_VIEWPORT)
       await playSlowly(page, checkout, DEFAULT_SCENARIO, { hasDebugger: false })
       await page.getByRole('button', { name: button, exact: true }).click()
@@ -254,7 +257,7 @@ async function measureFrameRates(): Promise<void> {
     report(`frames/s, ${name}, phone, slow`, rates, NO_LOWER)
   }
   for (const scenario of [STEADY, CROWDED]) {
-    const rates = await compareInBrowser(4, async (page, checkout) => {
+    const rates = await compareInBrowser({ rounds: 4 }, async (page, checkout) => {
       await playSlowly(page, checkout, scenario, { hasDebugger: true })
       return measureFrameRate(page)
     })
@@ -276,7 +279,7 @@ async function playSlowly(
 }
 
 async function measureCpu(): Promise<void> {
-  const percentages = await compareInBrowser(3, async (page, { url }) => {
+  const percentages = await compareInBrowser({ rounds: 3 }, async (page, { url }) => {
     await openUrlAndStartPlayback(page, url)
     return measureCpuPercent(browser)
   })
@@ -310,7 +313,7 @@ async function measureMemory(): Promise<void> {
 
 /** Measures the speed of the simulator alone, in Node. */
 async function measureHeadlessSpeed(): Promise<void> {
-  const rates = await compareCheckouts(5, async ({ folder }) => {
+  const rates = await compareCheckouts({ rounds: 5 }, async ({ folder }) => {
     const core = await importCore<{ World: typeof World }>(folder, 'simulation/world.ts')
     const start = performance.now()
     simulateLongRun(core.World)
@@ -403,7 +406,7 @@ async function serve(folder: string): Promise<Checkout> {
  * measured alternately, in reverse order in every other round, to even out machine load and warm-up.
  */
 async function compareCheckouts(
-  rounds: number,
+  { rounds }: { rounds: number },
   measure: (checkout: Checkout) => Promise<number>,
 ): Promise<number[]> {
   const samples = checkouts.map((): number[] => [])
@@ -417,10 +420,10 @@ async function compareCheckouts(
 
 /** Like `compareCheckouts`, with a page in a new browser profile for each measurement. */
 function compareInBrowser(
-  rounds: number,
+  { rounds }: { rounds: number },
   measure: (page: Page, checkout: Checkout) => Promise<number>,
 ): Promise<number[]> {
-  return compareCheckouts(rounds, (checkout) =>
+  return compareCheckouts({ rounds }, (checkout) =>
     withFreshBrowserPage(browser, (page) => measure(page, checkout)),
   )
 }

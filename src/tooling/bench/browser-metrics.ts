@@ -12,9 +12,9 @@ const VISIT_MS = 60_000
 /** How many samples of memory are taken, at one a second. */
 const MEMORY_SAMPLE_COUNT = 45
 /** Throttling that imitates a phone in a lecture hall: a CPU that is four times slower, and 4 Mbit/s. */
-const SLOW_PROFILE = { cpuThrottling: 4, bytesPerSecond: 4e6 / 8, latencyMs: 80 }
+const SLOW_PHONE = { cpuThrottling: 4, bytesPerSecond: 4e6 / 8, latencyMs: 80 }
 
-/** Runs `measure` on a page in a new browser profile, then closes the page. */
+/** Runs `measure` on a page in a new browser profile, whose cache is empty, then closes the page. */
 export async function withFreshBrowserPage<T>(
   browser: Browser,
   measure: (page: Page) => Promise<T>,
@@ -42,15 +42,15 @@ export async function visitOnPhone(browser: Browser, url: string): Promise<void>
   }
 }
 
-/** Slows the page's main thread to that of the slow profile. */
+/** Slows the page's main thread to the speed of `SLOW_PHONE`. */
 export async function throttleCpu(page: Page): Promise<void> {
   const session = await page.context().newCDPSession(page)
-  await session.send('Emulation.setCPUThrottlingRate', { rate: SLOW_PROFILE.cpuThrottling })
+  await session.send('Emulation.setCPUThrottlingRate', { rate: SLOW_PHONE.cpuThrottling })
 }
 
 /**
- * Opens `url` with the slow profile. Returns the milliseconds until the page shows the first state of the cluster that
- * the simulation worker has sent. A script in the page watches for that, and reports the time through the console.
+ * Opens `url` with the CPU and network of `SLOW_PHONE`. Returns the milliseconds until the page shows the first state
+ * of the cluster that the simulation worker has sent. A script in the page watches for that, and logs the time.
  */
 export async function measureSlowStartupMs(page: Page, url: string): Promise<number> {
   await page.addInitScript(() => {
@@ -77,9 +77,9 @@ export async function measureSlowStartupMs(page: Page, url: string): Promise<num
   await session.send('Network.enable')
   await session.send('Network.emulateNetworkConditions', {
     offline: false,
-    latency: SLOW_PROFILE.latencyMs,
-    downloadThroughput: SLOW_PROFILE.bytesPerSecond,
-    uploadThroughput: SLOW_PROFILE.bytesPerSecond,
+    latency: SLOW_PHONE.latencyMs,
+    downloadThroughput: SLOW_PHONE.bytesPerSecond,
+    uploadThroughput: SLOW_PHONE.bytesPerSecond,
   })
   await throttleCpu(page)
   // Let the browser finish setting up the new tab, so that its work is not measured.

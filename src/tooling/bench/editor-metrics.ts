@@ -12,8 +12,8 @@ const IMAGE_COUNT = 10
 const TYPED_STEP_NUMBER = 40
 const TYPED_TEXT = 'A leader needs the votes of a majority.'
 /**
- * The pause after each word. The Markdown view starts checking the lesson during such a pause, so the next key press
- * shows whether that check blocks typing.
+ * The pause after each word. The Markdown view starts checking the lesson 400 ms after the last change, so these pauses
+ * time the next key press to show whether that check blocks typing.
  */
 const PAUSES_MS = [380, 410, 440, 470, 500, 550, 600]
 /** The shortest duration that the Event Timing API reports. */

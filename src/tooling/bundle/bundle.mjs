@@ -83,7 +83,7 @@ function contentFolderPlugin() {
 
 /**
  * Imports a TypeScript module that reads the Markdown content. Node caches a module by its URL, so the URL includes a
- * hash of the code and the content. The module is then evaluated again exactly when either has changed.
+ * hash of the code and the content. The module is then evaluated again only if either has changed.
  * @param {string} root The project's folder.
  * @param {string} name The module's path in `src` without `.ts`.
  * @returns {Promise<Record<string, unknown>>} its exports
@@ -114,6 +114,7 @@ export const listMarkdownPaths = (root) =>
  * @returns {import('rolldown').Plugin}
  */
 export function compiledContentPlugin(root) {
+  // The `loaders` of all modules that have been compiled so far.
   /** @type {Record<string, () => Promise<{ default: unknown }>>} */
   const allLoaders = {}
   return {
@@ -123,9 +124,11 @@ export function compiledContentPlugin(root) {
       filter: { id: /\.(compiled\.ts|loaded)$/ },
       async handler(id) {
         if (this.meta.watchMode) for (const path of listMarkdownPaths(root)) this.addWatchFile(path)
+        // A `KEY.loaded` module has a loader, and consists of that loader's value.
         const loaded = await allLoaders[basename(id, '.loaded')]?.()
         // Unlike JSON, `uneval` preserves identity: a scenario that several steps of a lesson share stays one object.
         if (loaded !== undefined) return `export default ${uneval(loaded.default)}`
+        // This is a `.compiled` module. Run it, and write out its exports.
         const { loaders = {}, ...exports } = await importFreshModule(
           root,
           `tooling/content/${basename(id, '.ts')}`,

@@ -1,6 +1,6 @@
 // Reads the frequently asked questions from Markdown. Each is a heading, and a link to the lesson step that answers it:
 //
-//   ## Can there be two leaders at the same time?
+//   ## Can there be two leaders at the same time? {#two-leaders-at}
 //   [Can there be two leaders?](course/elections/two-leaders.md#two-terms)
 //
 // Runs at build time: the app imports only the resulting data, as `#compiled/faq`.

@@ -17,7 +17,7 @@ export const CATALOG_FOLDER = 'src/content/locales'
 /**
  * Reads the text of a PO file and returns its translations by message key. Leaves out empty ones, which the page
  * then shows in English. A translation that needs review is included only if it passes `checkTranslation`.
- * @throws If the file is malformed, or a reviewed translation's syntax, placeholders or markup do not fit its message.
+ * @throws If the file is malformed, or a translation that does not need review fails `checkTranslation`.
  */
 export function compileCatalog(text: string): Record<string, string> {
   const messages: Record<string, string> = {}

@@ -96,6 +96,7 @@ const readField = (node: YamlNode, name: string): string =>
     .map(textSyntax.read)
     .join(', ')
 
+/** Lists the text of a lesson: its front matter, its recap, and each other section, which is a step (a page). */
 function listLessonTexts(document: MarkdownDocument, english: MarkdownDocument): Texts {
   const id = readField(english.frontMatter, 'id')
   const texts: Texts = new Map()

@@ -77,8 +77,9 @@ interface Change {
   readonly entry: GetTextTranslation
   readonly file: string
   /**
-   * Where in the file the change is: the last unchanged message before it, and its position among the changes that
-   * follow that message. If A, B, C becomes A, X, C, then the removal of B and the addition of X have the same place.
+   * Where in the file the change is: the last unchanged message before it, and its position (such as 0 of 2) among the
+   * changes that follow that message. If A, B, C becomes A, X, C, then the removal of B and the addition of X have the
+   * same place. If it becomes A, X, Y, C, they do not.
    */
   readonly place: string
 }

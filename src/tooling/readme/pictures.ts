@@ -15,17 +15,19 @@ import {
 import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
 import { startStaticServer } from '../../../e2e/support/serve.mjs'
 
-/** The lecture's slides in the contact sheet, each with the keys to press first, such as one that reveals an answer. */
+/** The slides of the lecture to show, each with the keys to press first, such as one that reveals an answer. */
 const SLIDES = [
   { id: 'leader', keys: [] },
   { id: 'timeout', keys: [] },
   { id: 'vote-behind', keys: ['PageDown'] },
   { id: 'figure-8-e', keys: [] },
 ]
-/** The simulated time that the animation covers. The screenshot shows its end. */
+/** The simulated time that the animation covers. */
 const RANGE_MS = { from: 590, to: 770 }
 const PRESENT_KEY = 'p'
 const DEBUGGER_KEY = 'd'
+/** Long enough for the presenter's controls to fade out, so that they are not in the picture. */
+const FADE_OUT_MS = 5000
 
 /** Returns a client's request to set a key. The client does not resend it if no reply comes. */
 const write = (server: number, key: string, value: string) => ({
@@ -56,7 +58,7 @@ const SCENARIO: Scenario = {
 }
 
 const site = await startStaticServer('dist')
-const browser = await chromium.launch(await chromiumLaunchOptions())
+const browser = await chromium.launch(chromiumLaunchOptions())
 try {
   await saveAnimation('docs/repair.gif')
   await saveSlides('docs/slides.png')
@@ -66,7 +68,7 @@ try {
   site.close()
 }
 
-/** Opens a URL fragment, presses keys, and resolves when the page has settled. */
+/** Opens a URL fragment in a new tab, presses keys, and waits until the page is ready for a picture. */
 async function open(fragment: string, ...keys: string[]): Promise<Page> {
   const page = await browser.newPage({ locale: 'en', viewport: { width: 1280, height: 720 } })
   await page.goto(site.url + fragment)
@@ -74,8 +76,7 @@ async function open(fragment: string, ...keys: string[]): Promise<Page> {
     await page.waitForSelector('html[data-settled]')
     await page.keyboard.press(key)
   }
-  // Wait for the presenter's controls to fade out, so that they are not in the picture.
-  await page.waitForTimeout(5000)
+  await page.waitForTimeout(FADE_OUT_MS)
   return page
 }
 
@@ -100,6 +101,7 @@ async function saveSlides(path: string): Promise<void> {
     const slide = await page.screenshot()
     images += `<img src="data:image/png;base64,${slide.toString('base64')}" width="640">`
   }
+  // The viewport fits two by two slides of 640 × 360 pixels, with 6 pixels between and around them.
   const sheet = await browser.newPage({ viewport: { width: 1298, height: 738 } })
   await sheet.setContent(
     `<body style="margin:6px; display:flex; flex-wrap:wrap; gap:6px; background:#dfe3ea">${images}`,
@@ -107,6 +109,7 @@ async function saveSlides(path: string): Promise<void> {
   await sheet.screenshot({ path })
 }
 
+/** Saves a screenshot of the scenario at the end of the animation, with the debugger open. */
 async function saveScreenshot(path: string): Promise<void> {
   const view = { ...SCENARIO.view, at: millis(RANGE_MS.to) }
   const page = await open(await encodeScenarioLink({ ...SCENARIO, view }, null), DEBUGGER_KEY)

@@ -3,7 +3,7 @@
 
 import type { Rolldown } from 'vite'
 
-/** The scripts that every page runs before it renders, in order. Each is a chunk's name and a path relative to `src`. */
+/** The scripts that every page runs before it renders, in order. Each has a chunk's name and a path in `src`. */
 const STARTUP_MODULES = { start: 'app/boot/start.ts', react: 'app/boot/root.ts', main: 'app/main.tsx' }
 
 /** The modules that a shared link or a lesson needs after startup, in the same form. */

@@ -82,19 +82,17 @@ const getMainModuleId = ({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): s
   facadeModuleId ?? moduleIds.at(-1) ?? ''
 
 /**
- * Joins consecutive entries (results of `formatChunkEntry`) into scripts that call `addChunks`. An entry that does not
- * fit starts a new script, so that the entries before it do not wait for it to download.
+ * Joins consecutive pieces into scripts that call `addChunks`. A piece is the code of chunks that must stay together.
+ * A piece that does not fit starts a new script, so that the pieces before it do not wait for it to download.
  */
-function packIntoScripts(entries: readonly string[]): string[] {
+function packIntoScripts(pieces: readonly string[]): string[] {
+  const fitsInOneScript = (script: readonly string[]) =>
+    sum(script, ({ length }) => length) <= MAX_SHARED_SCRIPT_LENGTH
   const scripts: string[][] = []
-  for (const entry of entries.filter((entry) => entry !== '')) {
-    const openScript = scripts.at(-1)
-    if (
-      openScript !== undefined &&
-      sum([...openScript, entry], ({ length }) => length) <= MAX_SHARED_SCRIPT_LENGTH
-    )
-      openScript.push(entry)
-    else scripts.push([entry])
+  for (const piece of pieces.filter((piece) => piece !== '')) {
+    const lastScript = scripts.at(-1)
+    if (lastScript !== undefined && fitsInOneScript([...lastScript, piece])) lastScript.push(piece)
+    else scripts.push([piece])
   }
   return scripts.map((script) => `"use strict";addChunks({${script.join('')}})`)
 }

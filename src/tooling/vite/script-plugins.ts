@@ -18,10 +18,7 @@ const BROWSER_TARGETS = ['safari16.4', 'ios16.4', 'firefox121', 'chrome111', 'ed
 export const WORKER_CONSTRUCTOR =
   /new Worker\(new URL\('([^']+)', import\.meta\.url\), \{\s*type: 'module',?\s*\}\)/g
 
-/**
- * Bundles the module at path `input` and its imports into a minified classic script (IIFE), and returns the
- * code.
- */
+/** Bundles the module at path `input` and its imports into a minified classic script (IIFE), and returns the code. */
 export async function bundleClassicScript(input: string, target = BROWSER_TARGETS): Promise<string> {
   const build = await rolldown({ input, platform: 'browser', transform: { target } })
   const { output } = await build.generate({ format: 'iife', minify: true, codeSplitting: false })

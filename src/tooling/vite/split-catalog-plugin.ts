@@ -41,9 +41,8 @@ export const workerStringsPlugin = (): Plugin => ({
 })
 
 /**
- * Leaves in each compiled catalog only the messages of the startup scripts, and emits a file for those of every other
- * chunk. Each `import()` first awaits `loadChunkMessages`, which language.ts defines, with the chunk's URL.
- * Fails the build if it cannot tell which strings a worker has, because they would stay in English.
+ * Splits the catalogs as described above. Fails the build if it cannot tell which strings a worker has, because they
+ * would stay in English.
  */
 export function splitCatalogPlugin(): Plugin {
   /** The entry paths of the workers that each module starts, by the module's ID. */
@@ -140,7 +139,10 @@ function getWorkerStrings(path: string): string[] {
   return strings
 }
 
-/** Returns a chunk's code with each `import()` of another chunk delayed until its translations have arrived. */
+/**
+ * Returns a chunk's code with each `import()` of another chunk delayed until that chunk's translations have arrived.
+ * `loadChunkMessages` is a global function that language.ts defines.
+ */
 function loadMessagesBeforeImports(code: string): string {
   const { dynamicImports } = parseSync('chunk.js', code).module
   // Rewrite from the end, so that the earlier offsets stay valid.
@@ -161,6 +163,7 @@ const pickMessages = (
 ): Messages =>
   Object.fromEntries(
     Object.entries(catalog).filter(([key]) => {
+      // Drop the context, if the key has one.
       const message = key.slice(key.indexOf(CONTEXT_SEPARATOR) + 1)
       // A list, such as a lesson's keywords, is one message in the catalog, but an array of strings in the code.
       return isWanted(key) && (strings.has(message) || message.split(', ').every((item) => strings.has(item)))
