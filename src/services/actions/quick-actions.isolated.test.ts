@@ -103,7 +103,7 @@ async function open(changes: Partial<Scenario> = {}) {
 type Session = Awaited<ReturnType<typeof open>>
 
 /** Splits the network, writes on both sides and heals it, in four clicks with the given pauses between them. */
-async function playWalkthrough(session: Session, pausesMs: readonly number[], isMinorityFirst: boolean) {
+async function playStory(session: Session, pausesMs: readonly number[], isMinorityFirst: boolean) {
   const { run, frame, act, click, wait, waitUntil } = session
   const send = async (side: number) => {
     const cutOff = findCutOffLeader(frame())
@@ -147,7 +147,7 @@ describe('split, write on both sides and heal', () => {
       const fastest = { seed: FRESH_SCENARIO.seed, pausesMs: [0, 0, 0, 0], isMinorityFirst: true }
       for (const story of [fastest, ...fc.sample(stories, { seed: FUZZ_SEED + servers, numRuns })]) {
         const session = await open({ servers, seed: story.seed })
-        await playWalkthrough(session, story.pausesMs, story.isMinorityFirst)
+        await playStory(session, story.pausesMs, story.isMinorityFirst)
         const writes = session.script().filter((act) => act.kind === 'Command')
         const [minority = []] = session.script().find((act) => act.kind === 'Partition')?.groups ?? []
         const lost = writes.find(({ server }) => minority.some((id) => id === server))
@@ -173,7 +173,7 @@ describe('split, write on both sides and heal', () => {
 
   test('a retry of the lost write succeeds, and is offered only once', async () => {
     const session = await open()
-    await playWalkthrough(session, [], true)
+    await playStory(session, [], true)
     const { frame, press, wait } = session
     const lost = findCommandToRetry(frame())
     await press('retry')
