@@ -63,3 +63,7 @@ test.each([
 ])('$from to $to µs is refused', (times) => {
   expect(validateVideoRange({ ...times, ...AUTO }, schedule)).not.toBeNull()
 })
+
+test.each([-1, Number.NaN])('a start of %d µs is blamed on the start time', (from) => {
+  expect(validateVideoRange({ from, to: 5, ...AUTO }, schedule)).toMatch(/^Enter a start time/)
+})

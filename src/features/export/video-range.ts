@@ -48,10 +48,12 @@ const getViewingSpan = ({ from, to }: VideoRange, schedule: PlaybackSchedule) =>
   endMs: schedule.viewingTimeOf({ at: to }),
 })
 
-/** Returns a user-facing error message if a range is empty or too long, or `null` if it is valid. */
+/** Returns a user-facing error message if a range starts before 0, is empty or is too long, or else `null`. */
 export function validateVideoRange(range: VideoRange, schedule: PlaybackSchedule): string | null {
   // An empty input field gives NaN, which fails these comparisons too.
-  const isOrdered = range.from >= 0 && range.to > range.from
+  const hasValidStart = range.from >= 0
+  if (!hasValidStart) return t('Enter a start time of 0 ms or later.')
+  const isOrdered = range.to > range.from
   if (!isOrdered) return t('The end time must be after the start time.')
   if (getVideoDurationSeconds(range, schedule) > MAX_VIDEO_SECONDS)
     return t('A video can be at most three minutes long. Choose a shorter range or a higher speed.')
