@@ -90,6 +90,15 @@ describe('unsafe settings', () => {
     expect(getSettingDefinition(rule).rule).toMatch(/^(§|Thesis §|Fig\. )/)
   })
 
+  it('every value that is unsafe has a sentence', () => {
+    const unexplained = SETTING_DEFINITIONS.flatMap((definition) => {
+      const values =
+        definition.kind === 'choice' ? definition.choices.map(({ value }) => value) : [false, true]
+      return values.flatMap((value) => warningsFor({ [definition.key]: value }))
+    }).filter(({ unsafe, sentence }) => unsafe && sentence === '')
+    expect(unexplained).toEqual([])
+  })
+
   it('leases are unsafe only with clock drift', () => {
     expect(warningsFor({ reads: 'lease' }, [1000, 1000])).toEqual([])
     expect(warningsFor({ reads: 'lease' }, [1000, 500, 1000])).toMatchObject([

@@ -291,6 +291,9 @@ const UNSAFE_SETTING_TEXT: Partial<Record<keyof Settings, string>> = {
   reads: t(
     /* id: localReadsWarning */ 'A leader serves reads without checking with the other servers. If it has been deposed or was just elected, it can return stale values.',
   ),
+  replyBeforeFsync: t(
+    'Servers acknowledge entries that are only in the page cache. A power failure can then erase a committed write.',
+  ),
   followerReads: t(
     'Followers serve reads without checking with the leader. A follower that is behind or cut off can return stale values.',
   ),
