@@ -24,5 +24,8 @@ export function saveHomeworkAnswer(key: string, answer: object): void {
   )
 }
 
-/** Lets the page close without confirmation, because the student can continue from a result file. */
-export const markHomeworkSavedToFile = (): void => removeEventListener('beforeunload', confirmLeaving)
+/** Lets the page close or reload without confirmation, because the student can continue from a result file. */
+export function markHomeworkSavedToFile(): void {
+  setHasVolatileWork('answers', false)
+  removeEventListener('beforeunload', confirmLeaving)
+}

@@ -3,6 +3,7 @@ import { userEvent } from '@testing-library/user-event'
 import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { hasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { resolveAssignment } from '../data/assignment.ts'
 import { gradeSubmission } from '../data/grading.ts'
@@ -115,7 +116,7 @@ test('a file for another assignment is refused', async () => {
   expect(loadCurrentStudent(assignment)).toBeNull()
 })
 
-test('with full storage, closing the page needs confirmation until the result file is saved', async () => {
+test('with full storage, leaving or reloading needs confirmation until the result file is saved', async () => {
   const canLeave = () => dispatchEvent(new Event('beforeunload', { cancelable: true }))
   vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
     throw new DOMException('', 'QuotaExceededError')
@@ -127,6 +128,8 @@ test('with full storage, closing the page needs confirmation until the result fi
   expect(completed()).toBe(5)
   expect(uiStore.getState().toast?.tone).toBe('bad')
   expect(canLeave()).toBe(false)
+  expect(hasVolatileWork()).toBe(true)
   await click('Save result file')
   expect(canLeave()).toBe(true)
+  expect(hasVolatileWork()).toBe(false)
 })
