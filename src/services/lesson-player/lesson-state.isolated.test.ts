@@ -453,3 +453,16 @@ describe('a lesson that its author has put in any order', () => {
     expect([run.state.getState().playing, stepPosition().now]).toEqual([true, 100])
   })
 })
+
+test('the winners of an election are not revealed in a lesson that was started meanwhile', {
+  tags: 'slow',
+}, async () => {
+  const question = { kind: 'winners', text: 'Who can win?', reply: '' } as const
+  const createLesson = () => joinScenes({ ...scenarioWithSteps, steps: [stepAt(100, { question })] })
+  void startLesson(run, createLesson())
+  await settle()
+  expect(revealAnswerOrAdvance(run)).toBe(true)
+  void startLesson(run, createLesson())
+  await settle()
+  expect(getLessonStore(run).getState()).toMatchObject({ isAnswerRevealed: false, electionForecasts: null })
+})

@@ -119,9 +119,9 @@ async function revealAnswer(run: Run): Promise<void> {
  */
 async function revealElectionWinners(run: Run, step: LessonStep): Promise<void> {
   const store = getLessonStore(run)
-  const { index, chosenAnswers } = store.getState()
+  const { chosenAnswers } = store.getState()
   const response = await run.request({ kind: 'winners', position: toRunPosition(step) })
-  if (store.getState().index === index)
+  if (getCurrentStep(store.getState()) === step)
     store.setState({
       isAnswerRevealed: true,
       chosenAnswers,
