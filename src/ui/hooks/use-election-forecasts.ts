@@ -7,17 +7,24 @@ import { useRun, useRunState } from './run-context.ts'
 
 /**
  * Answers a lesson's "Who can win?" question. For each server, the worker simulates an election that starts at the
- * position of a step (a page of the lesson). Returns `null` until there is an answer for the current scenario.
+ * position of a step (a page of the lesson). Returns `null` until there is an answer for that position in the
+ * current scenario.
  */
 export function useElectionForecasts({ at, skip }: ScenarioStep): readonly ElectionForecast[] | null {
   const run = useRun()
   const scenario = useRunState((state) => state.scenario)
-  // The forecasts are stored with their scenario, so that an edit invalidates them at once.
-  const [result, setResult] = useState<{ scenario: Scenario; forecasts: readonly ElectionForecast[] }>()
+  const [result, setResult] = useState<ForecastResult>()
   useEffect(() => {
     void run.request({ kind: 'winners', position: toRunPosition({ at, skip }) }).then((answer) => {
-      if (answer !== null) setResult({ scenario, forecasts: answer.electionForecasts })
+      if (answer !== null) setResult({ scenario, at, skip, forecasts: answer.electionForecasts })
     })
   }, [run, scenario, at, skip])
-  return result?.scenario === scenario ? result.forecasts : null
+  const isCurrent = result?.scenario === scenario && result.at === at && result.skip === skip
+  return isCurrent ? result.forecasts : null
+}
+
+/** Forecasts with their scenario and position, so that an edit or another step invalidates them at once. */
+interface ForecastResult extends Pick<ScenarioStep, 'at' | 'skip'> {
+  readonly scenario: Scenario
+  readonly forecasts: readonly ElectionForecast[]
 }

@@ -1,7 +1,8 @@
 import 'fake-indexeddb/auto'
-import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
-import { afterEach, expect, test } from 'vitest'
+import { act, cleanup, render, renderHook, screen, waitFor } from '@testing-library/react'
+import { afterEach, expect, test, vi } from 'vitest'
 import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
+import { millis } from '#core/base/ids.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import {
@@ -13,6 +14,7 @@ import {
 import { recordSavedPage, setPageAddress } from '#services/sharing/hosted-pages.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
+import { useElectionForecasts } from '#ui/hooks/use-election-forecasts.ts'
 import { SpeakerNotes } from './SpeakerNotes.tsx'
 
 afterEach(() => {
@@ -42,4 +44,17 @@ test('the presenter is told that the web page is outdated only if it is', { tags
   expect(findWarning()).toBeNull()
   act(() => updateLesson(savedId, `${text}\n## b\n`))
   expect(findWarning()).not.toBeNull()
+})
+
+test('the election forecasts of one step are not shown for another step of the same scenario', async () => {
+  const run = new Run()
+  vi.spyOn(run, 'request').mockResolvedValue({ electionForecasts: [] })
+  const { result, rerender } = renderHook((at) => useElectionForecasts({ ...BLANK_STEP, at }), {
+    initialProps: millis(100),
+    wrapper: ({ children }) => <RunContext value={run}>{children}</RunContext>,
+  })
+  await waitFor(() => expect(result.current).toEqual([]))
+  rerender(millis(200))
+  expect(result.current).toBeNull()
+  await waitFor(() => expect(result.current).toEqual([]))
 })
