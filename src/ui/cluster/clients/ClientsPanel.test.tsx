@@ -22,11 +22,16 @@ const operation: ClientOperation = {
   cause: 4,
 }
 
+function markupOf(changes: Partial<ClientOperation>): string {
+  const row = <ClientOperationRow client={clientId(11)} operation={{ ...operation, ...changes }} />
+  return renderToStaticMarkup(<RunContext value={new Run()}>{row}</RunContext>)
+}
+
 /** Renders a row as plain text, without its button labels. */
 function textOf(changes: Partial<ClientOperation>): string {
-  const row = <ClientOperationRow client={clientId(11)} operation={{ ...operation, ...changes }} />
-  const markup = renderToStaticMarkup(<RunContext value={new Run()}>{row}</RunContext>)
-  return markup.replace(/<button.*?<\/button>/g, '').replace(/<[^>]*>/g, '')
+  return markupOf(changes)
+    .replace(/<button.*?<\/button>/g, '')
+    .replace(/<[^>]*>/g, '')
 }
 
 // The elapsed time is filled in by an effect, so static markup has a double space in its place.
@@ -37,4 +42,9 @@ test.for<[string, Partial<ClientOperation>]>([
   ['gave up after 80 ms; the command may still take effect', { state: 'given up' }],
 ])('a command is %s', ([text, changes]) => {
   expect(textOf(changes)).toContain(`x←3${text}`)
+})
+
+test('only a finished command offers to show the moment it finished', () => {
+  const states = ['waiting', 'backing off', 'no session', 'answered', 'given up'] as const
+  expect(states.filter((state) => markupOf({ state }).includes('Show'))).toEqual(['answered', 'given up'])
 })

@@ -76,13 +76,14 @@ interface OperationRowProps {
   readonly operation: ClientOperation
 }
 
-/** An operation's command and status. Its button fires the retry timer, if any, or else seeks to the last change. */
+/** An operation's command and status. Its button fires the retry timer, if any, or seeks to where it finished. */
 export const ClientOperationRow = memo(function ClientOperationRow({ client, operation }: OperationRowProps) {
   const run = useRun()
   const { command, state, serial, cause } = operation
   // `cause` is the zero-based index of the event that set `state`. Seeking takes the number of events to run.
   const seekToLastChange = () => seekToEvent(run, cause + 1)
   const hasRetryTimer = state === 'waiting' || state === 'backing off'
+  const isFinished = state === 'answered' || state === 'given up'
   return (
     <li data-state={state}>
       <span className="operation-mark" aria-hidden="true">
@@ -90,7 +91,7 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
       </span>
       <span className="mono operation-command">{formatCommandAsInLog(command)}</span>
       <span className="operation-state">{describeOperationStatus(run, { client, operation })}</span>
-      {hasRetryTimer ? (
+      {hasRetryTimer && (
         <Button
           small
           variant="quiet"
@@ -99,7 +100,8 @@ export const ClientOperationRow = memo(function ClientOperationRow({ client, ope
         >
           {state === 'waiting' ? t('Time out') : t('Retry now')}
         </Button>
-      ) : (
+      )}
+      {isFinished && (
         <Button small variant="quiet" title={t('Go to the moment it finished')} onClick={seekToLastChange}>
           {t('Show')}
         </Button>
