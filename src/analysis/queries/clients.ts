@@ -2,7 +2,7 @@
 // An operation is one request by a simulated client. Its `serial` number rises with each new request of that client.
 
 import { dequal } from 'dequal'
-import type { Micros } from '#core/base/ids.ts'
+import type { ClientId, Micros } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -11,20 +11,31 @@ import type { ClusterSummary } from './cluster.ts'
 /**
  * Whether a write is waiting for a reply that is unlikely to come. Neither its request nor its reply is in flight, and
  * its server has crashed, does not lead, or has been silent for the client timeout. The write may still be committed.
- * @param cluster The cluster, and the time of its latest event.
+ * @param write An operation of one of the cluster's clients.
  */
 export function isWriteStranded(
-  { state, server, serial, command, once, sentAt }: ClientOperation,
-  { servers, inFlightMessages, settings, at }: ClusterSummary & { readonly at: Micros },
+  write: ClientOperation,
+  { servers, clients, inFlightMessages, settings, at }: ClusterWithClients,
 ): boolean {
+  const { state, server, serial, command, once, sentAt } = write
   if (state !== 'waiting' || command.kind === 'Get') return false
   const target = servers[server - 1]
   const canAnswer = target?.state === 'paused' || (target?.state === 'up' && target.role === 'leader')
   // Only a write that is sent just once can be overdue. The client resends any other write when its timeout ends.
   const isOverdue = once === true && at - sentAt >= settings.clientTimeout
+  if (canAnswer && !isOverdue) return false
+  // Each client numbers its own requests, so another client's message can have the same serial number.
+  const client = clients.find(({ open }) => open.some((operation) => dequal(operation, write)))?.id
   const isRequestOrReply = ({ message }: InFlightMessage) =>
-    (message.kind === 'ClientRequest' || message.kind === 'ClientReply') && message.serial === serial
-  return (!canAnswer || isOverdue) && !inFlightMessages.some(isRequestOrReply)
+    (message.kind === 'ClientRequest' && message.from === client && message.serial === serial) ||
+    (message.kind === 'ClientReply' && message.to === client && message.serial === serial)
+  return !inFlightMessages.some(isRequestOrReply)
+}
+
+interface ClusterWithClients extends ClusterSummary {
+  /** The time of the cluster's latest event. */
+  readonly at: Micros
+  readonly clients: readonly { readonly id: ClientId; readonly open: readonly ClientOperation[] }[]
 }
 
 /** Each client's unfinished and finished operations. The user's client is first. An imported trace has no clients. */

@@ -12,6 +12,13 @@ import {
 } from '#content/narration/futures/election-forecasts.ts'
 import { logIndex, millis, serverId, term } from '#core/base/ids.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import {
+  type ClientOperation,
+  MANUAL_CLIENT_ID,
+  WORKLOAD_CLIENT_ID,
+} from '#core/simulation/cluster/clients.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { crashServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
@@ -20,6 +27,7 @@ import { sourceText } from '#tooling/testing/source-text.ts'
 import { analyzeClusterProgress, analyzeEntryCommit } from '../ask/ask.ts'
 import { forecastElections } from '../ask/elections.ts'
 import { SimulationForkPoint } from '../ask/forked-simulation.ts'
+import { isWriteStranded } from './clients.ts'
 import { clusterConfiguration } from './cluster.ts'
 import { summarizeCluster } from './world.ts'
 
@@ -109,3 +117,24 @@ test('an entry that waits for the leader’s disk is neither stored nor sent', (
     /0 of 3 servers have it on disk.*S1 are waiting for a disk write/,
   )
 })
+
+test.each(['ClientRequest', 'ClientReply'] as const)(
+  'a write is stranded despite another client’s %s with its serial number',
+  (kind) => {
+    const command = { kind: 'Put', key: 'x', value: '1' } as const
+    const server = serverId(1)
+    const write = { state: 'waiting', server, serial: 1, command } as ClientOperation
+    const clients = [
+      { id: MANUAL_CLIENT_ID, open: [write] },
+      { id: WORKLOAD_CLIENT_ID, open: [] },
+    ]
+    // No server leads yet, so only a message in flight keeps the write from being stranded.
+    const cluster = { ...summarizeCluster(new World(DEFAULT_SCENARIO)), at: millis(0), clients }
+    const isStrandedByMessageOwner = clients.map(({ id }) => {
+      const ends = kind === 'ClientRequest' ? { from: id, to: server } : { from: server, to: id }
+      const inFlight = { message: { kind, serial: 1, ...ends } } as InFlightMessage
+      return isWriteStranded(write, { ...cluster, inFlightMessages: [inFlight] })
+    })
+    expect(isStrandedByMessageOwner).toEqual([false, true])
+  },
+)
