@@ -1,6 +1,7 @@
 import { afterEach, assert, beforeEach, expect, test, vi } from 'vitest'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
 import { diffClusterStates } from '#analysis/compare/state-diff.ts'
+import { BLANK_STEP } from '#content/lessons/lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
@@ -297,6 +298,23 @@ test('keeping the variant is a single undoable edit', async () => {
   expect(activeComparison()).toBeNull()
   undoEdit(original)
   expect(original.state.getState().scenario).toEqual(before)
+})
+
+const EARLY_CRASH = scriptItemAt(200, { kind: 'Crash', server: 1 })
+const LATE_CRASH = scriptItemAt(400, { kind: 'Crash', server: 2 })
+
+test.for<[string, Partial<Scenario>, number[]]>([
+  ['adds an intervention', {}, [100, 300]],
+  ['also drops an earlier one', { script: [LATE_CRASH] }, [100]],
+  ['also has other settings', { settings: { ...DEFAULT_SCENARIO.settings, diskLatency: millis(7) } }, []],
+])('keeping a variant that %s keeps only the steps before the runs differ', async ([, changes, keptMs]) => {
+  const steps = [100, 300, 500].map((ms) => ({ ...BLANK_STEP, at: millis(ms) }))
+  const original = await runOf({ ...DEFAULT_SCENARIO, script: [EARLY_CRASH], steps })
+  const scenario = { ...DEFAULT_SCENARIO, script: [EARLY_CRASH, LATE_CRASH], ...changes }
+  open = startRunComparison(original, { scenario }, port)
+  await settle()
+  keepWhatIfScenario(open)
+  expect(original.state.getState().scenario.steps.map(({ at }) => at)).toEqual(keptMs.map(millis))
 })
 
 test.each([0, 1])(
