@@ -183,7 +183,6 @@ export function TraceProblemMarkers() {
             value: formatTraceLines(playback.metadata, [line]),
           })}
           title={sentence}
-          onPointerDown={(event) => event.stopPropagation()}
           onClick={() => seekToEvent(run, eventCount)}
         >
           <i style={{ top: serverLaneY(layout, server) }} />

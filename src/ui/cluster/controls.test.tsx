@@ -1,7 +1,7 @@
 // Operates the ring, the action bar and the playback bar together, by pointer and by keyboard.
 
 import { act, fireEvent, screen } from '@testing-library/react'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import {
   button,
   choose,
@@ -36,6 +36,7 @@ import { EditableArrival } from './editing/EditableArrival.tsx'
 import { PlaybackBar } from './playback/PlaybackBar.tsx'
 import { SINGLE_EVENT_BINDINGS } from './playback/step-commands.ts'
 import { RingPane } from './ring/RingPane.tsx'
+import { attachTimelineGestures } from './timeline/gestures.ts'
 import { VariablesTable } from './variables/VariablesTable.tsx'
 // Loaded on demand in the app. Here, that would count as the time of the first test that opens a menu or a tool.
 import '../components/menu/MenuPopup.tsx'
@@ -855,4 +856,26 @@ describe('editing a value in place', () => {
     await type(text)
     expect(listInterventions(run).slice(1)).toMatchObject(interventions)
   })
+})
+
+test('the timeline leaves a click on a marker to the marker', () => {
+  const plot = Object.assign(document.createElement('div'), { setPointerCapture: vi.fn() })
+  const circle = plot.appendChild(document.createElement('button')).appendChild(document.createElement('i'))
+  const seek = vi.fn()
+  const ignore = () => undefined
+  attachTimelineGestures(plot, {
+    click: seek,
+    hover: ignore,
+    leave: ignore,
+    dragStart: ignore,
+    drag: ignore,
+    dragEnd: ignore,
+    pan: ignore,
+    zoom: ignore,
+  })
+  for (const phase of ['down', 'up'] as const) firePointer(circle, phase)
+  expect(plot.setPointerCapture).not.toHaveBeenCalled()
+  expect(seek).not.toHaveBeenCalled()
+  for (const phase of ['down', 'up'] as const) firePointer(plot, phase)
+  expect(seek).toHaveBeenCalledOnce()
 })

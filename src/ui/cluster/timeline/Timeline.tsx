@@ -199,7 +199,6 @@ function ViolationMarkers({ layout }: { layout: TimelineLayout }) {
             style={{ height: layout.bandTop }}
             aria-label={t('Go to the violation of {property}', { property: name })}
             title={t('{property} is violated here', { property: name })}
-            onPointerDown={(event) => event.stopPropagation()}
             onClick={() => {
               openAndScrollToSidePanel('safety')
               seekToEvent(run, finding.event + 1)

@@ -49,7 +49,9 @@ export function attachTimelineGestures(element: HTMLElement, handlers: TimelineG
     pressedAt = null
   }
   const onPointerDown = (event: PointerEvent) => {
-    if (event.button !== 0) return
+    // Leave a press on a button, such as a violation marker, to that button. Capturing would take away its click.
+    const isOnButton = event.target instanceof Element && event.target.closest('button') !== null
+    if (event.button !== 0 || isOnButton) return
     const point = pointOf(event)
     element.setPointerCapture(event.pointerId)
     pointers.set(event.pointerId, point)
