@@ -1,6 +1,7 @@
 // Answers the questions that a user can ask about a cluster: whether a server would win an election, whether an entry
 // can be lost, what would commit it, and whether a new command would be committed. The answers come from experiments.
 // A `fork` is the cluster's saved state, and a `future` is a copy of the simulation that continues from that state.
+// The fork counts its futures in `forkCount`.
 
 import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId, type Term } from '#core/base/ids.ts'
@@ -120,12 +121,13 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
     .filter((host) => host.server.role !== 'leader' && logHasEntry(host.server.log, entry))
     .map(({ id }): CommitRecoveryAction => ({ kind: 'Elect', server: id }))
   const extraActions: readonly CommitRecoveryAction[] = [{ kind: 'Command' }, ...elections]
-  const recoveryPlan =
-    status.outcome === 'open'
-      ? findSmallestCommitRecoveryPlan(fork, extraActions, (future, actions) =>
-          tryToCommitEntry(future, actions, entry),
-        )
-      : null
+  // The outcome is open as long as no entry, this one or another, is committed at the index.
+  const isUndecided = status.outcome === 'open'
+  const recoveryPlan = isUndecided
+    ? findSmallestCommitRecoveryPlan(fork, extraActions, (future, actions) =>
+        tryToCommitEntry(future, actions, entry),
+      )
+    : null
   return {
     kind: 'commit',
     ...status,
@@ -151,7 +153,10 @@ const PROBE_KEY = 'new'
 /** How long an experiment waits for a leader or a commit, in election timeouts or round trips, whichever is longer. */
 const TIMEOUTS_TO_WAIT = { forEntry: 4, forNewCommand: 6 }
 
-/** Performs the `Elect` and `Command` actions among `actions`, and returns whether `entry` is then committed. */
+/**
+ * Performs the `Elect` and `Command` actions among `actions`, and returns whether `entry` is then committed. The search
+ * has already performed the other actions, such as restarts, in creating `future`.
+ */
 function tryToCommitEntry(
   future: ForkedSimulation,
   actions: readonly CommitRecoveryAction[],
@@ -188,15 +193,19 @@ export interface ClusterProgressAnalysis {
 /** Tests whether a new command would commit. If not, searches for actions, such as restarts, that let it. */
 export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgressAnalysis {
   const cluster = summarizeCluster(fork.state)
-  const pastScript = fork.setup.script.slice(0, fork.state.scriptDone)
-  // Being disconnected proves nothing once the voters may have changed: a change in progress could shrink the quorum.
-  const hasFixedMembers = pastScript.every(({ act }) => !canHaveEffect(act, 'voters'))
+  const { scriptDone: performedActionCount } = fork.state
+  const pastScript = fork.setup.script.slice(0, performedActionCount)
   const isDisconnected = cluster.servers.every((server) => !canServerReachQuorum(cluster, server))
+  // If no server can reach a quorum, nothing can be committed. That is certain only if no action so far could change
+  // the voters, because a membership change in progress might still shrink the quorum.
+  const hasFixedMembers = pastScript.every(({ act }) => !canHaveEffect(act, 'voters'))
   const probeValue = findUnusedProbeValue(pastScript)
+  // One of the search's experiments takes no action at all. Note whether that one halts, rather than simulate it again.
   let haltsUnaided = false
   const recoveryPlan = findSmallestCommitRecoveryPlan(fork, [], (future, actions) => {
     const isCommitted = tryToCommitCommand(future, probeValue)
-    if (actions.length === 0) haltsUnaided = !isCommitted && future.world.halted?.fact.kind === 'Impossible'
+    const hasFailedInvariant = future.world.halted?.fact.kind === 'Impossible'
+    if (actions.length === 0) haltsUnaided = !isCommitted && hasFailedInvariant
     return isCommitted
   })
   return {
@@ -232,11 +241,16 @@ function tryToCommitCommand(future: ForkedSimulation, value: string): boolean {
   const isCommitted = watchCommit(world, command)
   let lastLeaderTerm = 0
   const hasNewLeader = () => (findLeaderHost(world.hosts)?.server.currentTerm ?? 0) > lastLeaderTerm
-  for (let sentCount = 0; future.runUntil(() => isCommitted() || hasNewLeader(), timeout); sentCount++) {
+  const waitForCommitOrNewLeader = () => future.runUntil(() => isCommitted() || hasNewLeader(), timeout)
+
+  let hasTimedOut = !waitForCommitOrNewLeader()
+  for (let sentCount = 0; !hasTimedOut && sentCount < MAX_LEADERS; sentCount++) {
+    if (isCommitted()) return true
     const leader = findLeaderHost(world.hosts)
-    if (isCommitted() || leader === null || sentCount === MAX_LEADERS) break
+    if (leader === null) break
     lastLeaderTerm = leader.server.currentTerm
     future.sendCommand(leader.id, command)
+    hasTimedOut = !waitForCommitOrNewLeader()
   }
   return isCommitted()
 }

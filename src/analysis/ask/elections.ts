@@ -46,13 +46,16 @@ export interface ElectionForecast extends ElectionTrial {
    */
   readonly isRuledOut: boolean
   /**
-   * The reasons in `refusals` that, for at least one voter, do not hold yet and arise only during the simulated
-   * election. The other reasons can be seen in the present state.
+   * The kinds of refusal that the present state does not explain. For example, a voter's log is not ahead of the
+   * candidate's now, but gets ahead before the vote request arrives.
    */
   readonly futureReasons: readonly AmendedRefusalReason['kind'][]
-  /** Whether every voter that refuses with `LogBehind` is either ahead already or about to receive entries. */
+  /**
+   * Qualifies `LogBehind` in `futureReasons`: whether entries are already on their way to each voter whose log gets
+   * ahead only during the trial. Meaningless, and always true, if there is no such voter.
+   */
   readonly areEntriesInFlight: boolean
-  /** Whether the server wins the vote of a server whose log is, at present, more up-to-date than its own. */
+  /** Whether the server wins after catching up: one of its voters is, at present, still ahead of it. */
   readonly catchesUpFirst: boolean
 }
 
@@ -65,13 +68,19 @@ interface ElectionTrial {
    * - `leads`: it is already leader, and a quorum answers its heartbeats.
    * - `unconfirmed`: it acts as leader, but no quorum answers.
    * - `learner`: it is a permanent learner.
-   * - `waits`: it timed out but declined to become a candidate.
+   * - `waits`: it timed out but declined to become a candidate, for example because it is not a member.
    */
   readonly noElectionReason: 'down' | 'paused' | 'leads' | 'unconfirmed' | 'learner' | 'waits' | null
   /** Whether an election timed out while the candidate's vote requests were waiting for a disk write. */
   readonly waitedForDisk: boolean
   /** The other servers that voted for the candidate in `term`. */
   readonly voters: readonly ServerId[]
+  /**
+   * `why` is one of Raft's reasons, amended with one that only a deliberate bug produces. Three need explaining:
+   * - `LogBehind`: the candidate's log is less up-to-date than the voter's (§5.4.1).
+   * - `LogShorter`: the voter has the bug of comparing only the logs' lengths, and the candidate's is shorter.
+   * - `HearsLeader`: the voter has heard from a leader recently (Thesis §4.2.3).
+   */
   readonly refusals: readonly { readonly voter: ServerId; readonly why: AmendedRefusalReason }[]
   /** The term of the election that this result describes, or `null` if the server started none. */
   readonly term: Term | null
@@ -215,6 +224,9 @@ function disableOtherElectionTimers(world: World, id: ServerId): void {
   }
 }
 
+const countAnswers = ({ voters, refusals }: Pick<ElectionTrial, 'voters' | 'refusals'>): number =>
+  voters.length + refusals.length
+
 /** Collects one candidate's votes and refusals from the facts, which are the records of what each event did. */
 class VoteObserver implements SimulationObserver {
   private readonly id: ServerId
@@ -224,8 +236,8 @@ class VoteObserver implements SimulationObserver {
   private voters: ServerId[] = []
   private refusals: ElectionForecast['refusals'][number][] = []
   private wins = false
-  /** The configuration in which the server declined to run, unless it has started an election since. */
-  private declinedIn: Configuration | null = null
+  /** Set if the server declined to run at its latest timeout, with the configuration that it had then. */
+  private declined: { readonly configuration: Configuration } | null = null
   /** The result of the previous election, in case the current one does not finish in time. */
   private previousResult: ElectionTrial | null = null
 
@@ -257,7 +269,7 @@ class VoteObserver implements SimulationObserver {
         this.voters = fact.voters.filter((voter) => voter !== this.id)
         return
       case 'ElectionNotStarted':
-        if (fact.server === this.id) this.declinedIn = currentConfiguration(this.host.server)
+        if (fact.server === this.id) this.declined = { configuration: currentConfiguration(this.host.server) }
     }
   }
 
@@ -271,7 +283,7 @@ class VoteObserver implements SimulationObserver {
       ({ message }) => message.kind === 'RequestVote' && message.term === this.term,
     )
     if (this.voters.length + this.refusals.length > 0) this.previousResult = this.result()
-    this.declinedIn = null
+    this.declined = null
     this.term = term
     this.voters = []
     this.refusals = []
@@ -282,9 +294,9 @@ class VoteObserver implements SimulationObserver {
     if (this.wins) return true
     // A server's decision not to run is final only if its configuration is unchanged and no entries are on their way
     // to it, because those entries could make it a voter.
-    if (this.declinedIn !== null)
+    if (this.declined !== null)
       return (
-        this.declinedIn === currentConfiguration(this.host.server) &&
+        this.declined.configuration === currentConfiguration(this.host.server) &&
         !network.inFlight.all().some(({ message }) => message.to === this.id && carriesEntries(message))
       )
     if (this.refusals.length === 0) return false
@@ -301,14 +313,14 @@ class VoteObserver implements SimulationObserver {
 
   result(): ElectionTrial {
     const { id: server, wins, waitedForDisk, voters, refusals, term } = this
-    const hasDeclined = this.declinedIn !== null
+    const hasDeclined = this.declined !== null
     const { previousResult } = this
-    // The trial can end in the middle of an election, before all the answers are in. The previous election is then
-    // reported instead, unless the unfinished one was won or shows that the candidate's log is outdated.
+    // The trial can end in the middle of an election. Assume that it did if fewer servers have answered than in the
+    // previous election, and report that one instead. But a win, or a refusal of the log, is conclusive as it is.
+    const isConclusive = wins || refusals.some(({ why }) => isAboutLog(why))
     const isCutShort =
-      previousResult !== null &&
-      voters.length + refusals.length < previousResult.voters.length + previousResult.refusals.length
-    if (!wins && isCutShort && !refusals.some(({ why }) => isAboutLog(why))) return previousResult
+      previousResult !== null && countAnswers({ voters, refusals }) < countAnswers(previousResult)
+    if (isCutShort && !isConclusive) return previousResult
     return {
       server,
       wins,

@@ -1,6 +1,7 @@
 // Answers "Can this entry still be lost?" by trying to lose it. For each server that lacks the entry, an experiment
 // partitions the network so that this server can be elected, and has it commit another entry at the same index.
-// `fork` is the cluster's saved state, and each `future` is a copy of the simulation that continues from that state.
+// Each experiment runs in a `future`, a copy of the simulation. The `fork` holds the saved state from which the futures
+// start. It also counts them, and limits how many events they may simulate in all.
 
 import { isServer, type ServerId, type Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
@@ -37,7 +38,10 @@ export interface EntryStatus {
   readonly outcome: 'committed' | 'replaced' | 'open'
   /** True if no bug or fault has broken Raft's assumptions. Only then is a committed entry safe. */
   readonly rulesIntact: boolean
-  /** Whether the committed entry, although it has this index and term, could hold a different command. */
+  /**
+   * Whether another command than `entry`'s may have been committed with its index and term. That takes a fault that can
+   * give one term two leaders, and no log that still shows the committed command.
+   */
   readonly mayBeOtherCommand?: boolean
   /** The servers that hold a different command with this index and term, which violates Log Matching. */
   readonly conflicts: readonly CommandConflict[]
@@ -60,7 +64,10 @@ export interface EntryLossAnalysis extends EntryStatus {
   readonly kind: 'loss'
   /** The servers that have the entry on disk. */
   readonly holders: readonly ServerId[]
-  /** Whether a server has compacted the entry's index. Unless `rulesIntact`, it may have had another entry there. */
+  /**
+   * Whether a server's snapshot covers the entry's index. If the rules are not intact, the snapshot may have been made
+   * from a different entry at that index.
+   */
   readonly isCompacted: boolean
   /** True if every server stores the entry and no pending message or disk write can overwrite it. */
   readonly isStoredOnAllServers: boolean
@@ -88,22 +95,24 @@ export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef):
   const status = getEntryStatus(fork, entry)
   const isDecided = status.outcome === 'replaced' || (status.outcome === 'committed' && status.rulesIntact)
   const holders = findServersStoringEntry(hosts, entry)
+  const lossExample = isDecided ? null : findLoss(fork, entry)
   return {
     kind: 'loss',
     ...status,
     holders,
     isCompacted: hosts.some(({ server }) => server.log.base >= entry.index),
     isStoredOnAllServers: holders.length === hosts.length && !isOverwritePending(state, entry),
-    lossExample: isDecided ? null : findLoss(fork, entry),
+    lossExample,
     tried: fork.forkCount,
   }
 }
 
 /** Whether an undelivered AppendEntries or an unfinished disk write could still erase `entry` (§5.3). */
 function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef): boolean {
-  const isWritingLogWithoutEntry = ({ writing: { content } }: Host) =>
-    content !== null && !logHasEntry(content.disk.log, entry)
+  const isWritingLogWithoutEntry = ({ writing: { content: unfinishedWrite } }: Host) =>
+    unfinishedWrite !== null && !logHasEntry(unfinishedWrite.disk.log, entry)
   if (hosts.some(isWritingLogWithoutEntry)) return true
+  // A message can be on the network, in its recipient's inbox, or held back until its sender's disk write finishes.
   const undelivered = [
     ...network.inFlight.all(),
     ...hosts.flatMap(({ inbox, writing }) => [...inbox, ...writing.heldMessages]),
@@ -127,13 +136,13 @@ function findLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnaly
     .all()
     .filter(({ message, lost }) => lost === null && isServer(message.from) && isServer(message.to))
     .map(({ name }) => name)
-  const loss = findLossWithout(fork, entry, [])
+  const loss = tryEachWinner(fork, entry, [])
   if (loss !== null || arriving.length === 0) return loss
-  return findLossWithout(fork, entry, arriving)
+  return tryEachWinner(fork, entry, arriving)
 }
 
 /** Tries each possible winner in a future in which the `dropped` messages never arrive. */
-function findLossWithout(
+function tryEachWinner(
   fork: SimulationForkPoint,
   entry: LogEntryRef,
   dropped: readonly MessageId[],
@@ -142,7 +151,7 @@ function findLossWithout(
   const lacking = hosts.filter(({ server }) => !logHasEntry(server.log, entry)).sort(runningFirst)
   // These servers would lack the entry after a power cut, because they have not yet synced it to disk.
   const unsynced = hosts.filter(
-    ({ writing, disk }) => writing.cache !== null && !logHasEntry(disk.log, entry),
+    ({ writing: { cache: unsyncedLog }, disk }) => unsyncedLog !== null && !logHasEntry(disk.log, entry),
   )
   const attempts = [
     ...lacking.map((candidate) => ({ candidate, needsPowerCut: false })),
@@ -179,9 +188,11 @@ function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: LogEn
   const { hosts } = world
   const timeout = TIMEOUTS_PER_PHASE * maxElectionTimeoutOrRoundTripMicros(world)
   const winnerHost = hosts[winner - 1] as Host
-  if (findLeaderHost(hosts) !== winnerHost) {
+  const isLeading = () => findLeaderHost(hosts) === winnerHost
+  if (!isLeading()) {
     connectVoters(future, winnerHost)
-    if (findLeaderHost(hosts) !== winnerHost && !future.elect(winner)) return null
+    // Connecting the voters runs the simulation, so check again whether an election is needed.
+    if (!isLeading() && !future.elect(winner)) return null
   }
   const term = winnerHost.server.currentTerm
   // The winner must commit an entry of its own term at or after the target index.
@@ -242,12 +253,12 @@ function separateGroup(future: ForkedSimulation, group: readonly Host[]): void {
   const { hosts } = future.world
   const ids = group.map(({ id }) => id).sort((a, b) => a - b)
   const outsiders = hosts.filter((host) => !group.includes(host) && host.up)
-  const isPartitioned = outsiders.every((outsider) =>
+  const isCutOffFromOutsiders = outsiders.every((outsider) =>
     group.every((member) => future.world.network.isCut(outsider.id, member.id)),
   )
-  if (!isPartitioned) future.intervene({ kind: 'Partition', groups: [ids] })
-  else if (hasCutLink(future, group))
-    future.intervene(outsiders.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL_NETWORK)
+  if (isCutOffFromOutsiders && !hasCutLink(future, group)) return
+  // A partition also repairs the links within the group. If no other server is up, healing the network is enough.
+  future.intervene(outsiders.length > 0 ? { kind: 'Partition', groups: [ids] } : HEAL_NETWORK)
 }
 
 const hasCutLink = ({ world }: ForkedSimulation, hosts: readonly Host[]): boolean =>

@@ -22,7 +22,7 @@ export interface CausalEvent extends ExactPosition {
   readonly subject: CausalSubject
   /** Whether an explanation must include this event, even if nothing notable happened in it. */
   readonly isMilestone: boolean
-  /** If set, this link is a root cause. An intervention is an outside action, such as a crash. */
+  /** Set only on a root cause, to say what kind it is. An intervention is an outside action, such as a crash. */
   readonly origin?: 'intervention' | 'setting' | 'start'
 }
 
@@ -36,7 +36,7 @@ export type CausalSubject =
   | { readonly kind: 'state'; readonly cause: StateCause }
   /** One reason why a timer of `server` ran out. */
   | { readonly kind: 'timeout'; readonly cause: TimeoutCause; readonly server: ServerId }
-  /** The setting or initial state behind such a reason. */
+  /** The setting or initial state that made a timer run out, such as a link's high latency. */
   | { readonly kind: 'origin'; readonly origin: Exclude<TimeoutCauseOrigin, { kind: 'event' }> }
 
 /** Returns `event` and its chain of causes, oldest first. Leaves `history` positioned just after `event`. */
@@ -46,7 +46,7 @@ export function findCausalChain(history: SimulationHistory<unknown>, event: numb
   while (next !== NO_EVENT) {
     const executed = replayEvent(history, next)
     if (executed === null) break
-    chain.push(toCausalEvent(executed, history.world.eventCountNow))
+    chain.push(toCausalEvent(history, executed))
     next = executed.cause
   }
   history.seek(event + 1)
@@ -62,7 +62,9 @@ export function findEventsBehindViolation(
   finding: FoundViolation,
 ): CausalEvent[] {
   history.seek(finding.event + 1)
+  // A history keeps facts only near one position. Have it replay the events around the violation to record theirs.
   history.record(finding.event)
+  // A fault is harmless if the violation still occurs in a replay without it. Its facts explain nothing, so drop them.
   const harmless = findHarmlessFaults(history.world.setup, finding)
   const facts = history.recording.facts.filter((record) => !isHarmless(record, harmless))
   const milestones = [finding.event, ...findEventsExplainingViolation(facts, finding)]
@@ -75,7 +77,7 @@ export function findEventsBehindViolation(
   for (const event of history.interventionEvents) {
     if (event > finding.event || linksByEvent.has(event)) continue
     const executed = replayEvent(history, event)
-    if (executed !== null) linksByEvent.set(event, toCausalEvent(executed, history.world.eventCountNow))
+    if (executed !== null) linksByEvent.set(event, toCausalEvent(history, executed))
   }
   history.seek(finding.event + 1)
   return [...linksByEvent.values()].sort((a, b) => a.event - b.event)
@@ -87,8 +89,19 @@ export function replayEvent(history: SimulationHistory<unknown>, event: number):
   return history.lastEvent?.event === event ? history.lastEvent : null
 }
 
-/** Returns the link for an event. `skip` is how many events have run at the time `at`, including this one. */
-function toCausalEvent({ event, at, facts, what }: ExecutedEvent, skip: number): CausalEvent {
+/** Returns the link for the event that the history has just replayed. */
+function toCausalEvent(
+  { world }: SimulationHistory<unknown>,
+  { event, at, facts, what }: ExecutedEvent,
+): CausalEvent {
+  // Several events can share the time `at`, so a position also says how many of them to `skip` past.
+  const { eventCountNow: eventsRunAtThisTime } = world
   const isIntervention = what.kind === 'Act'
-  return { event, at, skip, subject: { kind: 'facts', facts }, isMilestone: isIntervention }
+  return {
+    event,
+    at,
+    skip: eventsRunAtThisTime,
+    subject: { kind: 'facts', facts },
+    isMilestone: isIntervention,
+  }
 }

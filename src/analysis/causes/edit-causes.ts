@@ -10,7 +10,7 @@ import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import type { EditableVariable } from '#core/simulation/model/edit.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { Edit } from '#core/simulation/model/script.ts'
-import { hostOf } from './replay-logs.ts'
+import { hostOf, seekAfter } from './replay-logs.ts'
 
 type StateEdit = Extract<Edit, { kind: 'SetVariable' | 'SetLog' }>
 
@@ -19,7 +19,12 @@ const CAMPAIGNING: readonly FactKind[] = ['BecameCandidate', 'PreVoteStarted']
 const VOTING: readonly FactKind[] = ['VoteGranted', 'VoteRefused', 'PreVoteGranted', 'PreVoteRefused']
 const COMMITTING: readonly FactKind[] = ['Committed', 'CommitHeld']
 
-/** For each part of a server's state, the kinds of fact that report a decision that reads that part. */
+/**
+ * For each part of a server's state, the kinds of fact that report a decision that reads that part. The less obvious:
+ * - `CommitHeld`: a majority stores an entry, but the leader cannot commit it because it is from an earlier term.
+ * - `NextCorrected`: the leader repaired a nextIndex that only an edit can produce, such as one past its log's end.
+ * - `Impossible`: the server reached a state that correct Raft rules out, and the run halted.
+ */
 const READERS: Readonly<Record<EditableVariable | 'log', readonly FactKind[]>> = {
   currentTerm: [...CAMPAIGNING, ...VOTING, 'TermAdopted'],
   votedFor: VOTING,
@@ -52,6 +57,7 @@ export function findEditsReadBy(
 ): number[] {
   const { script } = history.world.setup
   const editEventsByTarget = new Map<string, number>()
+  // The script lists the user's actions. `interventionEvents[i]` is the index of the event that performed action i.
   for (const [scriptIndex, editEvent] of [...history.interventionEvents].entries()) {
     const edit = script[scriptIndex]?.act
     if (editEvent >= event || (edit?.kind !== 'SetVariable' && edit?.kind !== 'SetLog')) continue
@@ -86,7 +92,9 @@ function readsEditedState(fact: Fact, edit: StateEdit, recipient: NodeId | null)
 function listFollowersIn(fact: Fact): readonly NodeId[] | null {
   if ('follower' in fact && fact.follower !== undefined) return [fact.follower]
   if (fact.kind === 'Committed') return fact.storedOn
-  return 'to' in fact ? ([fact.to].flat() as ServerId[]) : null
+  if (!('to' in fact)) return null
+  const oneOrMoreRecipients = fact.to
+  return [oneOrMoreRecipients].flat() as ServerId[]
 }
 
 /** Whether the edit made in event `editEvent` took effect, and its value is unchanged just before `laterEvent`. */
@@ -96,27 +104,33 @@ function isStillInEffect(
   editEvent: number,
   laterEvent: number,
 ): boolean {
-  history.seek(editEvent + 1)
-  // Only the facts that report an edit have this field.
-  const editFact = history.lastEvent?.facts.find((fact) => 'isTolerated' in fact)
+  seekAfter(history, editEvent)
+  const editFact = history.lastEvent?.facts.find(reportsEdit)
   if (editFact === undefined) return false
   const readValueAfter = (event: number) => {
-    history.seek(event + 1)
+    seekAfter(history, event)
     return readEditedValue(hostOf(history.world, edit.server).server, edit, editFact)
   }
   return readValueAfter(editEvent) === readValueAfter(laterEvent - 1)
 }
 
+/** Only the facts that report an edit say whether Raft tolerates it, so that field identifies them. */
+const reportsEdit = (fact: Fact): boolean => 'isTolerated' in fact
+
 /** Returns a value that stays the same (by `===`) for as long as the edit is in effect. */
 function readEditedValue(server: Server, edit: StateEdit, editFact: Fact): unknown {
   if (edit.kind === 'SetLog') {
+    // The user rewrote the log from `edit.from` on, but `editFact.first` is the first entry that really changed.
     const firstEdited = editFact.kind === 'LogEdited' ? editFact.first : edit.from
     return entriesBetween(server.log, firstEdited, logIndex(firstEdited))[0]
   }
   const { name, peer } = edit
   if (name === 'commitIndex' || name === 'lastApplied') return server[name]
-  const value =
-    name === 'nextIndex' || name === 'matchIndex' ? peer && findPeer(server, peer)?.[name] : server[name]
   // The remaining variables belong to one term, so an equal value in another term is no longer the edited one.
-  return `${server.currentTerm} ${value}`
+  const withTerm = (value: unknown) => `${server.currentTerm} ${value}`
+  if (name === 'nextIndex' || name === 'matchIndex') {
+    const follower = peer === undefined ? undefined : findPeer(server, peer)
+    return withTerm(follower?.[name])
+  }
+  return withTerm(server[name])
 }

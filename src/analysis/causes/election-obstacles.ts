@@ -1,6 +1,6 @@
 // Finds the reason that a caption gives for an election. `explainTimeout` replays the events before a timeout and lists
 // several causes, but a caption has space for only one. This file picks that obstacle, such as a cut link or a slow
-// disk. If elections keep repeating, it also finds their standing cause: the most frequent obstacle behind them.
+// disk. If elections keep repeating, it also finds their *standing* (persistent) cause: the most frequent obstacle.
 
 import { greatest, groups, max } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -22,6 +22,7 @@ import {
   runningLeaders,
 } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
+import { seekAfter } from './replay-logs.ts'
 import type { TimeoutCause } from './timeout-causes.ts'
 import { explainTimeout } from './timeouts.ts'
 
@@ -29,14 +30,17 @@ import { explainTimeout } from './timeouts.ts'
 export interface ElectionObstacle {
   readonly kind: TimeoutCause['kind']
   readonly missed: 'heartbeats' | 'votes'
-  /** The leader or the candidate. If a clock drifts or a server was removed, the server that this happened to. */
+  /**
+   * The server that the caption names. Usually this is the leader whose heartbeats, or the candidate whose votes, were
+   * missed. For `FastClock` and `Removed`, it is the server that timed out.
+   */
   readonly server: ServerId
   /** The direction in which messages were missed. Both are `server` if the obstacle is not on a link. */
   readonly from: ServerId
   readonly to: ServerId
 }
 
-/** The obstacle because of which elections keep repeating. */
+/** An obstacle that persists and causes one election after another, such as a link that is too slow. */
 export interface StandingCause extends ElectionObstacle {
   /** The settings in effect on the link from `from` to `to`. */
   readonly link: NetworkLinkSettings
@@ -56,10 +60,10 @@ export interface ElectionDiagnosis {
 
 /** Elections count as repeating once this many have followed one another. */
 const PATTERN_ELECTIONS = 4
-/** The longest time over which those elections may be spread, in maximum election timeouts. */
-const MAX_PATTERN_TIMEOUTS = 30
-/** How long an election counts as recent, in maximum election timeouts. */
-const RECENT_TIMEOUTS = 5
+/** The longest time over which those elections may be spread, as a multiple of the maximum election timeout. */
+const PATTERN_WINDOW_FACTOR = 30
+/** How long an election counts as recent, as a multiple of the maximum election timeout. */
+const RECENT_WINDOW_FACTOR = 5
 /** The most timeouts that are replayed to find a standing cause. */
 const MAX_SAMPLED_TIMEOUTS = 12
 const MAX_CACHED_TIMEOUTS = 1000
@@ -79,15 +83,13 @@ export class ElectionDiagnoser {
   /** Diagnoses the history's current position, and leaves it there. Returns `null` if no election is recent. */
   diagnose(): ElectionDiagnosis | null {
     const { now, settings } = this.history.world
-    const since = now - RECENT_TIMEOUTS * settings.electionTimeoutMax
-    const recent = this.listFactsAfter(({ at }) => at < since).filter(isTimeout)
+    const since = now - RECENT_WINDOW_FACTOR * settings.electionTimeoutMax
+    const recent = this.listFactsSince(({ at }) => at >= since).filter(isTimeout)
     const latest = recent.at(-1)
     if (latest === undefined) return null
-    // Several candidates of one term share a caption. The first candidate's timeout is explained, so that the reason
-    // does not change as others join. Successive rounds of pre-votes also share a term, so the search is limited to the
-    // timeouts that happened while the latest timer was running.
+    // All candidates of one election share a caption. Explain the first, so that it does not change as others join.
+    const first = recent.find((timeout) => isInSameElection(timeout, latest)) ?? latest
     const { term } = latest.fact
-    const first = recent.find(({ fact, event }) => fact.term === term && event > latest.cause) ?? latest
     return { term, obstacle: this.findObstacle(first), standingCause: this.findStandingCause() }
   }
 
@@ -107,8 +109,11 @@ export class ElectionDiagnoser {
     // Ignore the obstacles of servers that the quorum cannot hear. Losing touch with a former leader starts one
     // election, but is not why the next ones fail.
     const obstacle = chooseMainObstacle(obstacles.filter(({ server }) => heardByQuorum.includes(server)))
-    // Summarize the cluster again, because the replays have replaced the objects that `cluster` refers to.
-    if (obstacle === undefined || isOvercome(obstacle, heardByQuorum, summarizeCluster(world))) return null
+    if (obstacle === undefined) return null
+    // The replays have put `world` back at the same position, but with new objects inside it. `cluster` still refers to
+    // the old ones, so make a new summary.
+    const clusterAfterReplays = summarizeCluster(world)
+    if (isOvercome(obstacle, heardByQuorum, clusterAfterReplays)) return null
     const winners = facts.flatMap(({ fact }) => (fact.kind === 'BecameLeader' ? fact.server : []))
     return { ...obstacle, link: getLink(world, obstacle), winners: winners.slice(-PATTERN_ELECTIONS) }
   }
@@ -116,17 +121,18 @@ export class ElectionDiagnoser {
   /** Lists the records of what has happened since the conditions last changed, as they do in a crash or a partition. */
   private listFactsUnderPresentConditions(): FactRecord[] {
     const lastChange = findLastChangeOfConditions(this.history)
-    const facts = this.listFactsAfter(({ event }) => event <= lastChange)
+    const facts = this.listFactsSince(({ event }) => event > lastChange)
     // The end of a disk stall also changes the conditions, although no outside action causes it.
     const lastDiskRecovery = facts.findLastIndex(({ fact }) => fact.kind === 'DiskRecovered')
     return facts.slice(lastDiskRecovery + 1)
   }
 
-  /** Lists the recorded facts up to the history's position, skipping the oldest ones for which `isEarlier` holds. */
-  private listFactsAfter(isEarlier: (record: FactRecord) => boolean): FactRecord[] {
+  /** Lists the recorded facts, from the first one that is recent enough up to the history's position. */
+  private listFactsSince(isRecentEnough: (record: FactRecord) => boolean): FactRecord[] {
     const { recording, world } = this.history
     const end = countLeadingMatches(recording.facts, ({ event }) => event < world.eventCount)
-    return recording.facts.slice(countLeadingMatches(recording.facts, isEarlier), end)
+    const start = countLeadingMatches(recording.facts, (record) => !isRecentEnough(record))
+    return recording.facts.slice(start, end)
   }
 
   private findObstacle(timeout: Timeout): ElectionObstacle | null {
@@ -144,6 +150,15 @@ function isTimeout(record: FactRecord): record is Timeout {
   return fact.kind === 'BecameCandidate'
     ? fact.why === 'TimedOut'
     : fact.kind === 'PreVoteStarted' && !fact.forced
+}
+
+/**
+ * Whether a timeout belongs to the same election as the latest one. An equal term is not enough, because successive
+ * rounds of pre-votes share a term. So the timeout must also have happened while the latest timer was running.
+ */
+function isInSameElection({ fact, event }: Timeout, latest: Timeout): boolean {
+  const { cause: latestTimerSetBy } = latest
+  return fact.term === latest.fact.term && event > latestTimerSetBy
 }
 
 /** Returns the event index of the latest outside action, such as a crash, that is not a client's command. */
@@ -165,14 +180,18 @@ function listServersThatQuorumHears(cluster: ClusterSummary): ServerId[] {
 }
 
 /**
- * Returns one timeout for each election: the first in each term. Failed pre-votes do not raise the term, so while
- * nobody leads, each retry by the term's first server also counts as an election.
+ * Returns one timeout for each election, normally the first in each term. Failed pre-votes do not raise the term,
+ * though. So if nobody leads and S1 was the first to time out in a term, each of S1's retries counts as an election.
  */
 function listElectionStarts(timeouts: readonly Timeout[], cluster: ClusterSummary): Timeout[] {
   const hasLeader = runningLeaders(cluster.servers).length > 0
-  return groups(timeouts, ({ fact }) => fact.term).flatMap(([, inTerm]) =>
-    hasLeader ? inTerm.slice(0, 1) : inTerm.filter(({ fact }) => fact.server === inTerm[0]?.fact.server),
-  )
+  const timeoutsByTerm = groups(timeouts, ({ fact }) => fact.term)
+  return timeoutsByTerm.flatMap(([, inTerm]) => {
+    const [first] = inTerm
+    if (first === undefined) return []
+    if (hasLeader) return [first]
+    return inTerm.filter(({ fact }) => fact.server === first.fact.server)
+  })
 }
 
 /** Whether several elections came in quick succession, the last one is recent, and no leader has outlasted them. */
@@ -181,10 +200,11 @@ function areRepeating(elections: readonly Timeout[], cluster: ClusterSummary, no
   if (first === undefined) return false
   const lastAt = max(elections, ({ at }) => at) ?? 0
   const { electionTimeoutMax } = cluster.settings
-  const areCloseTogether = lastAt - first.at <= MAX_PATTERN_TIMEOUTS * electionTimeoutMax
-  const isLastRecent = now - lastAt <= RECENT_TIMEOUTS * electionTimeoutMax
+  const areCloseTogether = lastAt - first.at <= PATTERN_WINDOW_FACTOR * electionTimeoutMax
+  const isLastRecent = now - lastAt <= RECENT_WINDOW_FACTOR * electionTimeoutMax
   if (!areCloseTogether || !isLastRecent) return false
   const leader = findLeaderWithQuorum(cluster)
+  // If the leader's term is no later than the first election's, none of the later elections has deposed it.
   const hasLeaderOutlastedThem = leader !== undefined && leader.currentTerm <= first.fact.term
   return !hasLeaderOutlastedThem
 }
@@ -225,13 +245,14 @@ function replayTimeout(
   { event, fact }: Timeout,
 ): ElectionObstacle | null {
   const { eventCount } = history.world
-  history.seek(event + 1)
+  seekAfter(history, event)
   const removal = findRemoval(fact.server, history.world)
   const causes = (history.lastEvent && explainTimeout(history, history.lastEvent))?.timeoutCauses ?? []
   const obstacles = causes.flatMap((cause) => toObstacle(cause) ?? [])
   // The causes are ordered by importance, with the main one last.
   const main = obstacles.findLast(
-    (obstacle) => !isOrdinaryLatency(obstacle, history.world) && !leavesQuorum(obstacle, history.world),
+    (obstacle) =>
+      !isOrdinaryLatency(obstacle, history.world) && !canStillReachQuorum(obstacle, history.world),
   )
   history.seek(eventCount)
   if (removal !== null) return removal
@@ -285,7 +306,7 @@ function toObstacle(cause: TimeoutCause): ElectionObstacle | null {
 }
 
 /** Whether an obstacle put some voters out of a candidate's reach but left it a quorum, and so explains no defeat. */
-function leavesQuorum({ kind, missed, server }: ElectionObstacle, world: World): boolean {
+function canStillReachQuorum({ kind, missed, server }: ElectionObstacle, world: World): boolean {
   if (missed !== 'votes' || (kind !== 'Cut' && kind !== 'RecipientPaused')) return false
   const cluster = summarizeCluster(world)
   return cluster.servers.some(

@@ -1,6 +1,7 @@
-// Answers the user's question "Why did this happen?" with a chain of links that leads back from an event, ideally to an
-// intervention (an outside action, such as a crash) or a setting. From each event, the chain goes on to one of these:
-// 1. The origin of the state that decided the event's outcome, such as the partition that left a log behind.
+// Answers the user's question "Why did this happen?" with a chain of causes. Each *link* of the chain is one item in
+// the list that the user sees. The chain leads back from an event, ideally to a root cause: an intervention (an outside
+// action, such as a crash) or a setting. From each event, the chain goes on to one of these:
+// 1. The fault behind the state that decided the event's outcome, such as the partition that left a log behind.
 // 2. For a timeout, whatever kept heartbeats or votes from arriving in time.
 // 3. Otherwise, the event that triggered it, such as the sending of the message that arrived.
 
@@ -12,6 +13,7 @@ import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import { findViolationAtEvent } from '../queries/safety.ts'
 import { type CausalEvent, type CausalSubject, replayEvent } from './causal-events.ts'
 import { findHarmlessFaults } from './harmless-faults.ts'
+import { seekAfter } from './replay-logs.ts'
 import { findMissingQuorumCauses, findStateCauses } from './state-causes.ts'
 import type { StateCause } from './state-origins.ts'
 import { findTimeoutCauseOrigin, type TimeoutCause } from './timeout-causes.ts'
@@ -22,45 +24,68 @@ import { findViolationCause } from './violation-causes.ts'
 const MAX_CHAIN_LENGTH = 60
 
 /**
- * Returns the event with the given index and its causes, newest first, followed by any contributing faults. The last
- * link has an `origin` unless the chain was cut short or ends at a routine event. Changes the history's position.
+ * Returns the event with the given index and its causes, newest first, followed by any contributing faults. A link that
+ * is a root cause has an `origin`, which says what kind it is. The last link is one, unless the chain was cut short or
+ * ends at a routine event. Changes the history's position.
  */
 export function findEventCauses(history: SimulationHistory<unknown>, event: number): CausalEvent[] {
-  const chain: CausalEvent[] = []
-  // Faults that the chain depends on without passing through them. Each list of links ends in one such fault.
-  const contributing: CausalEvent[][] = []
-  // If the previous link was the arrival of a message, the node that received it.
+  const findings: Findings = { chain: [], contributing: [] }
+  const { chain, contributing } = findings
+  // If the event that was explained last is the arrival of a message, the node that received it.
   let recipient: NodeId | null = null
   let next = event
   while (next !== NO_EVENT && chain.length < MAX_CHAIN_LENGTH) {
     const executed = replayEvent(history, next)
     if (executed === null) break
     chain.push(linkToEvent(history, omitRequestsToOthers(executed, recipient)))
-
-    // 1. Follow the state that decided the outcome, if there is one.
-    const state = findStateCauses(history, executed, recipient)
-    recipient = 'flight' in executed.what ? executed.what.flight.message.to : null
-    const stateLinks = state.causes.map((cause) => linksToStateCause(history, cause))
-    if (state.next !== null) {
-      chain.push(...stateLinks.flat())
-      next = state.next
-      continue
-    }
-    contributing.push(...stateLinks)
-
-    // 2. and 3. Follow a timeout's causes, or else the trigger. Each search moves the history, so seek back in between.
-    history.seek(executed.event + 1)
-    const explanation = explainTimeout(history, executed)
-    contributing.push(...linksToRefusals(history, explanation), ...linksToOtherFaults(history, explanation))
-    history.seek(executed.event + 1)
-    next =
-      explanation === null
-        ? findDirectCause(history, executed)
-        : appendTimeoutCauses(history, chain, explanation, executed.cause)
+    next = appendCauses(history, findings, executed, recipient)
+    recipient = getArrivalRecipient(executed)
   }
   appendUnlistedFaults(chain, contributing)
   return chain
 }
+
+/** What the search for causes has found so far. */
+interface Findings {
+  readonly chain: CausalEvent[]
+  /** Faults that played a part, but that the chain does not pass through. Each list of links ends in one such fault. */
+  readonly contributing: CausalEvent[][]
+}
+
+/**
+ * Adds the immediate causes of one event to the findings. Returns the index of the event to explain next, or `NO_EVENT`
+ * if the chain ends here.
+ * @param recipient If not `null`, only the event's message to this node is being explained.
+ */
+function appendCauses(
+  history: SimulationHistory<unknown>,
+  { chain, contributing }: Findings,
+  executed: ExecutedEvent,
+  recipient: NodeId | null,
+): number {
+  // 1. If a state decided the outcome, the chain passes through it. Any other state only contributed.
+  const state = findStateCauses(history, executed, recipient)
+  const stateLinks = state.causes.map((cause) => linksToStateCause(history, cause))
+  if (state.isDecisive) {
+    chain.push(...stateLinks.flat())
+    return state.next
+  }
+  contributing.push(...stateLinks)
+
+  // 2. Follow the causes of a timeout. Each search moves the history, so seek back to the event in between.
+  seekAfter(history, executed.event)
+  const timeout = explainTimeout(history, executed)
+  contributing.push(...linksToRefusals(history, timeout), ...linksToOtherFaults(history, timeout))
+  seekAfter(history, executed.event)
+  if (timeout !== null) return appendTimeoutCauses(history, chain, timeout, executed.cause)
+
+  // 3. Follow the trigger.
+  return findDirectCause(history, executed)
+}
+
+/** Returns the node at which a message arrived in this event, or `null` if the event had another trigger. */
+const getArrivalRecipient = ({ what: trigger }: ExecutedEvent): NodeId | null =>
+  'flight' in trigger ? trigger.flight.message.to : null
 
 /** Appends the links that lead to each contributing fault, unless the chain already has that fault. */
 function appendUnlistedFaults(chain: CausalEvent[], contributing: readonly (readonly CausalEvent[])[]): void {
@@ -83,8 +108,11 @@ export function findCheckedEventCauses(
   const violation = findViolationAtEvent(history, event)
   if (violation === null) return chain
   const facts = history.recording.facts.filter((record) => record.event <= event)
-  const harmless = findHarmlessFaults(history.world.setup, { ...violation, violation })
-  const cause = findViolationCause(facts, violation, history.notes, harmless)
+  // A fault is harmless, and is not blamed, if the violation still occurs in a replay without it.
+  const failure = { at: violation.at, event: violation.event, violation }
+  const harmless = findHarmlessFaults(history.world.setup, failure)
+  const { notes: checkerFindings } = history
+  const cause = findViolationCause(facts, violation, checkerFindings, harmless)
   if (cause?.kind !== 'UnsafeEdit' || chain.some((link) => link.event === cause.record.event)) return chain
   const edit = replayEvent(history, cause.record.event)
   return edit === null ? chain : [...chain, linkToEvent(history, edit)]
@@ -100,8 +128,8 @@ export function findQuorumCauses(history: SafetyCheckedSimulationHistory, event:
 }
 
 /**
- * When several network links failed in the same way, a timeout's cause names one of them and lists the rest in
- * `others`. Finds the interventions behind those others.
+ * If messages to or from several servers failed in the same way, a timeout's cause names one server and lists the rest
+ * in `others`. Finds the interventions behind those others.
  */
 function linksToOtherFaults(
   history: SimulationHistory<unknown>,
@@ -110,8 +138,10 @@ function linksToOtherFaults(
   if (explanation === null) return []
   const others = explanation.timeoutCauses.flatMap((cause) => ('others' in cause ? (cause.others ?? []) : []))
   return others.flatMap((cause) => {
-    const origin = findTimeoutCauseOrigin(history, cause, NO_EVENT)
-    const fault = origin.kind === 'event' ? replayEvent(history, origin.event) : null
+    // These causes are all lost or late messages, which are traced without knowing which event set the timer.
+    const timerSetBy = NO_EVENT
+    const source = findTimeoutCauseOrigin(history, cause, timerSetBy)
+    const fault = source.kind === 'event' ? replayEvent(history, source.event) : null
     return fault !== null && isIntervention(fault) ? [[linkToEvent(history, fault)]] : []
   })
 }
@@ -129,11 +159,14 @@ function linksToRefusals(
 
 /** Returns a link for a state and one for the intervention behind it. Omits the first if the second describes both. */
 function linksToStateCause(history: SimulationHistory<unknown>, cause: StateCause): CausalEvent[] {
-  const isDescribedByOrigin =
+  const isDescribedByIntervention =
     cause.kind === 'LostEntry' || cause.kind === 'MessageFault' || cause.kind === 'Edit'
-  const state = isDescribedByOrigin ? [] : [linkToReason(history, cause.event, { kind: 'state', cause })]
-  const origin = cause.origin === NO_EVENT ? null : replayEvent(history, cause.origin)
-  return origin === null ? state : [...state, linkToEvent(history, origin)]
+  const { event: seenAtEvent, origin: interventionEvent } = cause
+  const stateLinks = isDescribedByIntervention
+    ? []
+    : [linkToReason(history, seenAtEvent, { kind: 'state', cause })]
+  const intervention = interventionEvent === NO_EVENT ? null : replayEvent(history, interventionEvent)
+  return intervention === null ? stateLinks : [...stateLinks, linkToEvent(history, intervention)]
 }
 
 /**
@@ -141,11 +174,11 @@ function linksToStateCause(history: SimulationHistory<unknown>, cause: StateCaus
  * heartbeat is sent because the server is leader, not because it sent the previous heartbeat.
  */
 function findDirectCause(history: SimulationHistory<unknown>, executed: ExecutedEvent): number {
-  const { what, facts, event, cause } = executed
-  if (what.kind !== 'Timer' || !facts.some(({ kind }) => kind === 'HeartbeatsSent')) return cause
-  const term = history.world.hostOf(what.server)?.server.currentTerm
+  const { what: trigger, facts, event, cause } = executed
+  if (trigger.kind !== 'Timer' || !facts.some(({ kind }) => kind === 'HeartbeatsSent')) return cause
+  const term = history.world.hostOf(trigger.server)?.server.currentTerm
   const elected = history.findEventThatMadeTrue(event, (hosts) => {
-    const server = hosts[what.server - 1]?.server
+    const server = hosts[trigger.server - 1]?.server
     return server?.role === 'leader' && server.currentTerm === term
   })
   // The chain must move backward, so the cause is at the latest the previous event.
@@ -179,29 +212,31 @@ function appendTimeoutCause(
   server: ServerId,
   timerSetBy: number,
 ): number {
-  const origin = findTimeoutCauseOrigin(history, cause, timerSetBy)
+  const source = findTimeoutCauseOrigin(history, cause, timerSetBy)
   const link = linkToReason(history, cause.event, { kind: 'timeout', cause, server })
-  if (origin.kind !== 'event') {
-    const originLink = linkToReason(history, NO_EVENT, { kind: 'origin', origin })
-    chain.push(link, { ...originLink, origin: origin.kind === 'start' ? 'start' : 'setting' })
+  if (source.kind !== 'event') {
+    // The source is a setting or the initial state. Neither has an event, so its link points at the start of the run.
+    const rootLink = linkToReason(history, NO_EVENT, { kind: 'origin', origin: source })
+    const rootKind = source.kind === 'start' ? 'start' : 'setting'
+    chain.push(link, { ...rootLink, origin: rootKind })
     return NO_EVENT
   }
 
-  const originEvent = replayEvent(history, origin.event)
-  if (originEvent === null || !isIntervention(originEvent)) {
+  const sourceEvent = replayEvent(history, source.event)
+  if (sourceEvent === null || !isIntervention(sourceEvent)) {
     chain.push(link)
-    return originEvent?.event ?? NO_EVENT
+    return sourceEvent?.event ?? NO_EVENT
   }
 
-  // A cause such as "the leader crashed" is the intervention itself, which then needs no link of its own. `NoLeader` is
-  // only positioned at the event that set the timer, and does not describe that event.
-  const isInterventionItself = originEvent.event === cause.event && cause.kind !== 'NoLeader'
+  // "The leader crashed" already describes the intervention, so one link is enough. "There was no leader" does not
+  // describe the intervention that set the timer, such as a restart, even though both have the same event.
+  const isInterventionItself = sourceEvent.event === cause.event && cause.kind !== 'NoLeader'
   if (isInterventionItself) chain.push({ ...link, origin: 'intervention' })
-  else chain.push(link, linkToEvent(history, originEvent))
+  else chain.push(link, linkToEvent(history, sourceEvent))
   return NO_EVENT
 }
 
-const isIntervention = ({ what }: ExecutedEvent): boolean => what.kind === 'Act'
+const isIntervention = ({ what: trigger }: ExecutedEvent): boolean => trigger.kind === 'Act'
 
 /**
  * One event can send requests to several servers, but the chain came through only one. Drops the facts (the records of
@@ -222,6 +257,8 @@ function linkToEvent(
   { world }: SimulationHistory<unknown>,
   { event, at, facts, what }: ExecutedEvent,
 ): CausalEvent {
+  // `at` and `skip` locate the link: a time, and how many of the events at that time have run. A milestone is a link
+  // that is shown even in the short form of an explanation.
   const link = { event, at, skip: world.eventCountNow, isMilestone: true }
   return {
     ...link,
@@ -230,13 +267,16 @@ function linkToEvent(
   }
 }
 
-/** Returns a link that is positioned at an event, but describes a state, a timeout's cause or a setting. */
+/**
+ * Returns a link that describes a state, a timeout's cause or a setting. The link points just after `event`, or at the
+ * start of the run for `NO_EVENT`.
+ */
 function linkToReason(
   history: SimulationHistory<unknown>,
   event: number,
   subject: CausalSubject,
 ): CausalEvent {
-  history.seek(event + 1)
+  seekAfter(history, event)
   const { now: at, eventCountNow: skip } = history.world
   return { event, at, skip, subject, isMilestone: true }
 }

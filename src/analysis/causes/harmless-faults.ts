@@ -19,11 +19,17 @@ import { World } from '#core/simulation/world.ts'
 import { listViolations } from '../queries/safety.ts'
 import { type HarmlessFaults, NO_HARMLESS_FAULTS } from './violation-causes.ts'
 
+/** The key of a bug or an unsafe setting. */
+type SettingSuspect = keyof Settings
 /**
- * The key of a bug or an unsafe setting, or the index of an action that may break Raft's assumptions, such as a disk
- * loss. The index refers to the run's script, which is its timed list of outside actions (interventions).
+ * An action that may break Raft's assumptions, such as a disk loss. It is given by its index in the run's script, which
+ * is the timed list of outside actions (interventions).
  */
-type Suspect = keyof Settings | number
+type ActionSuspect = number
+type Suspect = SettingSuspect | ActionSuspect
+
+const isSetting = (suspect: Suspect): suspect is SettingSuspect => typeof suspect === 'string'
+const isAction = (suspect: Suspect): suspect is ActionSuspect => typeof suspect === 'number'
 
 /** A safety violation or, if `violation` is `null`, a server's failed invariant. */
 interface Failure {
@@ -32,7 +38,9 @@ interface Failure {
   readonly violation: SafetyViolation | null
 }
 
-/** Limits the events of one replay, and a run's events times its suspects, so that the search takes only seconds. */
+/** The search is skipped if one replay per suspect would take more events than this, so that it lasts only seconds. */
+const MAX_SEARCH_EVENTS = 200_000
+/** The most events that one replay simulates. */
 const MAX_REPLAYED_EVENTS = 200_000
 
 /**
@@ -44,7 +52,9 @@ export function findHarmlessFaults(setup: SimulationConfig, failure: Failure): H
   if (failure.violation !== null && !violatesRaftGuarantee(failure.violation)) return NO_HARMLESS_FAULTS
   const script = setup.script.filter(({ at }) => at <= failure.at)
   const suspects = listSuspects({ ...setup, script })
-  if (suspects.length < 2 || suspects.length * failure.event > MAX_REPLAYED_EVENTS) return NO_HARMLESS_FAULTS
+  // Events are numbered from 0, so the failure's index is also the number of events before it.
+  const estimatedEvents = suspects.length * failure.event
+  if (suspects.length < 2 || estimatedEvents > MAX_SEARCH_EVENTS) return NO_HARMLESS_FAULTS
   const original = getReplay(setup, script, [])
   original.runUntil(failure.at)
 
@@ -65,10 +75,10 @@ export function findHarmlessFaults(setup: SimulationConfig, failure: Failure): H
     }
   }
   return {
-    settings: harmless.filter((suspect) => typeof suspect === 'string'),
-    events: harmless.flatMap((suspect) =>
-      typeof suspect === 'number' ? (original.interventionEvents[suspect] ?? []) : [],
-    ),
+    settings: harmless.filter(isSetting),
+    events: harmless
+      .filter(isAction)
+      .flatMap((scriptIndex) => original.interventionEvents[scriptIndex] ?? []),
   }
 }
 
@@ -84,13 +94,20 @@ function listSuspects(setup: SimulationConfig): Suspect[] {
     ...BUG_IDS.filter((bug) => settings[bug]),
     ...findUnsafeSettingKeys(settings, clockRates),
   ])
-  const scriptIndexes = setup.script.flatMap(({ act }, index) =>
-    act.kind === 'Change' || INTERVENTION_TRAITS[act.kind].assumptions === 'kept' ? [] : index,
-  )
+  const scriptIndexes = setup.script.flatMap(({ act }, index) => (isSuspectAction(act) ? [index] : []))
   return [...new Set(settingKeys), ...scriptIndexes]
 }
 
-/** For each setting, the safe value that is closest to its unsafe one. */
+function isSuspectAction({ kind }: Intervention): boolean {
+  // `Change` changes settings, and each unsafe setting is a suspect of its own.
+  if (kind === 'Change') return false
+  return INTERVENTION_TRAITS[kind].assumptions !== 'kept'
+}
+
+/**
+ * The safe value that replaces each suspect setting. It is the default, unless another value changes the run less. For
+ * example, the default would stop followers from serving reads at all, while `readIndex` only makes those reads safe.
+ */
 const SAFE_SETTINGS: Settings = {
   ...DEFAULT_SETTINGS,
   membership: 'joint',
@@ -100,9 +117,7 @@ const SAFE_SETTINGS: Settings = {
 
 /** Returns the configuration of the same run, with the suspect settings made safe and the suspect actions removed. */
 function removeSuspects(setup: SimulationConfig, suspects: readonly Suspect[]): SimulationConfig {
-  const safeValues = Object.fromEntries(
-    suspects.flatMap((key) => (typeof key === 'string' ? [[key, SAFE_SETTINGS[key]]] : [])),
-  )
+  const safeValues = Object.fromEntries(suspects.filter(isSetting).map((key) => [key, SAFE_SETTINGS[key]]))
   const repair = (act: Intervention, index: number): Intervention => {
     if (act.kind === 'Change') return { ...act, settings: { ...act.settings, ...safeValues } }
     if (!suspects.includes(index)) return act
@@ -179,12 +194,15 @@ class Replay implements SimulationObserver {
       world.nextAt() <= time &&
       world.advance()
     ) {
-      const { now: at, event, halted } = world
-      if (world.scriptDone > this.interventionEvents.length) this.interventionEvents.push(event)
+      const { now: at, event, halted, scriptDone: performedActionCount } = world
+      const wasIntervention = performedActionCount > this.interventionEvents.length
+      if (wasIntervention) this.interventionEvents.push(event)
       const fatal = checker.afterEvent(world)
+      // The checker returns a violation that ends the run, and puts any others in its `notes`.
       for (const violation of listViolations(checker.notes)) this.failures.push({ at, event, violation })
       if (fatal !== null) this.failures.push({ at, event, violation: fatal })
-      if (halted?.fact.kind === 'Impossible') this.failures.push({ at, event, violation: null })
+      const hasFailedInvariant = halted?.fact.kind === 'Impossible'
+      if (hasFailedInvariant) this.failures.push({ at, event, violation: null })
       this.hasEnded = fatal !== null
     }
   }

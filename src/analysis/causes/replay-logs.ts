@@ -1,5 +1,6 @@
-// Collects the evidence for why a timer ran out. `replay` goes through the events before the timeout, and two observers
-// take notes: `LeadershipLog` on who led and what interrupted them, and `MessageLog` on lost or delayed messages.
+// Collects the evidence for why a timer ran out. `replay` shows the events before the timeout to two observers:
+// - `LeadershipObserver` notes who led, and what interrupted them.
+// - `MessageObserver` notes which messages were lost or delayed, and how vote requests were answered.
 // They read the simulation's state (the `World`) and each event's facts, the structured records of what it did.
 
 import { isServer, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
@@ -21,7 +22,10 @@ interface ReplayObserver {
   observe(world: World, facts: readonly Fact[], duration: number): void
 }
 
-/** Shows the observers each event from index `first` on, and leaves the history just before `timeout`. */
+/**
+ * Shows the observers each event from index `first` on, and leaves the history just before `timeout`. If `first` is
+ * `NO_EVENT` (-1), the observers are shown the run's initial state before event 0.
+ */
 export function replay(
   history: SimulationHistory<unknown>,
   first: number,
@@ -29,11 +33,19 @@ export function replay(
   ...observers: readonly ReplayObserver[]
 ): void {
   for (let event = first; event < timeout.event; event++) {
-    history.seek(event + 1)
+    seekAfter(history, event)
     const { world, lastEvent } = history
     for (const observer of observers)
       observer.observe(world, lastEvent?.facts ?? [], world.nextAt() - world.now)
   }
+}
+
+/** Returns how many events have run once the event with this index has. A history's positions are such counts. */
+export const eventCountAfter = (event: number): number => event + 1
+
+/** Moves the history to just after the event with this index, or to the start of the run for `NO_EVENT`. */
+export function seekAfter(history: SimulationHistory<unknown>, event: number): void {
+  history.seek(eventCountAfter(event))
 }
 
 /** Returns the simulated machine that runs a server. The server must exist. */
@@ -54,11 +66,11 @@ export interface LeadershipPeriod {
   /** The indexes of the events in which a bug made the leader skip heartbeats. */
   readonly skippedHeartbeatEvents: number[]
   /** Why the period ended, and for how long there was no other leader afterward. */
-  end: { readonly timeoutCause: TimeoutCause; duration: number } | null
+  end: { readonly reason: TimeoutCause; leaderlessDuration: number } | null
 }
 
 /** Records the leaders that one follower could have heard from. */
-export class LeadershipLog implements ReplayObserver {
+export class LeadershipObserver implements ReplayObserver {
   readonly periods: LeadershipPeriod[] = []
   private readonly follower: ServerId
 
@@ -101,8 +113,8 @@ export class LeadershipLog implements ReplayObserver {
     const { event } = world
     if (facts.some((fact) => isSkippedHeartbeat(fact, period.leader)))
       period.skippedHeartbeatEvents.push(event)
-    const timeoutCause = findEndOfLeadership(period, world, facts, this.followerTermIn(world))
-    if (timeoutCause !== null) period.end = { timeoutCause, duration: 0 }
+    const reason = findEndOfLeadership(period, world, facts, this.followerTermIn(world))
+    if (reason !== null) period.end = { reason, leaderlessDuration: 0 }
     else if (hostOf(world, period.leader).paused) {
       period.pause ??= { event, duration: 0 }
       period.pause.duration += duration
@@ -112,7 +124,7 @@ export class LeadershipLog implements ReplayObserver {
   /** If every period has ended, adds `duration` to the time without a leader after the latest one. */
   private countTimeWithoutLeader(duration: number): void {
     const lastEnd = this.periods.at(-1)?.end
-    if (lastEnd && this.periods.every(({ end }) => end !== null)) lastEnd.duration += duration
+    if (lastEnd && this.periods.every(({ end }) => end !== null)) lastEnd.leaderlessDuration += duration
   }
 
   private followerTermIn(world: World): Term {
@@ -131,8 +143,10 @@ function findEndOfLeadership(
   followerTerm: Term,
 ): TimeoutCause | null {
   const { event } = world
+  // A server that still acts as leader is stale if the follower has moved to a later term, which the cause reports.
   if (hostOf(world, leader).server.role === 'leader')
     return followerTerm > term ? { kind: 'StaleLeader', leader, term: followerTerm, event } : null
+  // This check runs after every event, so it was this event that ended the leadership. A crash in it is the leader's.
   const hasCrashed = facts.some(({ kind }) => kind === 'ServerCrashed')
   return { kind: hasCrashed ? 'Crashed' : 'SteppedDown', server: leader, role: 'leader', event }
 }
@@ -149,6 +163,7 @@ export interface MessageFault {
   duration: number
 }
 
+/** `Cut`: the link was cut. `Loss`: the link lost the message at random. `Dropped`: the user or a script dropped it. */
 const PROBLEM_BY_LOSS_REASON: Readonly<Record<MessageLossReason, MessageProblem>> = {
   Cut: 'Cut',
   Loss: 'Loss',
@@ -158,19 +173,19 @@ const PROBLEM_BY_LOSS_REASON: Readonly<Record<MessageLossReason, MessageProblem>
 }
 
 /** Records the messages that were lost or held up, the answers to vote requests, and crashes and pauses. */
-export class MessageLog implements ReplayObserver {
+export class MessageObserver implements ReplayObserver {
   private readonly faults: MessageFault[] = []
   /** For each message that has waited for its sender's disk, its entry in `faults`. */
   private readonly diskWaits = new Map<object, MessageFault>()
   /** The answers to vote requests. `SplitVote` is a refusal by a server that had voted for another candidate. */
-  readonly votes: {
+  readonly voteAnswers: {
     readonly candidate: ServerId
     readonly voter: ServerId
     readonly answer: 'Counted' | 'SplitVote' | 'Refused'
     readonly event: number
   }[] = []
   /** The servers that crashed or were paused. */
-  readonly stops: {
+  readonly crashesAndPauses: {
     readonly kind: 'Crashed' | 'Paused'
     readonly server: ServerId
     readonly event: number
@@ -196,19 +211,19 @@ export class MessageLog implements ReplayObserver {
   private recordFact(fact: Fact, event: number): void {
     switch (fact.kind) {
       case 'ServerCrashed':
-        this.stops.push({ kind: 'Crashed', server: fact.server, event })
+        this.crashesAndPauses.push({ kind: 'Crashed', server: fact.server, event })
         break
       case 'ServerPaused':
-        this.stops.push({ kind: 'Paused', server: fact.server, event })
+        this.crashesAndPauses.push({ kind: 'Paused', server: fact.server, event })
         break
       case 'VoteCounted':
       case 'PreVoteCounted':
-        this.votes.push({ candidate: fact.server, voter: fact.voter, answer: 'Counted', event })
+        this.voteAnswers.push({ candidate: fact.server, voter: fact.voter, answer: 'Counted', event })
         break
       case 'VoteRefused':
       case 'PreVoteRefused': {
         const answer = fact.why.kind === 'AlreadyVoted' ? 'SplitVote' : 'Refused'
-        this.votes.push({ candidate: fact.candidate, voter: fact.server, answer, event })
+        this.voteAnswers.push({ candidate: fact.candidate, voter: fact.server, answer, event })
         break
       }
       case 'MessageLost':

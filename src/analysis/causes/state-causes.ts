@@ -2,6 +2,9 @@
 // timer, but the real reason is a state that an earlier fault left behind. For example, a follower rejects entries
 // because its log is short, and its log is short because it was cut off. This file finds such states and faults from an
 // event's facts, the structured records of what the event did. Events are identified by their index in the run.
+//
+// Each result is a `StateCause`. Its `event` is where the state can be seen, and its `origin` is the event of the fault
+// behind that state, or `NO_EVENT` if there is none. Every `explain…` function returns a list of such causes.
 
 import { isServer, logIndex, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -14,7 +17,7 @@ import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
 import { isLogBehind } from '../queries/world.ts'
 import { findEditsReadBy } from './edit-causes.ts'
-import { hostOf } from './replay-logs.ts'
+import { eventCountAfter, hostOf } from './replay-logs.ts'
 import {
   explainMissingEntry,
   explainMissingQuorum,
@@ -32,11 +35,10 @@ import { findLastChange } from './timeout-causes.ts'
 /** The earlier states that an event's outcome depends on, and where to look for further causes. */
 export interface StateExplanation {
   readonly causes: readonly StateCause[]
-  /**
-   * The index of the next event to explain. It is `NO_EVENT` if `causes` completes the explanation, and `null` if no
-   * state decided the outcome, so that the caller should go on with the event's trigger.
-   */
-  readonly next: number | null
+  /** Whether a state decided the outcome. If not, the caller should go on to explain what triggered the event. */
+  readonly isDecisive: boolean
+  /** The index of an earlier event that led to the decisive state and needs explaining in turn, or `NO_EVENT`. */
+  readonly next: number
 }
 
 type History = SimulationHistory<unknown>
@@ -51,33 +53,50 @@ export function findStateCauses(
   recipient: NodeId | null = null,
 ): StateExplanation {
   // An outside action, such as a crash, has no cause within the run.
-  if (executed.what.kind === 'Act') return { causes: [], next: null }
-  const edits = findEditsReadBy(history, executed, recipient)
-  // These faults are reported, but they do not decide where the explanation goes on.
-  const contributing = [
-    ...findMessageFaults(history, executed),
-    ...edits.map((origin): StateCause => ({ kind: 'Edit', event: origin, origin })),
-  ]
-  for (const fact of executed.facts) {
-    // After a refusal for a stale term, the explanation goes on at the event that raised the server's term. If that
-    // event is one of the contributing faults, leave it out here so that it is not listed twice.
-    const termOrigin = findTermOrigin(history, executed.event, fact)
-    if (termOrigin !== NO_EVENT)
-      return { causes: contributing.filter(({ origin }) => origin !== termOrigin), next: termOrigin }
+  const isOutsideAction = executed.what.kind === 'Act'
+  if (isOutsideAction) return { causes: [], isDecisive: false, next: NO_EVENT }
 
+  // Contributing faults are reported in any case, but do not explain the outcome by themselves.
+  const contributing = explainTampering(history, executed, recipient)
+  // Stop at the first fact that an earlier state decided.
+  for (const fact of executed.facts) {
+    // 1. A refusal for a stale term goes back to the event that raised the server's term.
+    const termOrigin = findTermOrigin(history, executed.event, fact)
+    if (termOrigin !== NO_EVENT) {
+      // The caller will list that event, so do not also list it as a contributing fault.
+      const otherFaults = contributing.filter(({ origin }) => origin !== termOrigin)
+      return { causes: otherFaults, isDecisive: true, next: termOrigin }
+    }
+
+    // 2. Other refusals, retries and losses go straight back to faults, which complete the explanation.
     const causes = explainFact(history, executed, fact, recipient)
     if (causes.length > 0)
-      return { causes: withoutRepeatedOrigins([...causes, ...contributing]), next: NO_EVENT }
-    contributing.push(...findForgetfulVoters(history, executed.event, fact))
+      return {
+        causes: withoutRepeatedOrigins([...causes, ...contributing]),
+        isDecisive: true,
+        next: NO_EVENT,
+      }
+    contributing.push(...explainForgetfulVoters(history, executed.event, fact))
 
-    // A read is stale because its server lacked the latest write, or else because an older write was applied again.
-    if (fact.kind !== 'ClientAnswered' || !fact.stale) continue
-    const faults = explainStaleRead(history, executed, fact)
-    const repeat = faults.length === 0 ? findRepeatedWrite(history, executed, fact) : null
-    if (repeat !== null) return { causes: [...contributing, repeat.cause], next: repeat.appendEvent }
-    contributing.push(...faults)
+    // 3. A read is stale because its server lacked the latest write, or else because an older write was applied again.
+    if (fact.kind === 'ClientAnswered' && fact.stale) {
+      const faults = explainStaleRead(history, executed, fact)
+      const repeat = faults.length === 0 ? findRepeatedWrite(history, executed, fact) : null
+      if (repeat !== null)
+        return { causes: [...contributing, repeat.cause], isDecisive: true, next: repeat.appendEvent }
+      contributing.push(...faults)
+    }
   }
-  return { causes: contributing, next: null }
+  return { causes: contributing, isDecisive: false, next: NO_EVENT }
+}
+
+/** Finds where the user tampered with the message that arrived in an event, or edited a value that the event read. */
+function explainTampering(history: History, executed: ExecutedEvent, recipient: NodeId | null): StateCause[] {
+  const editEvents = findEditsReadBy(history, executed, recipient)
+  return [
+    ...findMessageFaults(history, executed),
+    ...editEvents.map((editEvent): StateCause => ({ kind: 'Edit', event: editEvent, origin: editEvent })),
+  ]
 }
 
 /**
@@ -99,7 +118,8 @@ const withoutRepeatedOrigins = (causes: readonly StateCause[]): StateCause[] =>
   )
 
 /**
- * Finds the state behind a refusal, a miscount, a retry, a lost message or a timeout. Returns nothing for other facts.
+ * Finds the state behind a refusal, a retry, a lost message, a timeout, or a leader's counting of a replica that no
+ * longer exists. Returns nothing for other facts.
  * @param recipient Ignores the messages for other nodes, unless it is `null`.
  */
 function explainFact(
@@ -117,6 +137,7 @@ function explainFact(
       return explainVoteRefusal(history, event, fact)
     case 'AppendReplyIgnored':
     case 'NextBackedUp':
+      // `staleMatchIndex` is set if the leader's matchIndex covers entries that the follower has since lost.
       if (fact.staleMatchIndex === undefined) return []
       return explainStaleMatchIndex(history, event, fact.server, fact.follower)
     case 'MatchAdvanced':
@@ -188,8 +209,8 @@ function explainRequest(
       return fact.why === 'Unanswered' ? explainRetry() : []
     case 'SnapshotSent': {
       if (fact.why !== 'TooFarBehind' && fact.why !== 'Unanswered') return []
-      const blockers = fact.why === 'Unanswered' ? explainRetry() : []
-      if (blockers.length > 0) return blockers
+      const noReplyCauses = fact.why === 'Unanswered' ? explainRetry() : []
+      if (noReplyCauses.length > 0) return noReplyCauses
       const missingIndex = logIndex(hostOf(worldAfter(history, event), peer).server.log.length + 1)
       return explainMissingEntry(history, event, peer, missingIndex, fact.server)
     }
@@ -211,8 +232,8 @@ function explainClientTimeout(
   executed: ExecutedEvent,
   { client, server }: FactOfKind<'ClientTimedOut'>,
 ): StateCause[] {
-  const blockers = explainMissingReply(history, executed, client, server)
-  if (blockers.length > 0) return blockers
+  const noReplyCauses = explainMissingReply(history, executed, client, server)
+  if (noReplyCauses.length > 0) return noReplyCauses
   const { role } = hostOf(worldAfter(history, executed.event), server).server
   return role === 'leader' ? explainMissingQuorum(history, executed.event, server) : []
 }
@@ -226,8 +247,9 @@ function findTermOrigin(history: History, event: number, fact: Fact): number {
     fact.kind === 'PreVoteRefused'
   if (!isRefusal || fact.why.kind !== 'StaleTerm') return NO_EVENT
   const { mine: higherTerm } = fact.why
+  // The server already had that term, so search back from just before the refusal.
   return history.findEventThatMadeTrue(
-    event,
+    eventCountAfter(event - 1),
     (hosts) => hosts[fact.server - 1]?.server.currentTerm === higherTerm,
   )
 }
@@ -247,13 +269,13 @@ function explainStaleRead(
   )
   if (hosts[server - 1]?.hasLostLogTail) {
     // Look for the loss here, because `explainMissingEntry` misses it if another entry has since taken the index.
-    const origin = findLastChange(
+    const lossEvent = findDataLossThatChanged(
       history,
       answerEvent,
-      'dataLoss',
       (world) => (world.hostOf(server)?.server.log.length ?? 0) < index,
     )
-    if (origin !== NO_EVENT) return [{ kind: 'LostEntry', server, index, event: origin, origin }]
+    if (lossEvent !== NO_EVENT)
+      return [{ kind: 'LostEntry', server, index, event: lossEvent, origin: lossEvent }]
   }
   return explainMissingEntry(history, answerEvent, server, index, holder.id)
 }
@@ -271,7 +293,8 @@ function findRepeatedWrite(
   const world = worldAfter(history, answerEvent)
   const { log, lastApplied } = hostOf(world, server).server
   // A server that has yet to apply the last acknowledged write returns an old value even without a second copy.
-  if (lastApplied < (world.acked.get(command.key) ?? 0)) return null
+  const lastAcknowledgedIndex = world.acked.get(command.key) ?? 0
+  if (lastApplied < lastAcknowledgedIndex) return null
   const writesOfValue = entriesBetween(log, firstIndex(log), lastApplied).filter(
     ({ command: write }) =>
       isKeyValueCommand(write) &&
@@ -289,7 +312,7 @@ function findRepeatedWrite(
   if (first === undefined || first === last) return null
   const hasSecondCopy = (log: Log) =>
     index <= log.base || (index <= log.length && termAt(log, index) === term)
-  const appendEvent = history.findEventThatMadeTrue(answerEvent + 1, (hosts) =>
+  const appendEvent = history.findEventThatMadeTrue(eventCountAfter(answerEvent), (hosts) =>
     hosts.some((host) => hasSecondCopy(host.server.log)),
   )
   return {
@@ -299,24 +322,32 @@ function findRepeatedWrite(
 }
 
 /** For a granted vote or a won election, finds the voters that would have refused if they had not lost data. */
-function findForgetfulVoters(history: History, event: number, fact: Fact): StateCause[] {
+function explainForgetfulVoters(history: History, event: number, fact: Fact): StateCause[] {
   if (fact.kind !== 'VoteGranted' && fact.kind !== 'BecameLeader') return []
   const candidate = fact.kind === 'VoteGranted' ? fact.candidate : fact.server
   const voters = fact.kind === 'VoteGranted' ? [fact.server] : fact.voters.filter((id) => id !== candidate)
   return voters.flatMap((server): StateCause[] => {
     const { diskFailureCount, hasLostLogTail } = hostOf(worldAfter(history, event), server)
     if (diskFailureCount === 0 && !hasLostLogTail) return []
-    // Copy the candidate's log from before the event: a new leader appends a no-op, which was not part of its request.
+    // Take the candidate's log from before the event, because a new leader appends a no-op that the voters never saw.
+    // Copy it, because the search below replays events, which can change the log in place.
     const candidateLog = { ...hostOf(worldAfter(history, event - 1), candidate).server.log }
     const wouldRefuse = (world: World) => {
       const voter = world.hostOf(server)?.server
       if (voter === undefined) return false
       return hasVotedAgainst(voter, candidate, fact.term) || isLogBehind(candidateLog, voter.log)
     }
-    const origin = findLastChange(history, event, 'dataLoss', wouldRefuse)
+    const origin = findDataLossThatChanged(history, event, wouldRefuse)
     return origin === NO_EVENT ? [] : [{ kind: 'ForgetfulVoter', server, candidate, event, origin }]
   })
 }
+
+/** Returns the last data loss, up to `lastEvent`, that flipped `condition` in either direction, or `NO_EVENT`. */
+const findDataLossThatChanged = (
+  history: History,
+  lastEvent: number,
+  condition: (world: World) => boolean,
+): number => findLastChange(history, lastEvent, 'dataLoss', condition)
 
 /** Whether a voter has moved past `term`, or has voted for someone other than `candidate` in it. */
 const hasVotedAgainst = ({ currentTerm, votedFor }: Server, candidate: ServerId, term: Term): boolean =>

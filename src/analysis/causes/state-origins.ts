@@ -11,14 +11,16 @@ import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { World } from '#core/simulation/world.ts'
 import { findLeaderHost } from '../queries/world.ts'
-import { hostOf } from './replay-logs.ts'
+import { eventCountAfter, hostOf, seekAfter } from './replay-logs.ts'
 import { findCutOrigin, findLastChange } from './timeout-causes.ts'
 
-/**
- * A state that an event depends on. `event` is the index of an event at which it can be seen, and `origin` is the
- * index of the intervention behind it, or `NO_EVENT`.
- */
-export type StateCause = { readonly event: number; readonly origin: number } & (
+/** A state that helps to explain an event, such as "S2 is down", and the intervention behind that state. */
+export type StateCause = {
+  /** The index of an event at which the state can be seen, such as the loss of a message to S2. */
+  readonly event: number
+  /** The index of the event that brought the state about, such as S2's crash. `NO_EVENT` if no intervention did. */
+  readonly origin: number
+} & (
   | { readonly kind: 'Down' | 'Paused' | 'DiskStalled'; readonly server: ServerId }
   | { readonly kind: 'Cut'; readonly from: NodeId; readonly to: NodeId }
   /** The server no longer has an entry that it once had. */
@@ -63,10 +65,10 @@ export function explainStaleMatchIndex(
   const loss = findLostEntry(history, event, follower, index)
   if (loss === null) return []
   const acknowledgmentEvent = history.findEventThatMadeTrue(
-    event + 1,
+    eventCountAfter(event),
     (hosts) => matchIndexIn(hosts[leader - 1]?.server) >= index,
   )
-  history.seek(acknowledgmentEvent + 1)
+  seekAfter(history, acknowledgmentEvent)
   const faults = history.lastEvent === null ? [] : findMessageFaults(history, history.lastEvent)
   const isLate = acknowledgmentEvent > loss.origin
   const acknowledged: StateCause = {
@@ -93,12 +95,14 @@ export function explainMissingEntry(
   if (loss !== null) return [loss]
   // Look for what kept the leader from reaching `server` at the time when `holder` got the entry.
   const storeEvent = history.findEventThatMadeTrue(
-    event + 1,
-    (hosts) => (hosts[holder - 1]?.server.log.length ?? 0) >= index,
+    eventCountAfter(event),
+    (earlierHosts) => (earlierHosts[holder - 1]?.server.log.length ?? 0) >= index,
   )
-  const world = worldAfter(history, storeEvent)
-  const leader = findLeaderHost(world.hosts)
-  if (storeEvent === NO_EVENT || leader === null) return []
+  const { hosts } = worldAfter(history, storeEvent)
+  const wasStoredFromStart = storeEvent === NO_EVENT
+  if (wasStoredFromStart) return []
+  const leader = findLeaderHost(hosts)
+  if (leader === null) return []
   return findBlockers(history, storeEvent, leader.id, server)
 }
 
@@ -111,6 +115,7 @@ function findLostEntry(
 ): StateCause | null {
   const lacksEntry = (hosts: World['hosts']) => (hosts[server - 1]?.server.log.length ?? 0) < index
   if (!lacksEntry(worldAfter(history, event).hosts)) return null
+  // Among the interventions that can lose data, find the last one across which `lacksEntry` changed.
   const origin = findLastChange(history, event, 'dataLoss', ({ hosts }) => lacksEntry(hosts))
   return origin === NO_EVENT ? null : { kind: 'LostEntry', server, index, event: origin, origin }
 }
@@ -136,16 +141,15 @@ export const explainStalledPeer = (
   ...findBlockers(history, event, server, peer),
 ]
 
-/** Explains why the request that an event repeats or gives up on got no reply. */
+/** In the given event, `sender` retries or abandons a request to `recipient`. Explains why no reply had come. */
 export function explainMissingReply(
   history: History,
-  { event, cause }: ExecutedEvent,
+  { event, cause: previousAttemptEvent }: ExecutedEvent,
   sender: NodeId,
   recipient: ServerId,
 ): StateCause[] {
-  // First look at event `cause`, which sent the previous attempt. If nothing blocked the request then, a fault may have
-  // struck while it was in flight, so look at the present event.
-  const whenSent = findBlockers(history, cause, sender, recipient)
+  // If nothing blocked the request when it was sent, a fault may have struck while it was in flight.
+  const whenSent = findBlockers(history, previousAttemptEvent, sender, recipient)
   return whenSent.length > 0 ? whenSent : findBlockers(history, event, sender, recipient)
 }
 
@@ -188,20 +192,22 @@ export function findCuts(
 }
 
 /** Finds the interventions that delayed or edited the message that arrives in this event, or made it as a copy. */
-export function findMessageFaults(history: History, { what, event }: ExecutedEvent): StateCause[] {
-  if (what.kind !== 'Arrival') return []
+export function findMessageFaults(history: History, { what: trigger, event }: ExecutedEvent): StateCause[] {
+  if (trigger.kind !== 'Arrival') return []
   // A message is named by its link, its sequence number on that link, and its copy number, which is 0 for the original.
-  const { from, to, n: sequenceNumber, copy } = what.flight.name
+  const { from, to, n: sequenceNumber, copy } = trigger.flight.name
   const { script } = history.world.setup
+  // The script lists the interventions, and `interventionEvents` has the index of the event that performed each.
   return [...history.interventionEvents].flatMap((origin, scriptIndex): StateCause[] => {
-    const act = script[scriptIndex]?.act
-    if (origin > event || act === undefined || !('message' in act)) return []
-    const target = act.message
+    const intervention = script[scriptIndex]?.act
+    if (origin > event || intervention === undefined || !('message' in intervention)) return []
+    const target = intervention.message
     const isSameMessage = target.from === from && target.to === to && target.n === sequenceNumber
     // Duplicating a message creates a copy with a higher number. Other interventions affect only the copy they name.
-    const affectsThisCopy = act.kind === 'Duplicate' ? target.copy < copy : target.copy === copy
+    const affectsThisCopy = intervention.kind === 'Duplicate' ? target.copy < copy : target.copy === copy
     if (!isSameMessage || !affectsThisCopy) return []
-    history.seek(origin + 1)
+    seekAfter(history, origin)
+    // An intervention that changed nothing reports `NothingToDo`.
     const hadNoEffect = history.lastEvent?.facts.some(({ kind }) => kind === 'NothingToDo')
     return hadNoEffect ? [] : [{ kind: 'MessageFault', event: origin, origin }]
   })
@@ -209,6 +215,6 @@ export function findMessageFaults(history: History, { what, event }: ExecutedEve
 
 /** Seeks to just after an event. The result is valid until the next seek. */
 export function worldAfter(history: History, event: number): World {
-  history.seek(event + 1)
+  seekAfter(history, event)
   return history.world
 }

@@ -9,6 +9,7 @@ import { canHaveEffect, type InterventionEffect } from '#core/simulation/interve
 import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
+import { eventCountAfter, seekAfter } from './replay-logs.ts'
 
 /** Why messages from one server to another did not arrive, or did not arrive in time. */
 export type MessageProblem =
@@ -31,12 +32,13 @@ export type MessageProblem =
 export type TimeoutCause = { readonly event: number } & (
   | {
       readonly kind: MessageProblem
+      /** A `request` is a leader's AppendEntries or InstallSnapshot, whose reply it needed for its quorum check. */
       readonly message: 'heartbeat' | 'vote request' | 'request' | 'reply'
       readonly from: ServerId
       readonly to: ServerId
       /**
-       * For heartbeats, how many messages on this link had the problem. For requests and replies, how many servers this
-       * cause covers: one for this link, and one for each of `others`.
+       * The number that the explanation quotes, as in "3 heartbeats" or "the replies of 2 servers". Heartbeats are
+       * counted on this one link. Other messages are counted by server: one for this link, plus `others`.
        */
       readonly count: number
       /** The same problem on the links to or from other servers. Never set for heartbeats. */
@@ -115,6 +117,7 @@ export function findTimeoutCauseOrigin(
         return isLoss ? loss : [latencyMin, latencyMax, reorder]
       })
       if (change !== NO_EVENT) return toOrigin(change)
+      // The search found no change, so it has left the history just after `event`.
       return { kind: isLoss ? 'loss' : 'latency', link: linkOf(history.world) }
     }
     case 'RareHeartbeats': {
@@ -130,7 +133,7 @@ export function findTimeoutCauseOrigin(
       const { leader, follower } = timeoutCause
       const isRemoved = (hosts: Readonly<World['hosts']>) =>
         (hosts[leader - 1]?.server.peers ?? []).every(({ id }) => id !== follower)
-      return toOrigin(history.findEventThatMadeTrue(event + 1, isRemoved))
+      return toOrigin(history.findEventThatMadeTrue(eventCountAfter(event), isRemoved))
     }
     case 'SplitVote':
     case 'Refused':
@@ -147,14 +150,18 @@ function findSlowDiskOrigin(
   event: number,
   server: ServerId,
 ): TimeoutCauseOrigin {
-  history.seek(event + 1)
+  seekAfter(history, event)
   const writing = history.world.hostOf(server)?.writing
-  if (writing?.stall) return toOrigin(writing.stall.cause)
+  // On a stall or a write, `cause` is the index of the event that began it.
+  const stallStartEvent = writing?.stall?.cause
+  if (stallStartEvent !== undefined) return toOrigin(stallStartEvent)
   // Search back from the start of the write, because the write may have begun before the disk's speed last changed.
   const writeStartEvent = writing?.cause ?? event
   const readLatency = (world: World) => world.hostOf(server)?.writing.latency ?? world.settings.diskLatency
   const change = findLastChange(history, writeStartEvent, 'diskLatency', readLatency)
-  return change === NO_EVENT ? { kind: 'diskLatency', latency: readLatency(history.world) } : toOrigin(change)
+  if (change !== NO_EVENT) return toOrigin(change)
+  // The search found no change, so it has left the history at the start of the write.
+  return { kind: 'diskLatency', latency: readLatency(history.world) }
 }
 
 /** For a link that is cut at `event`, returns the event index of the intervention that cut it, or `NO_EVENT`. */
@@ -183,11 +190,11 @@ export function findLastChange(
   for (const [scriptIndex, event] of [...history.interventionEvents.entries()].reverse()) {
     const act = script[scriptIndex]?.act
     if (event > lastEvent || act === undefined || !canHaveEffect(act, effect)) continue
-    history.seek(event)
+    seekAfter(history, event - 1)
     const before = read(history.world)
-    history.seek(event + 1)
+    seekAfter(history, event)
     if (!dequal(read(history.world), before)) return event
   }
-  history.seek(lastEvent + 1)
+  seekAfter(history, lastEvent)
   return NO_EVENT
 }

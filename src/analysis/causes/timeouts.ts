@@ -17,11 +17,12 @@ import type { World } from '#core/simulation/world.ts'
 import {
   hostOf,
   isHeartbeat,
-  LeadershipLog,
+  LeadershipObserver,
   type LeadershipPeriod,
   type MessageFault,
-  MessageLog,
+  MessageObserver,
   replay,
+  seekAfter,
 } from './replay-logs.ts'
 import type { MessageProblem, TimeoutCause } from './timeout-causes.ts'
 
@@ -42,12 +43,9 @@ export function explainTimeout(
   history: SimulationHistory<unknown>,
   timeout: ExecutedEvent,
 ): TimeoutExplanation | null {
-  const { what, facts } = timeout
-  if (what.kind !== 'Timer') return null
-  const { server } = what
-  const { interventionEvents, world } = history
-  const interventionThatSetTimer = world.setup.script[interventionEvents.indexOf(timeout.cause)]?.act
-  if (interventionThatSetTimer?.kind === 'SetTimer') return null
+  const { what: trigger, facts } = timeout
+  if (trigger.kind !== 'Timer' || wasTimerSetByUser(history, timeout)) return null
+  const { server } = trigger
   for (const fact of facts) {
     if (fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
       return { server, timeoutCauses: rank(explainElectionTimeout(history, timeout, server)) }
@@ -55,6 +53,16 @@ export function explainTimeout(
       return { server, timeoutCauses: rank(explainLostQuorum(history, timeout, server, fact.why.heard)) }
   }
   return null
+}
+
+function wasTimerSetByUser(
+  { interventionEvents, world }: SimulationHistory<unknown>,
+  { cause: timerSetBy }: ExecutedEvent,
+): boolean {
+  // The script lists the user's actions. `interventionEvents[i]` is the index of the event that performed action i.
+  const scriptIndex = interventionEvents.indexOf(timerSetBy)
+  const wasSetByScript = scriptIndex >= 0
+  return wasSetByScript && world.setup.script[scriptIndex]?.act.kind === 'SetTimer'
 }
 
 /** A cause, with roughly the number of heartbeats or votes that it cost. */
@@ -80,7 +88,7 @@ function explainElectionTimeout(
   id: ServerId,
 ): WeightedCause[] {
   // A timeout's `cause` is the event that last reset the timer.
-  history.seek(timeout.cause + 1)
+  seekAfter(history, timeout.cause)
   const { lastEvent: reset, world } = history
   const duration = timeout.at - world.now
   const arrived = reset?.what.kind === 'Arrival' ? reset.what.flight : null
@@ -93,8 +101,9 @@ function explainElectionTimeout(
   // the message was in flight.
   const wasResetByMessage = arrived !== null && (vote !== undefined || isHeartbeat(arrived.message.kind))
   const firstEvent = wasResetByMessage ? arrived.cause : timeout.cause
-  const leadership = new LeadershipLog(id)
-  const messages = new MessageLog()
+  // The two observers collect the evidence as `replay` shows them each event.
+  const leadership = new LeadershipObserver(id)
+  const messages = new MessageObserver()
   replay(history, firstEvent, timeout, leadership, messages)
 
   if (leadership.periods.length > 0) {
@@ -105,29 +114,36 @@ function explainElectionTimeout(
   const noLeader: TimeoutCause = { kind: 'NoLeader', term, event: timeout.cause }
   if (candidate === null)
     return [{ cause: noLeader, weight: 1 }, ...explainMissedVoteRequests(world, id, messages)]
-  const stop = messages.stops.find(({ server }) => server === candidate && server !== id)
-  if (stop !== undefined) return [{ cause: { ...stop, role: 'candidate' }, weight: 1 }]
+  const candidateOutage = messages.crashesAndPauses.find(
+    ({ server }) => server === candidate && server !== id,
+  )
+  if (candidateOutage !== undefined) return [{ cause: { ...candidateOutage, role: 'candidate' }, weight: 1 }]
   // With a weight of 0, `noLeader` is kept only if no other cause is found.
   return [...explainMissingVotes(world, candidate, messages), { cause: noLeader, weight: 0 }]
 }
 
 /**
- * Granting a vote also resets the timer, so this weighs the vote requests from one candidate that did not reach a
- * follower. It keeps only the problems that cost more than one message or one heartbeat interval.
+ * Weighs the vote requests that did not reach a follower. They matter because granting a vote would have reset its
+ * timer. Only the first candidate whose requests had a problem is considered.
  */
-function explainMissedVoteRequests(world: World, follower: ServerId, messages: MessageLog): WeightedCause[] {
+function explainMissedVoteRequests(
+  world: World,
+  follower: ServerId,
+  messages: MessageObserver,
+): WeightedCause[] {
   const faults = messages
     .listFaults(world)
     .filter(({ kind, to }) => kind === 'RequestVote' && to === follower)
   const fromFirstCandidate = faults.filter(({ from }) => from === faults[0]?.from)
   const weighted = weighMessageFaults(fromFirstCandidate, 'vote request', world.settings.heartbeatInterval)
+  // Ignore a single lost request, or a delay of up to one heartbeat interval.
   return weighted.filter(({ weight }) => weight > 1)
 }
 
 /** Weighs the reasons why a candidate did not get the votes that it lacks. */
-function explainMissingVotes(world: World, candidate: ServerId, messages: MessageLog): WeightedCause[] {
+function explainMissingVotes(world: World, candidate: ServerId, messages: MessageObserver): WeightedCause[] {
   const isElectionMessage = (kind: MessageKind) => /^(RequestVote|PreVote)/.test(kind)
-  const supporters = messages.votes
+  const supporters = messages.voteAnswers
     .filter((vote) => vote.candidate === candidate && vote.answer === 'Counted')
     .map(({ voter }) => voter)
   return explainMissingReplies(world, candidate, supporters, isElectionMessage, messages)
@@ -146,13 +162,13 @@ function explainLostQuorum(
   const eventBeforeCheck = check.event - 1
   const periodStart = Math.max(0, check.at - electionTimeoutMin) as Micros
   history.goTo({ kind: 'time', at: periodStart, eventCountAtTime: 0 })
-  const messages = new MessageLog()
+  const messages = new MessageObserver()
   replay(history, Math.min(world.event, eventBeforeCheck), check, messages)
 
-  const stop = messages.stops.find(({ server }) => server === leader)
+  const leaderOutage = messages.crashesAndPauses.find(({ server }) => server === leader)
   const isReplicationMessage = (kind: MessageKind) => /^(AppendEntries|InstallSnapshot)/.test(kind)
   const weighted = explainMissingReplies(world, leader, heard, isReplicationMessage, messages)
-  if (stop !== undefined) weighted.push({ cause: { ...stop, role: 'leader' }, weight: 1 })
+  if (leaderOutage !== undefined) weighted.push({ cause: { ...leaderOutage, role: 'leader' }, weight: 1 })
   if (interval >= electionTimeoutMin)
     weighted.push({ cause: { kind: 'RareHeartbeats', leader, interval, event: eventBeforeCheck }, weight: 1 })
   return weighted
@@ -176,7 +192,7 @@ function explainMissedHeartbeats(
   world: World,
   wait: HeartbeatWait,
   periods: readonly LeadershipPeriod[],
-  messages: MessageLog,
+  messages: MessageObserver,
 ): WeightedCause[] {
   const { heartbeatInterval: interval } = world.settings
   const faults = messages
@@ -222,13 +238,14 @@ function weighLeaderState(
   linkFaults: readonly MessageFault[],
 ): WeightedCause[] {
   const { heartbeatInterval: interval } = world.settings
-  if (end !== null) return [{ cause: end.timeoutCause, weight: end.duration / interval }]
+  if (end !== null) return [{ cause: end.reason, weight: end.leaderlessDuration / interval }]
   if (findPeer(hostOf(world, leader).server, follower) === undefined)
     return [{ cause: { kind: 'Removed', leader, follower, event }, weight: duration / interval }]
-  const isNewLeader = electionEvent !== NO_EVENT
+  // A period has an `electionEvent` only if the election was among the replayed events.
+  const wasElectedDuringWait = electionEvent !== NO_EVENT
   const isHeartbeatInFlight =
     linkFaults.length > 0 && linkFaults.every(({ problem }) => problem === 'InFlight')
-  if (isNewLeader && skippedHeartbeatEvents.length === 0 && isHeartbeatInFlight)
+  if (wasElectedDuringWait && skippedHeartbeatEvents.length === 0 && isHeartbeatInFlight)
     return [{ cause: { kind: 'JustElected', leader, event: electionEvent }, weight: JUST_ELECTED_WEIGHT }]
   const speed = getClockSpeed(world, leader)
   const timeLost = (1 - speed) * duration
@@ -275,20 +292,20 @@ function weighMessageFaults(
   interval: Micros,
 ): WeightedCause[] {
   const problems = new Set(faults.map(({ problem }) => problem))
-  return [...problems].flatMap((kind): WeightedCause[] => {
+  return [...problems].flatMap((problem): WeightedCause[] => {
     // The recipient's own pause or crash does not explain its timeout. A resumed server handles its queued messages
     // before its timer, and a restart resets the timer.
-    if (kind === 'RecipientPaused' || kind === 'RecipientDown') return []
+    if (problem === 'RecipientPaused' || problem === 'RecipientDown') return []
     // A message that the user delayed is also still in flight. Count it only as delayed.
-    if (kind === 'InFlight' && problems.has('Delayed')) return []
-    const group = faults.filter(({ problem }) => problem === kind)
+    if (problem === 'InFlight' && problems.has('Delayed')) return []
+    const group = faults.filter((fault) => fault.problem === problem)
     const { from, to, event, duration } = group.reduce((longest, fault) =>
       fault.duration > longest.duration ? fault : longest,
     )
-    // For vote requests, `count` is a number of servers rather than messages, and these all came from one.
+    // The cause reports how many heartbeats were affected, or how many servers' vote requests: here, one candidate's.
     const count = message === 'heartbeat' ? group.length : 1
-    const weight = isMerelySlow(kind) ? duration / interval : group.length
-    return [{ cause: { kind, message, from, to, count, event }, weight }]
+    const weight = isMerelySlow(problem) ? duration / interval : group.length
+    return [{ cause: { kind: problem, message, from, to, count, event }, weight }]
   })
 }
 
@@ -301,15 +318,16 @@ function explainMissingReplies(
   sender: ServerId,
   answered: readonly ServerId[],
   isRelevant: (kind: MessageKind) => boolean,
-  messages: MessageLog,
+  messages: MessageObserver,
 ): WeightedCause[] {
   const configuration = currentConfiguration(hostOf(world, sender).server)
   const missing = world
     .ids()
     .filter((id) => id !== sender && isVoter(configuration, id) && !answered.includes(id))
   const faults = messages.listFaults(world).filter(({ kind }) => isRelevant(kind))
+  // The vote of a missing voter was never counted, so any answer that it gave is a refusal.
   const refusals = missing.flatMap(
-    (id) => messages.votes.find(({ candidate, voter }) => candidate === sender && voter === id) ?? [],
+    (id) => messages.voteAnswers.find(({ candidate, voter }) => candidate === sender && voter === id) ?? [],
   )
   const silent = missing.filter((id) => !refusals.some(({ voter }) => voter === id))
   const worstFaults = silent.flatMap((id) => findWorstFault(faults, sender, id) ?? [])
@@ -317,13 +335,16 @@ function explainMissingReplies(
 }
 
 /** Returns one cause for the voters that had voted for another candidate, and one for all other refusals. */
-function weighRefusals(candidate: ServerId, refusals: MessageLog['votes']): WeightedCause[] {
+function weighRefusals(candidate: ServerId, refusals: MessageObserver['voteAnswers']): WeightedCause[] {
   const weighted: WeightedCause[] = []
-  for (const kind of ['SplitVote', 'Refused'] as const) {
-    const group = refusals.filter(({ answer }) => answer === kind)
+  for (const refusalKind of ['SplitVote', 'Refused'] as const) {
+    const group = refusals.filter(({ answer }) => answer === refusalKind)
     const voters = group.map(({ voter }) => voter)
     if (group[0] !== undefined)
-      weighted.push({ cause: { kind, candidate, voters, event: group[0].event }, weight: group.length })
+      weighted.push({
+        cause: { kind: refusalKind, candidate, voters, event: group[0].event },
+        weight: group.length,
+      })
   }
   return weighted
 }
@@ -350,7 +371,8 @@ const FAILED_EXCHANGE_TIE_BREAK = 0.5
 /** Weighs `faults`, which has one fault for each peer that did not answer `sender`, and merges those that are alike. */
 function weighFailedExchanges(sender: ServerId, faults: readonly MessageFault[]): WeightedCause[] {
   const causes = faults.map(({ problem, kind: messageKind, from, to, event }) => {
-    const request = isHeartbeat(messageKind) ? 'request' : 'vote request'
+    const isReplicationRequest = messageKind === 'AppendEntries' || messageKind === 'InstallSnapshot'
+    const request = isReplicationRequest ? 'request' : 'vote request'
     const message = from === sender ? request : 'reply'
     return { kind: problem, message, from, to, count: 1, event } as const
   })

@@ -1,7 +1,7 @@
-// Finds what to blame for a safety violation. Correct Raft is safe, so the search is for a breach: an event in which
-// the run left what Raft allows or assumes, such as a deliberate bug taking effect, a disk losing data, or a user
-// editing a server's state. Breaches are found among the run's facts, the structured records of what each event did.
-// Of several breaches, the one that is most closely tied to the violation is blamed.
+// Finds what to blame for a safety violation. Correct Raft is safe, so the run must have a *fault*: a deliberate bug,
+// an unsafe setting, a data loss, or a user's edit of a server. A *breach* is an event in which a fault took effect.
+// One bug, for example, can lead to many breaches. They are found among the run's facts, the structured records of what
+// each event did. The breach that is most closely tied to the violation is reported as its cause.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { hasBugEffect } from '#core/bugs/bugs.ts'
@@ -46,7 +46,7 @@ type BreachKind =
   /** A leader changed the voters before it had committed an entry from its own term. */
   | 'EarlyConfigurationChange'
 
-/** The faults without which a violation still occurs, as `findHarmlessFaults` finds them. */
+/** Faults that are not to blame: `findHarmlessFaults` removed them in a replay, and the violation still occurred. */
 export interface HarmlessFaults {
   /** Bugs and unsafe settings. */
   readonly settings: readonly (keyof Settings)[]
@@ -54,7 +54,7 @@ export interface HarmlessFaults {
   readonly events: readonly number[]
 }
 
-/** Rules out no fault as the cause. */
+/** Treats every fault as a possible cause. */
 export const NO_HARMLESS_FAULTS: HarmlessFaults = { settings: [], events: [] }
 
 type Breach = Extract<ViolationCause, { record: FactRecord }>
@@ -66,24 +66,28 @@ type LinearizabilityViolation = Extract<SafetyViolation, { kind: 'Linearizabilit
  * prefers the last one that concerns the same entry or property.
  * @param facts The run's facts up to and including the violation's event.
  * @param violation The violation, or `null` for a server's failed invariant.
- * @param notes The checker's findings about the run.
+ * @param checkerFindings What the safety checker reported without ending the run, such as a lost committed entry.
  * @param harmless The faults that are not to be blamed.
  */
 export function findViolationCause(
   facts: Records,
   violation: SafetyViolation | null,
-  notes: readonly NonFatalCheckerFinding[],
+  checkerFindings: readonly NonFatalCheckerFinding[],
   harmless: HarmlessFaults,
 ): ViolationCause | null {
   // A command without a client session may be applied twice. No fault is needed, and the violation's own text says so.
-  if (violation?.kind === 'ExactlyOnce' && !violation.promised) return null
-  if (violation?.kind === 'Linearizability') return findCauseOfWrongReply(facts, violation, notes, harmless)
+  if (violation?.kind === 'ExactlyOnce') {
+    const { promised: hadSession } = violation
+    if (!hadSession) return null
+  }
+  if (violation?.kind === 'Linearizability')
+    return findCauseOfWrongReply(facts, violation, checkerFindings, harmless)
   const breaches = listBreaches(facts, harmless).filter(({ record }) => !isBugOnlyInReplies(record.fact))
-  // Without a direct cause, one violation has led to another, so the latest breach of any kind is blamed.
   const latestBreach = breaches.at(-1) ?? null
   if (violation === null) return latestBreach
   const directCauses = breaches.filter((breach) => isDirectCause(breach, violation))
   const closest = directCauses.findLast(({ record }) => !isEditElsewhere(record.fact, violation))
+  // If no breach is a direct cause, one violation has led to another, so blame the latest breach of any kind.
   return closest ?? directCauses.at(-1) ?? latestBreach
 }
 
@@ -98,7 +102,7 @@ const isBugOnlyInReplies = (fact: Fact): boolean =>
 function findCauseOfWrongReply(
   facts: Records,
   violation: LinearizabilityViolation,
-  notes: readonly NonFatalCheckerFinding[],
+  checkerFindings: readonly NonFatalCheckerFinding[],
   harmless: HarmlessFaults,
 ): ViolationCause | null {
   const breaches = listBreaches(facts, harmless)
@@ -115,13 +119,14 @@ function findCauseOfWrongReply(
   if (direct !== undefined) return direct
 
   // 2. Once a committed entry is lost, even a read that is handled correctly can be wrong.
-  const loss = notes.filter(isEntryLoss).findLast(({ event }) => event <= violation.event)
+  const loss = checkerFindings.filter(isEntryLoss).findLast(({ event }) => event <= violation.event)
   if (loss !== undefined) {
     const factsUntilLoss = facts.filter(({ event }) => event <= loss.event)
-    return findViolationCause(factsUntilLoss, loss, notes, harmless)
+    return findViolationCause(factsUntilLoss, loss, checkerFindings, harmless)
   }
 
-  // 3. Otherwise, blame by elimination. An edit comes first, because it can make a read lag under a valid lease.
+  // 3. Otherwise, blame an edit, then a lease, then the latest breach. After an edit, a leader can lack committed
+  // entries even though its lease is valid, so a lease is suspected only if there was no edit.
   return (
     breaches.findLast(({ kind }) => kind === 'UnsafeEdit') ??
     (laggingRead && blameLease(facts, breaches, laggingRead)) ??
@@ -130,14 +135,16 @@ function findCauseOfWrongReply(
   )
 }
 
-/** Blames a write that was applied twice (§8), unless the read lagged too far behind to see its second copy. */
+/** Blames a write that is in the log twice and was applied twice (§8). */
 function blameRepeatedWrite(
   facts: Records,
   { repeated }: LinearizabilityViolation,
   laggingRead: ReadRecord | undefined,
 ): ViolationCause | undefined {
   if (repeated === undefined) return undefined
-  if (laggingRead !== undefined && laggingRead.fact.index < repeated.index) return undefined
+  // A read cannot have been affected by the write's second entry if it was answered from a state before that entry.
+  const missedSecondEntry = laggingRead !== undefined && laggingRead.fact.index < repeated.index
+  if (missedSecondEntry) return undefined
   return { kind: 'RepeatedWrite', write: repeated, wasRetried: wasRetried(facts, repeated) }
 }
 
@@ -177,14 +184,22 @@ function blameForgedValue(
   // `found` is the value that the client got, and `source` is the write that it could have come from.
   const isForged = evidence.found !== null && evidence.source === null
   if (!isForged) return undefined
-  return breaches.findLast(
-    ({ record: { fact } }) =>
-      (fact.kind === 'LogEdited' && fact.lastIndex >= fact.first) ||
-      (fact.kind === 'MessageEdited' && fact.field === 'entries'),
-  )
+  return breaches.findLast(({ record }) => mayHaveForgedEntries(record.fact))
 }
 
-/** If a lagging read relied on a lease, blames any server's bug in a rule that leases depend on, or else the clocks. */
+/** Whether a fact reports an edit that may have made up entries, in a log or in a message. */
+function mayHaveForgedEntries(fact: Fact): boolean {
+  if (fact.kind === 'MessageEdited') return fact.field === 'entries'
+  if (fact.kind !== 'LogEdited') return false
+  const { first: firstChangedIndex, lastIndex: newLastIndex } = fact
+  const onlyTruncated = newLastIndex < firstChangedIndex
+  return !onlyTruncated
+}
+
+/**
+ * If a lagging read relied on a lease, blames any server's bug in a rule that leases depend on. Without such a bug,
+ * reports that the lease outlasted the leadership, as it can when clocks drift.
+ */
 function blameLease(facts: Records, breaches: readonly Breach[], read: ReadRecord): Breach | undefined {
   const leaseUse = findLeaseUse(facts, read)
   if (leaseUse === undefined) return undefined
@@ -207,8 +222,8 @@ function findLeaseUse(facts: Records, read: ReadRecord): FactRecord | undefined 
   return grant?.fact.kind === 'ReadIndexGranted' && grant.fact.byLease ? grant : undefined
 }
 
-const isEntryLoss = (note: NonFatalCheckerFinding) =>
-  note.kind === 'LeaderCompleteness' || note.kind === 'StateMachineSafety'
+const isEntryLoss = (finding: NonFatalCheckerFinding) =>
+  finding.kind === 'LeaderCompleteness' || finding.kind === 'StateMachineSafety'
 
 type ReadRecord = FactRecord & { readonly fact: FactOfKind<'ReadAnswered'> }
 
@@ -257,7 +272,8 @@ const wasRetried = (facts: Records, { client, command }: RepeatedWrite): boolean
 export function isHarmless({ event, fact }: FactRecord, { settings, events }: HarmlessFaults): boolean {
   if (fact.kind === 'BugTriggered') return settings.includes(fact.bug)
   if (findBrokenAssumption(fact) === null) return false
-  // A crash loses entries that count as durable only with the setting `replyBeforeFsync`, so the setting is the fault.
+  // Raft tolerates crashes. A crash can lose acknowledged entries only if the setting `replyBeforeFsync` is on, so the
+  // fault is that setting and not the crash.
   return fact.kind === 'ServerCrashed' ? settings.includes('replyBeforeFsync') : events.includes(event)
 }
 
@@ -270,7 +286,8 @@ function listBreaches(facts: Records, harmless: HarmlessFaults): Breach[] {
     if (fact.kind === 'BecameLeader') leadersWithoutCommit.add(fact.server)
     if (fact.kind === 'Committed') leadersWithoutCommit.delete(fact.server)
     // If a bug let a configuration change through, the bug is the breach.
-    if (fact.kind === 'ConfigurationAppended' && breaches.at(-1)?.record.event === record.event) continue
+    const eventHasBreach = breaches.at(-1)?.record.event === record.event
+    if (fact.kind === 'ConfigurationAppended' && eventHasBreach) continue
     const kind = classifyBreach(fact, leadersWithoutCommit)
     if (kind !== null) breaches.push({ kind, record })
   }
@@ -324,13 +341,19 @@ function isDirectCause({ kind, record: { fact } }: Breach, violation: SafetyViol
       return changesVoters || fact.kind === 'StorageLost' || isMatchingBug
     case 'IndexOrder': {
       // A bug that applies uncommitted entries explains lastApplied > commitIndex. Other bugs explain the other cases.
-      const appliesEarly = fact.kind === 'BugTriggered' && hasBugEffect(fact.bug, 'appliesUncommitted')
-      const isAppliedEarly = violation.lastApplied > violation.commitIndex
-      return isBugThatCanViolate(fact, violation.kind, offender) && appliesEarly === isAppliedEarly
+      const bugAppliesUncommitted =
+        fact.kind === 'BugTriggered' && hasBugEffect(fact.bug, 'appliesUncommitted')
+      const isPastCommitIndex = violation.lastApplied > violation.commitIndex
+      return (
+        isBugThatCanViolate(fact, violation.kind, offender) && bugAppliesUncommitted === isPastCommitIndex
+      )
     }
-    case 'CommittedStays':
-      // `outside` (of Raft's failure model) means that a disk lost the entry. Then only that loss is a direct cause.
-      return losesEntry(fact, violation.index) || (!violation.outside && (changesVoters || isMatchingBug))
+    case 'CommittedStays': {
+      const { index, outside: wasLostByDisk } = violation
+      if (losesEntry(fact, index)) return true
+      // If a disk lost the entry, only that loss is a direct cause.
+      return !wasLostByDisk && (changesVoters || isMatchingBug)
+    }
     case 'LeaderCompleteness':
     case 'StateMachineSafety':
       return changesVoters || losesEntry(fact, violation.index) || isMatchingBug
