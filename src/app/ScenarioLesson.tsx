@@ -2,7 +2,7 @@
 // These components present the steps as a lesson, with the same layout and panel that the course uses.
 
 import { BookOpen, CornerUpLeft, X } from 'lucide-react'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { leaveLesson } from '#services/lesson-player/lesson-state.ts'
@@ -21,7 +21,7 @@ import { useBackToPreviousPageAction, useLessonEndAction } from './caption-bar/e
 import { useLibraryPosition } from './caption-bar/use-library-position.ts'
 
 /**
- * Plays the open scenario's steps as a lesson. The playback bar is below the picture, except while the user has
+ * Shows the open scenario's steps beside the cluster. The playback bar is below the picture, except while the user has
  * selected something or picked a tool. The bar of actions then replaces it.
  */
 export function ScenarioLesson({ parts, banner }: { parts: WorkbenchParts; banner: ReactNode }) {
@@ -30,18 +30,13 @@ export function ScenarioLesson({ parts, banner }: { parts: WorkbenchParts; banne
     // Many scenarios open with a server already selected. That selection is not the user's, so it does not count.
     return selection !== null && selection !== scenario.view.selection
   })
+  // A real lesson (`isLesson`) offers only the actions that its step allows. Here the cluster stays fully editable.
   return (
     <LessonLayout isLesson={false} footer={isActing ? parts.actions : parts.playback}>
       <ScenarioStepPanel hasStepKeys banner={banner} />
     </LessonLayout>
   )
 }
-
-/**
- * The steps for which the panel last ran its opening effect. This is kept outside the component, because a change of
- * layout remounts the panel, and that must not move the focus or the timeline again.
- */
-let startedSteps: Lesson['steps'] | null = null
 
 /**
  * Shows the open scenario's current step or, while playback is elsewhere in the run, a caption of the latest event.
@@ -54,33 +49,20 @@ export function ScenarioStepPanel({
   hasStepKeys?: boolean
   banner?: ReactNode
 }) {
-  const run = useRun()
   const panel = useRef<HTMLElement>(null)
-  const steps = useLessonState((state) => state.lesson.steps)
   const showsStep = useShowsStep()
-  const lessonFragment = useLibraryPosition().current?.lessonFragment
-  useEffect(() => {
-    if (steps === startedSteps) return
-    startedSteps = steps
-    // Editing the scenario creates a new array of the same steps, which must not move the focus or the timeline.
-    const { operations, scenario } = run.state.getState()
-    const isAfterEdit = operations.length > 0 && steps[0]?.scene?.steps === scenario.steps
-    if (isAfterEdit) return
-    // Fit all the steps into the timeline.
-    timelineCamera.fit(steps.at(-1)?.at ?? 0)
-    // If nothing has the focus, as after arriving by a link, leave the user at the top of the page.
-    if (document.activeElement === document.body) return
-    panel.current?.focus({ preventScroll: true })
-    smoothScrollIntoView(panel.current, 'end')
-  }, [run, steps])
+  useRevealNewSteps(panel)
+  // A built-in scenario has an entry in the scenario library, which may link to the lesson that covers it.
+  const { current: libraryEntry } = useLibraryPosition()
+  const lessonHref = libraryEntry?.lessonFragment
   return (
     <StepPanel
       ref={panel}
       header={<PanelHeader showsStep={showsStep} />}
       banner={banner}
       afterStep={
-        lessonFragment && (
-          <a className="step-lesson-link" href={lessonFragment}>
+        lessonHref && (
+          <a className="step-lesson-link" href={lessonHref}>
             <BookOpen aria-hidden="true" /> {t('Open the lesson')}
           </a>
         )
@@ -92,6 +74,34 @@ export function ScenarioStepPanel({
   )
 }
 
+/**
+ * The steps that `useRevealNewSteps` saw last. This is kept outside the component, because a change of layout remounts
+ * the panel, and that must not move the focus or the timeline again.
+ */
+let lastSeenSteps: Lesson['steps'] | null = null
+
+/** When a scenario's steps are opened, fits all of them into the timeline and moves the focus to the panel. */
+function useRevealNewSteps(panel: RefObject<HTMLElement | null>): void {
+  const run = useRun()
+  const steps = useLessonState((state) => state.lesson.steps)
+  useEffect(() => {
+    if (steps === lastSeenSteps) return
+    lastSeenSteps = steps
+    // Editing the scenario rebuilds the array of steps. They are not new to the user, so nothing should move.
+    const { operations: edits, scenario: openScenario } = run.state.getState()
+    const scenarioOfSteps = steps[0]?.scene
+    const belongToOpenScenario = scenarioOfSteps?.steps === openScenario.steps
+    if (edits.length > 0 && belongToOpenScenario) return
+
+    const lastStepAt = steps.at(-1)?.at ?? 0
+    timelineCamera.fit(lastStepAt)
+    // If nothing has the focus, as after arriving by a link, leave the user at the top of the page.
+    if (document.activeElement === document.body) return
+    panel.current?.focus({ preventScroll: true })
+    smoothScrollIntoView(panel.current, 'end')
+  }, [run, steps, panel])
+}
+
 function PanelHeader({ showsStep }: { showsStep: boolean }) {
   const run = useRun()
   const title = useLessonState((state) => state.lesson.title)
@@ -99,6 +109,7 @@ function PanelHeader({ showsStep }: { showsStep: boolean }) {
   return (
     <div className="step-header">
       <h2>{title}</h2>
+      {/* "Why?" lists an event's causes. It appears here only once something else has opened that list. */}
       {showsStep && <WhyButton onlyWhileOpen />}
       {back !== null && (
         <Button variant="quiet" label={back.label} onClick={back.onSelect}>

@@ -32,26 +32,27 @@ const MAX_RENDER_DELAY_MS = 300
 export async function mountApp(root: Root): Promise<void> {
   document.title = t('Whitewater — watch Raft think')
   ignoreKeysDuringComposition()
-  // The single-file build can be a saved web page, which has its own lesson or scenario to open.
-  const notice =
-    import.meta.env.MODE === 'single-file' && (await import('./saved-page.ts')).startAtSavedDocument()
+  // The single-file build can be a saved web page, which has its own lesson or scenario to open. Opening that
+  // document returns an error or a warning for the user, if there is one.
+  const savedPageWarning =
+    import.meta.env.MODE === 'single-file' ? (await import('./saved-page.ts')).startAtSavedDocument() : null
   const run = new Run(FRESH_SCENARIO)
   autoplay(run)
   installGlobalErrorHandlers(run)
   addEventListener('vite:preloadError', notifyChunkLoadError)
-  const sessionStarted = trackWork(openInitialScenarioWithAutosave(run)).catch(reportErrorOnce)
-  void Promise.all([sessionStarted, whenOutsideLessons()]).then(() => run.start())
-  // Opening a scenario clears the toast, so the notice is shown afterward.
-  if (notice) void sessionStarted.then(() => setToast(notice))
+  // `trackWork` counts the page as busy until the scenario is open.
+  const scenarioOpened = trackWork(openInitialScenarioWithAutosave(run)).catch(reportErrorOnce)
+  void Promise.all([scenarioOpened, whenOutsideLessons()]).then(() => run.start())
+  // Opening a scenario clears the toast, so the warning is shown afterward.
+  if (savedPageWarning) void scenarioOpened.then(() => setToast(savedPageWarning))
   const route = currentRoute()
   // Request the text of the simulator's captions now, so that it downloads during the first render.
   if (route.kind === 'cluster') void loadCaptionSentences()
-  // Rendering keeps the main thread busy, so the worker should get its scenario first and simulate in the meantime.
-  await withTimeout(
-    route.kind === 'lesson' ? preloadLessonPage(route.id) : sessionStarted,
-    MAX_RENDER_DELAY_MS,
-    () => undefined,
-  )
+  // Delay the first render briefly. A lesson has nothing to show until it is loaded. A scenario should reach the worker
+  // first, so that it is simulated while rendering keeps the main thread busy.
+  const contentReady = route.kind === 'lesson' ? preloadLessonPage(route.id) : scenarioOpened
+  const renderAnyway = () => undefined
+  await withTimeout(contentReady, MAX_RENDER_DELAY_MS, renderAnyway)
   root.render(<App run={run} />)
   if (getPreferredLanguage().locale !== activeCatalog().locale)
     showToast(
@@ -64,8 +65,8 @@ export async function mountApp(root: Root): Promise<void> {
 }
 
 /**
- * Resolves once the current page is not a lesson. One worker is started early, and goes to the first run that starts.
- * A lesson has a run of its own, so the simulator's run waits, in order to leave that worker to the lesson.
+ * Resolves once the current page is not a lesson. The page creates one worker while it loads, and the first `Run` to
+ * start takes it. A lesson has its own `Run`, so the simulator's must not start first and take that worker.
  */
 function whenOutsideLessons(): Promise<void> {
   return new Promise((resolve) => {

@@ -52,9 +52,9 @@ export interface Decision extends Delivery {
 }
 
 /**
- * Runs the core, with every rule intact, on a copy of the receiver. Returns `null` if the message does not
- * call for a decision of this kind, or if that depends on more than the terms, the vote, the log,
- * commitIndex and matchIndex.
+ * Finds the right answer by running the core, without bugs, on a copy of the receiver. Returns `null` if the message
+ * makes no fair question of this kind. A question is fair if the user can answer it from the terms, the vote, the
+ * log, commitIndex and matchIndex alone.
  */
 export function decide(kind: DecisionKind, delivery: Delivery): Decision | null {
   const outcome = handleMessage(delivery, NO_BUGS)
@@ -78,9 +78,12 @@ export function findBug(decision: Decision, answer: DecisionAnswer): BugId | nul
   return bugs.find(givesAnswer) ?? null
 }
 
+/** Overrides no bug setting, whereas `NO_BUGS` switches every bug off. */
+const KEEP_SCENARIO_BUGS: Partial<BugSettings> = {}
+
 /** Whether the bugs that the scenario has switched on make its server give a different answer than correct Raft. */
 export function isDecidedByBug(decision: Decision): boolean {
-  const outcome = handleMessage(decision, {})
+  const outcome = handleMessage(decision, KEEP_SCENARIO_BUGS)
   return outcome === null || DECISIONS[decision.kind].readAnswer(outcome) !== decision.answer
 }
 
@@ -142,7 +145,7 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
     canBeAsked(delivery, outcome) {
       const { server, message } = delivery
       if (message.kind !== 'AppendEntries') return acknowledgesNewEntries(delivery)
-      // A follower is asked if leaderCommit differs from its commitIndex and the request erases nothing.
+      // Ask about a follower only when leaderCommit differs from its commitIndex and the request erases nothing.
       return message.leaderCommit !== server.commitIndex && findFirstErasedIndex(outcome) === undefined
     },
     readAnswer: ({ after }) => after.commitIndex,
@@ -167,8 +170,7 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
       return isDecidedByTerms || !isIgnored(outcome)
     },
     readAnswer(outcome) {
-      if (outcome.facts.some((fact) => fact.kind === 'TermAdopted' && fact.role !== null))
-        return REPLY_ANSWERS.stepDown
+      if (hasSteppedDown(outcome)) return REPLY_ANSWERS.stepDown
       return isIgnored(outcome) ? REPLY_ANSWERS.ignore : REPLY_ANSWERS.use
     },
     bugs: ['countLateVotes', 'acceptStaleReplies', 'ignoreTermsInReplies'],
@@ -190,6 +192,10 @@ const DECISIONS: Readonly<Record<DecisionKind, DecisionTraits>> = {
 const findFirstErasedIndex = (outcome: Outcome) =>
   findEvaluation(outcome, 'appendEntries.truncate')?.values.erased?.first
 
+/** `role` is the role that the server gave up for the higher term. It is `null` if a bug made it keep its role. */
+const hasSteppedDown = ({ facts }: Outcome): boolean =>
+  facts.some((fact) => fact.kind === 'TermAdopted' && fact.role !== null)
+
 const isIgnored = ({ facts }: Outcome): boolean =>
   facts.some(({ kind }) => kind === 'VoteReplyIgnored' || kind === 'AppendReplyIgnored')
 
@@ -201,8 +207,11 @@ function acknowledgesNewEntries({ server, message }: Delivery): boolean {
   if (message.kind !== 'AppendEntriesReply' || !message.success || server.role !== 'leader') return false
   const { voters, next } = currentConfiguration(server)
   const matchIndex = findPeer(server, message.from)?.matchIndex ?? 0
-  const raisesMatchIndex = message.term <= server.currentTerm && message.lastNewEntryIndex > matchIndex
-  const hasUncommittedEntries = Math.max(server.log.length, message.lastNewEntryIndex) > server.commitIndex
+  const deposesLeader = message.term > server.currentTerm
+  const raisesMatchIndex = !deposesLeader && message.lastNewEntryIndex > matchIndex
+  // A late reply from an earlier term can acknowledge an index beyond the end of the leader's present log.
+  const highestIndex = Math.max(server.log.length, message.lastNewEntryIndex)
+  const hasUncommittedEntries = highestIndex > server.commitIndex
   const isLeaderLogOnDisk = server.durableIndex === server.log.length
   const isPlainMajority = next === null && voters.includes(server.id) && voters.includes(message.from)
   return raisesMatchIndex && hasUncommittedEntries && isLeaderLogOnDisk && isPlainMajority
@@ -234,6 +243,7 @@ function handleMessage(
           fact: (fact: ServerFact) => facts.push(fact),
           persist() {},
         },
+        // `handleInputWithBugs` swaps in faulty procedures for the bugs that `settings` enables.
         procedures: CORRECT_PROCEDURES,
         rules: { report: (...report) => evaluations.push(toRuleEvaluation(...report)) },
       },

@@ -28,7 +28,7 @@ export interface DecisionQuery {
   readonly decision: DecisionKind
   /** The server that sends the message, or `null` for any. */
   readonly sender: ServerId | null
-  /** The position just after the message is handled, if a question has already been built for it. */
+  /** When looking up the message of an existing question: the position just after that message is handled. */
   readonly until?: DecisionQuestion['until']
 }
 
@@ -48,7 +48,8 @@ const MAX_EVENTS = 100_000
 /** The fraction of its path that the message has left at the pause, so that it is not hidden behind the server. */
 const REMAINING_PATH_FRACTION = 0.25
 
-const NO_REPORTER: RuleReporter = { report() {} }
+/** The observer must return a listener for the rules that the server evaluates. This one ignores them. */
+const IGNORE_RULES: RuleReporter = { report() {} }
 
 /** Simulates a scenario, and finds the first matching decision after `start`. Returns `null` if none comes soon. */
 export function findNextDecision(
@@ -58,24 +59,25 @@ export function findNextDecision(
 ): DecisionInRun | null {
   const world = new World(setup)
   const advance = () => {
+    // A caller may also have set a budget for all of its simulations together. This throws once that is used up.
     spendEvents(1)
     return world.eventCount < MAX_EVENTS && world.advance()
   }
-  while (!hasRunAllEventsBefore(world, toRunPosition(start)) && advance());
+  while (!hasRunAllEventsBefore(world, toRunPosition(start))) if (!advance()) break
 
   const position = () => getWorldPosition(world)
-  // The pause must come after every intervention, and after every earlier input to the server.
+  // The pause must come after every scripted action (`Act`), such as a crash, and every earlier input to the server.
   let earliestPause: StoredPosition = { at: start.at, skip: start.skip }
   let trigger: SimulationEventTrigger | null = null
   let result: DecisionInRun | null = null
   world.observer = {
-    event(_index, _at, _cause, next) {
-      trigger = next
-      if (next.kind === 'Act') earliestPause = position()
+    event(_index, _at, _cause, eventTrigger) {
+      trigger = eventTrigger
+      if (eventTrigger.kind === 'Act') earliestPause = position()
     },
     // Called just before a server handles an input, while its state is still unchanged.
     input(id) {
-      if (id !== query.server) return NO_REPORTER
+      if (id !== query.server) return IGNORE_RULES
       const flight = trigger?.kind === 'Arrival' ? trigger.flight : null
       const decision = flight && decideOnArrival(world, flight, query)
       if (decision && isWanted(decision, query, world.now)) {
@@ -83,10 +85,12 @@ export function findNextDecision(
         result = { ...decision, messageId: flight.name, before, until: position() }
       }
       earliestPause = position()
-      return NO_REPORTER
+      return IGNORE_RULES
     },
   }
-  while (result === null && world.nextAt() <= start.at + millis(DECISION_SEARCH_MS) && advance());
+  // Run until the observer above has set `result`.
+  const deadline = start.at + millis(DECISION_SEARCH_MS)
+  while (result === null && world.nextAt() <= deadline) if (!advance()) break
   return result
 }
 
@@ -109,8 +113,8 @@ export function decideOnArrival(
 }
 
 /**
- * Whether the search stops at a decision. A reply that confirms only committed entries can commit nothing,
- * so it is skipped unless the query expects the decision at exactly that time.
+ * Whether the search stops at a decision. A reply that confirms only committed entries can commit nothing, so it is
+ * not picked for a new question. An existing question about such a reply must still find it, by its time.
  */
 const isWanted = (decision: Decision, query: DecisionQuery, now: Micros): boolean =>
   !confirmsOnlyCommittedEntries(decision) || now === query.until?.at
@@ -124,10 +128,12 @@ const confirmsOnlyCommittedEntries = ({ kind, server, message }: Decision): bool
 function choosePausePosition(
   { sentAt }: InFlightMessage,
   earliestPause: StoredPosition,
-  until: DecisionQuestion['until'],
+  afterArrival: DecisionQuestion['until'],
 ): StoredPosition {
-  const at = micros(until.at - Math.floor(REMAINING_PATH_FRACTION * (until.at - sentAt)))
-  // If the flight is too short to pause in, stop at the time of the arrival, one event before it.
-  if (at === until.at) return { at, skip: until.skip - 1 }
+  const flightMicros = afterArrival.at - sentAt
+  const at = micros(afterArrival.at - Math.floor(REMAINING_PATH_FRACTION * flightMicros))
+  // If the flight is too short to pause in, stop at the time of the arrival, one event before it. A position's `skip`
+  // is the number of events at its time that have already run.
+  if (at === afterArrival.at) return { at, skip: afterArrival.skip - 1 }
   return at > earliestPause.at ? afterEventsAt(at) : earliestPause
 }

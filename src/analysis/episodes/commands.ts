@@ -79,14 +79,14 @@ class RequestTracker {
     // Giving up does not extend the episode, because it comes long after the last event that is worth
     // replaying.
     if (fact.kind !== 'ClientGaveUp') request.end = now
-    if (fact.kind === 'CommandAppended') request.entry = fact
+    if (fact.kind === 'CommandAppended') request.entry = { index: fact.index, term: fact.term }
     const outcome = OUTCOME_OF_FACT[fact.kind]
     if (outcome !== undefined) this.settle(request, outcome)
   }
 
   /**
-   * Marks the user's requests whose entries have just been committed. The fact does not list automatic
-   * clients' commands.
+   * Marks the user's requests whose entries have just been committed. The other clients, which generate an automatic
+   * workload, are left out, because the fact does not list their commands.
    */
   onCommit({ commands = [], first, last }: FactOfKind<'Committed'>, now: EpisodeBoundary): void {
     for (const command of commands) {
@@ -104,10 +104,10 @@ class RequestTracker {
   private settle(request: Request, outcome: CommandEpisodeOutcome): void {
     // Giving up does not replace an outcome that is already known.
     if (outcome !== 'abandoned' || request.outcome === undefined) request.outcome = outcome
-    // The entry of a user's command is followed even after the client has given up.
-    const isFollowed =
+    // After the client gives up, its entry may still be committed. `onCommit` detects that only for the user.
+    const mayStillCommit =
       request.outcome === 'abandoned' && request.client === MANUAL_CLIENT_ID && request.entry !== undefined
-    if (!isFollowed) this.open = this.open.filter((other) => other !== request)
+    if (!mayStillCommit) this.open = this.open.filter((other) => other !== request)
   }
 
   /**
@@ -117,19 +117,29 @@ class RequestTracker {
   private findRequest(fact: CommandFact, now: EpisodeBoundary): Request | undefined {
     const matching = this.listOpenRequests(fact.client, fact.command)
     const waiting = matching.filter(({ outcome }) => outcome !== 'abandoned')
+    // The oldest request that is recent enough for the client to have waited only this long.
+    const findIssuedWithin = (waitedMicros: number) =>
+      waiting.find(({ start }) => start.at >= now.at - waitedMicros)
     switch (fact.kind) {
       case 'ClientAnswered':
-        return waiting.find(({ start }) => start.at >= now.at - fact.took)
+        return findIssuedWithin(fact.took)
       case 'ClientGaveUp':
-        return waiting.find(({ start }) => start.at >= now.at - fact.waited)
+        return findIssuedWithin(fact.waited)
       case 'ClientLostSession':
+        // Nothing in the fact identifies the request, so assume the oldest.
         return waiting[0]
-      case 'CommandLost':
-        return (
-          matching.find(({ entry }) => entry?.index === fact.index && entry.term === fact.term) ?? matching[0]
+      case 'CommandLost': {
+        const ownerOfLostEntry = matching.find(
+          ({ entry }) => entry?.index === fact.index && entry.term === fact.term,
         )
-      default:
-        return waiting.findLast(({ entry }) => entry === undefined) ?? waiting.at(-1)
+        return ownerOfLostEntry ?? matching[0]
+      }
+      default: {
+        // The other facts, such as `CommandAppended`, report the progress of a request. Assume the newest request,
+        // and prefer one that no leader has appended yet.
+        const newestWithoutEntry = waiting.findLast(({ entry }) => entry === undefined)
+        return newestWithoutEntry ?? waiting.at(-1)
+      }
     }
   }
 

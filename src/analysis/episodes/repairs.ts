@@ -7,11 +7,12 @@ import type { ServerId } from '#core/base/ids.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import { type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
 
-type CatchUpEpisode = Extract<Episode, { readonly followers: unknown }>
+/** An episode of kind `catchUp` (the leader appends), `repair` (it backs up or overwrites) or `snapshot`. */
+type SyncEpisode = Extract<Episode, { readonly followers: unknown }>
 
-/** A leader's effort to bring one follower up to date. */
-interface CatchUp {
-  kind: CatchUpEpisode['kind']
+/** A "sync" is a leader's effort to bring one follower up to date. */
+interface FollowerSync {
+  kind: SyncEpisode['kind']
   readonly leader: ServerId
   readonly follower: ServerId
   readonly start: EpisodeBoundary
@@ -33,22 +34,27 @@ export function findRepairEpisodes(
   facts: readonly FactRecord[],
   messages: readonly MessageRecord[],
 ): Episode[] {
-  const repairs = new CatchUpTracker('catchUp')
+  // Every sync starts as a plain catch-up, and becomes a repair if the follower rejects a request or erases entries.
+  const tracker = new SyncTracker('catchUp')
   // For each leader that was just deposed, the event that sent the message that deposed it.
   const stepDowns = new Map<ServerId, EpisodeBoundary>()
-  const extend = (record: FactRecord, { server, leader }: { server: ServerId; leader: ServerId }) => {
+  const startOrExtendSync = (
+    record: FactRecord,
+    { server, leader }: { server: ServerId; leader: ServerId },
+  ) => {
     const sending = findSending(record, messages)
     const stepDown = stepDowns.get(server) ?? sending
     // Start at the earlier sending. The message that deposed the follower may have been sent later and
     // overtaken this one.
     const start = stepDown.event < sending.event ? stepDown : sending
-    return repairs.extend(record, { leader, follower: server }, start)
+    return tracker.extend(record, { leader, follower: server }, start)
   }
   for (const record of facts) {
     const { fact } = record
-    repairs.endIfInterrupted(record)
+    tracker.endIfInterrupted(record)
     switch (fact.kind) {
       case 'TermAdopted':
+        // `role` is the server's role before it adopted the term.
         if (fact.role === 'leader') stepDowns.set(fact.server, findSending(record, messages))
         else stepDowns.delete(fact.server)
         break
@@ -59,31 +65,39 @@ export function findRepairEpisodes(
       case 'AppendRefused': {
         const { why } = fact
         if (why.kind === 'StaleTerm') break
-        const repair = extend(record, fact)
+        const sync = startOrExtendSync(record, fact)
         const index = why.kind === 'LogTooShort' ? why.prevLogIndex : why.index
-        repair.kind = 'repair'
-        repair.missingIndex = Math.max(repair.missingIndex, index)
+        sync.kind = 'repair'
+        sync.missingIndex = Math.max(sync.missingIndex, index)
         break
       }
-      case 'EntriesErased':
-        extend(record, fact).kind = 'repair'
+      case 'EntriesErased': {
+        const sync = startOrExtendSync(record, fact)
+        sync.kind = 'repair'
         break
-      case 'EntriesAppended':
-        if (fact.catchUp !== undefined || repairs.isUnderWay(fact.leader, fact.server)) {
-          const repair = extend(record, fact)
-          repair.isComplete = fact.catchUp !== 'partial' && fact.last >= repair.missingIndex
+      }
+      case 'EntriesAppended': {
+        const hadMissedEntries = fact.catchUp !== undefined
+        const stillLacksEntries = fact.catchUp === 'partial'
+        if (hadMissedEntries || tracker.isUnderWay(fact.leader, fact.server)) {
+          const sync = startOrExtendSync(record, fact)
+          sync.isComplete = !stillLacksEntries && fact.last >= sync.missingIndex
         }
         stepDowns.delete(fact.server)
         break
+      }
       case 'SnapshotInstalled':
-        if (repairs.isUnderWay(fact.leader, fact.server)) extend(record, fact).isComplete = true
+        if (tracker.isUnderWay(fact.leader, fact.server)) {
+          const sync = startOrExtendSync(record, fact)
+          sync.isComplete = true
+        }
         stepDowns.delete(fact.server)
         break
       default:
         break
     }
   }
-  return joinOverlapping(repairs.all)
+  return joinOverlapping(tracker.all)
 }
 
 /** Finds the snapshot transfers (§7), from the sending of the first chunk that arrives to the installation. */
@@ -91,7 +105,7 @@ export function findSnapshotEpisodes(
   facts: readonly FactRecord[],
   messages: readonly MessageRecord[],
 ): Episode[] {
-  const transfers = new CatchUpTracker('snapshot')
+  const transfers = new SyncTracker('snapshot')
   for (const record of facts) {
     const { fact } = record
     transfers.endIfInterrupted(record)
@@ -103,13 +117,13 @@ export function findSnapshotEpisodes(
   return joinOverlapping(transfers.all)
 }
 
-/** Keeps track of the catch-up that is under way for each follower. */
-class CatchUpTracker {
-  readonly all: CatchUp[] = []
-  private readonly latest = new Map<ServerId, CatchUp>()
-  private readonly initialKind: CatchUp['kind']
+/** Keeps track of the sync that is under way for each follower. */
+class SyncTracker {
+  readonly all: FollowerSync[] = []
+  private readonly latest = new Map<ServerId, FollowerSync>()
+  private readonly initialKind: FollowerSync['kind']
 
-  constructor(initialKind: CatchUp['kind']) {
+  constructor(initialKind: FollowerSync['kind']) {
     this.initialKind = initialKind
   }
 
@@ -118,21 +132,25 @@ class CatchUpTracker {
     return latest?.leader === leader && !latest.isComplete
   }
 
-  /** Extends the follower's catch-up through `record`. If none is under way, begins one at `start`. */
-  extend(record: FactRecord, servers: Pick<CatchUp, 'leader' | 'follower'>, start: EpisodeBoundary): CatchUp {
+  /** Extends the follower's sync through `record`. If none is under way, begins one at `start`. */
+  extend(
+    record: FactRecord,
+    servers: Pick<FollowerSync, 'leader' | 'follower'>,
+    start: EpisodeBoundary,
+  ): FollowerSync {
     const end = toEpisodeBoundary(record)
     const latest = this.latest.get(servers.follower)
     if (latest !== undefined && this.isUnderWay(servers.leader, servers.follower)) {
       latest.end = end
       return latest
     }
-    const catchUp = { kind: this.initialKind, ...servers, start, end, isComplete: false, missingIndex: 0 }
-    this.all.push(catchUp)
-    this.latest.set(servers.follower, catchUp)
-    return catchUp
+    const sync = { kind: this.initialKind, ...servers, start, end, isComplete: false, missingIndex: 0 }
+    this.all.push(sync)
+    this.latest.set(servers.follower, sync)
+    return sync
   }
 
-  /** Stops extending the catch-up of a follower that crashes or moves to another term, since it has to start over. */
+  /** Stops extending the sync of a follower that crashes or moves to another term, since it has to start over. */
   endIfInterrupted({ fact }: FactRecord): void {
     if (fact.kind === 'ServerCrashed' || fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate')
       this.latest.delete(fact.server)
@@ -147,10 +165,10 @@ function findSending(record: FactRecord, messages: readonly MessageRecord[]): Ep
     : toEpisodeBoundary(record)
 }
 
-/** Merges consecutive catch-ups into one episode if they have the same leader and overlap in time. */
-function joinOverlapping(catchUps: readonly CatchUp[]): Episode[] {
-  const episodes: CatchUpEpisode[] = []
-  const ordered = [...catchUps].sort((a, b) => a.start.event - b.start.event)
+/** Merges consecutive syncs into one episode if they have the same leader and overlap in time. */
+function joinOverlapping(syncs: readonly FollowerSync[]): Episode[] {
+  const episodes: SyncEpisode[] = []
+  const ordered = [...syncs].sort((a, b) => a.start.event - b.start.event)
   for (const { kind, leader, follower, start, end, isComplete } of ordered) {
     const last = episodes.at(-1)
     if (last?.leader !== leader || last.end.event < start.event)

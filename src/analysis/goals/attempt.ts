@@ -1,6 +1,9 @@
 // Simulates attempts at a goal: a lesson step in which the user makes "moves", such as crashing a server,
 // until some conditions hold. The simulation is deterministic, so after each move it is already known
 // whether waiting will reach the goal, and where playback should pause for the next move if it will not.
+//
+// A goal's `time` is a mode. With `auto`, playback resumes after each move. With `manual`, it waits for Play.
+// A position in a run is a time (`at`) and the number of events at that time that have already run (`skip`).
 
 import { type Micros, micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
@@ -16,7 +19,7 @@ import { watchGoal } from './conditions.ts'
 import { MESSAGE_CONTROLS } from './controls.ts'
 import { type MessageTimes, WatchedRun } from './watched-run.ts'
 
-/** Bounds the work for an untrusted script. An idle cluster takes several simulated minutes to get there. */
+/** Bounds the work for an untrusted script. An idle cluster takes several simulated minutes to run this many. */
 const MAX_EVENTS = 100_000
 /** How long after the last intervention the goal can still be reached. */
 const SETTLING_MICROS = 10_000_000
@@ -46,6 +49,7 @@ export function findGoalOutcome(
   from: StoredPosition,
 ): GoalOutcome {
   const run = new WatchedRun(setup).advanceTo(from)
+  // A condition such as "a leader was elected" must count only what happens from here on.
   run.forgetFacts()
   const isReached = watchGoal(goal, run)
   const { world } = run
@@ -58,22 +62,22 @@ export function findGoalOutcome(
 }
 
 /**
- * Returns a step's position with an exact count of the events at its time. The user's first move has that
- * same time, and the count places the move after those events.
+ * Returns the position at which an attempt starts: that of the lesson step, with `skip` as an exact number. The number
+ * is needed to place the user's first move after the events that the step already shows.
  */
-export function findAttemptStart(scene: SimulationConfig, step: StoredPosition): StoredPosition {
-  const { world } = new WatchedRun(scene).advanceTo(step)
-  return getWorldPosition(world, step.at)
+export function findAttemptStart(setup: SimulationConfig, stepPosition: StoredPosition): StoredPosition {
+  const { world } = new WatchedRun(setup).advanceTo(stepPosition)
+  return getWorldPosition(world, stepPosition.at)
 }
 
 /** Returns a scenario in which the given moves replace whatever its script has after the step. */
 export const withGoalMoves = <Setup extends SimulationConfig>(
   setup: Setup,
-  step: StoredPosition,
+  stepPosition: StoredPosition,
   moves: readonly GoalMove[],
 ): Setup => ({
   ...setup,
-  script: [...listScriptUpTo(setup.script, step), ...scheduleGoalMoves(step.at, moves)],
+  script: [...listScriptUpTo(setup.script, stepPosition), ...scheduleGoalMoves(stepPosition.at, moves)],
 })
 
 /**
@@ -82,30 +86,29 @@ export const withGoalMoves = <Setup extends SimulationConfig>(
  */
 export function findSolutionEnd(
   setup: SimulationConfig,
-  step: StoredPosition,
+  stepPosition: StoredPosition,
   question: GoalQuestion,
 ): StoredPosition {
-  const solved = withGoalMoves(setup, step, question.solution)
-  const outcome = findGoalOutcome(solved, question.goal, step)
+  const solved = withGoalMoves(setup, stepPosition, question.solution)
+  const outcome = findGoalOutcome(solved, question.goal, stepPosition)
   if (outcome.kind === 'reached') return { at: outcome.at, skip: outcome.skip }
   const lastMove = question.solution.length === 0 ? undefined : solved.script.at(-1)
-  if (lastMove === undefined) return { at: step.at, skip: step.skip }
+  if (lastMove === undefined) return { at: stepPosition.at, skip: stepPosition.skip }
   return afterEventsAt(findNextPause(solved, lastMove.at, { ...question, time: 'auto' }, 'move'))
 }
 
 /**
  * Returns the time at which playback next waits for the user. It may be `now`.
- * @param time With `auto`, the cluster reacts after each move. With `manual`, it waits for Play.
  * @param cause Whether the user has just made a move or has pressed Play.
  */
 export function findNextPause(
   setup: SimulationConfig,
   now: Micros,
-  { time, allow }: Pick<GoalQuestion, 'time' | 'allow'>,
+  { time: timeMode, allow }: Pick<GoalQuestion, 'time' | 'allow'>,
   cause: 'move' | 'play',
 ): Micros {
   const forecast = forecastMessages(setup, now)
-  if (time === 'manual' && cause === 'move') return findPauseAfterManualMove(forecast, allow)
+  if (timeMode === 'manual' && cause === 'move') return findPauseAfterManualMove(forecast, allow)
 
   // If no significant message is sent within an election timeout, just let some time pass.
   const { messages, electionTimeout, heartbeatInterval } = forecast
@@ -113,7 +116,7 @@ export function findNextPause(
   if (first === undefined || first.sentAt > now + electionTimeout)
     return micros(now + (cause === 'move' ? heartbeatInterval : electionTimeout))
 
-  return time === 'manual' ? findPauseAfterOneHop(forecast, first) : findPauseAfterExchange(forecast)
+  return timeMode === 'manual' ? findPauseAfterOneHop(forecast, first) : findPauseAfterExchange(forecast)
 }
 
 /** What the cluster will do after `now` if the user makes no further move. Durations are in µs. */

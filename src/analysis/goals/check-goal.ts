@@ -34,58 +34,76 @@ export type GoalProblem =
  */
 export function findGoalProblems(
   scene: SimulationConfig,
-  step: StoredPosition,
+  stepPosition: StoredPosition,
   question: GoalQuestion,
   randomAttempts = 20,
 ): GoalProblem[] {
   const play = (moves: readonly GoalMove[]) =>
-    findGoalOutcome(withGoalMoves(scene, step, moves), question.goal, step)
+    findGoalOutcome(withGoalMoves(scene, stepPosition, moves), question.goal, stepPosition)
+  // `allow` lists general controls, such as crashing any server. `buttons` lists specific actions, such as "crash S2".
   if (question.allow.length + question.buttons.length === 0) return [{ kind: 'noControls' }]
 
   const withoutMoves = play([])
   if (withoutMoves.kind === 'reached') return [{ kind: 'reachedByWaiting', at: withoutMoves.at }]
 
   const solutions = [question.solution, ...question.alsoSolvedBy]
-  const notAllowed = solutions.flatMap((moves, solution) =>
-    listForbiddenMoves(question, moves).map((act): GoalProblem => ({ kind: 'notAllowed', solution, act })),
+  const notAllowed = solutions.flatMap((moves, solutionIndex) =>
+    listForbiddenMoves(question, moves).map(
+      (act): GoalProblem => ({ kind: 'notAllowed', solution: solutionIndex, act }),
+    ),
   )
   if (notAllowed.length > 0) return notAllowed
 
   if (question.isImpossible) {
     const attempts = Array.from({ length: randomAttempts }, (_, n) =>
-      createRandomAttempt(scene, step, question, n),
+      createRandomAttempt(scene, stepPosition, question, n),
     )
     const moves = [...solutions, ...attempts].find((attempt) => play(attempt).kind === 'reached')
     return moves === undefined ? [] : [{ kind: 'notImpossible', moves }]
   }
 
-  return solutions.flatMap((moves, solution): GoalProblem[] => {
+  return solutions.flatMap((moves, solutionIndex): GoalProblem[] => {
     const outcome = play(moves)
-    if (outcome.kind !== 'reached') return [{ kind: 'notReached', solution }]
-    const isMainSolution = solution === 0
-    if (isMainSolution && !hasSameScriptUpTo(scene, withGoalMoves(scene, step, moves), outcome.at))
+    if (outcome.kind !== 'reached') return [{ kind: 'notReached', solution: solutionIndex }]
+    const isMainSolution = solutionIndex === 0
+    if (isMainSolution && !hasSameScriptUpTo(scene, withGoalMoves(scene, stepPosition, moves), outcome.at))
       return [{ kind: 'scriptInterferes', at: outcome.at }]
-    return canBePlayedAtPauses(scene, step, question, moves) ? [] : [{ kind: 'needsTiming', solution }]
+    return canBePlayedAtPauses(scene, stepPosition, question, moves)
+      ? []
+      : [{ kind: 'needsTiming', solution: solutionIndex }]
   })
 }
 
 /** Lists the moves that the goal offers no control or button for. */
 function listForbiddenMoves(question: GoalQuestion, moves: readonly GoalMove[]): Intervention[] {
-  return groupMovesByClick(moves).flatMap(({ acts: [act, reverse] }) => {
+  const buttonsOnly = { allow: [], buttons: question.buttons }
+  // A click is usually one move. It is two if it cuts or restores a link: one for each direction.
+  return groupMovesByClick(moves).flatMap(({ acts: [act, oppositeDirection] }) => {
     // The general control for links cuts both directions, so a one-way cut needs a button of its own.
-    const isOneWayCut = act.kind === 'Cut' && reverse === undefined
-    const controls = isOneWayCut ? { ...question, allow: [] } : question
-    return isMoveAllowed(controls, act) ? [] : [act]
+    const isOneWayCut = act.kind === 'Cut' && oppositeDirection === undefined
+    return isMoveAllowed(isOneWayCut ? buttonsOnly : question, act) ? [] : [act]
   })
 }
 
 const hasSameScriptUpTo = (a: SimulationConfig, b: SimulationConfig, at: Micros): boolean =>
   dequal(listScriptUpTo(a.script, afterEventsAt(at)), listScriptUpTo(b.script, afterEventsAt(at)))
 
-/** Limits the search, which has two choices for each wait. */
+/** How many ways of timing a solution's moves `canBePlayedAtPauses` tries. Each move can double their number. */
 const MAX_PLAYTHROUGHS = 64
 /** A `skip` that places an intervention after all the other events at its time. */
 const AFTER_ALL_EVENTS = Number.MAX_SAFE_INTEGER
+
+/** A solution that has been played up to some click. */
+interface PartialPlaythrough {
+  /** The script, including the clicks so far. */
+  readonly script: readonly ScriptItem[]
+  /** When the latest click was made, or the step began. The next click's `wait` counts from here. */
+  readonly lastMoveAt: Micros
+  /** Where playback has paused after that. */
+  readonly pausedAt: Micros
+  /** The index of the next click. */
+  readonly clickIndex: number
+}
 
 /**
  * Whether a user who acts only while playback is paused can follow the moves to the goal. A move's exact
@@ -94,27 +112,23 @@ const AFTER_ALL_EVENTS = Number.MAX_SAFE_INTEGER
  */
 function canBePlayedAtPauses(
   scene: SimulationConfig,
-  step: StoredPosition,
+  stepPosition: StoredPosition,
   question: GoalQuestion,
   moves: readonly GoalMove[],
 ): boolean {
   const clicks = groupMovesByClick(moves)
-  const start = findAttemptStart(scene, step)
+  const start = findAttemptStart(scene, stepPosition)
   let playthroughs = 0
 
-  /** Whether the clicks from `clickIndex` on can reach the goal, given the script of the earlier ones. */
-  function canFinish(
-    script: readonly ScriptItem[],
-    lastMoveAt: Micros,
-    pausedAt: Micros,
-    clickIndex: number,
-  ): boolean {
+  /** Whether the remaining clicks can reach the goal. */
+  function canFinish({ script, lastMoveAt, pausedAt, clickIndex }: PartialPlaythrough): boolean {
     const setup = { ...scene, script }
     const click = clicks[clickIndex]
     if (click === undefined) {
       playthroughs++
       return findGoalOutcome(setup, question.goal, start).kind === 'reached'
     }
+    // Press Play until the time of the click is reached.
     let pauseBefore = pausedAt
     let pauseAfter = pausedAt
     while (pauseAfter < lastMoveAt + click.wait) {
@@ -125,9 +139,20 @@ function canBePlayedAtPauses(
       if (playthroughs >= MAX_PLAYTHROUGHS) return false
       const acts = click.acts.filter((act) => act !== undefined)
       const nextScript = [...script, ...acts.map((act) => ({ at, skip: AFTER_ALL_EVENTS, act }))]
+      // Playback may run on by itself after a move.
       const nextPause = findNextPause({ ...scene, script: nextScript }, at, question, 'move')
-      return canFinish(nextScript, at, nextPause, clickIndex + 1)
+      return canFinish({
+        script: nextScript,
+        lastMoveAt: at,
+        pausedAt: nextPause,
+        clickIndex: clickIndex + 1,
+      })
     })
   }
-  return canFinish(listScriptUpTo(scene.script, step), step.at, micros(step.at), 0)
+  return canFinish({
+    script: listScriptUpTo(scene.script, stepPosition),
+    lastMoveAt: stepPosition.at,
+    pausedAt: micros(stepPosition.at),
+    clickIndex: 0,
+  })
 }

@@ -42,7 +42,7 @@ import { WatchedRun } from './watched-run.ts'
 export type UnmetConditions = Record<string, Mismatch>
 
 interface Mismatch {
-  /** What the condition asks for. If it lists things that must all be true, only the missing ones. */
+  /** The expected value, as the lesson claims it. Of a list of things that must all be true, only the missing ones. */
   readonly claimed: unknown
   /** The value that the run has instead, if the condition measures one. */
   readonly actual?: unknown
@@ -56,8 +56,10 @@ export function runAndCheckConditions(
 ): { world: World; unmet: UnmetConditions } {
   const run = new WatchedRun(setup)
   const listUnmet = watchConditions(conditions, run)
-  // A condition about order has to see every event. The others are evaluated only at the end.
-  run.advanceTo(position, dependsOnOrder(conditions) ? listUnmet : undefined)
+  // A condition about order records its progress each time it is evaluated, so it has to be evaluated after every
+  // event. The others are evaluated only at the end.
+  const recordProgress = () => void listUnmet()
+  run.advanceTo(position, dependsOnOrder(conditions) ? recordProgress : undefined)
   return { world: run.world, unmet: listUnmet() }
 }
 
@@ -96,15 +98,18 @@ type Condition<T> = (expected: T, run: WatchedRun) => () => Mismatch | null
 
 /**
  * Whether a value is as expected. With `atLeast`, a number may be higher and a list may have further items.
- * If a number is expected of a list, it is compared with the list's length.
  */
 function matches(actual: unknown, expected: unknown): boolean {
-  const target = isAtLeast(expected) ? expected.atLeast : expected
-  const value = typeof target === 'number' && Array.isArray(actual) ? actual.length : actual
-  if (!isAtLeast(expected)) return dequal(value, target)
-  if (Array.isArray(target) && Array.isArray(value)) return target.every((item) => value.includes(item))
-  return typeof value === 'number' && value >= Number(target)
+  if (!isAtLeast(expected)) return dequal(toComparable(actual, expected), expected)
+  const minimum = expected.atLeast
+  const value = toComparable(actual, minimum)
+  if (Array.isArray(minimum) && Array.isArray(value)) return minimum.every((item) => value.includes(item))
+  return typeof value === 'number' && value >= Number(minimum)
 }
+
+/** Replaces a list by its length if a number is expected, as in `leaders: 2`. */
+const toComparable = (actual: unknown, expected: unknown): unknown =>
+  typeof expected === 'number' && Array.isArray(actual) ? actual.length : actual
 
 /** Builds a condition that measures one value of the run, and compares it with the expected one. */
 const comparing =
@@ -120,21 +125,25 @@ const byServer =
   (measure: (server: Server) => unknown): Condition<ByServer<unknown>> =>
   (expected, { world }) =>
   () => {
-    const values = Object.entries(expected).map(([id, wanted]) => {
+    const values = Object.entries(expected).map(([id, expectedValue]) => {
       const server = world.hostOf(serverId(Number(id)))?.server
-      return { id, wanted, actual: server && measure(server) }
+      return { id, expectedValue, actual: server && measure(server) }
     })
-    if (values.every(({ actual, wanted }) => matches(actual, wanted))) return null
+    if (values.every(({ actual, expectedValue }) => matches(actual, expectedValue))) return null
     return { claimed: expected, actual: Object.fromEntries(values.map(({ id, actual }) => [id, actual])) }
   }
 
 /** Like `byServer`, but an amount that names no server is compared with the highest value of all servers. */
 function byServerOrHighest(measure: (server: Server) => number): Condition<ByServer<Amount> | Amount> {
   const findHighest = ({ world }: WatchedRun) => Math.max(...world.hosts.map(({ server }) => measure(server)))
-  return (expected, run) =>
-    typeof expected === 'number' || isAtLeast(expected)
-      ? comparing(findHighest)(expected, run)
-      : byServer(measure)(expected, run)
+  return (expected, run) => {
+    if (typeof expected === 'number' || isAtLeast(expected)) {
+      const createProbeOfHighest = comparing(findHighest)
+      return createProbeOfHighest(expected, run)
+    }
+    const createProbeOfEachServer = byServer(measure)
+    return createProbeOfEachServer(expected, run)
+  }
 }
 
 const listIds = ({ world }: WatchedRun, test: (host: Host) => boolean) =>
@@ -142,6 +151,9 @@ const listIds = ({ world }: WatchedRun, test: (host: Host) => boolean) =>
 
 const reportMissing = (missing: readonly unknown[]): Mismatch | null =>
   missing.length === 0 ? null : { claimed: missing }
+
+/** Stands in for the server of a fact that has none. All such facts together count as one server. */
+const NO_SERVER = 'none'
 
 /**
  * The condition that certain things have happened, often enough and at enough servers. The probe keeps
@@ -158,8 +170,7 @@ const happened: Condition<readonly RunOccurrence[]> = (expected, run) => {
     for (const fact of run.facts.slice(readCount))
       for (const tally of tallies.filter(({ occurrence }) => isOccurrence(fact, occurrence))) {
         tally.timesLeft--
-        // Facts that have no `server` field count together as one server.
-        tally.servers.add('server' in fact && fact.server)
+        tally.servers.add('server' in fact ? fact.server : NO_SERVER)
       }
     readCount = run.facts.length
     const incomplete = tallies.filter(

@@ -47,7 +47,10 @@ export class WatchedRun {
   private readonly checker: RunChecker
   /** The write that each successful reply to a client reports, by the message's serial number. */
   private readonly writesByReply = new Map<number, AcknowledgedWrite>()
-  /** The write reported by the message whose flight ended last, if it was such a reply. */
+  /**
+   * The write in the message that has just arrived or been lost, if that message is a successful reply. The world
+   * reports a reply's arrival (`ended`) just before the fact that the client was answered, so `onFact` finds it here.
+   */
   private writeInLatestMessage: AcknowledgedWrite | undefined
 
   constructor(setup: SimulationConfig) {
@@ -65,14 +68,15 @@ export class WatchedRun {
 
   /**
    * Executes the next event. Returns false if there is none.
-   * @throws EventBudgetError if the current event budget is used up.
+   * @throws EventBudgetError if the caller has limited the number of events (see event-budget.ts) and they are used up.
    */
   advance(): boolean {
     spendEvents(1)
     if (!this.world.advance()) return false
     const fatal = this.checker.afterEvent(this.world)
     if (fatal !== null) this.violations.add(fatal.kind)
-    for (const { kind } of listViolations(this.checker.notes)) this.violations.add(kind)
+    const nonFatalViolations = listViolations(this.checker.notes)
+    for (const { kind } of nonFatalViolations) this.violations.add(kind)
     if (fatal !== null || this.world.halted !== null) this.hasEnded = true
     this.noteLeaders()
     return true
@@ -97,8 +101,10 @@ export class WatchedRun {
 
   private onSent(flight: InFlightMessage): void {
     const { sentAt, at } = flight
-    if (recordMessage(flight, this.world).significantTransitTime !== undefined)
-      this.significantMessages.push({ sentAt, dueAt: at })
+    // `recordMessage` only builds a summary. Its `significantTransitTime` is absent for routine heartbeats.
+    const summary = recordMessage(flight, this.world)
+    const isSignificant = summary.significantTransitTime !== undefined
+    if (isSignificant) this.significantMessages.push({ sentAt, dueAt: at })
     this.noteWriteReply(flight)
   }
 
@@ -106,7 +112,9 @@ export class WatchedRun {
   private noteWriteReply({ message, serial }: InFlightMessage): void {
     if (message.kind !== 'ClientReply' || message.result?.kind !== 'Done') return
     const server = this.world.hostOf(message.from)?.server
+    // `upTo` is the index that the server had applied or committed when it answered.
     const index = message.upTo
+    // The entry's term cannot be read if the index is compacted (before `base`) or past the end of the log.
     if (server === undefined || index < server.log.base || index > server.log.length) return
     this.writesByReply.set(serial, { index, entryTerm: termAt(server.log, index), term: server.currentTerm })
   }

@@ -19,14 +19,15 @@ export interface LogBoardServer {
   readonly label?: string
   /** Marks the one current leader. It has a `currentTerm`, and no server is in a later term. */
   readonly isLeader?: true
-  /** Says that this log's entries up to this index are committed. At most one server has it. */
+  /** Says that this log's entries up to this index are committed. The user can set it on only one server. */
   readonly commitIndex?: number
   /** The index that the user gave to the first entry shown, if it is not 1. It is the same for every server. */
   readonly firstIndex?: number
 }
 
-/** The command of the entry with this term at this 1-based index into `log`. */
+/** A command that the user gave for one entry, which `index` and `term` identify. */
 interface LogBoardCommand {
+  /** The 1-based index into the server's `log`. */
   readonly index: number
   readonly term: number
   readonly command: KeyValueCommand
@@ -47,13 +48,15 @@ const MAX_HIDDEN_ENTRIES = 100
 
 /**
  * How the indexes that the user sees relate to those of the logs that are analyzed, which always start at 1. A user
- * may start counting elsewhere. For example, a log that starts at index 205 gets 4 hidden placeholder entries in front.
- * The user's entry 205 is then entry 5, and `shift` is 200.
+ * may start counting elsewhere. Hidden placeholder entries then stand in for the entries that were left out.
+ *
+ * For example, a log that starts at index 205 leaves out 204 entries. The whole hundreds become a `shift` of 200, and
+ * the remaining 4 become placeholders. The user's entry 205 is then entry 5, so the last two digits agree.
  */
 export interface LogBoardNumbering {
   /** The user's index of the first entry that is shown. */
   readonly firstIndex: number
-  /** How many entries of term 1 start every log in place of those that the user left out. */
+  /** The number of placeholder entries at the start of every log. They all have term 1. */
   readonly hidden: number
   /** What to add to an index to get the user's: -1 if they count from 0, and otherwise a multiple of 100. */
   readonly shift: number
@@ -62,9 +65,15 @@ export interface LogBoardNumbering {
 /** Returns the numbering of logs that the user starts at `firstIndex`. */
 export function numberLogsFrom(firstIndex: number): LogBoardNumbering {
   const omittedCount = firstIndex - 1
-  // Reduce the count by whole multiples of the limit, to between 1 and the limit: 204 becomes 4, and 200 becomes 100.
-  const hidden = omittedCount <= 0 ? 0 : ((omittedCount - 1) % MAX_HIDDEN_ENTRIES) + 1
+  const hidden = countPlaceholders(omittedCount)
   return { firstIndex, hidden, shift: omittedCount - hidden }
+}
+
+function countPlaceholders(omittedCount: number): number {
+  if (omittedCount <= 0) return 0
+  const remainder = omittedCount % MAX_HIDDEN_ENTRIES
+  // Keep at least one placeholder to show that earlier entries exist: 200 omitted entries become 100, not 0.
+  return remainder === 0 ? MAX_HIDDEN_ENTRIES : remainder
 }
 
 /** Returns the numbering of the board's logs. */
@@ -154,10 +163,10 @@ export function predictElectionsFromLogs(board: LogBoardState): readonly LogBase
     )
     const grantsVote = ({ logEnd }: (typeof runningPeers)[number]) => isLogEndUpToDate(getLogEnd(log), logEnd)
     const voters = runningPeers.filter(grantsVote).map(({ id }) => id)
-    const newer = runningPeers.filter((peer) => !grantsVote(peer)).map(({ id }) => id)
+    const refusers = runningPeers.filter((peer) => !grantsVote(peer)).map(({ id }) => id)
     const votesWithOwn = voters.length + 1
     const wins = up && votesWithOwn > board.length / 2
-    return { server: serverId(candidateIndex + 1), up, wins, voters, newer }
+    return { server: serverId(candidateIndex + 1), up, wins, voters, newer: refusers }
   })
 }
 

@@ -37,41 +37,45 @@ function compareLogs(candidate: PracticeServer, voter: PracticeServer): VoteSitu
   return candidateEnd.index > voterEnd.index ? 'longer' : 'shorter'
 }
 
-/** Starts an election in `before`. Returns `null` if the random choices do not lead to `situation`. */
+/** Starts an election in `initial`. Returns `null` if the random choices do not lead to `situation`. */
 export function tryVoteCase(
   random: RandomSequence,
-  before: PracticeCluster,
+  initial: PracticeCluster,
   situation: VoteSituation,
 ): VoteCase | null {
-  const candidate = random.pick(listServerIds(before))
-  const voter = random.pick(listServerIds(before, candidate))
-  const candidateState = getPracticeServer(before, candidate)
-  const voterState = getPracticeServer(before, voter)
+  const candidate = random.pick(listServerIds(initial))
+  const otherServers = listServerIds(initial).filter((id) => id !== candidate)
+  const voter = random.pick(otherServers)
+  const candidateState = getPracticeServer(initial, candidate)
+  const voterState = getPracticeServer(initial, voter)
   const electionTerm = term(candidateState.currentTerm + 1)
-  let cluster = withServer(before, candidate, { currentTerm: electionTerm, votedFor: candidate })
+  let cluster = withServer(initial, candidate, { currentTerm: electionTerm, votedFor: candidate })
   if (situation === 'olderTerm' || situation === 'alreadyVoted' || situation === 'repeatedRequest') {
     // The logs must allow the vote, so that only the term or the earlier vote decides.
     if (!isUpToDate(candidateState, voterState)) return null
-    const isEligible = (id: ServerId) => isUpToDate(getPracticeServer(before, id), voterState)
-    const rivals = listServerIds(before, candidate).filter(isEligible)
+    const isEligible = (id: ServerId) => isUpToDate(getPracticeServer(initial, id), voterState)
+    // The voter can be the rival itself, in which case it has started an election of its own.
+    const rivals = otherServers.filter(isEligible)
     const votedFor = situation === 'repeatedRequest' ? candidate : random.pick(rivals)
-    const vote = { currentTerm: situation === 'olderTerm' ? term(electionTerm + 1) : electionTerm, votedFor }
+    // In `olderTerm`, the candidate's request is the older one: the voter has already moved on to the next term.
+    const voterTerm = situation === 'olderTerm' ? term(electionTerm + 1) : electionTerm
+    const termAndVote = { currentTerm: voterTerm, votedFor }
     // The server that got the vote is a candidate in that term, so it has voted for itself.
-    cluster = withServer(withServer(cluster, votedFor, vote), voter, vote)
+    cluster = withServer(cluster, votedFor, termAndVote)
+    cluster = withServer(cluster, voter, termAndVote)
   } else if (compareLogs(candidateState, voterState) !== situation) return null
   return { kind: 'vote', situation, cluster, candidate, voter }
 }
 
-const CLASSIC_WINNERS_SITUATIONS = ['longestLoses', 'outdatedWins', 'equalLogs', 'serverDown'] as const
-const NO_SHORTCUT_WEIGHT = 2 * CLASSIC_WINNERS_SITUATIONS.length
+const SITUATIONS_WITH_SHORTCUT = ['longestLoses', 'outdatedWins', 'equalLogs', 'serverDown'] as const
+const NO_SHORTCUT_WEIGHT = 2 * SITUATIONS_WITH_SHORTCUT.length
 
 /**
- * The situations that questions about election winners are drawn from. Each classic situation can be solved
- * by some shortcut, such as looking only at the last terms, so together they make up only a third of the
- * questions.
+ * The situations that questions about election winners are drawn from. A third of the questions can be solved by a
+ * shortcut, such as comparing only the logs' last terms. The others, `noShortcut`, need both terms and lengths.
  */
 export const WINNERS_SITUATIONS: readonly WinnersSituation[] = [
-  ...CLASSIC_WINNERS_SITUATIONS,
+  ...SITUATIONS_WITH_SHORTCUT,
   ...new Array<WinnersSituation>(NO_SHORTCUT_WEIGHT).fill('noShortcut'),
 ]
 
@@ -80,22 +84,23 @@ export const listWinners = (cluster: PracticeCluster): ServerId[] =>
   predictElectionsFromLogs(cluster).flatMap(({ server, wins }) => (wins ? [server] : []))
 
 /**
- * Asks who can win in `before`, or for `noShortcut` in a cluster of its own. Returns `null` if the random
- * choices do not lead to `situation`.
+ * Asks who can win an election in the `initial` cluster. For `noShortcut`, it generates a suitable cluster instead.
+ * Returns `null` if the random choices do not lead to `situation`.
  */
 export function tryWinnersCase(
   random: RandomSequence,
-  before: PracticeCluster,
+  initial: PracticeCluster,
   situation: WinnersSituation,
 ): WinnersCase | null {
   if (situation === 'noShortcut')
     return { kind: 'winners', situation, cluster: generateClusterWithoutShortcut(random) }
-  const down = situation === 'serverDown' ? random.pick(listServerIds(before)) : null
-  const cluster = down === null ? before : withServer(before, down, { up: false })
+  const down = situation === 'serverDown' ? random.pick(listServerIds(initial)) : null
+  const cluster = down === null ? initial : withServer(initial, down, { up: false })
   const winnerIds = listWinners(cluster)
   const winners = winnerIds.map((id) => getPracticeServer(cluster, id))
   const longest = Math.max(...cluster.map(({ log }) => log.length))
   const latestTerm = Math.max(...cluster.map(({ log }) => getLogEnd(log).term))
+  // Unless some winner's log ends in an old term, the answer is just a choice among the logs with the latest term.
   const hasOutdatedWinner = winners.some(({ log }) => getLogEnd(log).term < latestTerm)
   const countOlderLogs = (server: PracticeServer) =>
     cluster.filter((other) => !isUpToDate(other, server)).length
@@ -106,7 +111,7 @@ export function tryWinnersCase(
     outdatedWins: hasOutdatedWinner && winners.length < cluster.length,
     equalLogs: hasOutdatedWinner && winners.some(needsVoteOfEqualLog),
     // Some running server would have won with the vote of the server that is down.
-    serverDown: listWinners(before).some((id) => id !== down && !winnerIds.includes(id)),
+    serverDown: listWinners(initial).some((id) => id !== down && !winnerIds.includes(id)),
   }
   return isInstructive[situation] ? { kind: 'winners', situation, cluster } : null
 }

@@ -46,7 +46,9 @@ export function replayPracticeCase(practiceCase: PracticeCase): PracticeReplay {
 }
 
 /** How long before a message's arrival a replay pauses. Every message takes 10 ms. */
-const PAUSE_MICROS = millis(4)
+const PAUSE_BEFORE_ARRIVAL_MICROS = millis(4)
+/** How long after the crashes a replay without a message pauses. */
+const PAUSE_AFTER_CRASHES_MICROS = millis(4)
 const ROUND_TRIP_MS = 20
 
 const toInitialState = (cluster: PracticeCluster): InitialServerState[] =>
@@ -81,12 +83,13 @@ function deliver(run: ScriptedCluster, flight: InFlightMessage, kind: DecisionKi
   const decision = decideOnArrival(world, flight, {
     server: message.to as ServerId,
     decision: kind,
-    sender: null,
+    sender: null, // Accept any sender.
   })
   assert(decision !== null, 'the message of a practice question calls for a decision')
   run.runUntil(() => !world.network.inFlight.all().some(({ serial }) => serial === flight.serial))
+  // The position just after the arrival: its time, and how many events at that time have run.
   const until = { at: arrivesAt, skip: world.eventCountNow }
-  return { setup, at: micros(arrivesAt - PAUSE_MICROS), decision: { ...decision, until } }
+  return { setup, at: micros(arrivesAt - PAUSE_BEFORE_ARRIVAL_MICROS), decision: { ...decision, until } }
 }
 
 /** Builds a run in which the question's voter receives the RequestVote. */
@@ -96,7 +99,8 @@ function replayVoteCase({ cluster, candidate, voter, situation }: VoteCase): Pra
   const currentTerm = term(getPracticeServer(cluster, candidate).currentTerm - 1)
   let start = withServer(cluster, candidate, { currentTerm })
   // For a repeated request, the voter first has to grant its vote in the run itself. That reply is dropped
-  // below, and the candidate asks again.
+  // below, and the candidate asks again. So start the voter one term earlier too, as if it had reached that term by
+  // timing out, which includes a vote for itself.
   if (isRepeated) start = withServer(start, voter, { currentTerm, votedFor: voter })
   const run = new ScriptedCluster(cluster.length, { initial: toInitialState(start) })
   if (isRepeated) run.connect([candidate, voter])
@@ -135,8 +139,9 @@ function replayCommitCase({ start, leader, follower, matchIndex }: CommitCase): 
   const run = new ScriptedCluster(start.length, { initial, backUp: 'one', maxEntries: 1 })
   // Replicates until the reply that takes a follower to its matchIndex is in flight, and returns that reply.
   const replicateTo = (id: ServerId) => {
-    // Cut off the previous follower at once, so that it gets no further entries.
+    // Isolate the leader at once, so that the previous follower gets no further entries.
     run.connectNow([leader])
+    // Unlike `connectNow`, `connect` first waits for the messages in flight to arrive or be lost.
     run.connect([leader, id])
     run.intervene({ kind: 'Heartbeat', server: leader })
     return waitForMessage(
@@ -149,7 +154,8 @@ function replayCommitCase({ start, leader, follower, matchIndex }: CommitCase): 
         reply.lastNewEntryIndex === matchIndex[id - 1],
     )
   }
-  for (const id of listServerIds(start, leader, follower)) {
+  const otherFollowers = listServerIds(start).filter((id) => id !== leader && id !== follower)
+  for (const id of otherFollowers) {
     if (matchIndex[id - 1] === 0) continue
     const { arrivesAt } = replicateTo(id)
     run.runUntil(() => run.now >= arrivesAt)
@@ -162,5 +168,5 @@ function replayCrashes(cluster: PracticeCluster): PracticeReplay {
   const run = new ScriptedCluster(cluster.length, { initial: toInitialState(cluster) })
   for (const server of listServerIds(cluster))
     if (!getPracticeServer(cluster, server).up) run.intervene({ kind: 'Crash', server })
-  return { setup: run.setup, at: micros(run.now + PAUSE_MICROS), decision: null }
+  return { setup: run.setup, at: micros(run.now + PAUSE_AFTER_CRASHES_MICROS), decision: null }
 }

@@ -3,6 +3,9 @@
 // "situation", the branch of the rules that the question should exercise. It returns `null` if the cluster
 // does not fit, and the caller tries again.
 //
+// The returned case has two states of the cluster. `start` is just after the election, where its replay begins.
+// `cluster` is just before the message arrives, which is what the question shows.
+//
 // A log is given as the terms of its entries. Lists by server, such as `matchIndex`, have S1 at position 0.
 
 import { type ServerId, serverId, term } from '#core/base/ids.ts'
@@ -24,12 +27,15 @@ import { type ElectedCluster, electLeader, listServerIds, withServer } from './c
  * failure, success with the same log, and success with a changed log.
  */
 export const APPEND_SITUATIONS: readonly AppendSituation[] = [
+  // Failure.
   'olderTerm',
   'missingEntry',
   'termMismatch',
+  // Success with the same log.
   'heartbeat',
   'staleDuplicate',
   'staleDuplicate',
+  // Success with a changed log.
   'conflict',
   'conflict',
   'newEntries',
@@ -38,26 +44,29 @@ export const APPEND_SITUATIONS: readonly AppendSituation[] = [
 /** Elects a leader that sends a request. Returns `null` if the random choices do not lead to `situation`. */
 export function tryAppendCase(
   random: RandomSequence,
-  before: PracticeCluster,
+  leaderless: PracticeCluster,
   situation: AppendSituation,
 ): AppendCase | null {
   const newEntryCount = situation === 'heartbeat' ? 0 : random.between(1, 2)
-  const { start, leader, electedLength } = electLeader(random, before, newEntryCount)
+  const { start, leader, electedLength: logLengthAtElection } = electLeader(random, leaderless, newEntryCount)
   const follower = random.pick(listServerIds(start, leader))
   const { log, currentTerm } = getPracticeServer(start, leader)
   const followerLog = getPracticeServer(start, follower).log
   const matchingLength = commonPrefixLength(log, followerLog)
   // The leader probes backward from the end of the log it was elected with, until the logs match.
-  const prevLogIndex = random.between(matchingLength, electedLength)
+  const prevLogIndex = random.between(matchingLength, logLengthAtElection)
   const entries = log.slice(prevLogIndex, prevLogIndex + random.between(1, 3))
   const lastSentIndex = prevLogIndex + entries.length
   const isConsistent = prevLogIndex === matchingLength
   const isInstructive = {
+    // The logs match, so the term is the only reason to reject.
     olderTerm: isConsistent,
     missingEntry: prevLogIndex > followerLog.length,
     termMismatch: !isConsistent && prevLogIndex <= followerLog.length,
+    // In these two, the follower has entries beyond those of the request, and must not erase them.
     heartbeat: entries.length === 0 && isConsistent && followerLog.length > lastSentIndex,
     staleDuplicate: isConsistent && log.length > lastSentIndex,
+    // After prevLogIndex, the follower either has entries that differ from the leader's, or has none.
     conflict: isConsistent && followerLog.length > matchingLength,
     newEntries: isConsistent && followerLog.length === matchingLength,
   }
@@ -100,10 +109,10 @@ export const COMMIT_SITUATIONS: readonly CommitSituation[] = [
  */
 export function tryCommitCase(
   random: RandomSequence,
-  before: PracticeCluster,
+  leaderless: PracticeCluster,
   situation: CommitSituation,
 ): CommitCase | null {
-  const election = electLeader(random, before, random.between(1, 3))
+  const election = electLeader(random, leaderless, random.between(1, 3))
   const { start: elected, leader } = election
   const matchIndex = drawMatchIndexes(random, election)
   const follower = random.pick(listServerIds(elected, leader))
@@ -140,10 +149,13 @@ function classifyReply(
   const newCommitIndex = findCommitIndex(election, matchIndex)
   const commitsEntries = newCommitIndex > oldCommitIndex
   return {
+    // A majority stores an uncommitted entry, but it is from an older term, so counting cannot commit it (§5.4.2).
     olderTerm: majorityIndex > newCommitIndex,
+    // Entries are waiting to be committed, but none of them has reached a majority.
     minority: majorityIndex <= oldCommitIndex && oldCommitIndex < lastIndex,
     wholeLog: commitsEntries && newCommitIndex === lastIndex,
     partOfLog: commitsEntries && newCommitIndex < lastIndex,
+    // The commit includes entries that the leader already had when it was elected.
     withOlderEntries: commitsEntries && oldCommitIndex < election.electedLength,
   }
 }

@@ -1,5 +1,6 @@
 // Finds the user's commands that have had no reply, so that the page can point them out and offer to retry them.
-// An operation is one request by a simulated client. Its `serial` number rises with each new request of that client.
+// An operation is one request by a simulated client to execute a command. If the user retries, a second operation has
+// the same command. A client's operations have rising `serial` numbers.
 
 import { dequal } from 'dequal'
 import type { ClientId, Micros } from '#core/base/ids.ts'
@@ -20,6 +21,7 @@ export function isWriteStranded(
   const { state, server, serial, command, once, sentAt } = write
   if (state !== 'waiting' || command.kind === 'Get') return false
   const target = servers[server - 1]
+  // A paused server keeps the request, and replies when it resumes, if only with a redirect.
   const canAnswer = target?.state === 'paused' || (target?.state === 'up' && target.role === 'leader')
   // Only a write that is sent just once can be overdue. The client resends any other write when its timeout ends.
   const isOverdue = once === true && at - sentAt >= settings.clientTimeout
@@ -46,20 +48,30 @@ export const listUserOperations = ([client]: Clients): ClientOperation[] =>
   [...(client?.done ?? []), ...(client?.open ?? [])].sort((a, b) => a.serial - b.serial)
 
 /**
- * Lists the latest attempt at each of the user's key-value commands that has no reply, oldest first. An attempt that
- * was lost, or that the client gave up on, is left out once the user has issued a new command after that failure.
+ * Lists the latest operation for each of the user's key-value commands that has no reply, oldest first. A failed
+ * operation is left out once the user has moved on, by issuing a new command after the failure.
  */
 export function listUnansweredCommands(clients: Clients): ClientOperation[] {
   const operations = listUserOperations(clients)
-  const firstAttempts = operations.filter((later) => !operations.some((earlier) => isRetryOf(later, earlier)))
+  const isRetry = (operation: ClientOperation) => operations.some((earlier) => isRetryOf(operation, earlier))
+  const wasRetried = (operation: ClientOperation) => operations.some((later) => isRetryOf(later, operation))
+  const newCommandEventIndexes = operations
+    .filter((operation) => !isRetry(operation))
+    .map(({ issuedIn }) => issuedIn)
   return operations.filter((operation) => {
-    const { result, command, lostIn, state, cause } = operation
-    if (result !== null || !isKeyValueCommand(command)) return false
-    if (operations.some((later) => isRetryOf(later, operation))) return false
-    // The index of the event in which the command was lost or the client gave up, or `null` if neither has happened.
-    const failureEvent = lostIn ?? (state === 'given up' ? cause : null)
-    return failureEvent === null || !firstAttempts.some(({ issuedIn }) => issuedIn > failureEvent)
+    const { result, command } = operation
+    if (result !== null || !isKeyValueCommand(command) || wasRetried(operation)) return false
+    const failureEventIndex = findFailureEventIndex(operation)
+    const hasUserMovedOn =
+      failureEventIndex !== null && newCommandEventIndexes.some((index) => index > failureEventIndex)
+    return !hasUserMovedOn
   })
+}
+
+/** Returns the index of the event in which the command was lost or the client gave up, or else `null`. */
+function findFailureEventIndex(operation: ClientOperation): number | null {
+  const { state, lostIn: lossEventIndex, cause: stateChangeEventIndex } = operation
+  return lossEventIndex ?? (state === 'given up' ? stateChangeEventIndex : null)
 }
 
 /** Whether the first operation sends the same command as `earlier`, at a later time. */

@@ -25,10 +25,14 @@ export interface ServerStatus {
   readonly currentTerm: Term
 }
 
-/** A server's status, last log entry and latest configuration. `members.index` is 0 for the initial configuration. */
+/** A server's status, last log entry and latest configuration. */
 interface ServerLogSummary extends ServerStatus {
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
+  /**
+   * The latest configuration in the server's log, and the index of its entry, which is 0 for the initial one. During
+   * joint consensus (§6), `voters` are the old voters and `next` the new ones. Otherwise `next` is `null`.
+   */
   readonly members: Configuration & { readonly index: LogIndex }
 }
 
@@ -37,7 +41,7 @@ export interface ServerSummary extends ServerLogSummary {
   readonly commitIndex: LogIndex
   readonly leaderId: ServerId | null
   readonly peers: readonly Pick<RaftPeerState, 'id' | 'vote' | 'matchIndex'>[]
-  /** How many outgoing messages wait for a disk write; `null` if the disk is idle. */
+  /** The disk write in progress, or `null` if there is none. `held` counts the outgoing messages that wait for it. */
   readonly writing: { readonly held: number } | null
   /** When the server's disk recovers from a stall, or `null` if it is not stalled. */
   readonly stalledUntil: number | null
@@ -86,10 +90,11 @@ export const compareLogRecency = (a: ServerLogSummary, b: ServerLogSummary): num
   a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex
 
 /**
- * Returns the server whose configuration is shown as the cluster's membership, or `null` if no server has
- * one. This is the latest leader, unless some log has entries from a later term. Otherwise it is the server
- * with the most up-to-date log (§5.4.3). A crashed server is chosen only if the best of the others could not
- * be elected.
+ * Returns the server whose configuration is shown as the cluster's membership, or `null` if no server has one.
+ * Servers can disagree, so this picks the one whose log is likeliest to prevail. In order of preference:
+ * 1. The latest leader, provided that no log has entries from a later term.
+ * 2. The server with the most up-to-date log (§5.4.3) among those that have not crashed, if it could be elected.
+ * 3. The server with the most up-to-date log of all, even if it has crashed.
  */
 export function findServerWithCurrentMembership<T extends ServerLogSummary>(servers: readonly T[]): T | null {
   const [leader] = listLeaders(servers)
@@ -232,19 +237,6 @@ export const listOneWayLinks = (cluster: ClusterSummary): OneWayLinks[] =>
     server.role === 'follower' ? [] : (findOneWayLinks(cluster, server) ?? []),
   )
 
-/** Returns the followers that have lost entries after acknowledging them to this leader. */
-const followersWithLostEntries = (
-  { servers }: Pick<ClusterSummary, 'servers'>,
-  leader: ServerSummary,
-): readonly ServerId[] =>
-  leader.peers.flatMap(({ id, matchIndex }) => {
-    const follower = servers[id - 1]
-    // Ignore a follower in a later term, because that term's leader may have truncated its log legitimately.
-    const hasLost =
-      follower !== undefined && follower.currentTerm <= leader.currentTerm && follower.lastIndex < matchIndex
-    return hasLost ? [id] : []
-  })
-
 /**
  * Whether `candidate` provably cannot win the next election without an outside action, such as a restart. `false` does
  * not mean that it can win. The proof counts every server that might still vote for it, and finds no quorum.
@@ -260,11 +252,11 @@ export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: Serve
   if (inFlightMessages.length < cluster.inFlightCount) return false
 
   // Nor can anything be proved if entries that have yet to arrive could change who the voters are.
-  const arriving = inFlightMessages.flatMap(({ message, lost }) => (lost === null ? [message] : []))
+  const arriving = inFlightMessages.filter(willArrive).map(({ message }) => message)
   const logsMayChange = arriving.some(carriesEntries) || servers.some(hasHeldMessages)
-  const membersMayDiffer =
+  const hasMembershipChange =
     servers.some(({ members }) => members.index > 0) || arriving.some(carriesConfiguration)
-  if (logsMayChange && membersMayDiffer) return false
+  if (logsMayChange && hasMembershipChange) return false
 
   if (isLearner(candidate.members, candidate.id)) return true
   const ignoresLogs = logsMayChange || isBugEffectActive(settings, 'votesForOutdatedLog')
@@ -296,6 +288,9 @@ function mayVoteInOngoingElection(
   const mayStillReply = hasHeldMessages(voter) || isArriving('RequestVote', candidate.id, voter.id)
   return mayStillReply && canSendMessage(cluster, voter.id, candidate.id)
 }
+
+/** `lost` is the reason why the network will lose the message, if it will. */
+const willArrive = ({ lost }: InFlightMessage): boolean => lost === null
 
 /** Whether a server is running and has outgoing messages that are waiting for a disk write. */
 const hasHeldMessages = ({ state, writing }: ServerSummary): boolean =>
@@ -330,8 +325,8 @@ export type CommitObstacle =
   /** Enough members are running, but no server can exchange messages with a quorum. */
   | { readonly kind: 'NoConnectedQuorum' }
   /**
-   * The leader cannot exchange messages with a quorum. `followers` lists the servers that can, but still follow this
-   * leader.
+   * The leader cannot exchange messages with a quorum. `followers` lists the servers that do reach a quorum, but
+   * still hear from this leader and follow it.
    */
   | { readonly kind: 'LeaderCutOff'; readonly leader: ServerId; readonly followers: readonly ServerId[] }
   /** One-way links keep a leader or a candidate from a quorum. */
@@ -368,3 +363,16 @@ export function findCommitObstacles(cluster: ClusterSummary): readonly CommitObs
   if (waiting.length > 0) obstacles.push({ kind: 'WaitingForDisk', servers: waiting })
   return obstacles
 }
+
+/** Returns the followers that have lost entries after acknowledging them to this leader. */
+const followersWithLostEntries = (
+  { servers }: Pick<ClusterSummary, 'servers'>,
+  leader: ServerSummary,
+): readonly ServerId[] =>
+  leader.peers.flatMap(({ id, matchIndex }) => {
+    const follower = servers[id - 1]
+    // Ignore a follower in a later term, because that term's leader may have truncated its log legitimately.
+    const hasLost =
+      follower !== undefined && follower.currentTerm <= leader.currentTerm && follower.lastIndex < matchIndex
+    return hasLost ? [id] : []
+  })

@@ -45,7 +45,7 @@ export interface ObservedTransition {
   } | null
   /** Returns the current leader, or `null` if that is unknown. */
   readonly findLeader: () => ServerId | null
-  /** Returns who has voted for the server, and how many could have. */
+  /** Returns who has voted for the server, and the number of `servers` that could have. */
   readonly countVotes: () => { readonly voters: readonly ServerId[]; readonly servers: number }
   /** Returns the servers that store the entry of `log` at `index`. */
   readonly listHolders: (log: Log, index: LogIndex) => readonly ServerId[]
@@ -68,8 +68,9 @@ export const deriveStateFacts = (
 ]
 
 /**
- * Passes `message` to the built-in Raft, running on a copy of `state`. Returns the facts that it reports, or none if it
- * rejects the state. These facts include the reason for a decision, which a change of state does not show.
+ * Uses the built-in Raft as a reference implementation: passes it `message`, on a copy of `state`. Returns the facts
+ * that it reports, or none if it rejects the state. These facts include the reason for a decision, which a change of
+ * state does not show.
  */
 export function listReferenceFacts(state: Server, message: ServerMessage): RaftFact[] {
   const facts: RaftFact[] = []
@@ -92,15 +93,15 @@ export function listReferenceFacts(state: Server, message: ServerMessage): RaftF
 
 /** Facts about adopting a higher term (Raft §5.1). */
 function termFacts({
-  before: { role, term: was },
+  before: { role, term: oldTerm },
   after: { term },
   received,
   server,
 }: ObservedTransition): RaftFact[] {
-  if (role === null || was === null || term === null || term <= was) return []
+  if (role === null || oldTerm === null || term === null || term <= oldTerm) return []
   if (received?.term !== term) return []
   const { from, kind: message } = received
-  return [{ kind: 'TermAdopted', rule: '§5.1', server, was, term, role, from, message }]
+  return [{ kind: 'TermAdopted', rule: '§5.1', server, was: oldTerm, term, role, from, message }]
 }
 
 /** Facts about elections and role changes (Raft §5.2). */
@@ -114,9 +115,13 @@ function roleFacts({
 }: ObservedTransition): RaftFact[] {
   const { role, term } = after
   if (term === null) return []
-  const hasNewRoleOrTerm = before.role !== null && (role !== before.role || term > (before.term ?? term))
+  const hasHigherTerm = before.term !== null && term > before.term
+  const hasNewRoleOrTerm = before.role !== null && (role !== before.role || hasHigherTerm)
+  // A timeout can start a campaign without changing either: a pre-candidate tries again in the same role and term.
   if (!hasNewRoleOrTerm && !isTimeout) return []
-  const campaign = { server, term, again: before.role === role, waited: null }
+  const isRepeatedCampaign = before.role === role
+  // `waited` is how long the election timer ran, which cannot be seen from outside.
+  const campaign = { server, term, again: isRepeatedCampaign, waited: null }
   if (role === 'candidate') return [{ ...campaign, kind: 'BecameCandidate', rule: '§5.2', why: 'TimedOut' }]
   if (role === 'pre-candidate')
     return [
@@ -146,6 +151,7 @@ function logFacts(transition: ObservedTransition): RaftFact[] {
   if (after.role === 'leader') {
     const newEntries = newLog.buffer.slice(lastKept - newLog.base, last - newLog.base)
     return newEntries.map(({ index, term, command }) => {
+      // A `Recorded` command comes with its text. Any other entry is reported without one.
       const text = command.kind === 'Recorded' ? command.text : ''
       return { kind: 'EntryAdded', rule: '§5.3', server, index, term, text }
     })
@@ -162,6 +168,7 @@ function logFacts(transition: ObservedTransition): RaftFact[] {
       leader,
       first,
       last: logIndex(oldLog.length),
+      // The terms of the follower's erased entry and of the leader's entry that replaces it.
       mine: termAt(oldLog, first),
       theirs: hasNewEntries ? termAt(newLog, first) : null,
       removed: sampleEntriesFrom(oldLog, first),
@@ -174,7 +181,10 @@ function logFacts(transition: ObservedTransition): RaftFact[] {
 function snapshotFacts({ received, server }: ObservedTransition, oldLog: Log, newLog: Log): RaftFact[] {
   const { base: lastIncludedIndex, baseTerm: lastIncludedTerm } = newLog
   if (received?.kind !== 'InstallSnapshot' || newLog.base < oldLog.base) return []
-  const counts = { kept: newLog.length - newLog.base, dropped: Math.max(0, oldLog.length - newLog.length) }
+  const entriesAfterSnapshot = newLog.length - newLog.base
+  // If the snapshot reaches beyond the old log, the log's last index rises, and no entry counts as dropped.
+  const entriesDroppedFromEnd = Math.max(0, oldLog.length - newLog.length)
+  const counts = { kept: entriesAfterSnapshot, dropped: entriesDroppedFromEnd }
   const leader = received.from
   return [
     { kind: 'SnapshotInstalled', rule: '§7', server, leader, lastIncludedIndex, lastIncludedTerm, ...counts },
@@ -192,9 +202,17 @@ function commitFacts({ before, after, server, findLeader, listHolders }: Observe
     if (leader === null || leader === server) return []
     return [{ kind: 'CommitLearned', rule: '§5.3', server, leader, first, last }]
   }
-  const earlier = countEntriesBeforeTerm(log, first, last, term)
+  const olderTermCount = countEntriesBeforeTerm(log, first, last, term)
   return [
-    { kind: 'Committed', rule: '§5.4.2', server, first, last, storedOn: listHolders(log, last), earlier },
+    {
+      kind: 'Committed',
+      rule: '§5.4.2',
+      server,
+      first,
+      last,
+      storedOn: listHolders(log, last),
+      earlier: olderTermCount,
+    },
   ]
 }
 

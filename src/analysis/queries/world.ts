@@ -1,6 +1,9 @@
 // Queries on the full state of a simulation (a `World`), such as which servers store an entry and whether the entry is
 // committed. `summarizeCluster` reduces that state to the summary that the queries in cluster.ts take.
 // A host is the simulated machine that runs one server. `hosts` is ordered by server ID, starting at 1.
+//
+// `log.base` is the last index that a snapshot has replaced. A log knows the term and the command of each entry after
+// `base`, only the term of the entry at `base`, and nothing about earlier entries.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'
@@ -76,8 +79,10 @@ function processStateOf({ up, paused }: Host): ServerStatus['state'] {
 function summaryOf(host: Host): ServerSummary {
   const { log, configurations, commitIndex, leaderId, peers } = host.server
   const { index, configuration } = configurations.at(-1) as ConfigurationWithLogIndex
-  // Spreading the status instead would make short runs of an experiment almost twice as slow in Node.js 20.
+  // Copy the fields one by one. `...statusOf(host)` makes short simulations almost twice as slow in Node.js 20.
   const { id, state, role, currentTerm } = statusOf(host)
+  const { stall, content, heldMessages: messagesAwaitingDisk } = host.writing
+  const isWritingToDisk = content !== null
   return {
     id,
     state,
@@ -89,8 +94,8 @@ function summaryOf(host: Host): ServerSummary {
     commitIndex,
     leaderId,
     peers,
-    stalledUntil: host.writing.stall?.until ?? null,
-    writing: host.writing.content === null ? null : { held: host.writing.heldMessages.length },
+    stalledUntil: stall?.until ?? null,
+    writing: isWritingToDisk ? { held: messagesAwaitingDisk.length } : null,
   }
 }
 
@@ -112,8 +117,8 @@ export function getEntryCommitOutcome(
 ): 'committed' | 'replaced' | 'open' {
   const { index, term } = entry
   if (world.committed < index) return 'open'
-  // Prefer the logs of the servers that have committed this index and have not compacted past it (`log.base`), because
-  // a log can also show the command. Otherwise, only the term of the committed entry is known.
+  // Ask the servers that have committed this index and still know its term. Their logs can usually compare the command
+  // as well. If there is no such server, fall back on the simulator's record of committed terms.
   const committers = world.hosts.filter(
     ({ server: { log, commitIndex } }) => log.base <= index && index <= Math.min(commitIndex, log.length),
   )
@@ -125,8 +130,8 @@ export function getEntryCommitOutcome(
 }
 
 /**
- * Whether an entry whose outcome is `committed` could differ in its command from the one that was really committed.
- * That takes a fault that may have given one term two leaders, and no log that still shows the committed command.
+ * Whether an outcome of `committed` is in doubt. After certain faults, one term may have had two leaders, so the same
+ * index and term may stand for two commands. If no log still has the committed command, it is unknown which one won.
  */
 export function isCommittedCommandUnknown(hosts: readonly Host[], { index }: LogEntryRef): boolean {
   const mayHaveHadTwoLeaders = hosts.some(
@@ -139,8 +144,9 @@ export function isCommittedCommandUnknown(hosts: readonly Host[], { index }: Log
 
 /** Whether a log lacks the last committed entry. In correct Raft, such a server cannot be elected (§5.4.1). */
 export function lacksCommittedEntry({ committed, committedTerms }: WorldState, log: Log): boolean {
-  const last = committedTerms.at(-1)
-  return last !== undefined && !logHasEntry(log, { index: committed, term: last.term })
+  // `committedTerms` has one item for each term with committed entries, so its last is the term at index `committed`.
+  const lastCommittedTerm = committedTerms.at(-1)?.term
+  return lastCommittedTerm !== undefined && !logHasEntry(log, { index: committed, term: lastCommittedTerm })
 }
 
 /** Whether a log contains the entry. A compacted index was committed, so it is assumed to match. */

@@ -21,7 +21,10 @@ interface SearchHints {
   readonly focus: RaftProtocolArea
   /** The violations that show the harm this bug does, such as a lost entry. `null` if any violation will do. */
   readonly symptoms: readonly SearchableViolationKind[] | null
-  /** Safe settings that make the bug more likely to show. Most runs use them. */
+  /**
+   * Safe settings that make the bug more likely to show. Most runs apply all the items of the list, except any item
+   * with a setting that the user has changed.
+   */
   readonly preferredSettings: readonly Partial<Settings>[]
   /** Settings that rule out other causes of a violation, so that any violation found is due to this bug. */
   readonly requiredSettings: Partial<Settings>
@@ -31,15 +34,21 @@ interface SearchHints {
   readonly extraActions: readonly CounterexampleSearchActionKind[]
 }
 
-/** What the search needs to know about a bug. No setting enables `faulty-disks`: the search injects the data loss. */
+/**
+ * What the search needs to know about a bug. Besides the bugs that a user can switch on, there is one that exists only
+ * in the search: `faulty-disks`, for which the search itself makes disks lose data.
+ */
 export type SearchableBug = Pick<Bug, 'label' | 'harm' | 'section' | 'unsafeSettings'> & {
   readonly name: BugName | 'faulty-disks'
 }
 
+/** In place of a list of symptoms, says that any violation shows the bug. */
+const ANY_VIOLATION = null
+
 /** Builds the hints for one bug. By default, any violation counts, and the search needs nothing extra. */
 const hints = (
   focus: RaftProtocolArea,
-  symptoms: SearchHints['symptoms'] = null,
+  symptoms: SearchHints['symptoms'] = ANY_VIOLATION,
   overrides: Partial<SearchHints> = {},
 ): SearchHints => ({
   focus,
@@ -51,9 +60,13 @@ const hints = (
   ...overrides,
 })
 
+// The symptoms of bugs, each given as the safety properties that it violates.
 const TWO_LEADERS: readonly SearchableViolationKind[] = ['ElectionSafety']
 const LOST_ENTRY: readonly SearchableViolationKind[] = ['LeaderCompleteness', 'StateMachineSafety']
 const TWO_LEADERS_OR_LOST_ENTRY: readonly SearchableViolationKind[] = [...TWO_LEADERS, ...LOST_ENTRY]
+const SECOND_VOTE_OR_TWO_LEADERS: readonly SearchableViolationKind[] = ['OneVote', ...TWO_LEADERS]
+const COMMIT_INDEX_FALLS: readonly SearchableViolationKind[] = ['CommitRises']
+const COMMITTED_ON_MINORITY: readonly SearchableViolationKind[] = ['CommittedStays']
 const WRONG_RESPONSE: readonly SearchableViolationKind[] = ['Linearizability']
 /** Settings that enable client sessions, so that a duplicated write cannot break linearizability (§8). */
 const WITH_SESSIONS: Partial<Settings> = { sessions: true }
@@ -74,7 +87,7 @@ const briefStaleRead = (
 
 /** How to search for a bug that has no hints of its own, based on the section of the paper that it violates. */
 function defaultHints(section: PaperSection): SearchHints {
-  if (section === '§7') return hints('snapshots', null, { preferredSettings: [{ snapshotAt: 2 }] })
+  if (section === '§7') return hints('snapshots', ANY_VIOLATION, { preferredSettings: [{ snapshotAt: 2 }] })
   const concernsElections = section === '§5.1' || section === '§5.2'
   return hints(concernsElections ? 'votes' : 'replication')
 }
@@ -87,11 +100,11 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   'forget-term': hints('votes', TWO_LEADERS_OR_LOST_ENTRY),
   'compare-length-only': hints('commitment', LOST_ENTRY),
   'count-late-votes': hints('votes', TWO_LEADERS_OR_LOST_ENTRY),
-  // Accept a second vote as the symptom too: two leaders need PreVote and timing that random runs very rarely produce.
-  'clear-vote-on-step-down': hints('votes', ['OneVote', ...TWO_LEADERS]),
-  // Narrow the range of timeouts. With the usual range, another server soon times out first, so the bug only delays
-  // the election.
-  'reset-timer-on-refusal': hints('votes', null, {
+  // Random runs very rarely get as far as two leaders with this bug, so a second vote in one term is enough.
+  'clear-vote-on-step-down': hints('votes', SECOND_VOTE_OR_TWO_LEADERS),
+  // With this bug, a voter that refuses a candidate postpones its own election. With the usual range of timeouts, an
+  // election still succeeds soon. A narrow range makes it likelier that the cluster stays without a leader.
+  'reset-timer-on-refusal': hints('votes', ANY_VIOLATION, {
     preferredSettings: [{ electionTimeoutMin: millis(150), electionTimeoutMax: millis(160) }],
   }),
   'skip-recording-vote': hints('votes', TWO_LEADERS),
@@ -103,17 +116,19 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   'count-minority': hints('commitment', TWO_LEADERS_OR_LOST_ENTRY),
   'apply-uncommitted': hints('commitment', ['StateMachineSafety']),
   'commit-past-last-new-entry': hints('commitment', LOST_ENTRY),
-  'accept-stale-replies': hints('reelection', ['CommittedStays', ...LOST_ENTRY]),
+  'accept-stale-replies': hints('reelection', [...COMMITTED_ON_MINORITY, ...LOST_ENTRY]),
   'accept-stale-leader': hints('commitment', LOST_ENTRY),
   'append-duplicates': hints('replication', ['LogMatching', ...LOST_ENTRY]),
   'match-own-last-index': hints('replication', LOST_ENTRY),
   'reply-before-commit': hints('reads', WRONG_RESPONSE, { requiredSettings: WITH_SESSIONS }),
   // Turn on pipelining. Without it, the next heartbeat carries the lost entries again, which hides the bug.
-  'never-retry': hints('replication', null, { preferredSettings: [{ pipeline: 4 }, { loss: 150_000 }] }),
+  'never-retry': hints('replication', ANY_VIOLATION, {
+    preferredSettings: [{ pipeline: 4 }, { loss: 150_000 }],
+  }),
   'never-redirect': hints('retries'),
-  'lower-commit-index': hints('commitment', ['CommitRises']),
-  'clear-vote-on-append': hints('votes', ['OneVote', ...TWO_LEADERS]),
-  'clear-vote-on-lost-quorum': hints('votes', ['OneVote', ...TWO_LEADERS], {
+  'lower-commit-index': hints('commitment', COMMIT_INDEX_FALLS),
+  'clear-vote-on-append': hints('votes', SECOND_VOTE_OR_TWO_LEADERS),
+  'clear-vote-on-lost-quorum': hints('votes', SECOND_VOTE_OR_TWO_LEADERS, {
     requiredSettings: { checkQuorum: true },
   }),
   'stop-commit-at-old-term': hints('commitment'),
@@ -121,11 +136,11 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
     preferredSettings: [{ reads: 'readIndex' }, { noOp: false }],
     requiredSettings: WITH_SESSIONS,
   }),
-  'snapshot-without-sessions': hints('snapshots', null, {
+  'snapshot-without-sessions': hints('snapshots', ANY_VIOLATION, {
     preferredSettings: [{ snapshotAt: 2 }],
     requiredSettings: WITH_SESSIONS,
   }),
-  'install-partial-snapshot': hints('snapshots', null, {
+  'install-partial-snapshot': hints('snapshots', ANY_VIOLATION, {
     preferredSettings: [{ snapshotAt: 2 }, { snapshotChunk: 20 }],
   }),
   'reuse-heartbeat-round': briefStaleRead(
@@ -135,8 +150,9 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   ),
   'start-lease-on-reply': briefStaleRead({ reads: 'lease', reorder: 300_000 }, 'Delay', 'Isolate'),
   'read-before-applying': briefStaleRead({ reads: 'lease', followerReads: 'readIndex' }),
-  'lead-without-quorum': hints('commitment', null, { preferredSettings: [{ checkQuorum: true }] }),
+  'lead-without-quorum': hints('commitment', ANY_VIOLATION, { preferredSettings: [{ checkQuorum: true }] }),
   'vote-despite-leader': briefStaleRead({ reads: 'lease' }, 'Cut'),
+  // `LateTransfer` starts a leadership transfer and delays its TimeoutNow message.
   'keep-lease-during-transfer': briefStaleRead({ reads: 'lease' }, 'LateTransfer', 'LateTransfer'),
   'obey-stale-timeout-now': briefStaleRead(
     { reads: 'lease' },
@@ -146,7 +162,7 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
     'Transfer',
   ),
   // Make the network lossy, because the cluster stays stuck only if TimeoutNow is lost and no election follows.
-  'never-abort-transfer': hints('retries', null, {
+  'never-abort-transfer': hints('retries', ANY_VIOLATION, {
     extraActions: ['Transfer'],
     preferredSettings: [{ loss: 150_000 }],
   }),
@@ -171,6 +187,7 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   }),
   'reply-before-fsync': hints('commitment', LOST_ENTRY),
   'no-sessions': hints('retries', ['ExactlyOnce', ...WRONG_RESPONSE]),
+  // `RestartWithout` restarts a server without its vote, or with an empty disk.
   'faulty-disks': hints('votes', TWO_LEADERS_OR_LOST_ENTRY, { extraFaults: ['RestartWithout'] }),
 }
 

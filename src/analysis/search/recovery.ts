@@ -40,11 +40,11 @@ export interface RecoveryFailure {
   readonly kind: 'stuck'
   /** The whole run: the faults, followed by the interventions that end them and the new command. */
   readonly run: SimulationConfig
-  /** When the faults were ended, which is the time of the last item in the checked script. */
+  /** When the faults stopped and the wait for recovery began: the time of the last item in the checked script. */
   readonly stoppedAt: Micros
   /** The crashed servers that were not restarted. The others form a majority. */
   readonly leftDown: readonly ServerId[]
-  /** The number of events up to and including the new command. */
+  /** The number of events before the wait for recovery began, including the new command. */
   readonly stoppedAfterEvents: number
   /** How long the cluster had to recover, counted from `stoppedAt`. */
   readonly timeLimit: Micros
@@ -95,7 +95,10 @@ export interface RecoveryOptions {
 /** The key that the new command writes. */
 export const RECOVERY_COMMAND_KEY = 'ping'
 
-/** A filter that accepts no safety violation. A fatal violation still ends the run, as it does in the app. */
+/**
+ * A filter that reports no safety violation, and lets the run go on after a command is applied twice. A violation at
+ * which the app would stop still ends the run.
+ */
 export const IGNORE_VIOLATIONS: ViolationFilter = { kinds: new Set(), continueAfterDuplicate: true }
 
 /** The number of events after which the check gives up as `undecided`. */
@@ -150,7 +153,7 @@ function waitForRecovery(
     if (recoveredAt !== null)
       return { kind: 'recovered', eventCount, took: micros(recoveredAt - stoppedAt), timeLimit }
 
-    // Resend the command at a time of its own, not at the next event: an idle cluster of one server has no events.
+    // Resend the command when that is due, even between events. An idle cluster of one server has no next event.
     const nextRequestAt = micros(Math.max(now, lastRequestAt + timeLimit / MAX_COMMANDS))
     if (nextRequestAt < unchangedUntil && progress.needsAnotherCommand()) {
       lastRequestAt = nextRequestAt
@@ -261,11 +264,11 @@ class RecoveryProgress {
   /** How long a server has to lead to count as stable. */
   private readonly stableDuration: Micros
   /** The running leader with the highest term, as of the last update. */
-  private leader: { readonly id: ServerId; readonly term: Term } | null
+  private lastSeenLeader: { readonly id: ServerId; readonly term: Term } | null
   /** When the current leadership, or the time without a leader, began. No earlier than the end of the faults. */
   private leaderChangedAt: Micros
   /** Every server in the leader role as of the last update, including deposed leaders that have not noticed. */
-  private leaders: readonly Host[]
+  private hostsInLeaderRole: readonly Host[]
   private electionsWon = 0
 
   constructor(world: World, commandValue: string, leftDown: readonly ServerId[]) {
@@ -273,32 +276,35 @@ class RecoveryProgress {
     this.commandValue = commandValue
     this.leftDown = leftDown
     this.stableDuration = getStableLeadershipTime(world.settings)
-    this.leader = null
+    this.lastSeenLeader = null
     this.leaderChangedAt = world.now
-    this.leaders = this.listLeaders()
+    this.hostsInLeaderRole = this.listHostsInLeaderRole()
   }
 
   /** Call this after every event. Returns the time of recovery if it is no later than `until`, or else `null`. */
   update(until: Micros): Micros | null {
     const { hosts, now } = this.world
-    const leaders = this.listLeaders()
-    this.electionsWon += leaders.filter((host) => !this.leaders.includes(host)).length
-    this.leaders = leaders
-    const server = findLeaderHost(hosts)?.server
-    const hasLeaderChanged = server?.id !== this.leader?.id || server?.currentTerm !== this.leader?.term
+    const hostsInLeaderRole = this.listHostsInLeaderRole()
+    this.electionsWon += hostsInLeaderRole.filter((host) => !this.hostsInLeaderRole.includes(host)).length
+    this.hostsInLeaderRole = hostsInLeaderRole
+    const leader = findLeaderHost(hosts)?.server
+    const hasLeaderChanged =
+      leader?.id !== this.lastSeenLeader?.id || leader?.currentTerm !== this.lastSeenLeader?.term
     if (hasLeaderChanged) {
-      this.leader = server === undefined ? null : { id: server.id, term: server.currentTerm }
+      this.lastSeenLeader = leader === undefined ? null : { id: leader.id, term: leader.currentTerm }
       this.leaderChangedAt = now
     }
     const stableAt = micros(Math.max(now, this.leaderChangedAt + this.stableDuration))
-    if (server === undefined || stableAt > until) return null
-    return this.hasApplied(server) && this.listLaggingMembers(server).length === 0 ? stableAt : null
+    if (leader === undefined || stableAt > until) return null
+    return this.hasApplied(leader) && this.listLaggingMembers(leader).length === 0 ? stableAt : null
   }
 
   /**
-   * Whether the command has to be sent again: the client no longer retries it, but the leader has not applied it, or a
-   * removed server is still running. Without a no-op, a new leader commits neither the command nor the removal until it
-   * has an entry of its own term (§5.4.2). Sending the command again provides that entry.
+   * Whether the command has to be sent again. That requires a leader, and a client that is no longer retrying. Then
+   * either of two things calls for it: the leader has not applied the command, or a removed server is still running.
+   *
+   * Without a no-op, a new leader commits neither the command nor the removal until it has an entry of its own term
+   * (§5.4.2). Sending the command again provides that entry.
    */
   needsAnotherCommand(): boolean {
     const { open } = this.world.client(MANUAL_CLIENT_ID)
@@ -326,7 +332,7 @@ class RecoveryProgress {
     return { kind, leader: leader.id, members: this.listLaggingMembers(leader) }
   }
 
-  private listLeaders(): readonly Host[] {
+  private listHostsInLeaderRole(): readonly Host[] {
     return this.world.hosts.filter(({ server }) => server.role === 'leader')
   }
 
@@ -350,6 +356,7 @@ class RecoveryProgress {
       .map(({ id, server }) => ({
         server: id,
         lastIndex: lastIndex(server.log),
+        // The leader keeps no matchIndex for itself, so its own last index stands in.
         matchIndex: findPeer(leader, id)?.matchIndex ?? lastIndex(server.log),
       }))
   }

@@ -1,9 +1,12 @@
 // Searches for a counterexample: a simulated run in which Raft, usually with a deliberate bug switched on, violates
 // safety or fails to recover from faults. It backs the app's search dialog and the command line's search.
 //
-// Each attempt plans a random scenario (cluster size, settings and kinds of fault) and simulates it while injecting
-// random actions. The injected interventions, such as "crash S2", are recorded in a script that replays the run.
-// The seed and the attempt's index determine every random draw, so a search can be repeated or split among workers.
+// The search tries one random scenario after another. For each, it:
+// 1. Draws a plan: a cluster size, settings and a list of allowed actions, such as `Crash` or `Wait`.
+// 2. Simulates that cluster while performing random actions from the list.
+// 3. Records what each action did as an "intervention", such as "crash S2", in a script that can replay the run.
+//
+// The seed and the scenario's index determine every random draw, so a search can be repeated or split among workers.
 
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { BUGS, isBugActive } from '#core/scenario/bugs/catalog.ts'
@@ -42,7 +45,7 @@ import { listCrashedMinority, listFaultRepairs } from './recovery-conditions.ts'
 
 /** What a `CounterexampleSearch` looks for, and in which cluster. */
 interface CounterexampleSearchOptions {
-  /** The cluster's settings, including any bugs. Each run may also vary safe settings. */
+  /** The cluster's settings, including any bugs. Each scenario may also vary safe settings. */
   readonly settings: Settings
   /** The violations to look for. `null` means any that Raft should prevent under these settings. */
   readonly wanted: readonly SearchableViolationKind[] | null
@@ -55,9 +58,9 @@ interface CounterexampleSearchOptions {
   readonly first?: number
   /** How far the index advances from one scenario to the next. Defaults to 1. */
   readonly stride?: number
-  /** Additional faults to inject that Raft assumes never happen, such as a disk losing data. */
+  /** Faults that the bugs under test need, and that Raft assumes never happen, such as a drifting clock. */
   readonly extraFaults?: readonly CounterexampleSearchActionKind[]
-  /** Further groups of faults to try, such as the failure of a whole site. */
+  /** Groups of faults that the user has asked to include, whatever the bugs, such as the failure of a data center. */
   readonly optionalFaults?: readonly OptionalFaultGroup[]
 }
 
@@ -69,7 +72,7 @@ interface SearchProgress<Found> {
 }
 
 /** Simulates one random scenario. Returns how many events that took, and the counterexample if it is one. */
-type ScenarioTrial<Found> = (
+type TryScenario<Found> = (
   plan: CounterexampleSearchRunPlan,
   random: RandomSequence,
 ) => Omit<SearchProgress<Found>, 'scenarioCount'>
@@ -77,15 +80,16 @@ type ScenarioTrial<Found> = (
 /** Generates and runs random scenarios until one fails. Call `step` repeatedly, to try one batch at a time. */
 class RandomScenarioSearch<Found> {
   private readonly options: CounterexampleSearchOptions
-  private readonly trial: ScenarioTrial<Found>
+  private readonly tryScenario: TryScenario<Found>
+  /** The parts of Raft to stress. Each plan picks one of them. */
   private readonly targets: readonly CounterexampleSearchTarget[]
   private scenarioCount = 0
   private eventCount = 0
   private found: Found | null = null
 
-  constructor(options: CounterexampleSearchOptions, trial: ScenarioTrial<Found>) {
+  constructor(options: CounterexampleSearchOptions, tryScenario: TryScenario<Found>) {
     this.options = options
-    this.trial = trial
+    this.tryScenario = tryScenario
     this.targets = listTargets(options)
   }
 
@@ -95,7 +99,7 @@ class RandomScenarioSearch<Found> {
     for (let i = 0; i < maxScenarios && this.found === null; i++) {
       const random = new RandomSequence(seed, RandomPurpose.Search, first + this.scenarioCount * stride)
       const plan = planCounterexampleSearchRun(random, settings, this.targets)
-      const { eventCount, found } = this.trial(addOptionalFaults(plan, optionalFaults, random), random)
+      const { eventCount, found } = this.tryScenario(addOptionalFaults(plan, optionalFaults, random), random)
       this.scenarioCount++
       this.eventCount += eventCount
       this.found = found
@@ -160,9 +164,10 @@ function planRecoveryFaults(
   const repairs = listFaultRepairs(world, leavesMinorityDown ? listCrashedMinority(world) : [])
   const crash = needsCrash ? createRandomInterventions('Crash', world, random) : []
 
-  // These all happen at the time at which the run ended, in order. `skip` counts the earlier events at that time.
-  const { at, skip } = getWorldPosition(world)
-  const ending = [...repairs, ...crash].map((act, i) => ({ at, skip: skip + i, act }))
+  // Schedule these interventions one after another, at the time at which the run ended. A script item's `skip` is the
+  // number of events with the same time that come before it.
+  const { at, skip: eventsAtEndTime } = getWorldPosition(world)
+  const ending = [...repairs, ...crash].map((act, i) => ({ at, skip: eventsAtEndTime + i, act }))
   const setup = { ...world.setup, script: [...world.setup.script, ...ending] }
   return { setup, eventCount: world.eventCount, leavesMinorityDown }
 }
@@ -170,36 +175,35 @@ function planRecoveryFaults(
 /** The properties that hold only with client sessions, without which a retry looks like a new command (§8). */
 const REQUIRES_SESSIONS: readonly SearchableViolationKind[] = ['ExactlyOnce', 'Linearizability']
 
+/** As a filter's `kinds`, accepts every kind of violation that Raft should prevent. */
+const ANY_KIND = null
+
 /** Returns the filter that decides which violations end the search. */
 function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
   const { wanted, settings } = options
-  if (wanted !== null)
-    return { kinds: new Set(wanted), continueAfterDuplicate: !duplicatesWouldMislead(options, wanted) }
-  // Accept any violation, except of the properties that Raft does not promise without sessions.
-  const guaranteed = SEARCHABLE_VIOLATION_KINDS.filter((kind) => !REQUIRES_SESSIONS.includes(kind))
-  return { kinds: settings.sessions ? null : new Set(guaranteed), continueAfterDuplicate: true }
+  if (wanted === null) {
+    const guaranteed = SEARCHABLE_VIOLATION_KINDS.filter((kind) => !REQUIRES_SESSIONS.includes(kind))
+    return { kinds: settings.sessions ? ANY_KIND : new Set(guaranteed), continueAfterDuplicate: true }
+  }
+  // Without sessions, even correct Raft may apply a retried command twice, and so break linearizability. A search that
+  // would blame this on a bug has to abandon a scenario as soon as a command is applied twice.
+  const wouldBlameBugForDuplicate =
+    wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && suspectedBugs(options).length > 0
+  return { kinds: new Set(wanted), continueAfterDuplicate: !wouldBlameBugForDuplicate }
 }
 
-/** Whether a command applied twice could be mistaken for a symptom of the bugs under test. */
-const duplicatesWouldMislead = (
-  options: CounterexampleSearchOptions,
-  wanted: readonly SearchableViolationKind[],
-): boolean =>
-  wanted.includes('Linearizability') && !wanted.includes('ExactlyOnce') && suspectedBugs(options).length > 0
-
 /**
- * Returns the parts of Raft to test: those affected by the enabled bugs or, without any, those related to the
- * requested violations.
+ * Returns what the plans should aim at. A target is one part of Raft (its `focus`), such as voting, with the settings
+ * and actions that stress it. Each suspected bug gives one target. Without any, the wanted violations decide.
  */
 function listTargets(options: CounterexampleSearchOptions): CounterexampleSearchTarget[] {
   const { wanted, extraFaults = [] } = options
   const bugs = suspectedBugs(options)
   if (bugs.length > 0)
-    return bugs.map(getSearchHints).map(({ focus, preferredSettings, extraActions }) => ({
-      focus,
-      preferredSettings,
-      extraFaults: [...extraFaults, ...extraActions],
-    }))
+    return bugs.map((bug) => {
+      const { focus, preferredSettings, extraActions: helpfulActions } = getSearchHints(bug)
+      return { focus, preferredSettings, extraFaults: [...extraFaults, ...helpfulActions] }
+    })
   const focuses =
     wanted === null
       ? ALL_RAFT_PROTOCOL_AREAS
@@ -212,10 +216,12 @@ function suspectedBugs({ settings, wanted, extraFaults = [] }: CounterexampleSea
   // Sessions are optional (Thesis §6.3), so their absence counts only in a search for duplicate commands.
   const isSuspect = ({ name }: SearchableBug) =>
     name !== 'no-sessions' || wanted?.includes('ExactlyOnce') === true
-  return [
-    ...BUGS.filter((bug) => isBugActive(bug, settings, []) && isSuspect(bug)),
-    ...SEARCHABLE_BUGS.filter((bug) => isEnabledByFaults(bug, extraFaults)),
-  ]
+  // Leave out the servers' clock rates. A bug that needs clock drift is enabled by a fault instead.
+  const noClockRates: readonly number[] = []
+  const enabledBySettings = BUGS.filter((bug) => isBugActive(bug, settings, noClockRates) && isSuspect(bug))
+  // `SEARCHABLE_BUGS` is `BUGS` plus faulty disks, which no setting enables.
+  const enabledByFaults = SEARCHABLE_BUGS.filter((bug) => isEnabledByFaults(bug, extraFaults))
+  return [...enabledBySettings, ...enabledByFaults]
 }
 
 /** Whether a bug needs a fault, such as a drifting clock, that the search is allowed to inject. */
@@ -240,17 +246,18 @@ export function executeSearchPlan<Run extends SteppedSimulation>(
   random: RandomSequence,
   start: StartRun<Run>,
 ): Run {
-  const { seed, servers, settings, actions, maxEventsBetweenActions, eventCount } = plan
+  const { seed, servers, settings, actions, maxEventsBetweenActions, eventCount: maxEvents } = plan
   const script: ScriptItem[] = []
   const run = start({ seed, servers, settings, initial: null, script })
   const { world } = run
+  /** Adds an intervention to the script as the next event, and executes it. Returns whether the run can go on. */
   const intervene = (intervention: Intervention): boolean => {
     script.push({ ...getWorldPosition(world), act: intervention })
     return run.advance(1)
   }
-  /** Returns false if the run has ended, as `intervene` does. */
+  /** Performs an action, which may take several interventions. Returns whether the run can go on. */
   const perform = (action: CounterexampleSearchActionKind): boolean => {
-    if (action === 'Wait') return run.advanceTo(world.now + random.pick(WAIT_MICROS), eventCount)
+    if (action === 'Wait') return run.advanceTo(world.now + random.pick(WAIT_MICROS), maxEvents)
     if (action === 'ReadAfterWrite') return readAfterWrite(run, random, intervene)
     if (action === 'LateTransfer') return transferLate(world, random, intervene)
     return createRandomInterventions(action, world, random).every(intervene)
@@ -261,7 +268,7 @@ export function executeSearchPlan<Run extends SteppedSimulation>(
   let isRunning = needsSites ? intervene(createRandomSites(settings, random)) : true
   // Start with an election, since little can happen without a leader.
   let action: CounterexampleSearchActionKind = 'TimeOut'
-  while (isRunning && world.eventCount < eventCount) {
+  while (isRunning && world.eventCount < maxEvents) {
     isRunning = perform(action) && run.advance(random.below(maxEventsBetweenActions + 1))
     action = random.pick(actions)
   }

@@ -42,18 +42,21 @@ export function* shrinkCounterexampleStepwise(
   counterexample: Counterexample,
   options: ShrinkOptions,
 ): Generator<Counterexample, Counterexample> {
-  const { setup, filter, finding } = counterexample
-  // Begin by replaying to just past the violation, which drops the interventions that come after it.
-  const start = reproduceViolation(setup, filter, finding.event + 2) ?? counterexample
+  const { setup, filter: violationFilter, finding } = counterexample
+  // Begin by replaying to one event past the violation, which drops the interventions that come after it.
+  const eventsThroughViolation = finding.event + 1
+  const start = reproduceViolation(setup, violationFilter, eventsThroughViolation + 1) ?? counterexample
   return yield* shrinkStepwise(start, options, (candidate, best) =>
-    reproduceViolation(candidate, filter, best.finding.event + EXTRA_EVENTS),
+    reproduceViolation(candidate, violationFilter, best.finding.event + EXTRA_EVENTS),
   )
 }
 
 /**
  * Like `shrinkCounterexampleStepwise`, but for a cluster that does not recover from its faults. It preserves the kind
- * of obstacle, such as having no leader. Each candidate's faults are repaired anew, so merely removing a restart or a
- * heal cannot make it fail. Crashed servers stay down only if the failure already depends on that.
+ * of obstacle, such as having no leader.
+ *
+ * Removing a restart from the script cannot produce a false failure, because the check ends by repairing all faults.
+ * It leaves crashed servers down only if the best counterexample so far does.
  */
 export function shrinkRecoveryFailureStepwise(
   counterexample: RecoveryCounterexample,
@@ -127,7 +130,8 @@ export function* shrinkByRemovingScriptChunks(setup: SimulationConfig): Candidat
     // Try each chunk of this size, from the end of the script back to its beginning.
     let start = best.script.length
     do {
-      // An accepted candidate's script may also have lost its tail, and so end before the previous chunk.
+      // Accepting a candidate also drops the interventions after its violation, so the script may now end before
+      // `start`.
       const end = Math.min(start, best.script.length)
       start = Math.max(0, end - size)
       best = (yield { ...best, script: best.script.toSpliced(start, size) }) ?? best
@@ -143,13 +147,17 @@ export function* shrinkByRemovingInterventionPairs(setup: SimulationConfig): Can
   let best = setup
   if (best.script.length > MAX_SCRIPT_LENGTH_FOR_PAIRS) return
   for (let i = 0; i < best.script.length; i++) {
-    for (let j = i + 2; j < best.script.length; j++) {
+    const firstNonadjacent = i + 2
+    let j = firstNonadjacent
+    while (j < best.script.length) {
       const script = best.script.filter((_, index) => index !== i && index !== j)
       const accepted: SimulationConfig | null = yield { ...best, script }
-      if (accepted === null) continue
-      best = accepted
-      // Another intervention has moved to index `i`, so start the inner loop over.
-      j = i + 1
+      if (accepted === null) j++
+      else {
+        best = accepted
+        // Another intervention has moved to index `i`, so try all of its pairs.
+        j = firstNonadjacent
+      }
     }
   }
 }
@@ -219,8 +227,10 @@ function* simplifyInterventions(setup: SimulationConfig): Candidates {
   }
 }
 
-/** Only a delay that is a multiple of this is tried as a drop. That excludes the search's shortest delay, of 20 ms. */
 const LONG_DELAY_UNIT_MICROS = 50_000
+
+/** The search delays messages by 20, 50, 100 or 200 ms. This is true of the last three, the multiples of 50 ms. */
+const isLongDelay = (delayMicros: number): boolean => delayMicros % LONG_DELAY_UNIT_MICROS === 0
 
 /** Returns simpler interventions that may have the same effect, in the order in which to try them. */
 function simplerThan(intervention: Intervention): Intervention[] {
@@ -242,9 +252,7 @@ function simplerThan(intervention: Intervention): Intervention[] {
       return [...fewerAdded, ...fewerRemoved]
     }
     case 'Delay':
-      return intervention.by % LONG_DELAY_UNIT_MICROS === 0
-        ? [{ kind: 'Drop', message: intervention.message }]
-        : []
+      return isLongDelay(intervention.by) ? [{ kind: 'Drop', message: intervention.message }] : []
     case 'Command':
       // A run is easier to follow if all commands use the same key.
       if (intervention.command.key === 'x') return []
@@ -280,7 +288,7 @@ export function* shrinkByRoundingScriptTimes(setup: SimulationConfig): Candidate
   let best = setup
   for (const grid of ROUNDING_MICROS) {
     const script = best.script.map((item) => withTime(item, Math.round(item.at / grid) * grid))
-    if (script.every((item, i) => isSameTime(item, best.script[i]))) break
+    if (script.every((item, i) => isSamePosition(item, best.script[i]))) break
     const accepted: SimulationConfig | null = yield { ...best, script }
     if (accepted === null) continue
     best = accepted
@@ -304,17 +312,20 @@ function* rounderThan(script: readonly ScriptItem[], i: number): Generator<numbe
   const earliest = script[i - 1]?.at ?? 0
   const latest = script[i + 1]?.at ?? Infinity
   for (const grid of ROUNDING_MICROS) {
-    // The time is already round, and the item comes before all other events at that time.
-    if (item.at % grid === 0 && item.skip === 0) return
+    if (item.at % grid === 0 && isFirstAtItsTime(item)) return
     const below = Math.floor(item.at / grid) * grid
     for (const at of [below, below + grid]) if (at >= earliest && at <= latest) yield at
   }
 }
 
+/** An item's `skip` is the number of events with the same time that come before it. */
+const isFirstAtItsTime = (item: ScriptItem): boolean => item.skip === 0
+
 /** Moves a script item to a time (µs), before any other event at that time. */
 const withTime = (item: ScriptItem, at: number): ScriptItem => ({ ...item, ...beforeEventsAt(at as Micros) })
 
-const isSameTime = (a: ScriptItem, b: ScriptItem | undefined): boolean => a.at === b?.at && a.skip === b.skip
+const isSamePosition = (a: ScriptItem, b: ScriptItem | undefined): boolean =>
+  a.at === b?.at && a.skip === b.skip
 
 /** Returns the µs between item `i` and the previous item, or the start of the run. */
 const gapBefore = (script: readonly ScriptItem[], i: number): number =>
