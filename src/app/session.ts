@@ -62,15 +62,17 @@ const STARTUP_TIMEOUT_MS = 1000
  */
 export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
   const navigation = currentBrowserNavigation()
-  const startsWithDefault = shouldOpenDefaultScenario()
-  if (startsWithDefault) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
+  // The URL names no scenario, and there is no record of one to resume.
+  const looksLikeFirstVisit = shouldOpenDefaultScenario()
+  if (looksLikeFirstVisit) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
   if (wasPresentingBeforeReload()) startPresenting()
+  // Restore the playback speed that was last chosen in this tab.
   keepAutoRateInTab(run)
   enableAutosave(run)
   watchCourseProgress()
   onNavigation((next) => void trackWork(handleNavigation(run, next)))
-  if (!startsWithDefault) return openInitialScenario(run, navigation)
-  // This looks like a first visit, but a browser crash may have left a saved scenario, so search for one anyway.
+  if (!looksLikeFirstVisit) return openInitialScenario(run, navigation)
+  // A browser crash may have left a saved scenario without such a record, so search for one anyway.
   // Do not wait for the result, because creating the database would delay every real first visit.
   void openInitialScenario(run, navigation)
 }
@@ -151,26 +153,35 @@ async function handleNavigation(run: Run, { route, scenarioId, signal }: Browser
 }
 
 /**
- * Reopens the saved scenario that a browser history entry refers to. Resolves to false if the caller should
- * open another one instead.
+ * Reopens the saved scenario that a browser history entry refers to. Resolves to whether the navigation needs no
+ * further scenario: true if this one was opened, and also if the navigation was aborted in the meantime.
  */
 async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
   const sessionCopy = loadScenarioFromSessionStorage(id)
   if (import.meta.env.DEV && sessionCopy !== null && (await hasLibraryFileChanged(sessionCopy))) return false
-  // This tab's copy may be stale after a browser crash or an edit in another tab, so look for a newer one in the
-  // repository. A copy that was never edited is used as it is.
-  const lookup = sessionCopy?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
-  const newerCopyLookup = lookup.then((stored) =>
-    sessionCopy === null || isSavedScenarioOutdated(sessionCopy, stored) ? stored : null,
-  )
+  const newerCopyLookup = findNewerStoredCopy(id, sessionCopy)
   const newerCopy = await withTimeout(newerCopyLookup, STARTUP_TIMEOUT_MS, () => {
-    void newerCopyLookup.then((lateCopy) => lateCopy !== null && offerSaved(run, lateCopy))
+    // The repository is slow. Go on without it, and offer its copy in a toast if one arrives later.
+    void newerCopyLookup.then((copy) => copy !== null && offerSaved(run, copy))
     return null
   })
-  // The navigation was canceled or followed by another in the meantime, so nothing should be opened.
   if (signal.aborted) return true
-  const latest = newerCopy ?? sessionCopy
-  return latest !== null && openSavedScenario(run, latest)
+  const copyToOpen = newerCopy ?? sessionCopy
+  return copyToOpen !== null && openSavedScenario(run, copyToOpen)
+}
+
+/**
+ * Resolves to the repository's copy of a scenario, or to `null` if it has none that is newer than this tab's copy.
+ * The tab's copy can be stale after a browser crash or an edit in another tab. If it is unedited, it is used as it is.
+ */
+function findNewerStoredCopy(
+  id: string,
+  sessionCopy: SessionStorageScenario | null,
+): Promise<SavedScenario | null> {
+  const lookup = sessionCopy?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
+  return lookup.then((stored) =>
+    sessionCopy === null || isSavedScenarioOutdated(sessionCopy, stored) ? stored : null,
+  )
 }
 
 /**
@@ -182,6 +193,7 @@ async function hasLibraryFileChanged({ edited, link, journal }: SessionStorageSc
   const source = getScenarioLink(parseRoute(link ?? ''))?.source
   if (edited || source?.kind !== 'library') return false
   const current = await loadLinkedScenario(source)
+  // A copy's `journal` is lines of JSON: first the scenario as it was opened, and then one line for each edit.
   return !current.ok || !journal.startsWith(serializeScenarioCompact(current.scenario))
 }
 
@@ -191,23 +203,39 @@ async function hasLibraryFileChanged({ edited, link, journal }: SessionStorageSc
  */
 async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
   const lookup = scenarioRepository.inProgress()
-  // `null` means that there is nothing to resume, and `undefined` that the repository has not answered in time.
-  const saved = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => undefined)
-  const showsLink =
-    link !== null && saved?.link !== link.fragment && (await openScenarioLink(run, link, signal))
-  // Opening the link has aborted `signal`, so only a newer signal can show that the user has moved on.
-  const resumeSignal = showsLink ? currentBrowserNavigation().signal : signal
-  const resumeOrOffer = (lastEdited: SavedScenario | null) => {
-    if (lastEdited === null || lastEdited.id === getOpenScenarioId(run)) return
-    // Work that started from anywhere else must not replace the linked scenario.
-    if (showsLink && lastEdited.link !== link.fragment) return
-    // Never replace something that the user has edited or opened in the meantime.
-    if (resumeSignal.aborted || run.state.getState().edited) offerSaved(run, lastEdited)
-    else resume(run, lastEdited, link)
-  }
-  if (saved !== undefined) return resumeOrOffer(saved)
+  const lastEdited = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => 'timed out' as const)
+  const editedFromFragment = lastEdited === 'timed out' ? undefined : lastEdited?.link
+  let isLinkOpen = false
+  if (link !== null && link.fragment !== editedFromFragment)
+    isLinkOpen = await openScenarioLink(run, link, signal)
+  // Opening a scenario cancels the current navigation, which aborts `signal`. So if the link was opened, take a fresh
+  // signal, which stays unaborted until the user moves on.
+  const context = { link, isLinkOpen, signal: isLinkOpen ? currentBrowserNavigation().signal : signal }
+  if (lastEdited !== 'timed out') return resumeOrOffer(run, lastEdited, context)
   warnIfSavedWorkIsLate(lookup)
-  void lookup.then(resumeOrOffer)
+  void lookup.then((lateAnswer) => resumeOrOffer(run, lateAnswer, context))
+}
+
+interface ResumeContext {
+  /** The link in the URL at startup, and whether its scenario was opened. */
+  readonly link: ScenarioLink | null
+  readonly isLinkOpen: boolean
+  /** Aborted once the user navigates or opens another scenario. */
+  readonly signal: AbortSignal
+}
+
+/** Reopens the user's last edited scenario, if any. If the user has moved on since startup, only offers to open it. */
+function resumeOrOffer(
+  run: Run,
+  lastEdited: SavedScenario | null,
+  { link, isLinkOpen, signal }: ResumeContext,
+): void {
+  if (lastEdited === null || lastEdited.id === getOpenScenarioId(run)) return
+  // The user asked for the linked scenario, so only an edited version of that same scenario may replace it.
+  if (isLinkOpen && lastEdited.link !== link?.fragment) return
+  const hasUserMovedOn = signal.aborted || run.state.getState().edited
+  if (hasUserMovedOn) offerSaved(run, lastEdited)
+  else resume(run, lastEdited, link)
 }
 
 /**

@@ -50,6 +50,8 @@ const REACHABLE = { possible: true, impossible: false, undecided: null } as cons
 /** What follows an entry's term in the text output, depending on whether the entry is committed. */
 const COMMIT_MARKERS = { yes: '!', maybe: '?', no: '' } as const
 const LOG_COLUMN_WIDTH = 24
+/** A link can carry a hash with which the page verifies its replay. The links printed here have none. */
+const NO_STATE_HASH = null
 
 interface Report {
   readonly board: LogBoardState
@@ -77,9 +79,10 @@ async function main(): Promise<void> {
   const input = readBoard(positionals)
   const board = withServersDown(input.board, values.down)
   const analysis = analyzeLogBoard(board)
+  // `analysis.replay` is a simulated run that starts with empty logs and ends with the board's logs.
   const link =
     analysis.kind === 'possible'
-      ? await encodeScenarioLink(buildScenarioProducingLogs(board, analysis.replay), null)
+      ? await encodeScenarioLink(buildScenarioProducingLogs(board, analysis.replay), NO_STATE_HASH)
       : null
   const largerCluster = analysis.largerCluster ? await reportLargerCluster(analysis.largerCluster) : null
   const hasSimulatorLink = link !== null || largerCluster !== null
@@ -97,8 +100,8 @@ async function reportLargerCluster({ board, replay }: LargerCluster): Promise<La
   return {
     servers: board.length,
     logs: formatClusterLogs(board).split('\n'),
-    link: await encodeScenarioLink(buildScenarioProducingLogs(board, replay), null),
-    playLink: await encodeScenarioLink(buildScenarioStartingFromLogs(board, replay), null),
+    link: await encodeScenarioLink(buildScenarioProducingLogs(board, replay), NO_STATE_HASH),
+    playLink: await encodeScenarioLink(buildScenarioStartingFromLogs(board, replay), NO_STATE_HASH),
   }
 }
 
@@ -106,13 +109,18 @@ async function reportLargerCluster({ board, replay }: LargerCluster): Promise<La
 function readBoard(args: readonly string[]) {
   if (args.length === 0) throw new UsageError(USAGE)
   const text = args.map(toBoardLine).join('\n')
-  const fragment = cleanUrlFragment(text.replace(/^[^#\s]*/, ''))
-  const linkedLogs = /^#\/board\/(?:ask\/)?(\S+)$/.exec(fragment)?.[1]
+  const linkedLogs = findLogsInLink(text)
   const parsed = linkedLogs === undefined ? parseClusterLogs(text) : decodeClusterLogsFromUrl(linkedLogs)
   if (parsed.ok) return parsed
   // If the input is ambiguous, show each possible reading as arguments that the user can paste.
   const choices = (parsed.choices ?? []).map((choice) => `  ${choice.label}: ${quoteLines(choice.text)}`)
   throw new UsageError([parsed.sentence, ...choices].join('\n'))
+}
+
+/** If `text` is a link such as `https://…/#/board/LOGS` or `#/board/ask/LOGS`, returns its encoded `LOGS`. */
+function findLogsInLink(text: string): string | undefined {
+  const withoutPageAddress = text.replace(/^[^#\s]*/, '')
+  return /^#\/board\/(?:ask\/)?(\S+)$/.exec(cleanUrlFragment(withoutPageAddress))?.[1]
 }
 
 /** Converts an argument to a line of the log board's notation, in which `-` is an empty log. */
@@ -226,11 +234,13 @@ function listElections(board: LogBoardState, { candidates, commitStatuses }: Det
   const { hidden } = getLogBoardNumbering(board)
   const width = Math.max(...board.map((_, serverIndex) => getServerLabel(board, serverIndex + 1).length))
   const rows = candidates.map((candidate, serverIndex) => {
-    const log = (board[serverIndex]?.log ?? [])
-      .map((term, i) => `${term}${COMMIT_MARKERS[commitStatuses[serverIndex]?.[i] ?? 'maybe']}`)
-      .slice(hidden)
+    const label = getServerLabel(board, serverIndex + 1)
+    const terms = board[serverIndex]?.log ?? []
+    const statuses = commitStatuses[serverIndex] ?? []
+    const markedTerms = terms.map((term, i) => `${term}${COMMIT_MARKERS[statuses[i] ?? 'maybe']}`)
+    const log = markedTerms.slice(hidden).join(' ')
     const verdict = formatVerdict(describeElectionResultFromLogs(candidate, board))
-    return `${getServerLabel(board, serverIndex + 1).padEnd(width)}  ${log.join(' ').padEnd(LOG_COLUMN_WIDTH)}  ${verdict}`
+    return [label.padEnd(width), log.padEnd(LOG_COLUMN_WIDTH), verdict].join('  ')
   })
   return [...rows, '! is committed, ? may be']
 }
@@ -239,13 +249,14 @@ function listElections(board: LogBoardState, { candidates, commitStatuses }: Det
 function listEntrySafety(board: LogBoardState, { commitStatuses }: DetailedAnalysis): string[] {
   const { hidden } = getLogBoardNumbering(board)
   const answers = listLogEntryOverwritePlans(board).flatMap((plans, serverIndex) =>
-    plans.slice(hidden).map((overwritePlan, i) => {
-      const index = hidden + i + 1
-      const cell = { server: serverId(serverIndex + 1), index }
-      const status = commitStatuses[serverIndex]?.[index - 1] ?? null
-      const copyCount = findServersWithEntry(board, cell).length
+    plans.flatMap((overwritePlan, i) => {
+      if (i < hidden) return []
+      const index = i + 1
+      const entry = { server: serverId(serverIndex + 1), index }
+      const status = commitStatuses[serverIndex]?.[i] ?? null
+      const copyCount = findServersWithEntry(board, entry).length
       const answer = describeWhetherEntryIsSafe(status, copyCount, board, overwritePlan)
-      return { index, text: `${askWhetherEntryIsSafe(board, cell)} ${formatVerdict(answer)}` }
+      return { index, text: `${askWhetherEntryIsSafe(board, entry)} ${formatVerdict(answer)}` }
     }),
   )
   return [...new Set(answers.sort((a, b) => a.index - b.index).map(({ text }) => text))]

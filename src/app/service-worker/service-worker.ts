@@ -1,10 +1,13 @@
 // The service worker, which makes the app work offline. By default, it caches only the files that a visitor opens.
 // When a page asks it to save the app, it downloads all files, and from then on serves them from the cache. The next
 // version of a saved app installs only once all of its files are cached, and takes over when a tab asks it to or when
-// all tabs are closed. An asset is a file whose name contains a hash of its content, unlike an HTML page or an icon.
+// all tabs are closed.
 //
-// Deployments may share an origin, even one inside another's folder. That rules out two common Workbox features:
-// a navigation fallback would answer for a nested deployment, and `cleanupOutdatedCaches` would delete its cache.
+// Files are of two kinds. An asset, such as a script, has a hash of its content in its name, so it never goes stale.
+// An HTML page or an icon keeps its name from one version to the next.
+//
+// Several deployments may share an origin, as in `/raft/` and `/raft/beta/`. So this worker does not answer unknown
+// URLs with its own index page, or call Workbox's `cleanupOutdatedCaches`. Either would break the nested deployment.
 
 import { PrecacheRoute } from 'workbox-precaching'
 import { registerRoute } from 'workbox-routing'
@@ -23,7 +26,7 @@ import {
 
 declare const self: ServiceWorkerGlobalScope
 
-/** Until the app is saved, holds the pages and icons as they were last opened, whatever their version. */
+/** Holds the most recently loaded copy of each page and icon, for offline use while the app is not saved. */
 const PAGE_CACHE = `whitewater-pages ${scope}`
 /** Where version 1.0 cached the editor and interpreter of the Build Raft page. It is only ever deleted. */
 const FORMER_BUILD_RAFT_CACHE = `whitewater-lab ${scope}`
@@ -66,7 +69,7 @@ registerRoute(fileRoute.match, async (options) => {
   return (await findSavedFile(cacheKey)) ?? pageStrategy.handle(options)
 })
 
-/** The ID of the tab that asked for the update. It runs this version, or is about to, so it needs no old files. */
+/** The ID of the tab that asked for the update. `activate` deletes old files only if no other tab is open. */
 let updatedClientId: string | null = null
 
 self.addEventListener('install', (event) => event.waitUntil(install()))
@@ -74,12 +77,16 @@ self.addEventListener('activate', (event) => event.waitUntil(activate(event)))
 self.addEventListener('message', (event) => event.waitUntil(handleMessage(event)))
 
 async function install(): Promise<void> {
-  // On a first installation, empty the cache. Anything in it is left from a failed installation of version 1.0, and
-  // would be mistaken for a saved app.
-  if (self.registration.active === null) await caches.delete(APP_CACHE)
+  const isFirstInstallation = self.registration.active === null
+  if (isFirstInstallation) {
+    // Anything in the cache is left from a failed installation of version 1.0, and would be mistaken for a saved app.
+    await caches.delete(APP_CACHE)
+    return
+  }
+  if (!(await hasSavedApp(scope))) return
   // An update of a saved app fails unless all of its files can be saved. Those that did arrive stay for the next try.
-  else if ((await hasSavedApp(scope)) && (await saveApp()).kind !== 'saved')
-    throw new Error('the new version could not be saved')
+  const result = await saveApp()
+  if (result.kind !== 'saved') throw new Error('the new version could not be saved')
 }
 
 async function activate(event: ExtendableEvent): Promise<void> {
@@ -99,7 +106,7 @@ async function handleMessage(event: ExtendableMessageEvent): Promise<void> {
   if (request === 'take over') {
     if (event.source instanceof Client) updatedClientId = event.source.id
     void self.skipWaiting()
-  } else if (request.kind === 'keep') await keepFiles(request.urls, event)
+  } else if (request.kind === 'keep') await cacheLoadedFiles(request.urls, event)
   else if (request.kind === 'save') await saveAndReport(request.locale, event.ports[0])
 }
 
@@ -113,17 +120,17 @@ async function saveAndReport(locale: string, port: MessagePort | undefined): Pro
 }
 
 /** Caches the files that a page has already loaded. They come from the browser's HTTP cache if it still has them. */
-async function keepFiles(urls: readonly string[], event: ExtendableEvent): Promise<void> {
+async function cacheLoadedFiles(urls: readonly string[], event: ExtendableEvent): Promise<void> {
   const assets = urls.filter(isAsset)
   // A page cannot list what its workers have loaded, so add the WebAssembly that Build Raft's worker needs.
   if (assets.some((url) => url.includes('/build-raft-worker-')))
     assets.push(...precache.getCachedURLs().filter((url) => url.endsWith('.wasm')))
   const pages = urls.filter((url) => !isAsset(url))
-  await Promise.allSettled([saveFiles(assets), ...pages.map((url) => keepPage(url, event))])
+  await Promise.allSettled([saveFiles(assets), ...pages.map((url) => cacheLoadedPage(url, event))])
 }
 
 /** Puts a file that is not an asset into `PAGE_CACHE`, unless it is not the app's or is already saved. */
-async function keepPage(url: string, event: ExtendableEvent): Promise<void> {
+async function cacheLoadedPage(url: string, event: ExtendableEvent): Promise<void> {
   const file = fileRoute.match({ url: new URL(url), request: new Request(url), sameOrigin: true, event })
   if (!file || (await findSavedFile(file.cacheKey))) return
   const cache = await caches.open(PAGE_CACHE)

@@ -26,8 +26,7 @@ export interface CounterexampleScenario {
 
 /**
  * Turns a counterexample into a scenario that opens at the violation, with the offending server selected.
- * @param title Names the deliberately broken rules, or is empty if there are none. It is left out of the scenario's
- * name if the violation also occurs without one of the bugs that are switched on.
+ * @param title Names the deliberate bugs that are switched on, or is empty if there are none.
  */
 export function buildCounterexampleScenario(
   counterexample: Counterexample,
@@ -38,11 +37,14 @@ export function buildCounterexampleScenario(
   const [offender] = finding.servers
   const view = {
     at: finding.at,
-    // Several events can share a time. `skip` counts those up to and including the violation.
+    // Several events can share a time. `eventCountNow` counts only those at the current time, up to the violation.
     skip: replayToViolation(counterexample).eventCountNow,
     selection: offender === undefined ? null : ({ kind: 'server', server: offender } as const),
   }
-  const needsEveryBug = findHarmlessFaults(setup, finding).settings.length === 0
+  // Each bug is switched on by a setting. If the violation also occurs without one of them, the title would blame a
+  // bug that is not needed, so the name leaves the title out.
+  const unneededBugs = findHarmlessFaults(setup, finding).settings
+  const needsEveryBug = unneededBugs.length === 0
   const name = formatCounterexampleName(needsEveryBug ? title : '', summarizeFoundViolation(finding))
   const captions = captionCausalEvents(
     findEventsBehindViolation(new SimulationHistory(setup, () => NULL_CHECKER), finding),
@@ -74,7 +76,10 @@ export const encodeCounterexampleLink = (
 /** Returns the simulation just after the event that caused the violation. */
 function replayToViolation({ setup, finding }: Counterexample): World {
   const world = new World(setup)
-  while (world.eventCount <= finding.event && world.advance());
+  while (world.eventCount <= finding.event) {
+    const hasAdvanced = world.advance()
+    if (!hasAdvanced) break
+  }
   return world
 }
 
@@ -116,6 +121,7 @@ const FINDING_SUMMARIES: Readonly<Record<SearchableViolationKind, string>> = {
 /** Returns a short title for a violation, such as `Two leaders in one term`. */
 export function summarizeFoundViolation({ kind, violation }: FoundViolation): string {
   // IndexOrder means lastApplied ≤ commitIndex ≤ lastLogIndex. Its usual title describes only the first half.
+  // If commitIndex is beyond the end of the log, the server lacks an entry that it considers committed.
   if (violation?.kind === 'IndexOrder' && violation.commitIndex > violation.lastLogIndex)
     return t('A committed entry is lost')
   return FINDING_SUMMARIES[kind]

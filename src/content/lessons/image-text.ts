@@ -16,7 +16,7 @@ import type { LessonImage } from './lesson.ts'
 export const MAX_IMAGE_URL_LENGTH = 1_400_000
 /** The maximum number of different images in a lesson. */
 export const MAX_LESSON_IMAGES = 50
-/** The maximum size of a lesson's file with its images, in bytes. */
+/** The maximum size of a lesson's file, in bytes: all of its images, and one image's worth of space for the text. */
 export const MAX_LESSON_FILE_BYTES = (MAX_LESSON_IMAGES + 1) * MAX_IMAGE_URL_LENGTH
 
 const ID = 'image-[0-9a-z]{1,20}'
@@ -35,12 +35,19 @@ const INLINE_IMAGE = new RegExp(String.raw`\]\((${DATA_URL})\)`, 'g')
 const LABEL = /\]\[([\w -]{1,60})\]/g
 /** Matches `![label][]`, an image whose description is also its label. */
 const COLLAPSED_IMAGE = /!\[([\w -]{1,60})\]\[\]/g
+/** The end of the whole text. In a multiline pattern, `$` alone matches at the end of every line. */
+const END_OF_TEXT = '$(?!.)'
+/** Three or more backticks with no further backtick on their line, or three or more tildes. Captures the fence. */
+const OPENING_FENCE = '(`{3,}(?![^`\\n]*`)|~{3,}(?!~))'
+/** A line with only the captured opening fence, or a longer one. */
+const CLOSING_FENCE = '^ {0,3}\\1[`~]* *$'
+const FENCED_CODE = String.raw`${OPENING_FENCE}[^\n]*\n.*?(?:${CLOSING_FENCE}|${END_OF_TEXT})`
+const HTML_COMMENT = `<!--.*?(?:-->|${END_OF_TEXT})`
 /**
- * Matches fenced code or an HTML comment, up to the end of the text if it is never closed. The Markdown lexer is not
- * used for this: a file with its images is too large for it, and built-in lessons would then have to download it.
+ * Matches fenced code or an HTML comment, up to the end of the text if it is never closed. A file with its images is
+ * too large for the Markdown lexer. Importing the lexer here would also make every reader of a built-in lesson load it.
  */
-const CODE_OR_COMMENT =
-  /^ {0,3}(?:(`{3,}(?![^`\n]*`)|~{3,}(?!~))[^\n]*\n.*?(?:^ {0,3}\1[`~]* *$|$(?!.))|<!--.*?(?:-->|$(?!.)))/gms
+const CODE_OR_COMMENT = new RegExp(`^ {0,3}(?:${FENCED_CODE}|${HTML_COMMENT})`, 'gms')
 /** The number of bytes of the hash in an ID. */
 const ID_BYTES = 10
 
@@ -119,7 +126,7 @@ function removeDefinitions(lines: readonly Line[], addImage: (url: string) => st
   for (const line of lines) {
     const definition = line.isProse ? DEFINITION.exec(line.text) : null
     const [, label = '', url = ''] = definition ?? []
-    const isUsedDefinition = references.has(`][${label.toLowerCase()}]`)
+    const isUsedDefinition = definition !== null && references.has(`][${label.toLowerCase()}]`)
     if (isUsedDefinition && url.length <= MAX_IMAGE_URL_LENGTH) {
       idsByLabel.set(label.toLowerCase(), addImage(url))
       if (remainingLines.at(-1)?.text === '') remainingLines.pop()
@@ -135,9 +142,8 @@ const blankCodeAndComments = (text: string): string =>
 /** Reverses `extractImages`. An image for which `findUrl` has no data stays a bare reference. */
 export function embedImages(text: string, findUrl: (id: string) => string | null | undefined): string {
   const definitions = listImageIds(text).flatMap((id) => (findUrl(id) ? `[${id}]: ${findUrl(id)}` : []))
-  // End with a line break only if the text does, so that `extractImages` returns exactly the same text. That matters
-  // when authors open their own links: a link omits the speaker notes, and the app restores them from the saved lesson
-  // whose text otherwise matches.
+  // End with a line break only if the text does, so that `extractImages` returns exactly the same text.
+  // The app compares texts to recognize a link to one of the user's own saved lessons.
   const ending = text.endsWith('\n') ? '\n' : ''
   return [text.replace(/\n$/, ''), ...definitions].join('\n\n') + ending
 }

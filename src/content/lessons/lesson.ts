@@ -26,7 +26,8 @@ export const LESSON_CHAPTERS = [
 export interface Lesson {
   /**
    * What follows `#/learn/` in the lesson's link. A built-in lesson's ID must never change, because saved progress
-   * refers to it too. The ID is empty if the lesson only explains the scenario that is open in the simulator.
+   * refers to it too. A user's lesson has either its `savedId` here, or its whole text in encoded form.
+   * The ID is empty if the lesson only explains the scenario that is open in the simulator.
    */
   readonly id: string
   /** The IDs of the lessons that this one has replaced. They still open it, and count as progress. */
@@ -68,8 +69,8 @@ export interface Lesson {
    */
   readonly isDeck?: boolean
   /**
-   * For a lesson with a single goal, a task that the learner solves by acting on the cluster. If set, an unfinished
-   * attempt is stored under this name for as long as the tab is open.
+   * The name under which the learner's unfinished attempt at a goal is stored while the tab is open. A goal is a task
+   * that is solved by acting on the cluster. Only a lesson with a single goal can have this name.
    */
   readonly attemptName?: string
   /** Set if the lesson is homework: the IDs of the items that its teacher chose to grade. See `listLessonPoints`. */
@@ -121,7 +122,7 @@ export interface LessonStep extends ScenarioStep, StepDetails {
   readonly image?: LessonImage
   /** Set if the lesson includes a built-in step by reference. The step may override some of its fields. */
   readonly origin?: StepOrigin
-  /** Whether an edit has changed the run before this step's time, and the author has not looked at the step since. */
+  /** Set when an edit changes the run before this step, whose text may now be wrong, until the author looks at it. */
   readonly needsReview?: boolean
 }
 
@@ -168,7 +169,7 @@ export interface StepDetails {
   readonly title: string
   /** The title of the section of a long lesson that the step is in, or an empty string. */
   readonly section: string
-  /** The assertions in the step's `expect` field. */
+  /** What the author asserts about the run at this step. The Markdown calls this field `expect`. */
   readonly claims: LessonStepAssertions
   /** The rules that the step teaches. The Algorithm panel is shown beside the step with these marked. */
   readonly rules: readonly RuleId[]
@@ -178,7 +179,7 @@ export interface StepDetails {
   readonly isPrediction: boolean
   /** What the picture leaves out, because the lesson has not explained it yet or the step is not about it. */
   readonly omits?: readonly OmittableDetail[]
-  /** For a step that sets the learner a goal: once these conditions have held, the goal can no longer be reached. */
+  /** The conditions under which an attempt at the step's goal has failed, even if they hold only for an instant. */
   readonly deadEnd?: ClusterConditions
 }
 
@@ -212,6 +213,7 @@ export const BLANK_STEP: LessonStep = {
   scene: null,
   ...afterEventsAt(0 as ScenarioStep['at']),
   text: '',
+  // Nothing is highlighted, and no particular picture is asked for.
   targets: [],
   shows: [],
   question: null,
@@ -238,7 +240,8 @@ export const isSameScene = (a: Scenario | null | undefined, b: Scenario | null |
 /**
  * Returns where to insert a new step that shows a run at the time `at`, so that the run's steps stay in time order:
  * after the run's last step at or before that time, or else before its first step.
- * @param index A run can appear in several stretches of a lesson. Only the stretch around this index is searched.
+ * @param index An index in `steps`. A run can appear in several stretches of a lesson, and only the stretch around
+ * this index is searched.
  * @param at A simulated time, in µs.
  * @param isThisRun Whether a step's scene is the run in question.
  */
@@ -249,12 +252,12 @@ export function findMomentInsertionIndex(
   isThisRun: (scene: Scenario) => boolean,
 ): number {
   const { start, stretch } = findRunStretch(steps, index, isThisRun)
-  const lastPassed = stretch.findLastIndex(
+  const lastEarlierIndex = stretch.findLastIndex(
     (step) => step.scene !== null && isThisRun(step.scene) && step.at <= at,
   )
-  if (lastPassed !== -1) return start + lastPassed + 1
-  const firstWithRun = stretch.findIndex(({ scene }) => scene !== null)
-  return firstWithRun === -1 ? start : start + firstWithRun
+  if (lastEarlierIndex !== -1) return start + lastEarlierIndex + 1
+  const firstRunIndex = stretch.findIndex(({ scene }) => scene !== null)
+  return firstRunIndex === -1 ? start : start + firstRunIndex
 }
 
 /**
@@ -282,16 +285,18 @@ export const haveSameOrigin = ({ origin: a }: LessonStep, { origin: b }: LessonS
 
 /**
  * Returns the name of the step at `index` in a URL, chosen so that the link survives when other steps are added or
- * removed. That is normally the step's ID. A hash of the step's title replaces an ID that comes from a line number, or
- * that would equal another step's once it is trimmed. A step without an ID is named by its 1-based number.
+ * removed. That is normally the step's ID, or its 1-based number if it has no ID.
  */
 export function getStepAddress({ steps }: Pick<Lesson, 'steps'>, index: number): string | number {
   const { id, title = '' } = steps[index] ?? {}
   if (!id) return index + 1
+  // A URL loses trailing underscores, so the IDs `vote_` and `vote` would name the same step.
   const trimmedId = trimStepId(id)
   const isAmbiguous =
     trimmedId !== id && steps.some((step, i) => i !== index && trimStepId(step.id) === trimmedId)
-  if (!isAmbiguous && !LINE_ID.test(id)) return id
+  const isFromLineNumber = LINE_ID.test(id)
+  if (!isAmbiguous && !isFromLineNumber) return id
+  // The ID is unreliable in a link, so use a hash of the title instead.
   const earlierSameTitleCount = steps.slice(0, index).filter((step) => step.title === title).length
   return `s-${new Hasher().string(title.trim()).number(earlierSameTitleCount).value().toString(36)}`
 }

@@ -4,7 +4,7 @@
 // `['term 3 < currentTerm 4', 'reply success = false']`. An empty string shows nothing. The action is either one text,
 // or a text for each outcome: `effect` (the rule applied), `none` (its condition was false) and `broken` (a deliberate
 // bug violated the rule). The second argument, `brokenBy`, names the setting that switched that bug on.
-// Among the values, a variable of Figure 2 usually has its old value, and `to` is the new one.
+// Where a rule reports `to`, that is the new value of the variable that it changes, such as commitIndex.
 
 import { formatNodeName, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -44,6 +44,7 @@ const describeTimeout = ({ waited, isForced, obstacle }: ElectionTimeout): Descr
   isForced
     ? t('forced after {duration}', { duration: describeDuration(waited) })
     : t('expired after {duration}', { duration: describeDuration(waited) }),
+  // Without an obstacle, a correct server goes on to an election, so only a bug has an action to show here.
   obstacle === null ? { broken: t('keep waiting') } : REASONS_FOR_NO_ELECTION[obstacle],
 ]
 
@@ -78,6 +79,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     const { first, last, ownTerm, leaderTerm } = erased
     const entries = formatEntryRange(first, last)
     return [
+      // `leaderTerm` is `null` if the request has no entry at `first`. Only a bug deletes entries in that case.
       leaderTerm === null
         ? t('no conflict')
         : t('log[{index}].term {ownTerm} ≠ the leader’s {leaderTerm}', { index: first, ownTerm, leaderTerm }),
@@ -99,6 +101,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     formatComparison('leaderCommit', leaderCommit, 'commitIndex', commitIndex),
     {
       effect: `commitIndex ← min(${leaderCommit}, ${lastNewIndex}) = ${to}`,
+      // One bug lets commitIndex fall. Any other raises it over entries that may not match the leader's.
       broken:
         to < commitIndex
           ? t('lower commitIndex to {index} anyway', { index: to })
@@ -143,22 +146,28 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     ]
   },
 
-  'server.higherTerm': ({ term, currentTerm, role }, brokenBy) => [
-    formatTermComparison({ term, currentTerm }),
-    {
-      effect:
-        role === 'follower'
-          ? t('currentTerm ← {term}, votedFor ← null', { term })
-          : t('currentTerm ← {term}, votedFor ← null, step down', { term }),
-      broken:
-        term === currentTerm
-          ? t('clear votedFor anyway')
-          : t(
-              'remain {role, select, leader {leader} candidate {a candidate} follower {a follower} other {a pre-candidate}} in term {term}',
-              { role, term: brokenBy === 'leadInHigherTerm' ? term : currentTerm },
-            ),
-    },
-  ],
+  'server.higherTerm': ({ term, currentTerm, role }, brokenBy) => {
+    // The bug `leadInHigherTerm` adopts the higher term without stepping down. Other bugs keep the old term.
+    const termAfterBug = brokenBy === 'leadInHigherTerm' ? term : currentTerm
+    // With equal terms, the rule should not have applied at all, so the bug is that the vote was cleared.
+    const brokenAction =
+      term === currentTerm
+        ? t('clear votedFor anyway')
+        : t(
+            'remain {role, select, leader {leader} candidate {a candidate} follower {a follower} other {a pre-candidate}} in term {term}',
+            { role, term: termAfterBug },
+          )
+    return [
+      formatTermComparison({ term, currentTerm }),
+      {
+        effect:
+          role === 'follower'
+            ? t('currentTerm ← {term}, votedFor ← null', { term })
+            : t('currentTerm ← {term}, votedFor ← null, step down', { term }),
+        broken: brokenAction,
+      },
+    ]
+  },
   'server.apply': ({ commitIndex, lastApplied, to }) => [
     formatComparison('commitIndex', commitIndex, 'lastApplied', lastApplied),
     {
@@ -229,6 +238,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     `currentTerm = ${values.currentTerm}`,
     {
       effect: t('currentTerm ← {term}, votedFor ← self', { term: values.to }),
+      // If the term did not rise, the bug is a retry in the same term. Otherwise, it is the missing vote for itself.
       broken:
         values.to === values.currentTerm
           ? ASK_IN_SAME_TERM
@@ -316,6 +326,7 @@ export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
     formatEntryTermCheck(index, entryTerm, currentTerm),
     {
       effect: t(/* id: doNotCommitYet */ 'do not advance commitIndex to {index} yet', { index }),
+      // The other bug, `stopCommitAtOldTerm`, never looks past an entry from an earlier term.
       broken:
         brokenBy === 'commitOldTerms'
           ? t('commit entry {index} anyway', { index })

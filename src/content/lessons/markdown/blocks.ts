@@ -8,7 +8,7 @@ import { MarkdownError } from './error.ts'
 import { describeUnsupportedImage, STEP_FIELD_NAMES } from './fields.ts'
 import { lexBlocks } from './lexer.ts'
 
-/** A top-level block with its 1-based line in the file. It has no inline tokens. */
+/** A top-level block with its 1-based line in the file. Markup inside it, such as emphasis, is not lexed. */
 export type Block = MarkedToken & { readonly line: number }
 
 /** Matches a line such as `at: 100 ms`, which looks like a field of a step but lacks the `> ` that fields need. */
@@ -35,12 +35,18 @@ export function listBlocks(text: string, firstLine: number): Block[] {
   })
 }
 
-/** The source of a pattern for one attribute of an HTML tag, with the space before it. */
-const ATTRIBUTE = String.raw`\s+[a-z:_][\w.:-]*(?:\s*=\s*(?:"[^"<]*"|'[^'<]*'|[^\s"'=<>]+))?`
+/** The value of an HTML attribute: in double quotes, in single quotes, or bare. */
+const ATTRIBUTE_VALUE = String.raw`"[^"<]*"|'[^'<]*'|[^\s"'=<>]+`
+/** One attribute of an HTML tag with the space before it, such as ` hidden` or ` class="a"`. */
+const ATTRIBUTE = String.raw`\s+[a-z:_][\w.:-]*(?:\s*=\s*(?:${ATTRIBUTE_VALUE}))?`
+/** `![a map](…` or `![a map][image-3fa9]`. The second form is allowed only as a paragraph of its own. */
+const IMAGE_IN_TEXT = String.raw`!\[[^[\]]*\](?:\(|\[image-[0-9a-z]+\])`
+/** `[label]: data:image/…`. The definitions of supported images have been removed before the text gets here. */
+const DATA_DEFINITION = String.raw`^\[[^[\]]*\]: *<?data:\w+/`
 
 /**
  * Finds the inline markup that a lesson may not have, in the groups `html`, `image` and `link` (one whose scheme is not
- * https). No alternative reads past the start of another match of its kind, so the search takes linear time.
+ * https). An unclosed `<` or `[` is scanned only up to the next one, so that the search takes linear time.
  */
 const INLINE_MARKUP = new RegExp(
   [
@@ -48,7 +54,7 @@ const INLINE_MARKUP = new RegExp(
     '\\\\.',
     '(?<!`)`+[^`]+`+',
     String.raw`(?<html><\/?[a-z][\w-]*(?:${ATTRIBUTE})*\s*\/?>|<!--[^<]*-->)`,
-    String.raw`(?<image>!\[[^[\]]*\](?:\(|\[image-[0-9a-z]+\])|^\[[^[\]]*\]: *<?data:\w+/)`,
+    `(?<image>${IMAGE_IN_TEXT}|${DATA_DEFINITION})`,
     String.raw`(?<link>\[[^[\]]*\]\((?!https:)[a-z][\w+.-]*:)`,
   ].join('|'),
   'gim',

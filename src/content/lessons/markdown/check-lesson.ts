@@ -28,7 +28,7 @@ export interface LessonProblem {
 }
 
 /**
- * Simulates a step, and returns its false assertions, and why its goal or decision cannot be played as written.
+ * Simulates a step. Returns one problem for each false assertion, and for each flaw in its goal or decision.
  * @param randomAttempts How many random attempts a goal that is marked as impossible must withstand.
  */
 export function findStepProblems(step: LessonStep, randomAttempts?: number): LessonProblem[] {
@@ -50,8 +50,8 @@ export function findStepProblems(step: LessonStep, randomAttempts?: number): Les
 }
 
 /**
- * The parser builds a decision's question when it reads the step. A later step with a goal then adds its solution to
- * the same scenario, which can change the run. So this builds the question again, and reports any difference.
+ * Builds a decision's question again from the finished scenario, and reports any difference. The parser built it before
+ * reading the later steps. Those can add actions to the scenario, such as a crash that solves a goal.
  */
 function findDecisionProblems(scenario: Scenario, step: ScenarioStep): string[] {
   if (step.question?.kind !== 'decide') return []
@@ -101,6 +101,7 @@ function findFalseWhatIfAssertions(
 const describeFalseAssertions = (unmet: UnmetConditions, parentField?: string): string[] =>
   Object.entries(unmet).map(([name, { claimed, actual }]) => {
     const claim = formatAssertion(name, claimed, parentField)
+    // Some conditions are simply true or false, and have no actual value to quote.
     if (actual == null)
       return t(/* id: claimDoesNotHold */ 'The step expects “{claim}”, but that is not true of the run.', {
         claim,
@@ -115,20 +116,27 @@ const describeFalseAssertions = (unmet: UnmetConditions, parentField?: string): 
 
 /** Formats one assertion as a line of YAML, such as `leaders: [S1]` or `afterWhatIf: {committed: 2}`. */
 function formatAssertion(name: string, value: unknown, parentField: string | undefined): string {
-  const data: YamlData = Object(assertionsSyntax.write({ [name]: value }))[name]
+  // Assertions are always written as a map, although the type also allows a text or a list.
+  const yamlMap = Object(assertionsSyntax.write({ [name]: value }))
+  const data: YamlData = yamlMap[name]
   const [line = ''] = formatYamlFields(parentField ? { [parentField]: { [name]: data } } : { [name]: data })
   return line
 }
 
-/** Returns the field that causes a problem. Solution 0 is in `solution`, and those from 1 on are in `alsoSolvedBy`. */
+/** The index of the solution in the field `solution`. Those in `alsoSolvedBy` are numbered from 1. */
+const MAIN_SOLUTION_INDEX = 0
+
+/** Returns the field that causes a problem. */
 function getGoalField(problem: GoalProblem): LessonProblem['field'] {
-  if ('solution' in problem) return problem.solution > 0 ? 'alsoSolvedBy' : 'solution'
+  if ('solution' in problem) return problem.solution > MAIN_SOLUTION_INDEX ? 'alsoSolvedBy' : 'solution'
   return problem.kind === 'notImpossible' ? 'impossible' : 'goal'
 }
 
 function describeGoalProblem(problem: GoalProblem): string {
-  const solution =
-    'solution' in problem && problem.solution > 0 ? `alsoSolvedBy ${problem.solution}` : 'solution'
+  const solutionName =
+    'solution' in problem && problem.solution > MAIN_SOLUTION_INDEX
+      ? `alsoSolvedBy ${problem.solution}`
+      : 'solution'
   switch (problem.kind) {
     case 'noControls':
       return t('The field “{name}” is missing.', { name: 'allow' })
@@ -136,15 +144,15 @@ function describeGoalProblem(problem: GoalProblem): string {
       return t('Waiting is enough to reach the goal, at {time}.', { time: describeDuration(problem.at) })
     case 'notAllowed':
       return t('“{solution}” has a move that “allow” does not offer: {move}.', {
-        solution,
+        solution: solutionName,
         move: formatYamlLine(interventionSyntax.write(problem.act)),
       })
     case 'notReached':
-      return t('“{solution}” does not reach the goal.', { solution })
+      return t('“{solution}” does not reach the goal.', { solution: solutionName })
     case 'needsTiming':
       return t(
         '“{solution}” works only if a move is made while time is running. Try other waits. If one is shorter than 100 ms, time stands still between all moves.',
-        { solution },
+        { solution: solutionName },
       )
     case 'scriptInterferes':
       return t('The scene’s script acts between this step and {time}, when the solution reaches the goal.', {

@@ -32,30 +32,32 @@ const REPLACEMENT_CHARACTER = '\ufffd'
 
 /**
  * Checks that a step is valid in the scenario that it shows.
- * @param base That scenario. It is known to be valid, except for any moves added by the solution to the step's goal.
+ * @param scenario That scenario, which was valid before the step was read.
  * @param section Where the step is written.
  * @throws MarkdownError With the line of the field that is wrong, or else of the step's title.
  */
 export function checkStep(
-  base: Scenario,
+  scenario: Scenario,
   step: ScenarioStep,
   section: Pick<Section, 'line' | 'fields'>,
 ): void {
-  // Only a goal changes the script. Any other step is checked in a blank scenario with as many servers, so that a
-  // long script is not validated again for every step.
-  const cluster =
-    step.question?.kind === 'goal' ? base : { ...DEFAULT_SCENE, servers: countScenarioServers(base) }
-  const scene = { ...cluster, steps: [step] }
-  const issue = findScenarioIssue(scene)
+  // A step that sets the learner a goal adds the actions that solve it to the scenario's script of timed actions.
+  // Any other step leaves the script alone, so it is checked in a blank scenario, which is faster to validate.
+  const hasGoal = step.question?.kind === 'goal'
+  const context = hasGoal ? scenario : { ...DEFAULT_SCENE, servers: countScenarioServers(scenario) }
+  const scenarioWithStep = { ...context, steps: [step] }
+  const issue = findScenarioIssue(scenarioWithStep)
   if (issue === null) return
   const fields = readMap(section.fields)
-  const name = listSuspectFields(scene, step, issue).find((name) => fields.has(name))
+  const name = listSuspectFields(scenarioWithStep, step, issue).find((name) => fields.has(name))
   if (name !== undefined) {
-    const syntax = name === 'at' || name === 'until' ? timeSyntax : undefined
+    // The validator gives the limits of a time in µs. `timeSyntax` writes them as an author would, such as `100 ms`.
+    const isTimeField = name === 'at' || name === 'until'
+    const syntax = isTimeField ? timeSyntax : undefined
     throw new MarkdownError(fields.get(name)?.line ?? section.line, describeIssue(issue, { name, syntax }))
   }
   // None of the step's written fields is at fault, so look at the invalid value itself, which is usually a text.
-  const value = issue.path.reduce<unknown>((parent, key) => Object(parent)[key], scene)
+  const value = getValueAtPath(scenarioWithStep, issue.path)
   const limit = issue.path.includes('notes') ? MAX_STEP_NOTES_LENGTH : MAX_STEP_TEXT_LENGTH
   throw new MarkdownError(
     section.line,
@@ -63,16 +65,23 @@ export function checkStep(
   )
 }
 
+/** Follows a path such as `['steps', 0, 'text']` from `root`. Returns `undefined` if there is no such value. */
+const getValueAtPath = (root: unknown, path: ValidationIssue['path']): unknown =>
+  path.reduce<unknown>((parent, key) => Object(parent)[key], root)
+
 /** Lists the Markdown fields that may have caused a validation issue. */
 function listSuspectFields(
-  scene: Scenario,
+  scenario: Scenario,
   step: ScenarioStep,
   { path }: ValidationIssue,
 ): readonly string[] {
   if (path[0] === 'script') return ['solution']
-  if (path.length > 1) return path.map((part) => FIELD_NAMES.get(`${part}`) ?? `${part}`)
-  // A path of only `steps` means that the step names a server that does not exist, but does not say where.
-  const isValidWithoutHighlights = findScenarioIssue({ ...scene, steps: [{ ...step, targets: [] }] }) === null
+  const pointsIntoStep = path.length > 1
+  if (pointsIntoStep) return path.map((part) => FIELD_NAMES.get(`${part}`) ?? `${part}`)
+  // If a step names a server that does not exist, the validator reports just the path `['steps']`. To find the field,
+  // validate again without the highlights.
+  const isValidWithoutHighlights =
+    findScenarioIssue({ ...scenario, steps: [{ ...step, targets: [] }] }) === null
   return isValidWithoutHighlights ? ['highlight'] : SERVER_FIELDS
 }
 

@@ -32,6 +32,13 @@ import {
 } from './syntax.ts'
 import { serverSyntax, timeSyntax } from './values.ts'
 
+/** Valid values, which an error suggests to an author who has written something else. */
+const EXAMPLES = {
+  amount: '2+',
+  logTerms: '1 1 2',
+  occurrences: '[elected S1, write-acknowledged 2 times, crashed on 3 servers]',
+}
+
 /** A server, such as `S1`. Conditions hold its ID as a plain number. */
 const server: Syntax<number> = serverSyntax
 
@@ -44,7 +51,7 @@ const servers: Syntax<readonly number[]> = {
 /** `2` is exactly two, and `2+` is two or more. */
 const amount = patternSyntax<Amount>(
   /^(\d{1,10})(\+?)$/,
-  '2+',
+  EXAMPLES.amount,
   (digits, plus) => (plus === '' ? Number(digits) : { atLeast: Number(digits) }),
   (value) => (typeof value === 'number' ? `${value}` : `${value.atLeast}+`),
 )
@@ -68,7 +75,9 @@ const amountOr = <Value>(alternative: Syntax<Value>): Syntax<Amount | Value> => 
     return isAmount ? amount.read(node) : alternative.read(node)
   },
   write(value) {
-    const isAmount = typeof (isAtLeast(value) ? value.atLeast : value) === 'number'
+    // Both `2+` and `[S1, ...]` are held as `{ atLeast }`, so look inside to tell them apart.
+    const bound = isAtLeast(value) ? value.atLeast : value
+    const isAmount = typeof bound === 'number'
     return isAmount ? amount.write(value as Amount) : alternative.write(value as Value)
   },
 })
@@ -84,7 +93,7 @@ const byServer = <Value>(syntax: Syntax<Value>): Syntax<ByServer<Value>> =>
 /** The terms of a log's entries, such as `1 1 2`, or `empty`. They are held as a string of digits, `112`. */
 const logTerms = patternSyntax(
   /^(?:empty|(\d(?: \d)*))$/,
-  '1 1 2',
+  EXAMPLES.logTerms,
   (terms = '') => terms.replaceAll(' ', ''),
   (terms) => [...terms].join(' ') || 'empty',
 )
@@ -108,14 +117,17 @@ function groupByServer(values: StateMachineValues) {
   })
 }
 
+/** Captures a kind, and then three optional parts: a server, `N times` and `on N servers`. */
+const OCCURRENCE_PATTERN = /^(\S+)(?: (S\S*))?(?: (\d{1,9}) times)?(?: on (\d) servers)?$/
 const occurrenceKindSyntax = choiceSyntax(RUN_OCCURRENCE_KINDS)
 
 /** Something that has happened: `elected`, `entries-erased S1`, `crashed S1 2 times` or `crashed on 3 servers`. */
 const occurrenceSyntax: Syntax<RunOccurrence> = {
   read(node) {
-    const [, kind = '', id, times, serverCount] =
-      /^(\S+)(?: (S\S*))?(?: (\d{1,9}) times)?(?: on (\d) servers)?$/.exec(textSyntax.read(node)) ??
-      rejectValue(node, '[elected S1, write-acknowledged 2 times, crashed on 3 servers]')
+    const match = OCCURRENCE_PATTERN.exec(textSyntax.read(node))
+    if (match === null) return rejectValue(node, EXAMPLES.occurrences)
+    const [, kind = '', id, times, serverCount] = match
+    // A kind that only earlier versions accepted gets an error of its own.
     rejectFormerOccurrence(node.line, kind)
     return {
       kind: occurrenceKindSyntax.read({ ...node, value: kind }),
@@ -124,12 +136,12 @@ const occurrenceSyntax: Syntax<RunOccurrence> = {
       ...(serverCount !== undefined && { servers: Number(serverCount) }),
     }
   },
-  write: ({ kind, server, times, servers }) =>
+  write: ({ kind, server: id, times, servers: serverCount }) =>
     [
       kind,
-      ...(server === null ? [] : [`S${server}`]),
+      ...(id === null ? [] : [`S${id}`]),
       ...(times === undefined ? [] : [`${times} times`]),
-      ...(servers === undefined ? [] : [`on ${servers} servers`]),
+      ...(serverCount === undefined ? [] : [`on ${serverCount} servers`]),
     ].join(' '),
 }
 
@@ -159,6 +171,7 @@ const nested: Syntax<ClusterConditions> = {
 const CONDITION_SYNTAXES: FieldSyntaxes<ClusterConditions> = {
   leaders: amountOr(items(servers)),
   down: amountOr(items(servers)),
+  // In `terms`, `lastIndexes` and `snapshots`, a single amount is compared with the highest value in the cluster.
   terms: amountOr(byServer(amount)),
   committed: amount,
   stored: objectSyntax({ index: integerSyntax, term: integerSyntax, on: servers }, ['index', 'term', 'on']),
@@ -178,10 +191,13 @@ const CONDITION_SYNTAXES: FieldSyntaxes<ClusterConditions> = {
   inOrder: listSyntax(nested),
 }
 
+/** The syntaxes that the conditions of earlier versions of the format share with the current ones. */
+const PARTS_OF_FORMER_CONDITIONS = { nested, property }
+
 /** A step's `goal` or `deadEnd` field. Conditions with the names of earlier versions are accepted too. */
 export const conditionsSyntax: Syntax<ClusterConditions> = acceptFormerConditions(
   objectSyntax(CONDITION_SYNTAXES),
-  { nested, property },
+  PARTS_OF_FORMER_CONDITIONS,
 )
 
 /** A step's `expect` field, which accepts every condition, and also `winners` and `afterWhatIf`. */
@@ -194,5 +210,5 @@ export const assertionsSyntax: Syntax<LessonStepAssertions> = acceptFormerCondit
       write: (assertions) => assertionsSyntax.write(assertions),
     },
   }),
-  { nested, property },
+  PARTS_OF_FORMER_CONDITIONS,
 )

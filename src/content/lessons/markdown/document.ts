@@ -69,6 +69,7 @@ const MAX_SLUG_LENGTH = 60
  * @throws MarkdownError If it has HTML or anything else that would be left out when it is shown.
  */
 export function parseMarkdownDocument(source: string): MarkdownDocument {
+  // `frontMatter` is the YAML at the top of the file, and `head` is the same with the `---` lines around it.
   const { head, frontMatter, body } = splitFrontMatter(source)
   const lexedPieces = groupBlocks(listBlocks(body, countLines(head) + 1))
   const { sections, includes } = readPieces(lexedPieces)
@@ -214,7 +215,9 @@ function readHeading(heading: StartBlock, takenIds: ReadonlySet<string>, explici
   const title = readInline(text.replace(EXPLICIT_ID, ''))
   if (explicit === undefined) {
     const isFree = (id: string) => id !== '' && !takenIds.has(id) && !explicitIds.has(id)
-    return { line, title, id: [createSlug(title), `step-at-line-${line}`].find(isFree) ?? `line-${line}` }
+    const preferredId = [createSlug(title), `step-at-line-${line}`].find(isFree)
+    // The last resort is for a file in which another section has taken even `step-at-line-N`.
+    return { line, title, id: preferredId ?? `line-${line}` }
   }
   if (!/^[A-Za-z][\w-]{0,59}$/.test(explicit))
     throw new MarkdownError(
@@ -335,31 +338,35 @@ const UNSPACED = `(?:${UNSPACED_CHARACTER}|[\\u3000-\\u303f\\uff00-\\uffef])`
 const UNSPACED_LINE_BREAK = new RegExp(`(?<=${UNSPACED})\\n(?=${UNSPACED})`, 'gu')
 
 /**
- * Matches an indented `\- item`, which `escapeText` writes for a nested item when it turns a list into a paragraph.
- * Such a line must not be trimmed, because only its indentation shows that it is nested.
+ * Matches an indented `\- item`. Where a list would be misread, the formatter writes it as a paragraph of escaped
+ * lines. Such a line must not be trimmed, because only its indentation shows that the item is nested.
  */
 const ESCAPED_SUBITEM = /^ {2,}\\- /
 
 /** Matches the backslash before a line's leading `*` or `_` that would otherwise start a list or a horizontal rule. */
-const ESCAPE_BEFORE_STARS = /^\\(?=\* |[*_][ *_]*\\?$)/
+const ESCAPE_BEFORE_BULLET_OR_RULE = /^\\(?=\* |[*_][ *_]*\\?$)/
 
 /** Matches an escaped character or line break, which it captures, or else a plain line break. */
 const ESCAPE_OR_LINE_BREAK = /\\([\n\\<>#[`~=|.:+)-])|\n/g
 
 /** Joins wrapped lines, and undoes the escapes of `escapeText`. Inline markup is left for `parseMarkup`. */
-const readInline = (text: string): string =>
-  text
-    .split('\n')
-    .map((line) => (ESCAPED_SUBITEM.test(line) ? line : line.trim()).replace(ESCAPE_BEFORE_STARS, ''))
-    .join('\n')
-    .trim()
-    .replace(UNSPACED_LINE_BREAK, '')
-    .replace(ESCAPE_OR_LINE_BREAK, (_, escaped: string | undefined) => escaped ?? ' ')
+function readInline(text: string): string {
+  const trimmed = text.split('\n').map(trimInlineLine).join('\n').trim()
+  // Remove the line breaks inside Chinese and Japanese text first, because all remaining plain ones become spaces.
+  const joined = trimmed.replace(UNSPACED_LINE_BREAK, '')
+  return joined.replace(ESCAPE_OR_LINE_BREAK, (_, escaped: string | undefined) => escaped ?? ' ')
+}
+
+/** Removes the space around a line, and the backslash in a leading `\* ` or `\___`. */
+function trimInlineLine(line: string): string {
+  const trimmed = ESCAPED_SUBITEM.test(line) ? line : line.trim()
+  return trimmed.replace(ESCAPE_BEFORE_BULLET_OR_RULE, '')
+}
 
 // The rest of this file is the formatter.
 
-/** Matches the start of a line whose `*` or `_` would begin a list or a horizontal rule, rather than emphasis. */
-const STARS_AT_LINE_START = /^(?=\* |[*_][ *_]*$)/
+/** Matches the empty string before a line such as `* item` or `___`, so replacing the match inserts text there. */
+const BEFORE_BULLET_OR_RULE = /^(?=\* |[*_][ *_]*$)/
 
 /** Matches each character of a line that the parser would take for structure, or reject. */
 const STRUCTURAL_CHARACTER = new RegExp(
@@ -379,7 +386,7 @@ const STRUCTURAL_CHARACTER = new RegExp(
 )
 
 /**
- * Escapes the structural characters in a table's cell, and the colon of anything that looks like a field (`at: …`).
+ * Escapes the structural characters in a table's cell, and the colon of a would-be field: `at: 5` becomes `at\: 5`.
  * A leading `*` or `_` needs no escape, because a cell never starts a line.
  */
 const escapeCell = (text: string): string =>
@@ -389,15 +396,17 @@ const escapeCell = (text: string): string =>
 const escapeParagraph = (text: string): string =>
   text
     .split('\n')
-    .map((line) => escapeCell(line).replace(STARS_AT_LINE_START, '\\'))
+    .map((line) => escapeCell(line).replace(BEFORE_BULLET_OR_RULE, '\\'))
     .join('\\\n')
+
+/** Turns a list into a paragraph. `- a` becomes `\- a` and keeps its indentation, and line breaks are escaped. */
+const escapeList = (list: string): string => list.replace(/\S.*/g, escapeParagraph).replaceAll('\n', '\\\n')
 
 /** Formats a step's text as Markdown. If `keepsLists` is false, a list is escaped to become a paragraph. */
 const escapeText = (text: string, { keepsLists = true } = {}): string =>
   parseTextBlocks(text)
     .map((block) => {
-      if (block.kind === 'list' && !keepsLists)
-        return formatTextBlock(block).replace(/\S.*/g, escapeParagraph).replaceAll('\n', '\\\n')
+      if (block.kind === 'list' && !keepsLists) return escapeList(formatTextBlock(block))
       if (block.kind === 'table') return formatTextBlock(block, escapeCell)
       // Code that the parser would take for a `scenario` or `include` block is relabeled as plain text.
       const isReserved =

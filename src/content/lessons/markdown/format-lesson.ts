@@ -1,8 +1,8 @@
 // Writes a lesson as Markdown. The editor does this after every change, so the author's own formatting must survive:
 // each part that has not changed is copied from the original file, and only the other parts are formatted anew.
 //
-// A step is one page, and its scene is the scenario that it shows, written as a `scenario` block above its first step.
-// Leftovers are parts of the original file that yield no step, such as an `include` of a lesson that is gone.
+// A step is one page. Its scene is the simulated run that it shows, which a `scenario` block above it defines.
+// A step with an `origin` comes from a built-in lesson or scenario, and is written as part of an `include` block.
 
 import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
@@ -20,7 +20,7 @@ import { escapeOneLine, formatFrontMatter, formatSection } from './document.ts'
 import { frontMatterSyntax, RECAP_ID, stepFieldsSyntax } from './fields.ts'
 import { omitSolution } from './goal.ts'
 import { formatInclude, isEdited } from './include.ts'
-import { carryComments, NO_ORIGINAL, type OriginalText } from './original-text.ts'
+import { carryComments, NO_ORIGINAL, type OriginalText, type WrittenScene } from './original-text.ts'
 import { writeQuestion } from './questions.ts'
 import { formatScene } from './scene.ts'
 
@@ -39,55 +39,73 @@ export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINA
   return `${pieces.filter((piece) => piece !== '').join('\n\n')}\n`
 }
 
-/**
- * Returns the text of each step or `include` block, preceded by its `#` heading, its `scenario` block and any
- * leftovers. A heading or block that is not needed is an empty string.
- */
+/** Returns the text of each step or `include` block, each preceded by the parts that go above it. */
 function formatBody(lesson: Lesson, original: OriginalText): string[] {
-  const pieces: string[] = []
-  const scenes = formatScenes(lesson.steps, original)
-  let section = ''
-  let previousInScene: LessonStep | undefined
-  for (const steps of groupIncludedSteps(lesson.steps, original)) {
-    const [step] = steps
-    const written = original.steps.get(step.id)
-    const heading = formatHeading(step, section, original)
-    section = getWrittenSection(step)
-    const scene = scenes.get(step) ?? ''
-    pieces.push(...(written?.hasHeadingLast ? [scene, heading] : [heading, scene]))
-    pieces.push(...original.leftovers.flatMap(({ stepId, text }) => (stepId === step.id ? text : [])))
-    if (step.origin !== undefined) {
-      pieces.push(formatIncludedSteps(steps, original))
-      continue
-    }
-    if (scenes.has(step)) previousInScene = undefined
-    const reusableText = findReusableText(step, previousInScene, original)
-    pieces.push(reusableText ?? carryComments(written?.text, formatStep(step)))
-    if (step.scene !== null) previousInScene = step
-  }
-  return pieces
+  const sceneBlocks = formatScenes(lesson.steps, original)
+  const previousInScene = mapToPreviousInScene(lesson.steps, sceneBlocks)
+  const groups = groupIncludedSteps(lesson.steps, original)
+  return groups.flatMap((group, i) => {
+    const [step] = group
+    const previousGroup = groups[i - 1]
+    const previousSection = previousGroup === undefined ? '' : getWrittenSection(previousGroup[0])
+    // The heading and the `scenario` block are empty strings where they are not needed.
+    const heading = formatHeading(step, previousSection, original)
+    const sceneBlock = sceneBlocks.get(step) ?? ''
+    const isSceneFirst = original.steps.get(step.id)?.isDirectlyBelowHeading
+    return [
+      ...(isSceneFirst ? [sceneBlock, heading] : [heading, sceneBlock]),
+      ...listLeftoversAbove(step, original),
+      isIncluded(step)
+        ? formatIncludedSteps(group, original)
+        : formatOwnStep(step, previousInScene.get(step), original),
+    ]
+  })
 }
 
-/** Returns a step's text in the original file, or `null` if there is none that still means the same. */
-function findReusableText(
+const isIncluded = (step: LessonStep): boolean => step.origin !== undefined
+
+/** Maps each of a lesson's own steps that shows a run to the previous such step below the same `scenario` block. */
+function mapToPreviousInScene(
+  steps: readonly LessonStep[],
+  sceneBlocks: ReadonlyMap<LessonStep, string>,
+): Map<LessonStep, LessonStep> {
+  const previousSteps = new Map<LessonStep, LessonStep>()
+  let previous: LessonStep | undefined
+  for (const step of steps) {
+    if (step.scene === null || isIncluded(step)) continue
+    if (previous !== undefined && !sceneBlocks.has(step)) previousSteps.set(step, previous)
+    previous = step
+  }
+  return previousSteps
+}
+
+/** Returns a step's original text if that still means the same. Otherwise, formats the step anew. */
+function formatOwnStep(
   step: LessonStep,
   previousInScene: LessonStep | undefined,
   original: OriginalText,
-): string | null {
-  const written = original.steps.get(step.id)
-  if (written === undefined || written.steps[0] !== step) return null
+): string {
+  const source = original.steps.get(step.id)
+  if (source === undefined) return formatStep(step)
+  // Steps are immutable, so an edited step is a different object from the one that was parsed.
+  const isUnchanged = source.parsedSteps[0] === step
   // A step without `at` starts where the previous step of its scene ends, so that step must be unchanged too.
-  const dependsOnPrevious = step.scene !== null && !written.hasTime
-  return dependsOnPrevious && written.previous !== previousInScene ? null : written.text
+  const dependsOnPrevious = step.scene !== null && !source.hasAtField
+  const mayHaveMoved = dependsOnPrevious && source.previousInScene !== previousInScene
+  return isUnchanged && !mayHaveMoved ? source.text : carryComments(source.text, formatStep(step))
 }
 
 /** Returns the `include` block for a group of included steps. */
 function formatIncludedSteps(steps: [LessonStep, ...LessonStep[]], original: OriginalText): string {
-  const written = original.steps.get(steps[0].id)
+  const source = original.steps.get(steps[0].id)
   const isUnchanged =
-    written?.steps.length === steps.length && written.steps.every((other, i) => other === steps[i])
-  return isUnchanged ? written.text : carryComments(written?.text, formatInclude(steps))
+    source?.parsedSteps.length === steps.length && source.parsedSteps.every((step, i) => step === steps[i])
+  return isUnchanged ? source.text : carryComments(source?.text, formatInclude(steps))
 }
+
+/** Leftovers are parts of the original file that yield no step, such as an `include` of a lesson that is gone. */
+const listLeftoversAbove = (step: LessonStep, { leftovers }: OriginalText): string[] =>
+  leftovers.filter(({ stepId }) => stepId === step.id).map(({ text }) => text)
 
 /** Returns the leftovers that go at the end of the file, because no step followed them or that step is gone. */
 const listUnplacedLeftovers = ({ steps }: Lesson, { leftovers }: OriginalText): string[] =>
@@ -146,7 +164,7 @@ function groupIncludedSteps(steps: readonly LessonStep[], original: OriginalText
 
 /** Whether `step` can join the `include` block that `first` starts. An edited step needs a block to itself. */
 const canShareInclude = (first: LessonStep, step: LessonStep): boolean =>
-  step.origin !== undefined &&
+  isIncluded(step) &&
   haveSameOrigin(step, first) &&
   step.section === first.section &&
   !isEdited(step) &&
@@ -155,55 +173,73 @@ const canShareInclude = (first: LessonStep, step: LessonStep): boolean =>
 /** Returns the `scenario` blocks to write, by the step that they go before. */
 function formatScenes(steps: readonly LessonStep[], original: OriginalText): Map<LessonStep, string> {
   const blocks = new Map<LessonStep, string>()
-  const reused = new Set<unknown>()
-  for (const { first, base } of splitIntoScenes(steps)) {
-    const written = original.steps.get(first.id)?.scene
-    const canReuse =
-      written !== undefined &&
-      // The original text may appear only once, and only after the scenes that its `from` fields refer to.
-      !reused.has(written) &&
-      written.needs.every((neededScene) => reused.has(neededScene)) &&
-      // The default scene has no text, and only the lesson's first scene can do without a block.
-      (written.text !== '' || blocks.size === 0) &&
-      dequal(written.base, base)
-    if (canReuse) reused.add(written)
-    blocks.set(first, canReuse ? written.text : carryComments(written?.text, formatSceneOnce(base)))
+  const copiedScenes = new Set<WrittenScene>()
+  for (const { first, scenario } of splitIntoScenes(steps)) {
+    const source = original.steps.get(first.id)?.scene
+    const isUnchanged = source !== undefined && dequal(source.withoutSolutions, scenario)
+    if (isUnchanged && canCopyScene(source, copiedScenes, blocks.size)) {
+      copiedScenes.add(source)
+      blocks.set(first, source.text)
+    } else blocks.set(first, carryComments(source?.text, formatSceneCached(scenario)))
   }
   return blocks
 }
 
-/** The steps that share one `scenario` block. */
+/** Whether a scene's original text is valid below `blockCount` scenes, of which `copiedScenes` kept their text. */
+function canCopyScene(
+  scene: WrittenScene,
+  copiedScenes: ReadonlySet<WrittenScene>,
+  blockCount: number,
+): boolean {
+  if (copiedScenes.has(scene)) return false
+  // A lesson's first steps may have no `scenario` block, and show a default cluster. A later scene needs a block.
+  const hadNoBlock = scene.text === ''
+  if (hadNoBlock && blockCount > 0) return false
+  // A block with `from: intro` extends the block with `id: intro`, which must therefore have been copied above it.
+  return scene.extendedScenes.every((extended) => copiedScenes.has(extended))
+}
+
+/** A `scenario` block that consecutive steps share. */
 interface SceneBlock {
+  /** The step that the block goes above. */
   readonly first: LessonStep
-  /** The scenario to write. It lacks the solutions of the steps' goals, because the parser adds those to it. */
-  base: Scenario
-  /** The time of the latest decision that a step asks the learner to make for a server, in µs, or 0 if none does. */
-  decidedAt: number
+  /**
+   * The scenario to write. A step can set the learner a goal, and list actions that solve it, such as `crash S1`.
+   * The parser adds those actions to the scenario, so they are left out here, or they would happen twice.
+   */
+  scenario: Scenario
+  /** A step can ask the learner to decide for a server. This is when the last such decision is made, in µs, or 0. */
+  lastDecisionAt: number
 }
 
 /** Finds the steps that need a `scenario` block before them. Included steps bring their own scenes. */
 function splitIntoScenes(steps: readonly LessonStep[]): SceneBlock[] {
   const blocks: SceneBlock[] = []
   for (const step of steps) {
-    const { scene, origin, question } = step
-    if (scene === null || origin !== undefined) continue
-    const current = blocks.at(-1)
-    const base = current && canShareBlock(current, step) ? omitSolution(current.base, step) : null
-    const decidedAt = question?.kind === 'decide' ? question.until.at : 0
-    if (current && base) {
-      current.base = base
-      current.decidedAt = Math.max(decidedAt, current.decidedAt)
-    } else blocks.push({ first: step, base: omitSolution(scene, step) ?? scene, decidedAt })
+    const { scene, question } = step
+    if (scene === null || isIncluded(step)) continue
+    const decisionAt = question?.kind === 'decide' ? question.until.at : 0
+    const lastBlock = blocks.at(-1)
+    const sharedScenario = lastBlock === undefined ? null : findSharedScenario(lastBlock, step)
+    if (lastBlock !== undefined && sharedScenario !== null) {
+      lastBlock.scenario = sharedScenario
+      lastBlock.lastDecisionAt = Math.max(decisionAt, lastBlock.lastDecisionAt)
+    } else
+      blocks.push({ first: step, scenario: omitSolution(scene, step) ?? scene, lastDecisionAt: decisionAt })
   }
   return blocks
 }
 
-/**
- * Whether a step can go below an earlier `scenario` block. The parser works out a decision before it has seen the
- * solutions of later steps, so a goal whose solution could change an earlier step's decision needs a new block.
- */
-const canShareBlock = ({ first, decidedAt }: SceneBlock, { scene, question, at }: LessonStep): boolean =>
-  first.scene === scene && (question?.kind !== 'goal' || at >= decidedAt)
+/** Returns the scenario to write in `block` if `step` joins it, or `null` if the step needs a new block. */
+function findSharedScenario(block: SceneBlock, step: LessonStep): Scenario | null {
+  if (step.scene !== block.first.scene) return null
+  // Suppose that one step asks for a vote at 200 ms, and the next has a goal that is solved by a crash at 100 ms. In a
+  // shared block, the parser would work out the vote before it has read about the crash, and could get it wrong.
+  const couldChangeDecision = step.question?.kind === 'goal' && step.at < block.lastDecisionAt
+  if (couldChangeDecision) return null
+  // This is `null` too if the block's scenario does not contain all of the solution's actions.
+  return omitSolution(block.scenario, step)
+}
 
 /** Caches a formatter's result for each object, because the editor formats the lesson at every key press. */
 function memoize<Key extends object>(format: (key: Key) => string): (key: Key) => string {
@@ -215,15 +251,16 @@ function memoize<Key extends object>(format: (key: Key) => string): (key: Key) =
   }
 }
 
-const formatSceneOnce = memoize(formatScene)
+const formatSceneCached = memoize(formatScene)
 
-/** Formats one of a lesson's own steps as a `##` section, without the fields that have their default values. */
+/** Formats one of a lesson's own steps, without the fields that have default values. See `StepFields` for each. */
 const formatStep = memoize((step: LessonStep): string => {
   const { id, title, claims, rules, teaches, isPrediction, omits, deadEnd, experiment, needsReview } = step
   const { scene, at, skip, text, targets, shows, question, notes, image = null } = step
   const { fields: questionFields, ...questionText } = question === null ? {} : writeQuestion(question)
+  const position = { at, skip }
   const fields = stepFieldsSyntax.write({
-    ...(scene !== null && { at: { at, skip } }),
+    ...(scene !== null && { at: position }),
     ...(shows.length > 0 && { focus: shows }),
     ...(isTextStep(step) && image === null && { focus: 'text' }),
     ...(experiment !== undefined && { experiment }),

@@ -24,8 +24,7 @@ import { serverSyntax, serversSyntax } from './values.ts'
 export function upgradeSection(section: Section): Section {
   const fields = new Map(readMap(section.fields))
   const [skip, majorities, button] = ['skip', 'majorities', 'button'].map((name) => fields.get(name))
-  // `click` and `time` have no replacement. `time` said whether the simulation runs by itself after each of the
-  // learner's moves toward a goal. That is now derived from the goal's solution.
+  // Remove all former fields. The first three are converted below, and `click` and `time` are simply ignored.
   for (const name of ['skip', 'majorities', 'button', 'click', 'time']) fields.delete(name)
   // `at: 120 ms` with `skip: 2` is now `at: 120 ms +2`.
   if (skip !== undefined) {
@@ -38,11 +37,12 @@ export function upgradeSection(section: Section): Section {
       ...majorities,
       value: majorities.value === 'entry' ? 'entry-majorities' : 'majorities',
     })
-  // The picture `clients` no longer exists.
+  // `focus` lists the pictures that the step shows. There is no longer a picture named `clients`.
   const focus = fields.get('focus')
   if (focus !== undefined)
     fields.set('focus', { ...focus, value: readItems(focus).filter(({ value }) => value !== 'clients') })
-  // A task with a `button` is no longer a question, so its prompt becomes the last paragraph of the text.
+  // A step with a `button` is now plain text. Its `###` heading (`prompt`) would make the parser expect a question, so
+  // the heading becomes the last paragraph.
   const { paragraphs, prompt } = section
   return {
     ...section,
@@ -96,12 +96,14 @@ export function acceptFormerConditions<Conditions>(
         // Try each condition alone, so that the error can name the one that has no current form.
         if (upgradeConditions({ [name]: former[name] }) === null) rejectRemovedName(value.line, name)
       }
-      return upgradeConditions({ ...syntax.read({ ...node, value: currentFields }), ...former }) as Conditions
+      const current = syntax.read({ ...node, value: currentFields })
+      // The result is not `null`, because the loop has rejected each condition that cannot be converted.
+      return upgradeConditions({ ...current, ...former }) as Conditions
     },
   }
 }
 
-/** The kinds of event that the condition `happened` used to accept. */
+/** The condition `happened` lists occurrences, as in `happened: [elected S1]`. It no longer accepts these kinds. */
 const REMOVED_OCCURRENCE_KINDS = [
   'stale-reply-ignored',
   'command-appended',

@@ -1,5 +1,6 @@
 // How a goal is written in a lesson's YAML. A goal is a task in which the learner acts on a live cluster, for example
-// by crashing servers, until some conditions hold. Each such action is a move. See "Goals" in docs/lessons.md.
+// by crashing servers, until some conditions hold. A move is one such action (an `Intervention`), with the time to wait
+// before it. See "Goals" in docs/lessons.md.
 
 import { dequal } from 'dequal'
 import { micros } from '#core/base/ids.ts'
@@ -32,7 +33,7 @@ import { timeSyntax } from './values.ts'
 export interface GoalFields {
   /** The conditions to reach. */
   readonly goal?: ClusterConditions
-  /** What the learner may do: kinds of action, and specific actions, which each get a button. */
+  /** What the learner may do: kinds of action (controls), and specific actions, which each get a button. */
   readonly allow?: readonly (GoalControl | Intervention)[]
   /** The moves that are shown to a learner who asks for the solution. */
   readonly solution?: readonly GoalMove[]
@@ -53,6 +54,11 @@ const controlSyntax: Syntax<GoalControl | Intervention> = {
   write: (control) => (typeof control === 'string' ? control : interventionSyntax.write(control)),
 }
 
+/** Turns `cut-link S1 S2` into `cut S1 S2`. */
+const toOneDirection = (text: string): string => text.replace('-link', '')
+/** Turns `cut S1 S2` into `cut-link S1 S2`. */
+const toBothDirections = (text: string): string => text.replace(' ', '-link ')
+
 /**
  * Actions with waits between them, such as `[crash S1, wait 200 ms, restart S1]`. `cut-link S1 S2` and
  * `restore-link S1 S2` each stand for two moves, one for each direction of the network link.
@@ -68,23 +74,22 @@ const movesSyntax: Syntax<readonly GoalMove[]> = {
         continue
       }
       const isBothDirections = /^(cut|restore)-link /.test(text)
-      const act = interventionSyntax.read(
-        isBothDirections ? { ...item, value: text.replace('-link', '') } : item,
-      )
+      const act = interventionSyntax.read(isBothDirections ? { ...item, value: toOneDirection(text) } : item)
       moves.push({ wait, act })
       wait = micros(0)
+      // `Mend` is the simulator's name for `restore`.
       if (isBothDirections && (act.kind === 'Cut' || act.kind === 'Mend'))
         moves.push({ wait, act: { ...act, from: act.to, to: act.from } })
     }
     return moves
   },
+  // The learner cuts or restores both directions of a link with one click, and such a pair is written as one item.
   write: (moves) =>
     groupMovesByClick(moves).flatMap(({ wait, acts: [act, reverse] }) => {
       const written = interventionSyntax.write(act)
       return [
         ...(wait > 0 ? [`wait ${timeSyntax.write(wait)}`] : []),
-        // A move and its reverse are written as one: `cut S1 S2` becomes `cut-link S1 S2`.
-        reverse === undefined ? written : `${written}`.replace(' ', '-link '),
+        reverse === undefined ? written : toBothDirections(`${written}`),
       ]
     }),
 }
@@ -108,8 +113,10 @@ export function readGoal(fields: GoalFields, { text, hints, reply }: GoalText): 
     kind: 'goal',
     text,
     goal,
+    // The question keeps the kinds of action in `allow`, and the specific actions in `buttons`.
     allow: allow.filter((control) => typeof control === 'string'),
     buttons: allow.filter((control) => typeof control !== 'string'),
+    // Whether the simulation runs by itself between moves. It does not if the solution needs moves in quick succession.
     time: chooseGoalTime(solution),
     solution,
     alsoSolvedBy,

@@ -39,11 +39,14 @@ interface IncludeFields extends StepOverrides {
   readonly steps?: readonly string[]
 }
 
-/** The `focus` field without the value `text`. An included step keeps its run, so it cannot become a text step. */
-const picturesSyntax: Syntax<LessonStep['shows']> = {
+/** The valid value that an error about `focus` suggests. */
+const FOCUS_EXAMPLE = '[logs]'
+
+/** The `focus` field, which lists the pictures to show. An included step keeps its run, so `text` is rejected. */
+const includedFocusSyntax: Syntax<LessonStep['shows']> = {
   read(node) {
     const focus = focusSyntax.read(node)
-    return focus === 'text' ? rejectValue(node, '[logs]') : focus
+    return focus === 'text' ? rejectValue(node, FOCUS_EXAMPLE) : focus
   },
   write: focusSyntax.write,
 }
@@ -58,14 +61,14 @@ const includeSyntax = objectSyntax<IncludeFields>({
   question: textSyntax,
   reply: textSyntax,
   options: mapSyntax(integerSyntax, objectSyntax<OptionOverrides>({ text: textSyntax, reply: textSyntax })),
-  focus: picturesSyntax,
+  focus: includedFocusSyntax,
   highlight: highlightSyntax,
   omit: listSyntax(choiceSyntax(OMITTABLE_DETAILS)),
 })
 
 /**
- * Reads an `include` block. A lesson must still open after an update has removed something that it includes, so that
- * is not an error.
+ * Reads an `include` block. A new version of the app may have removed a built-in step or lesson that the block names.
+ * That is not an error, because the user's lesson must still open.
  * @returns The steps, and the addresses of those that do not exist, such as `two-leaders/split`.
  * @throws MarkdownError If the block is malformed.
  */
@@ -73,6 +76,7 @@ export function readInclude(
   block: IncludeBlock,
   find: FindIncludable,
 ): { steps: LessonStep[]; missing: string[] } {
+  // The overrides are all the fields that neither name the source nor pick steps from it.
   const {
     lesson: _,
     scenario: __,
@@ -84,20 +88,25 @@ export function readInclude(
   const source = find({ kind, id })
   if (source === undefined) return { steps: [], missing: [id] }
 
-  // If an update has dropped a slide from a short lecture, the slide can still be found in the longest lecture.
+  // The built-in lectures (`isDeck`) share steps. A step that has been dropped from one may still be in the full one.
   const fallbackSteps = source.isDeck ? (find(FULL_LECTURE)?.steps ?? []) : []
   const originals = [...source.steps, ...fallbackSteps]
-  // The same steps in the same order, but with the IDs and the section that they get when included.
-  const includable = includeSteps({ ...source, steps: originals }, kind)
-  const indexOf = (stepId: string) => originals.findIndex((step) => step.id === stepId)
-  const exists = (stepId: string) => indexOf(stepId) !== -1
+  // An included step gets a new ID and section, but the block refers to the original ones, so keep both.
+  const candidates = includeSteps({ ...source, steps: originals }, kind).map((included, i) => ({
+    included,
+    original: originals[i],
+  }))
+  const sourceCandidates = candidates.slice(0, source.steps.length)
+  const findCandidate = (stepId: string) => candidates.find(({ original }) => original?.id === stepId)
+  const exists = (stepId: string) => findCandidate(stepId) !== undefined
 
   function chooseSteps(): LessonStep[] {
-    if (stepIds !== undefined) return stepIds.flatMap((stepId) => includable[indexOf(stepId)] ?? [])
-    const withoutFallbacks = includable.slice(0, originals.length - fallbackSteps.length)
-    if (sectionOf === undefined) return withoutFallbacks
-    const section = originals[indexOf(sectionOf)]?.section
-    return withoutFallbacks.filter((_, i) => originals[i]?.section === section)
+    if (stepIds !== undefined) return stepIds.flatMap((stepId) => findCandidate(stepId)?.included ?? [])
+    if (sectionOf === undefined) return sourceCandidates.map(({ included }) => included)
+    const section = findCandidate(sectionOf)?.original?.section
+    return sourceCandidates
+      .filter(({ original }) => original?.section === section)
+      .map(({ included }) => included)
   }
 
   // The overrides are meant for the first step. If an update has removed that step, they must not pass to the next.

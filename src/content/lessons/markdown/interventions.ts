@@ -40,6 +40,9 @@ import type { YamlData, YamlNode } from './yaml.ts'
 
 type FieldType = keyof InterventionFieldTypes
 
+/** Valid values, which an error suggests to an author who has written something else. */
+const EXAMPLES = { messageValue: '3', intervention: 'crash S1' }
+
 /** Servers with `|` between the groups, such as `S1 S2 | S3`. */
 const groupsSyntax: Syntax<readonly (readonly ServerId[])[]> = {
   read: (node) =>
@@ -62,7 +65,7 @@ const clientPlaceSyntax: Syntax<ClientPlace> = {
 /** A new value for a field of a message: a number, `true` or `false`. */
 const messageValueSyntax = patternSyntax<number | boolean>(
   /^(\d{1,10}|true|false)$/,
-  '3',
+  EXAMPLES.messageValue,
   (text) => JSON.parse(text),
   String,
 )
@@ -106,7 +109,7 @@ const OPTIONAL_FIELDS: Partial<Record<Intervention['kind'], Record<string, Synta
   SetVariable: { peer: serverSyntax },
 }
 
-/** Returns the name of a kind of intervention in a lesson: `time-out` for `TimeOut`, and the UI's word for `Mend`. */
+/** Returns the name of a kind of intervention in a lesson, such as `time-out`. `Mend` is `restore`, as in the UI. */
 const formatInterventionKind = (kind: Intervention['kind']): string =>
   kind === 'Mend' ? 'restore' : kind.replace(/(?<!^)[A-Z]/g, '-$&').toLowerCase()
 
@@ -141,22 +144,23 @@ const ARGUMENT_PATTERN = /[\d.]+ m?s\b|\S+/g
 /**
  * An intervention, in one of two forms:
  * - The short form is a name and its arguments (`crash S1`, `delay S1>S2#4 50 ms`), or a command (`put x 3 to S1`).
+ *   `S1>S2#4` is the fourth message from S1 to S2.
  * - The map form fits every kind: `{change-members: {add: [S4], remove: []}}`, `{change: {preVote: true}}`.
  */
 export const interventionSyntax: Syntax<Intervention> = {
   read(node) {
     const intervention = (
-      typeof node.value === 'string' ? readWords(node, node.value) : readFields(node)
+      typeof node.value === 'string' ? readShortForm(node, node.value) : readMapForm(node)
     ) as Intervention
     const issue = interventionCodec.validate(intervention)
     if (issue === null) return intervention
-    const field = listFields(intervention.kind).find(({ name }) => dequal(issue.path, [name]))
+    const invalidField = listFields(intervention.kind).find(({ name }) => dequal(issue.path, [name]))
+    // The syntax is used only to write the limits of a number that is out of range.
+    const syntax = invalidField?.syntax as Syntax<number> | undefined
     // The short form has no field names, so an error about a number's range quotes the whole intervention.
-    const quoted = typeof node.value === 'string' && issue.range !== undefined ? { name: node.value } : {}
-    throw new MarkdownError(
-      node.line,
-      describeIssue(issue, { ...quoted, syntax: field?.syntax as Syntax<number> | undefined }),
-    )
+    if (typeof node.value === 'string' && issue.range !== undefined)
+      throw new MarkdownError(node.line, describeIssue(issue, { name: node.value, syntax }))
+    throw new MarkdownError(node.line, describeIssue(issue, { syntax }))
   },
   write: (intervention) =>
     intervention.kind === 'Command' ? writeCommand(intervention) : writeNamedIntervention(intervention),
@@ -166,7 +170,8 @@ function writeCommand(intervention: Extract<Intervention, { kind: 'Command' }>):
   const { command, server, once } = intervention
   const words = commandSyntax.write(command)
   // If a key or a value would be read as a suffix, as in `put x once`, the command is written as a map instead.
-  const isAmbiguous = COMMAND_PATTERN.exec(`${words}`)?.[1] !== words
+  const wordsWithoutSuffixes = COMMAND_PATTERN.exec(`${words}`)?.[1]
+  const isAmbiguous = wordsWithoutSuffixes !== words
   if (isAmbiguous) return { command: createFieldsSyntax('Command').write({ ...intervention }) }
   return `${words}${server === null ? '' : ` to S${server}`}${once ? ' once' : ''}`
 }
@@ -176,9 +181,12 @@ function writeNamedIntervention(intervention: Intervention): YamlData {
   const name = formatInterventionKind(intervention.kind)
   const fields = createFieldsSyntax(intervention.kind).write({ ...intervention })
   const values = Object.values(fields)
+  // A single text may have any number of words: `partition S1 S2 | S3`.
   if (values.length === 1 && typeof values[0] === 'string') return `${name} ${values[0]}`
+  // Several values are told apart by position, so each must be one argument: `cut S1 S2`.
   const hasOnlyRequiredFields = values.length === listFields(intervention.kind).length
   if (hasOnlyRequiredFields && values.every(isOneArgument)) return [name, ...values].join(' ')
+  // In the map form, a single value needs no field name: `{change: {preVote: true}}`.
   return { [name]: values.length === 1 ? (values[0] ?? '') : fields }
 }
 
@@ -189,7 +197,7 @@ const findKind = (line: number, name: string) =>
   KINDS_BY_NAME.get(name) ?? unknownName(line, name, [...KINDS_BY_NAME.keys(), ...COMMAND_VERBS])
 
 /** Reads the short form, such as `crash S1` or `put x 3 to S1`. The caller validates the result. */
-function readWords(node: YamlNode, text: string): unknown {
+function readShortForm(node: YamlNode, text: string): unknown {
   const word = (value = '') => ({ line: node.line, value })
   const [name = '', ...args] = text.match(ARGUMENT_PATTERN) ?? []
   if (COMMAND_VERBS.includes(name)) {
@@ -214,9 +222,9 @@ function readWords(node: YamlNode, text: string): unknown {
 }
 
 /** Reads the map form, `{name: fields}`, or `{name: value}` for a single field. The caller validates the result. */
-function readFields(node: YamlNode): unknown {
+function readMapForm(node: YamlNode): unknown {
   const [entry, ...others] = Array.isArray(node.value) ? [] : readMap(node)
-  if (entry === undefined || others.length > 0) return rejectValue(node, 'crash S1')
+  if (entry === undefined || others.length > 0) return rejectValue(node, EXAMPLES.intervention)
   const [name, value] = entry
   const kind = findKind(value.line, name)
   const [firstField, ...otherFields] = listFields(kind)

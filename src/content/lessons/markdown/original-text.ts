@@ -19,45 +19,52 @@ import type { YamlNode } from './yaml.ts'
 export interface OriginalText {
   /** The front matter. */
   readonly head?: { readonly text: string; readonly fields: FrontMatterFields }
-  /** The `#` headings, with the ID of the step below each. */
+  /** The `#` headings, each with the title that it gives to the steps below it (`section`) and the first one's ID. */
   readonly headings: readonly { readonly section: string; readonly stepId: string; readonly text: string }[]
   /** The pieces that yield no step, such as an `include` of a missing lesson, each with the next step's ID if any. */
   readonly leftovers: readonly { readonly stepId: string | undefined; readonly text: string }[]
   /** The steps by their ID, and the `include` blocks by that of their first step. */
   readonly steps: ReadonlyMap<string, WrittenSteps>
-  /** The section that sums up the lesson, with any `#` headings above it. */
+  /** The summary at the end of the lesson, with any `#` headings above it. */
   readonly recap?: string
 }
 
 /** The text of one step or one `include` block, and the steps that it was parsed into. */
 interface WrittenSteps {
   readonly text: string
-  readonly steps: readonly LessonStep[]
-  /** Whether the step has the field `at`. */
-  readonly hasTime?: boolean
-  /** Whether a `#` heading is right above the step, and so below any `scenario` block. */
-  readonly hasHeadingLast?: boolean
-  /** The step before it in its scene. */
-  readonly previous?: LessonStep | undefined
+  readonly parsedSteps: readonly LessonStep[]
+  /** Whether the step states its time in the field `at`. If not, it starts where `previousInScene` ends. */
+  readonly hasAtField?: boolean
+  readonly previousInScene?: LessonStep | undefined
+  /** A `#` heading can be above or below a step's `scenario` block. This lets the formatter keep their order. */
+  readonly isDirectlyBelowHeading?: boolean
   readonly scene?: WrittenScene
 }
 
-/** The `scenario` blocks before the first step of a scene. The default scene has none. */
-interface WrittenScene {
+/** The `scenario` blocks before the first step of a scene. */
+export interface WrittenScene {
+  /** Empty if the lesson's first steps have no block, and so show the default cluster. */
   readonly text: string
-  /** The scenario that the blocks describe, without the moves that the solutions of its steps' goals add. */
-  base: Scenario
-  /** The earlier scenes that the blocks continue with `from`. */
-  readonly needs: readonly WrittenScene[]
+  /**
+   * The scenario as the blocks describe it. A step can set the learner a goal, and list actions that solve it, such as
+   * `crash S1`. The parser adds those actions to the steps' scenario, but they are not in this one.
+   */
+  withoutSolutions: Scenario
+  /** The earlier scenes that the blocks extend, as in `from: intro`. */
+  readonly extendedScenes: readonly WrittenScene[]
 }
 
 /** Stands for the original of a lesson that has never been a file. */
 export const NO_ORIGINAL: OriginalText = { headings: [], leftovers: [], steps: new Map() }
 
+/** The kind of piece that a `#` heading is, since it groups the steps below it. */
+const HEADING_KIND = 'group'
+
 /** A piece of the file, with what it was parsed into. */
 interface ParsedPiece extends Piece {
-  readonly section: Section | undefined
-  /** A section yields one step unless it is the recap, and an `include` block yields any number. */
+  /** Set if the piece starts with a `##` heading, and so is a step or the recap. */
+  readonly content: Section | undefined
+  /** The piece's step, or all the steps that an `include` block yields. Empty for any other piece. */
   readonly steps: readonly LessonStep[]
 }
 
@@ -77,11 +84,11 @@ export function readOriginalText(parsed: ParsedLesson): OriginalText {
   }
 }
 
-const listParsedPieces = ({ lesson, document, lines }: ParsedLesson): ParsedPiece[] =>
+const listParsedPieces = ({ lesson, document, lines: stepLineNumbers }: ParsedLesson): ParsedPiece[] =>
   document.pieces.map((piece) => ({
     ...piece,
-    section: document.sections.find(({ line }) => line === piece.line),
-    steps: lesson.steps.filter((_, i) => lines[i] === piece.line),
+    content: document.sections.find(({ line }) => line === piece.line),
+    steps: lesson.steps.filter((_, i) => stepLineNumbers[i] === piece.line),
   }))
 
 /** Gives each `#` heading to the step or the recap below it. Trailing headings have neither below them. */
@@ -89,10 +96,10 @@ function attachHeadings(pieces: readonly ParsedPiece[]) {
   const headings: OriginalText['headings'][number][] = []
   let recap = ''
   let pending: string[] = []
-  for (const { kind, text, section, steps } of pieces) {
+  for (const { kind, text, content, steps } of pieces) {
     const [step] = steps
-    if (kind === 'group') pending.push(text)
-    else if (section?.id === RECAP_ID) {
+    if (kind === HEADING_KIND) pending.push(text)
+    else if (content?.id === RECAP_ID) {
       recap = [...pending, text].join('\n\n')
       pending = []
     } else if (step !== undefined && pending.length > 0) {
@@ -105,9 +112,10 @@ function attachHeadings(pieces: readonly ParsedPiece[]) {
 
 function listEmptyIncludes(
   pieces: readonly ParsedPiece[],
-  { lesson, lines }: ParsedLesson,
+  { lesson, lines: stepLineNumbers }: ParsedLesson,
 ): OriginalText['leftovers'] {
-  const findStepBelow = (line: number) => lesson.steps[lines.findIndex((other) => other > line)]
+  const findStepBelow = (line: number) =>
+    lesson.steps[stepLineNumbers.findIndex((stepLine) => stepLine > line)]
   return pieces
     .filter(({ kind, steps }) => kind === 'include' && steps.length === 0)
     .map(({ line, text }) => ({ stepId: findStepBelow(line)?.id, text }))
@@ -116,19 +124,20 @@ function listEmptyIncludes(
 function readWrittenSteps(pieces: readonly ParsedPiece[]): Map<string, WrittenSteps> {
   const written = new Map<string, WrittenSteps>()
   const scenes = new SceneReader()
-  for (const [i, { kind, text, section, steps }] of pieces.entries()) {
+  for (const [i, { kind, text, content, steps }] of pieces.entries()) {
+    // A `scenario` block's text is a piece of its own, but the parser attaches its YAML fields to the next step.
     if (kind === 'scenario') scenes.addBlockText(text)
     const [step] = steps
     if (step === undefined) continue
-    scenes.addBlockFields(section?.scenarios ?? [])
-    // Only the file's own steps that show a run belong to its scenes. An `include` block has no `section`.
-    if (section === undefined || step.scene === null) written.set(step.id, { text, steps })
+    scenes.addBlockFields(content?.scenarios ?? [])
+    // Only the file's own steps that show a run belong to its scenes. An `include` block has no `content`.
+    if (content === undefined || step.scene === null) written.set(step.id, { text, parsedSteps: steps })
     else
       written.set(step.id, {
         text,
-        steps,
-        hasTime: readMap(section.fields).has('at'),
-        hasHeadingLast: pieces[i - 1]?.kind === 'group',
+        parsedSteps: steps,
+        hasAtField: readMap(content.fields).has('at'),
+        isDirectlyBelowHeading: pieces[i - 1]?.kind === HEADING_KIND,
         ...scenes.addStep(step, step.scene),
       })
   }
@@ -155,22 +164,22 @@ class SceneReader {
   }
 
   /** Adds a step that shows `scenario`, and returns its scene and the step before it in that scene. */
-  addStep(step: LessonStep, scenario: Scenario): Pick<WrittenSteps, 'previous' | 'scene'> {
+  addStep(step: LessonStep, scenario: Scenario): Pick<WrittenSteps, 'previousInScene' | 'scene'> {
     if (this.scene === undefined || this.pendingTexts.length > 0) {
       this.scene = this.takePendingScene(scenario)
       this.lastStep = undefined
     }
-    const { scene, lastStep: previous } = this
+    const { scene, lastStep: previousInScene } = this
     // Remove the solution to the step's goal. It is part of the scenario, but is written in the step, not the block.
-    scene.base = omitSolution(scene.base, step) ?? scene.base
+    scene.withoutSolutions = omitSolution(scene.withoutSolutions, step) ?? scene.withoutSolutions
     this.lastStep = step
-    return { previous, scene }
+    return { previousInScene, scene }
   }
 
-  private takePendingScene(base: Scenario): WrittenScene {
+  private takePendingScene(scenario: Scenario): WrittenScene {
     const blocks = this.pendingFields.map(readMap)
-    const needs = blocks.flatMap((fields) => this.scenesById.get(fields.get('from')?.value) ?? [])
-    const scene = { text: this.pendingTexts.join('\n\n'), base, needs }
+    const extendedScenes = blocks.flatMap((fields) => this.scenesById.get(fields.get('from')?.value) ?? [])
+    const scene = { text: this.pendingTexts.join('\n\n'), withoutSolutions: scenario, extendedScenes }
     for (const fields of blocks) {
       const id = fields.get('id')?.value
       if (id !== undefined) this.scenesById.set(id, scene)
@@ -185,15 +194,17 @@ class SceneReader {
 const DELIMITED_YAML = /^(---\n|```\w+\n)(.*?\n)((?:---|```).*)/s
 /** Splits a step into its heading, the block quote with its YAML, and its text. */
 const QUOTED_YAML = /^(##[^\n]*\n+)((?:>[^\n]*(?:\n|$))+)(.*)/s
-/** Matches a double quote at the start of a YAML value. Anywhere else, a double quote is an ordinary character. */
-const OPENING_QUOTE = '(?<=^[ >]*|[:,-] |[[{])"'
+/** Matches the place where a YAML value starts: after the indentation, after `: `, `, ` or `- `, or after a bracket. */
+const VALUE_START = '(?<=^[ >]*|[:,-] |[[{])'
+/** A double quote opens a string only at the start of a value. Anywhere else, it is an ordinary character. */
+const OPENING_QUOTE = `${VALUE_START}"`
+const QUOTED_STRING = String.raw`${OPENING_QUOTE}(?:[^"\\]|\\.)*"`
+const UNQUOTED_CHARACTER = `(?!${OPENING_QUOTE}).`
 /**
- * Captures a YAML line's code and its comment. A `#` starts no comment inside quotes, or in the middle of a word such
- * as the message name `S1>S2#4`.
+ * Captures a YAML line's code and its comment, such as `seed: 3` and `# why` in `seed: 3 # why`. A `#` starts no
+ * comment inside quotes, or in the middle of a word such as the message name `S1>S2#4`.
  */
-const YAML_COMMENT = new RegExp(
-  String.raw`^((?:${OPENING_QUOTE}(?:[^"\\]|\\.)*"|(?!${OPENING_QUOTE}).)*?)(?:^|[ >])(#.*)$`,
-)
+const YAML_COMMENT = new RegExp(`^((?:${QUOTED_STRING}|${UNQUOTED_CHARACTER})*?)(?:^|[ >])(#.*)$`)
 
 /**
  * Copies the comments of a piece's former text into its new text. Each YAML comment belongs to the line that it is
@@ -215,12 +226,13 @@ export function carryComments(formerText: string | undefined, newText: string): 
 function carryYamlComments(formerYaml: string, newYaml: string): string {
   const lines = newYaml.split('\n')
   let pendingComments: string[] = []
-  // The added line break ensures a final empty line. It matches no new line, so any trailing comments go to the top.
-  for (const formerLine of `${formerYaml}\n`.split('\n')) {
+  // An extra empty line flushes the comments that no code follows. It has no counterpart, so they go to the top.
+  for (const formerLine of [...formerYaml.split('\n'), '']) {
     const [, code = formerLine, comment] = YAML_COMMENT.exec(formerLine) ?? []
     if (comment !== undefined) pendingComments.push(comment)
     // A comment on a line of its own belongs to the next line of code.
-    if (trimYamlLine(code) === '' && formerLine !== '') continue
+    const isOnlyCommentOrIndent = formerLine !== '' && trimYamlLine(code) === ''
+    if (isOnlyCommentOrIndent) continue
     const sameLineIndex = lines.findIndex((line) => line !== '' && trimYamlLine(line) === trimYamlLine(code))
     const index = sameLineIndex === -1 ? 0 : sameLineIndex
     const indent = /^[ >]*/.exec(lines[index] ?? '')?.[0]

@@ -30,6 +30,8 @@ import type { YamlNode } from './yaml.ts'
 export const MAX_LESSON_STEPS = 500
 /** Limits the time that parsing takes, since each `scenario` block is validated along with all that it inherits. */
 const MAX_SCENARIO_BLOCKS = 200
+/** A file without front matter gets an empty map on this line. Real front matter starts on line 2, below `---`. */
+const MISSING_FRONT_MATTER_LINE = 1
 
 /** A lesson, and how it relates to its document. */
 export interface ParsedLesson {
@@ -52,14 +54,13 @@ export const readLesson = (document: MarkdownDocument): Lesson =>
   parseLesson(document, () => undefined).lesson
 
 /**
- * Reads a Markdown document as a lesson whose scenarios are valid. It does not check the steps' assertions. The format
- * is described in docs/lessons.md.
+ * Reads a Markdown document as a lesson whose scenarios are valid. Each step's fields are validated, but whether its
+ * `expect` field is true of the run is left to check-lesson.ts. The format is described in docs/lessons.md.
  * @throws MarkdownError For the first mistake.
  */
 export function parseLesson(document: MarkdownDocument, find: FindIncludable): ParsedLesson {
   const { frontMatter, sections, includes } = document
-  // Front matter starts on line 2, below its `---`. A file without any gets an empty map on line 1.
-  const hasFrontMatter = frontMatter.line !== 1
+  const hasFrontMatter = frontMatter.line !== MISSING_FRONT_MATTER_LINE
   if (!hasFrontMatter)
     throw new MarkdownError(
       1,
@@ -68,6 +69,7 @@ export function parseLesson(document: MarkdownDocument, find: FindIncludable): P
   const fields = frontMatterSyntax.read(frontMatter)
   const stepSections = sections.filter(({ id }) => id !== RECAP_ID)
   rejectExcessSteps(stepSections)
+  // The recap, the summary at the end, shows no run. So a `scenario` block right above it would have no effect.
   rejectUnusedScenario(sections.find(({ id }) => id === RECAP_ID)?.scenarios ?? [])
   const { placed, missing } = addIncludedSteps(readSteps(stepSections), includes, find)
   if (placed.length === 0)
@@ -151,6 +153,14 @@ interface OpenScene {
   last?: ScenarioStep
 }
 
+/** A step whose scene may still change. `openScene` is `null` if the step shows no cluster. */
+interface StepDraft {
+  readonly section: Section
+  readonly fields: StepFields
+  readonly openScene: OpenScene | null
+  readonly step: ScenarioStep
+}
+
 /** Reads a lesson's own steps. Each that shows a cluster is in the scene of the latest `scenario` block above it. */
 function readSteps(sections: readonly Section[]): PlacedStep[] {
   rejectExcessScenarios(sections)
@@ -158,20 +168,28 @@ function readSteps(sections: readonly Section[]): PlacedStep[] {
   let openScene: OpenScene = { scenario: DEFAULT_SCENE }
   // The `scenario` blocks that no step with a cluster has followed yet.
   let unusedScenarios: YamlNode[] = []
-  const drafts = sections.map(upgradeSection).map((section) => {
+  const drafts: StepDraft[] = []
+  // `upgradeSection` converts the field names of earlier versions of the format.
+  for (const section of sections.map(upgradeSection)) {
     for (const node of section.scenarios) openScene = { scenario: readScene(node, scenesById) }
     const fields = stepFieldsSyntax.read(section.fields)
     const hasCluster = fields.focus !== 'text' && fields.experiment === undefined && section.image === null
-    unusedScenarios = hasCluster ? [] : [...unusedScenarios, ...section.scenarios]
-    if (!hasCluster) rejectClusterFields(section, fields)
-    const scene = hasCluster ? openScene : null
-    return { section, fields, scene, step: readStep(section, fields, scene ?? { scenario: DEFAULT_SCENE }) }
-  })
+    if (hasCluster) {
+      unusedScenarios = []
+      drafts.push({ section, fields, openScene, step: readStep(section, fields, openScene) })
+    } else {
+      unusedScenarios.push(...section.scenarios)
+      rejectClusterFields(section, fields)
+      // Read the step in a throwaway scene, so that it does not affect the open one.
+      const step = readStep(section, fields, { scenario: DEFAULT_SCENE })
+      drafts.push({ section, fields, openScene: null, step })
+    }
+  }
   rejectUnusedScenario(unusedScenarios)
   // Only now is each scenario final, with the solutions of all of its goals, so that its steps can share one object.
-  return drafts.map(({ section, fields, scene, step }) => ({
+  return drafts.map(({ section, fields, openScene, step }) => ({
     line: section.line,
-    step: { ...step, ...readStepDetails(section, fields), scene: scene?.scenario ?? null },
+    step: { ...step, ...readStepDetails(section, fields), scene: openScene?.scenario ?? null },
   }))
 }
 
@@ -205,7 +223,7 @@ function rejectExcessScenarios(sections: readonly Section[]): void {
     )
 }
 
-/** The fields of a step that make sense without a cluster. `answer` must be a number. */
+/** The fields of a step that make sense without a cluster. `answer` must then be a number, not a list of servers. */
 const TEXT_STEP_FIELDS: readonly string[] = ['focus', 'experiment', 'teaches', 'predict', 'answer', 'review']
 
 /** Rejects the fields that need a cluster, in a step that shows only text, an image or an experiment. */
@@ -238,9 +256,11 @@ function findStepEnd(scenario: Scenario, step: ScenarioStep): StoredPosition {
 /** Reads the next step of a scene, and adds it to the scene. */
 function readStep(section: Section, fields: StepFields, scene: OpenScene): ScenarioStep {
   const { scenario, last } = scene
+  // A position is a time, `at`, and how many of the events at that time have run, `skip`.
   const { at, skip } = fields.at ?? (last ? findStepEnd(scenario, last) : afterEventsAt(micros(0)))
   const hasQuestion = asksQuestion(section)
   const { text, questionText } = splitStepText(section, hasQuestion)
+  // If the learner is to decide for a server, the step moves to just before the message in question arrives.
   const step = moveStepToDecision(scenario, {
     at,
     skip,

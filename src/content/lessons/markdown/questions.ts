@@ -16,25 +16,33 @@ import type { Section, SectionText } from './section.ts'
 import { choiceSyntax, type FieldSyntaxes, integerSyntax, readMap, type Syntax } from './syntax.ts'
 import { serverSyntax, serversSyntax, timeSyntax } from './values.ts'
 
-/** The built-in questions: who can win an election now, and two variants of picking two majorities that overlap. */
-const READY_QUESTIONS = ['winners', 'majorities', 'entry-majorities'] as const
+/**
+ * The questions that the app can answer by itself:
+ * - `winners`: Which servers could win an election now?
+ * - `majorities`: Pick any two majorities, and see that they overlap.
+ * - `entry-majorities`: The same, but one majority stores an entry and the other votes.
+ */
+const BUILT_IN_QUESTIONS = ['winners', 'majorities', 'entry-majorities'] as const
 
 /** The fields of a step that describe its question. */
 export interface QuestionFields extends GoalFields {
   /** A question that needs no answer from the author. */
-  readonly ask?: (typeof READY_QUESTIONS)[number]
+  readonly ask?: (typeof BUILT_IN_QUESTIONS)[number]
   /** The correct servers or number. */
   readonly answer?: readonly ServerId[] | number
   /** An action whose effect the learner predicts. The run is shown with and without it, up to the time `until`. */
   readonly whatIf?: Intervention
   readonly until?: Micros
-  /** The server in whose place the learner decides. */
+  /** The server in whose place the learner decides, as in `be: S2`. */
   readonly be?: ServerId
   /** What that server has to decide, such as whether to grant a vote. */
   readonly decide?: DecisionKind
   /** If set, only a message from this server calls for the decision. */
   readonly sender?: ServerId
 }
+
+const isServerList = (answer: QuestionFields['answer']): answer is readonly ServerId[] =>
+  typeof answer === 'object'
 
 const answerSyntax: Syntax<readonly ServerId[] | number> = {
   read(node) {
@@ -46,7 +54,7 @@ const answerSyntax: Syntax<readonly ServerId[] | number> = {
 
 /** The syntax of each of the `QuestionFields`. */
 export const QUESTION_FIELD_SYNTAXES: FieldSyntaxes<QuestionFields> = {
-  ask: choiceSyntax(READY_QUESTIONS),
+  ask: choiceSyntax(BUILT_IN_QUESTIONS),
   answer: answerSyntax,
   whatIf: interventionSyntax,
   until: timeSyntax,
@@ -70,10 +78,10 @@ type WrittenQuestion = { readonly fields?: QuestionFields } & Partial<
   Pick<SectionText, 'options' | 'hints' | 'reply'>
 >
 
-interface QuestionSyntax<Question> {
+interface QuestionSyntax<OneKind> {
   /** Returns `null` if the step does not ask this kind of question. */
-  read(source: QuestionSource): Question | null
-  write(question: Question): WrittenQuestion
+  read(source: QuestionSource): OneKind | null
+  write(question: OneKind): WrittenQuestion
 }
 
 const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question & { kind: Kind }> } = {
@@ -90,6 +98,7 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
         kind: 'choice',
         text,
         options: options.map((option) => ({ text: option.text, reply: option.reply || reply })),
+        // With no option checked, the question is open, and no answer counts as wrong.
         right: checkedIndexes[0] ?? null,
       }
     },
@@ -99,7 +108,7 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
   },
   servers: {
     read: ({ fields: { answer }, text, reply }) =>
-      typeof answer === 'object' ? { kind: 'servers', text, right: answer, reply } : null,
+      isServerList(answer) ? { kind: 'servers', text, right: answer, reply } : null,
     write: ({ right, reply }) => ({ fields: { answer: right }, reply }),
   },
   number: {
@@ -107,6 +116,7 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
       typeof answer === 'number' ? { kind: 'number', text, right: answer, reply } : null,
     write: ({ right, reply }) => ({ fields: { answer: right }, reply }),
   },
+  // A task in which the learner acts on the cluster. It needs a solution, unless the learner is meant to fail.
   goal: {
     read(source) {
       const question = readGoal(source.fields, source)
@@ -166,7 +176,7 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
   },
 }
 
-/** Whether a section has options, a `###` heading or a field that only a question can have. */
+/** Whether a step has options, a `###` heading (`prompt`) or a field that only a question can have. */
 export const asksQuestion = ({ options, prompt, fields }: Section): boolean =>
   options.length > 0 ||
   prompt !== null ||

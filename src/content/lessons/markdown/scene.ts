@@ -1,5 +1,6 @@
 // Reads and writes a lesson's `scenario` block. The block defines a scene, the simulated run that the steps below it
 // show: its servers, settings and script, which is a timed list of actions such as crashes. See docs/lessons.md.
+// In code, a scene is a `Scenario` without steps.
 
 import { dequal } from 'dequal'
 import { type Micros, type ServerId, type Term, term } from '#core/base/ids.ts'
@@ -43,12 +44,14 @@ const scriptItemSyntax: Syntax<ScriptItem> = {
     const [entry, ...others] = node.value instanceof Map ? readMap(node) : []
     if (entry === undefined || others.length > 0) return rejectValue(node, '100 ms: crash S1')
     const [timeText, actionNode] = entry
-    const { at, skip } = positionSyntax.read({ line: node.line, value: timeText })
-    return { at, skip: skip ?? 0, act: interventionSyntax.read(actionNode) }
+    // The count is `null` if none is written.
+    const { at, skip: eventsBefore } = positionSyntax.read({ line: node.line, value: timeText })
+    return { at, skip: eventsBefore ?? 0, act: interventionSyntax.read(actionNode) }
   },
-  write({ at, skip, act }) {
-    // A count of 0 is the default, and `null` leaves it out of the text.
-    const timeText = `${positionSyntax.write({ at, skip: skip === 0 ? null : skip })}`
+  write({ at, skip: eventsBefore, act }) {
+    // Write `380 ms` instead of `380 ms +0`.
+    const writtenCount = eventsBefore === 0 ? null : eventsBefore
+    const timeText = `${positionSyntax.write({ at, skip: writtenCount })}`
     return { [timeText]: interventionSyntax.write(act) }
   },
 }
@@ -76,6 +79,7 @@ const logSyntax: Syntax<InitialServerState['log']> = {
     ),
 }
 
+/** The casts only narrow plain numbers and booleans to the fields' types. The whole scene is validated later. */
 const initialFieldsSyntax = objectSyntax<Partial<InitialServerState>>({
   name: textSyntax,
   currentTerm: integerSyntax as Syntax<Term>,
@@ -132,7 +136,7 @@ const sceneSyntax = objectSyntax<SceneFields>({
   script: listSyntax(scriptItemSyntax),
 })
 
-/** The scene of steps that no `scenario` block precedes. A block without `from` inherits from it. */
+/** The scene that steps show until the first `scenario` block. A block without `from` inherits from it. */
 export const DEFAULT_SCENE: Scenario = buildScenario({
   name: '',
   seed: DEFAULT_SCENARIO.seed,
@@ -153,6 +157,7 @@ export function readScene(node: YamlNode, scenesById: Map<string, Scenario>): Sc
   const scene = buildScene(findBaseScene(node, fields, scenesById), fields)
   const issue = findScenarioIssue(scene)
   if (issue !== null) {
+    // Report an invalid time under the name `script`, since the block has no field `at`, and write its limits as times.
     const isScriptTime = issue.path.at(-1) === 'at'
     throw new MarkdownError(
       findIssueLine(issue, node, fields, scene),
@@ -209,6 +214,7 @@ function findIssueLine(
   scene: Scenario,
 ): number {
   const [name, index] = path
+  // The only part of a scenario's `view` that a block sets is the selected server, in the field `select`.
   const field = readMap(node).get(name === 'view' ? 'select' : `${name}`)
   if (field === undefined) return node.line
   // The scene's script is sorted and may include inherited items, so its indexes differ from those in the block.
