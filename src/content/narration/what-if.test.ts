@@ -45,8 +45,14 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
   ['S1 remains leader. S2 is in term 4.', { term: { server: S2, inThisRun: 4, inOtherRun: 1 } }],
   ['S1 remains leader. S2 is still in term 1.', { term: { server: S2, inThisRun: 1, inOtherRun: 4 } }],
   ['S1 remains leader. S2 is in term 0.', { term: { server: S2, inThisRun: 0, inOtherRun: 4 } }],
-  ['S1 remains leader. S2 still believes that it is the leader.', { deposed: { server: S2, knows: false } }],
-  ['S1 remains leader. S2 knows that it is no longer the leader.', { deposed: { server: S2, knows: true } }],
+  [
+    'S1 remains leader. S2 still believes that it is the leader.',
+    { deposed: { server: S2, hasSteppedDown: false } },
+  ],
+  [
+    'S1 remains leader. S2 knows that it is no longer the leader.',
+    { deposed: { server: S2, hasSteppedDown: true } },
+  ],
   ['S1 remains leader. S2 is down.', { state: { server: S2, is: 'down' } }],
   ['S1 remains leader. There is no S2.', { state: { server: S2, is: 'missing' } }],
   ['S1 remains leader. S2 has only 1 entry.', { log: { server: S2, inThisRun: 1, inOtherRun: 3 } }],

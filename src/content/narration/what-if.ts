@@ -15,8 +15,10 @@ import { describeDuration } from './sentence.ts'
 import { describeSettingsChange } from './settings.ts'
 
 /**
- * What has happened in one run of a what-if comparison since it diverged from the other run. The inherited `first` and
- * `last` are its leader when the two runs last had the same one, and its leader now. Each is `null` if there was none.
+ * What has happened in one run of a what-if comparison since it diverged from the other run. It inherits two leaders,
+ * each `null` if there was none:
+ * - `first`: who led at the last time that both runs agreed on the leader.
+ * - `last`: this run's leader now.
  */
 export interface ComparedRunOutcome extends LeadershipSummary {
   readonly hasDiverged: boolean
@@ -26,11 +28,8 @@ export interface ComparedRunOutcome extends LeadershipSummary {
   readonly isOldLeaderUnaware: boolean
   /** The number of committed entries in this run and in the other run. */
   readonly committed: readonly [inThisRun: number, inOtherRun: number]
-  /**
-   * An old leader that has stepped down in only one of two compared runs. `knows` is true if this is the run
-   * in which it has.
-   */
-  readonly deposed: { readonly server: ServerId; readonly knows: boolean } | null
+  /** An old leader that has stepped down in only one of the two runs, and whether it has done so in this run. */
+  readonly deposed: { readonly server: ServerId; readonly hasSteppedDown: boolean } | null
   /** The server whose term differs most between the two compared runs, with its term in each. */
   readonly term: ServerValueInComparedRuns | null
   /** A server whose status differs between the two compared runs, with its status in this run. */
@@ -74,12 +73,7 @@ export function describeComparedRunOutcome(outcome: ComparedRunOutcome): Outcome
   if (violated !== undefined) return [t('{property} is violated.', { property: violated }), leadership]
 
   const difference = describeMainDifference(outcome)
-  if (difference === '' && lag !== null) {
-    if (lag.delay === null) return [leadership, t('So far, only the timing differs.')]
-    const timing = describeDelay(lag.delay)
-    const isTimingHeadline = lag.affectsLeader || lastLeader === null
-    return isTimingHeadline ? [timing, leadership] : [leadership, timing]
-  }
+  if (difference === '' && lag !== null) return summarizeLag(lag, leadership, lastLeader)
   // If there was a leader neither at the start nor at the end, any other difference makes a better headline.
   if (firstLeader === null && lastLeader === null)
     return difference === '' ? [leadership, ''] : [difference, leadership]
@@ -91,6 +85,19 @@ export function describeComparedRunOutcome(outcome: ComparedRunOutcome): Outcome
       ? t('The cluster has had no leader for {duration}.', { duration })
       : t(/* id: hadNoLeader */ 'The cluster had no leader for {duration}.', { duration }),
   ]
+}
+
+/** Summarizes a run that differs from the other run only in timing. `leadership` is the sentence on who leads. */
+function summarizeLag(
+  lag: NonNullable<ComparedRunOutcome['lag']>,
+  leadership: string,
+  currentLeader: ComparedRunOutcome['last'],
+): OutcomeSummary {
+  if (lag.delay === null) return [leadership, t('So far, only the timing differs.')]
+  const timing = describeDelay(lag.delay)
+  // Who leads is the headline only if there is a leader, and the lag does not make it differ between the runs.
+  const isLeaderSettled = currentLeader !== null && !lag.affectsLeader
+  return isLeaderSettled ? [leadership, timing] : [timing, leadership]
 }
 
 /** Says that this run does the same as the other run, but later (if `delayMicros` is positive) or earlier. */
@@ -115,7 +122,7 @@ function describeMainDifference({ committed, deposed, term, state, log }: Compar
         )
   if (deposed !== null) {
     const server = formatNodeName(deposed.server)
-    return deposed.knows
+    return deposed.hasSteppedDown
       ? t('{server} knows that it is no longer the leader.', { server })
       : t('{server} still believes that it is the leader.', { server })
   }
@@ -151,7 +158,7 @@ export function describeMinorRunDifference({
   network,
 }: ClusterStateDiff): string {
   if (entries.length > 0) return t('The logs differ.')
-  const aspects = new Set<string>(servers.flatMap((server) => server.in))
+  const aspects = new Set<string>(servers.flatMap(({ in: differingFields }) => differingFields))
   if (links.length > 0) aspects.add('links')
   if (network) aspects.add('network')
   if (messages.flat().length > 0) aspects.add('messages')
@@ -287,7 +294,8 @@ export function formatWhatIfQuestion({ added, settings }: WhatIfChangeSet): stri
 function formatSettingsQuestion(settings: Partial<Settings>): string {
   const { preVote, checkQuorum } = settings
   const isOn = preVote ?? checkQuorum
-  if (isOn === undefined || Object.keys(settings).length > 1)
+  const togglesOnlyOneExtension = isOn !== undefined && Object.keys(settings).length === 1
+  if (!togglesOnlyOneExtension)
     return t('What if the settings change: {settings}?', { settings: describeSettingsChange(settings) })
   const extension = preVote === undefined ? 'CheckQuorum' : 'PreVote'
   return isOn

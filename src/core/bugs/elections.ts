@@ -1,17 +1,25 @@
 // Deliberate election bugs that a user can turn on, to see what goes wrong without one of Raft's rules.
 //
-// A bug's `override` replaces functions of the Raft core, and receives the originals as `correct`. Whenever the bug
-// departs from Raft, it marks a rule as broken in the Algorithm panel: `report.breaksLast` marks the rule that was just
-// reported, and `report.breaksNext` one that is about to be. Both return `true`. A bug that bypasses the correct
-// function reports the rule itself, through a helper from `raft/reports`. `amendFact` corrects the records from which
-// captions are written. `BugPatch` describes the other fields.
+// Each bug has these main fields:
+// - `override` replaces functions of the Raft core. It receives the originals as `correct`.
+// - `violates` lists the safety properties that the bug can break. `LOST_ENTRY`, `SECOND_VOTE` and `MIXED_LOG` are
+//   the lists for losing a committed entry, voting twice in a term, and mixing two histories in one log.
+// - `amendFact` corrects the facts, the records from which captions are written. `afterBug(kind, fields)` sets those
+//   fields on the facts of that kind once the bug has struck.
+//
+// The Algorithm panel lists each rule of Figure 2 that a server evaluates. A bug marks a rule there as broken:
+// `report.breaksLast` marks the rule just evaluated, and `report.breaksNext` marks the named rule when it comes up.
 
 import { NEVER, term } from '../base/ids.ts'
 import { postponeElection, resetElectionTimer } from '../raft/election/election-timer.ts'
 import { isLogUpToDate } from '../raft/election/request-vote.ts'
 import { lastIndex } from '../raft/model/log.ts'
 import { findPeer } from '../raft/model/server.ts'
-import { staleReply, termsCompared, votedForChecked } from '../raft/reports/elections.ts'
+import {
+  staleReply as reportStaleReply,
+  termsCompared as reportTermComparison,
+  votedForChecked as reportVotedForCheck,
+} from '../raft/reports/elections.ts'
 import { afterBug, blameGrantOn } from './amended-facts.ts'
 import { type BugPatch, clearVote, LOST_ENTRY, MIXED_LOG, SECOND_VOTE } from './patch.ts'
 
@@ -23,9 +31,12 @@ export const ELECTION_BUGS = {
     rules: ['requestVote.upToDate'],
     violates: LOST_ENTRY,
     override: (_, report) => ({
-      isLogUpToDate: (server, request, context) =>
-        isLogUpToDate(server, request, context) || report.breaksLast(context),
+      isLogUpToDate(server, request, context) {
+        if (!isLogUpToDate(server, request, context)) report.breaksLast(context)
+        return true
+      },
     }),
+    // Name this bug in the fact about the granted vote, so that the caption does not call the log up-to-date.
     amendFact: blameGrantOn('voteWithoutComparing'),
   },
 
@@ -36,13 +47,15 @@ export const ELECTION_BUGS = {
     violates: SECOND_VOTE,
     override: (correct, report) => ({
       hasVotedForAnother(server, request, context) {
-        // Try the check without reporting it. If the server has not voted for another, repeat it with reports.
+        // A check that runs in the silent context does not show in the Algorithm panel.
         const silent = report.silence(context)
-        if (!correct.hasVotedForAnother(server, request, silent))
-          return correct.hasVotedForAnother(server, request, context)
-        // Report the bug only if it leads to a second vote, for which the candidate's log must also be up-to-date.
-        if (context.procedures.isLogUpToDate(server, request, silent)) {
-          votedForChecked(server, request, true, context)
+        const hasVoted = correct.hasVotedForAnother(server, request, silent)
+        // A first vote is unaffected. Run the correct check again, this time for the panel to show.
+        if (!hasVoted) return correct.hasVotedForAnother(server, request, context)
+        // The bug matters only if the log check passes too. Use `context.procedures`, which includes any other bugs.
+        const willVoteAgain = context.procedures.isLogUpToDate(server, request, silent)
+        if (willVoteAgain) {
+          reportVotedForCheck(server, request, hasVoted, context)
           report.breaksLast(context)
         }
         return false
@@ -118,7 +131,7 @@ export const ELECTION_BUGS = {
         const needsThisVote = server.role === 'candidate' && vote !== undefined && vote !== 'granted'
         if (!isLateVote || !needsThisVote) return correct.findReasonToIgnoreVote(server, reply, context)
         // Report the rule about stale replies, as the correct procedure would, and mark it as broken.
-        staleReply(server, reply, context)
+        reportStaleReply(server, reply, context)
         report.breaksLast(context)
         return null
       },
@@ -262,6 +275,7 @@ export const ELECTION_BUGS = {
         else correct.convertToFollower(server, context)
       },
     }),
+    // `role` is the role that the server gave up. Clear it, so that the caption does not say that it stepped down.
     amendFact: afterBug('TermAdopted', { role: null }),
   },
 
@@ -273,10 +287,11 @@ export const ELECTION_BUGS = {
       adoptHigherTerm(server, message, context) {
         const isReplyWithHigherTerm = message.kind.endsWith('Reply') && message.term > server.currentTerm
         if (!isReplyWithHigherTerm) return correct.adoptHigherTerm(server, message, context)
-        termsCompared(server, message, true, context)
+        reportTermComparison(server, message, isReplyWithHigherTerm, context)
         report.breaksLast(context)
       },
     }),
+    // Record that an ignored snapshot reply came from a later term, which cannot happen in correct Raft.
     amendFact: afterBug('SnapshotReplyIgnored', { laterTerm: true }),
   },
 } satisfies Record<string, BugPatch>

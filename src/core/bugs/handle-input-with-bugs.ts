@@ -7,7 +7,7 @@
 
 import { handleInput, type ServerInput } from '../raft/handle-input.ts'
 import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
-import type { RuleId, RuleReporter } from '../raft/model/rules.ts'
+import type { RuleId, RuleReporter, RuleValues } from '../raft/model/rules.ts'
 import type { Server } from '../raft/model/server.ts'
 import type { RaftSettings } from '../raft/model/settings.ts'
 import { CORRECT_PROCEDURES, type RaftProcedures } from '../raft/procedures.ts'
@@ -48,7 +48,7 @@ function handleInputWithPatches(
     electionTimeout: () => context.electionTimeout(),
     procedures,
     out: { ...context.out, fact: (fact) => tracker.emit(fact) },
-    // Intercept the rule reports only if the caller collects them.
+    // If the caller collects rule reports, the tracker takes its reporter's place, and passes the reports on later.
     rules: context.rules && tracker,
     tracker,
   }
@@ -101,19 +101,25 @@ function composeAlgorithm(settings: ContextWithBugs['settings']): Algorithm {
   return { procedures, patches }
 }
 
-/** The context that the core hands back to a replaced procedure. `tracker` is `null` while reports are silenced. */
+/**
+ * The context that the core hands back to a replaced procedure. `tracker` is `null` in the copy that `report.silence`
+ * returns, which a patch uses to try out a check without its being reported.
+ */
 interface PatchedContext extends RaftContext {
   readonly tracker: BugTracker | null
 }
 
-/** Creates the `report` object of the patch `key`. It serves every input, so it finds the tracker in the context. */
+/**
+ * Creates the `report` object of the patch `key`. It serves every input, so it finds the tracker in the context.
+ * `breaksLast` and `breaksNext` return `true` so that a patch can write `passesCheck || report.breaksLast(context)`.
+ */
 const createReporter = (key: string): BugReporter => ({
   breaksLast(context) {
-    getTracker(context)?.breakLast(key)
+    getTracker(context)?.markLastReportBroken(key)
     return true
   },
   breaksNext(rule, context, values) {
-    getTracker(context)?.breakNext(key, rule, values)
+    getTracker(context)?.markNextReportBroken(key, rule, values)
     return true
   },
   silence: (context): PatchedContext => ({ ...context, rules: undefined, tracker: null }),
@@ -121,10 +127,14 @@ const createReporter = (key: string): BugReporter => ({
 
 const getTracker = (context: RaftContext): BugTracker | null => (context as PatchedContext).tracker
 
-/** The arguments of one rule report: the rule, whether it took effect, its values, and the patch that broke it. */
-type Report = Parameters<RuleReporter['report']>
-/** Where a `Report` holds the key of the patch that broke the rule. */
-const BROKEN_BY = 3
+/** One evaluation of a rule, as the core reported it. */
+interface BufferedReport {
+  readonly rule: RuleId
+  readonly tookEffect: boolean
+  readonly values: RuleValues[RuleId]
+  /** The key of the patch that broke the rule, if any. */
+  brokenBy: string | undefined
+}
 
 /** A patch's request to mark the next report of a rule as broken, and to replace some of that report's values. */
 interface PendingMark {
@@ -138,7 +148,7 @@ interface PendingMark {
  */
 class BugTracker implements RuleReporter {
   private readonly triggeredKeys = new Set<string>()
-  private readonly reports: Report[] = []
+  private readonly reports: BufferedReport[] = []
   private readonly pendingMarks = new Map<RuleId, PendingMark>()
   private readonly server: Server
   private readonly patches: readonly NamedPatch[]
@@ -158,25 +168,31 @@ class BugTracker implements RuleReporter {
     this.context.out.fact(amended)
   }
 
-  report(...[rule, tookEffect, values]: Report): void {
+  report(rule: RuleId, tookEffect: boolean, values: RuleValues[RuleId]): void {
     const mark = this.pendingMarks.get(rule)
     this.pendingMarks.delete(rule)
-    this.reports.push([rule, tookEffect, { ...values, ...mark?.values }, mark?.key])
+    this.reports.push({ rule, tookEffect, values: { ...values, ...mark?.values }, brokenBy: mark?.key })
   }
 
-  breakLast(key: string): void {
+  markLastReportBroken(key: string): void {
     this.recordTrigger(key)
     const last = this.reports.at(-1)
-    if (last !== undefined) last[BROKEN_BY] = key
+    if (last !== undefined) last.brokenBy = key
   }
 
-  breakNext(key: string, rule: RuleId, values: object | undefined): void {
+  /**
+   * If two patches mark the same rule, the report names the later one. The earlier one's values win, because it saw the
+   * server's state before either patch changed it.
+   */
+  markNextReportBroken(key: string, rule: RuleId, values: object | undefined): void {
     this.recordTrigger(key)
-    this.pendingMarks.set(rule, { key, values: { ...values, ...this.pendingMarks.get(rule)?.values } })
+    const earlierValues = this.pendingMarks.get(rule)?.values
+    this.pendingMarks.set(rule, { key, values: { ...values, ...earlierValues } })
   }
 
   flushReports(): void {
-    for (const report of this.reports) this.context.rules?.report(...report)
+    for (const { rule, tookEffect, values, brokenBy } of this.reports)
+      this.context.rules?.report(rule, tookEffect, values, brokenBy)
   }
 
   /**

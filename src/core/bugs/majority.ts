@@ -1,12 +1,12 @@
 // A deliberate bug that a user can turn on: servers take one server fewer than a majority for a quorum. It affects
 // elections, commitment and reads alike.
 //
-// `override` replaces functions of the Raft core, and receives the originals as `correct`. `report` marks the rule that
-// was evaluated last, or is evaluated next, as broken in the Algorithm panel. `amendFact` corrects the records (facts)
-// from which captions are written, so that they do not speak of a majority where there is none.
+// `override` replaces functions of the Raft core, and receives the originals as `correct`. The Algorithm panel lists
+// each rule that a server evaluates. `report.breaksLast` marks the rule just evaluated as broken there, and
+// `report.breaksNext` marks the named rule when it comes up.
 
 import { leaseExpiryTime } from '../raft/clients/reads.ts'
-import { hasQuorum } from '../raft/model/configuration.ts'
+import { hasQuorum as hasTrueMajority } from '../raft/model/configuration.ts'
 import { matchIndexOf } from '../raft/model/majority.ts'
 import { currentConfiguration, type Server } from '../raft/model/server.ts'
 import { quorumSize } from './bugs.ts'
@@ -16,6 +16,7 @@ import { type BugPatch, LOST_ENTRY } from './patch.ts'
 export const MAJORITY_BUGS = {
   countMinority: {
     section: '§5.2',
+    // The bug breaks `rules` outright. It can also change the outcome of the rules in `alsoAffects`.
     rules: ['candidate.majority', 'leader.commit'],
     alsoAffects: ['preVote.majority', 'checkQuorum.stepDown', 'read.lease', 'read.confirm'],
     violates: ['ElectionSafety', 'Linearizability', ...LOST_ENTRY],
@@ -23,12 +24,12 @@ export const MAJORITY_BUGS = {
       majoritySize: (voters) => quorumSize(voters, { countMinority: true }),
       // `majoritySize` is the whole bug. The functions below only report when the smaller quorum changes a decision.
       hasMajority(server, agrees, rule, context) {
-        // Even the correct `hasMajority` uses the replaced `majoritySize`, whereas `hasQuorum` needs a true majority.
-        const isQuorum = correct.hasMajority(server, agrees, rule, context)
+        // `correct.hasMajority` calls the replaced `majoritySize`, so it accepts the smaller quorum too.
+        const hasSmallerQuorum = correct.hasMajority(server, agrees, rule, context)
         const isOnlyMinority =
-          isQuorum && !hasQuorum(currentConfiguration(server), (id) => agrees(server, id))
+          hasSmallerQuorum && !hasTrueMajority(currentConfiguration(server), (id) => agrees(server, id))
         if (isOnlyMinority) report.breaksLast(context)
-        return isQuorum
+        return hasSmallerQuorum
       },
       commit(server, n, context) {
         if (!isOnMajority(server, n)) report.breaksNext('leader.commit', context)
@@ -37,23 +38,30 @@ export const MAJORITY_BUGS = {
       answerUnderLease(server, read, context) {
         const isLeaseValidWith = (procedures: typeof correct) =>
           leaseExpiryTime(server, { ...context, procedures }) > context.now
-        if (isLeaseValidWith(context.procedures) && !isLeaseValidWith(correct))
-          report.breaksNext('read.lease', context)
+        const buggy = context.procedures
+        const isValidOnlyWithBug = isLeaseValidWith(buggy) && !isLeaseValidWith(correct)
+        if (isValidOnlyWithBug) report.breaksNext('read.lease', context)
         return correct.answerUnderLease(server, read, context)
       },
     }),
+    // Correct the facts, from which captions are written, so that no caption speaks of a majority where there is none.
     amendFact: (fact, isBugTriggered, server) => {
+      // The server started an election with pre-votes from only a minority.
       if (fact.kind === 'BecameCandidate' && isBugTriggered) return { ...fact, why: 'FewPreVotes' }
       if (fact.kind === 'Committed' && !isOnMajority(server, fact.last)) return { ...fact, onMinority: true }
+      // The leader counted a quorum for an entry, but holds back the commit because the entry is from an earlier term.
       if (fact.kind === 'CommitHeld' && !isOnMajority(server, fact.index))
         return { ...fact, storedBy: 'Minority' }
-      const hasPeers = currentConfiguration(server).voters.length > 1
-      return fact.kind === 'ReadStarted' && hasPeers ? { ...fact, askedOf: 'Minority' } : fact
+      // Before a read, the leader asks a quorum to confirm that it still leads. A quorum never shrinks below one
+      // server, so a sole voter is still a true majority.
+      const isQuorumShrunk = currentConfiguration(server).voters.length > 1
+      if (fact.kind === 'ReadStarted' && isQuorumShrunk) return { ...fact, askedOf: 'Minority' }
+      return fact
     },
   },
 } satisfies Record<string, BugPatch>
 
 /** Whether a true majority stores the entry at `index`, according to the leader's matchIndex values. */
 function isOnMajority(leader: Server, index: number): boolean {
-  return hasQuorum(currentConfiguration(leader), (voter) => matchIndexOf(leader, voter) >= index)
+  return hasTrueMajority(currentConfiguration(leader), (voter) => matchIndexOf(leader, voter) >= index)
 }

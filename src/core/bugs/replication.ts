@@ -1,10 +1,16 @@
 // Deliberate replication bugs that a user can turn on, to see what goes wrong without one of Raft's rules.
 //
-// A bug's `override` replaces functions of the Raft core, and receives the originals as `correct`. Whenever the bug
-// departs from Raft, it marks a rule as broken in the Algorithm panel: `report.breaksLast` marks the rule that was just
-// reported, and `report.breaksNext` one that is about to be. Both return `true`. A bug that bypasses the correct
-// function reports the rule itself, through `context.rules` or a helper from `raft/reports`. `amendFact` corrects the
-// records from which captions are written. `BugPatch` describes the other fields.
+// Each bug has these main fields:
+// - `override` replaces functions of the Raft core. It receives the originals as `correct`.
+// - `violates` lists the safety properties that the bug can break. `LOST_ENTRY` and `MIXED_LOG` are the lists for
+//   losing a committed entry and for mixing two histories in one log. `core/check/properties.ts` defines the IDs.
+// - `amendFact` corrects the facts, the records from which captions are written. `afterBug(kind, fields)` sets those
+//   fields on the facts of that kind once the bug has struck.
+//
+// The Algorithm panel lists each rule of Figure 2 that a server evaluates. A bug marks a rule there as broken:
+// `report.breaksLast` marks the rule just evaluated, and `report.breaksNext` marks the named rule when it comes up.
+// A bug that skips the correct function first adds the rule itself, with `report(rule, tookEffect, values)` on
+// `context.rules` or with one of the imported `report…` helpers.
 
 import { logIndex, type Micros, NEVER } from '../base/ids.ts'
 import type { RaftContext } from '../raft/model/effects.ts'
@@ -15,8 +21,12 @@ import { lastSnapshotIndex } from '../raft/model/state-machine.ts'
 import { deleteEntriesFrom } from '../raft/replication/append-entries.ts'
 import { applyUpTo, isFromCurrentTerm, setCommitIndex } from '../raft/replication/commit.ts'
 import { clearInFlightRpcs } from '../raft/replication/pipeline.ts'
-import { staleReply } from '../raft/reports/elections.ts'
-import { backedUp, leaderCommitChecked, requestFilled } from '../raft/reports/replication.ts'
+import { staleReply as reportStaleReply } from '../raft/reports/elections.ts'
+import {
+  backedUp as reportBackUp,
+  requestFilled as reportEntriesSent,
+  leaderCommitChecked as reportLeaderCommitCheck,
+} from '../raft/reports/replication.ts'
 import { afterBug } from './amended-facts.ts'
 import { type BugPatch, type BugReporter, LOST_ENTRY, MIXED_LOG } from './patch.ts'
 
@@ -48,8 +58,10 @@ export const REPLICATION_BUGS = {
     rules: ['leader.ownTerm'],
     violates: LOST_ENTRY,
     override: (correct, report) => ({
-      isFromCurrentTerm: (server, n, context) =>
-        correct.isFromCurrentTerm(server, n, context) || report.breaksNext('leader.ownTerm', context),
+      isFromCurrentTerm(server, n, context) {
+        if (!correct.isFromCurrentTerm(server, n, context)) report.breaksNext('leader.ownTerm', context)
+        return true
+      },
     }),
   },
 
@@ -69,6 +81,7 @@ export const REPLICATION_BUGS = {
         context.out.persist(server)
       },
     }),
+    // Keep the caption from saying that the follower already had the entries, "so nothing changed".
     amendFact: afterBug('EntriesKnown', { erasedRest: true }),
   },
 
@@ -78,10 +91,13 @@ export const REPLICATION_BUGS = {
     rules: ['appendEntries.prevLog'],
     violates: [...MIXED_LOG, 'StateMachineSafety'],
     override: (correct, report) => ({
-      containsPreviousEntry: (server, request, context) =>
-        correct.containsPreviousEntry(server, request, context) ||
+      containsPreviousEntry(server, request, context) {
+        if (correct.containsPreviousEntry(server, request, context)) return true
         // Still reject a request that starts past the end of the log, because a log cannot have a gap.
-        (request.prevLogIndex <= lastIndex(server.log) && report.breaksLast(context)),
+        if (request.prevLogIndex > lastIndex(server.log)) return false
+        report.breaksLast(context)
+        return true
+      },
     }),
   },
 
@@ -135,7 +151,7 @@ export const REPLICATION_BUGS = {
         if (newCommitIndex >= server.commitIndex || leaderCommit > server.commitIndex)
           return correct.followLeaderCommit(server, request, context)
         report.breaksNext('appendEntries.commit', context)
-        leaderCommitChecked(server, request, newCommitIndex, context)
+        reportLeaderCommitCheck(server, request, newCommitIndex, context)
         server.commitIndex = newCommitIndex
       },
     }),
@@ -156,7 +172,7 @@ export const REPLICATION_BUGS = {
           peer !== undefined && index > peer.matchIndex && index <= lastIndex(server.log)
         if (server.role !== 'leader' || !isLateSuccess || !raisesMatchIndex)
           return correct.findReasonToIgnoreAppendReply(server, reply, context)
-        staleReply(server, reply, context)
+        reportStaleReply(server, reply, context)
         report.breaksLast(context)
         return null
       },
@@ -192,10 +208,13 @@ export const REPLICATION_BUGS = {
           entries.length > 0 && entries.every(({ command }) => command.kind !== 'Configuration')
         if (!canCopyEntries || !hasAllEntries(server, request))
           return correct.appendNewEntries(server, request, context)
-        const appended = { first: logIndex(log.length + 1), last: logIndex(log.length + entries.length) }
+        const appended = {
+          first: logIndex(lastIndex(log) + 1),
+          last: logIndex(lastIndex(log) + entries.length),
+        }
         report.breaksNext('appendEntries.append', context, { appended })
         correct.appendNewEntries(server, request, context)
-        for (const entry of entries) appendToLog(log, { ...entry, index: logIndex(log.length + 1) })
+        for (const entry of entries) appendToLog(log, { ...entry, index: logIndex(lastIndex(log) + 1) })
         context.out.persist(server)
       },
     }),
@@ -273,7 +292,7 @@ export const REPLICATION_BUGS = {
       initializeProgress(server, context) {
         correct.initializeProgress(server, context)
         const { log, peers } = server
-        if (log.length > 0 && peers.length > 0) report.breaksLast(context)
+        if (lastIndex(log) > 0 && peers.length > 0) report.breaksLast(context)
         for (const peer of peers) peer.matchIndex = lastIndex(log)
       },
     }),
@@ -307,14 +326,14 @@ export const REPLICATION_BUGS = {
         const canBackUp = peer !== undefined && peer.nextIndex - 1 > peer.matchIndex
         if (why !== 'AlreadyBackedUp' || !canBackUp)
           return correct.ignoreAppendReply(server, reply, why, context)
-        staleReply(server, reply, context)
+        reportStaleReply(server, reply, context)
         report.breaksLast(context)
         const backUp = { from: peer.nextIndex, to: logIndex(peer.nextIndex - 1), why: 'OneByOne' } as const
         clearInFlightRpcs(peer)
         peer.nextIndex = backUp.to
         peer.sendReason = 'AfterRefusal'
         // Record the new nextIndex for the captions, but without reporting a second rule.
-        backedUp(server, peer, { ...reply, conflict: null }, backUp, report.silence(context))
+        reportBackUp(server, peer, { ...reply, conflict: null }, backUp, report.silence(context))
       },
     }),
   },
@@ -355,7 +374,9 @@ export const REPLICATION_BUGS = {
     override: (correct, report) => ({
       sendEntries(server, peer, reason, context) {
         if (reason !== 'NewCommand') return correct.sendEntries(server, peer, reason, context)
-        requestFilled(server, peer, logIndex(peer.nextIndex - 1), context)
+        // Report an empty range of entries, which ends just before nextIndex.
+        const sentThrough = logIndex(peer.nextIndex - 1)
+        reportEntriesSent(server, peer, sentThrough, context)
         report.breaksLast(context)
       },
     }),
@@ -377,7 +398,7 @@ export const REPLICATION_BUGS = {
 /** Whether the server's log or snapshot already has every entry of a request. */
 function hasAllEntries({ log }: Server, { entries }: AppendEntries): boolean {
   return entries.every(
-    ({ index, term }) => index < log.base || (index <= log.length && termAt(log, index) === term),
+    ({ index, term }) => index < log.base || (index <= lastIndex(log) && termAt(log, index) === term),
   )
 }
 
@@ -395,7 +416,7 @@ function tryCommitUnverified(
   const index = logIndex(Math.min(request.leaderCommit, lastIndex(server.log)))
   if (index <= Math.max(verifiedIndex, server.commitIndex)) return false
   report.breaksNext('appendEntries.commit', context)
-  leaderCommitChecked(server, request, index, context)
+  reportLeaderCommitCheck(server, request, index, context)
   setCommitIndex(server, index)
   return true
 }

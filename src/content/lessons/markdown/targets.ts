@@ -14,12 +14,22 @@ const picturesSyntax = listSyntax(choiceSyntax<PictureId | 'text'>([...PICTURE_I
 export const focusSyntax: Syntax<readonly PictureId[] | 'text'> = {
   read(node) {
     const names = picturesSyntax.read(node)
-    return names.includes('text') ? 'text' : names.filter((name) => name !== 'text')
+    const pictures = names.filter((name) => name !== 'text')
+    const isTextOnly = names.includes('text')
+    return isTextOnly ? 'text' : pictures
   },
   write: (focus) => (focus === 'text' ? focus : picturesSyntax.write(focus)),
 }
 
-/** A step's `highlight` field, such as `[S1, entry 2, entry 3 on S1 S2, link S1 S2, message S1>S2#4]`. */
+/**
+ * A step's `highlight` field, a list of items such as these:
+ * - `S1`, `link S1 S2`: a server, or the link from one server to another.
+ * - `entry 2`, `entry 3 on S1 S2`: an entry in every log, or only in the logs of the servers named.
+ * - `message S1>S2#4`: the fourth message from S1 to S2.
+ * - `commitIndex`: a field, which is a server's variable or a part of a message.
+ * - `hide commitIndex`: a blank for the learner to fill in. The value shows as “?” until the question is answered.
+ * - `stage a`: the label “a” for this step's logs, in a picture like Figure 8, which has one panel for each stage.
+ */
 export const highlightSyntax: Syntax<readonly HighlightTarget[]> = {
   read: (node) => readItems(node).flatMap(readTargets),
   write(targets) {
@@ -38,26 +48,32 @@ export const highlightSyntax: Syntax<readonly HighlightTarget[]> = {
 /** Reads one item of `highlight`. That is one target, except that an entry yields one for each server named. */
 function readTargets(node: YamlNode): HighlightTarget[] {
   const text = textSyntax.read(node)
-  const [kind, first = '', second = '', ...rest] = text.split(' ')
-  const server = (value: string) => serverSyntax.read({ ...node, value })
-  if (/^S\d$/.test(text)) return [{ kind: 'server', server: server(text) }]
+  const [keyword, ...operands] = text.split(' ')
+  const readServer = (value: string) => serverSyntax.read({ ...node, value })
+  if (/^S\d$/.test(text)) return [{ kind: 'server', server: readServer(text) }]
   if (/^entry \d{1,9}( on .+)?$/.test(text)) {
-    const index = logIndex(Number(first))
-    // `entry 2` names no server, and means that entry in every log.
-    const serverIds = rest.length === 0 ? [null] : rest.map(server)
-    return serverIds.map((id) => ({ kind: 'entry', server: id, index }))
+    const [indexText, _on, ...serverNames] = operands
+    const index = logIndex(Number(indexText))
+    if (serverNames.length === 0) return [{ kind: 'entry', server: null, index }]
+    return serverNames.map((serverName) => ({ kind: 'entry', server: readServer(serverName), index }))
   }
-  if (kind === 'link' && rest.length === 0) return [{ kind, from: server(first), to: server(second) }]
-  if (kind === 'message' && second === '')
-    return [{ kind, message: messageSyntax.read({ ...node, value: first }) }]
-  // A field is a server's variable or a part of a message, such as `commitIndex`. With `hide`, its value is shown as
-  // “?” until the step's question is answered.
-  const isField = (name: string) => CLOSE_UP_FIELDS.some((field) => field === name)
+  if (keyword === 'link' && operands.length <= 2) {
+    const [from = '', to = ''] = operands
+    return [{ kind: 'link', from: readServer(from), to: readServer(to) }]
+  }
   if (isField(text)) return [{ kind: 'field', name: text }]
-  if (kind === 'hide' && isField(first) && second === '') return [{ kind: 'blank', name: first }]
-  // `stage a` labels this step's logs in the picture that sets several steps' logs side by side, like Figure 8.
-  if (/^stage [a-z]$/.test(text)) return [{ kind: 'stage', name: first }]
+
+  // The remaining forms are a keyword and one name.
+  const [name = '', extraWord = ''] = operands
+  if (keyword === 'message' && extraWord === '')
+    return [{ kind: 'message', message: messageSyntax.read({ ...node, value: name }) }]
+  if (keyword === 'hide' && isField(name) && extraWord === '') return [{ kind: 'blank', name }]
+  if (/^stage [a-z]$/.test(text)) return [{ kind: 'stage', name }]
   return rejectValue(node, '[S1, entry 2 on S1 S2, link S1 S2, message S1>S2#4, commitIndex, stage a]')
+}
+
+function isField(name: string): boolean {
+  return CLOSE_UP_FIELDS.some((field) => field === name)
 }
 
 function formatTarget(target: HighlightTarget): string {

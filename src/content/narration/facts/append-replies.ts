@@ -1,15 +1,15 @@
 // The sentences that captions and the event list show when a leader handles a reply to AppendEntries (Raft §5.3): it
 // raises matchIndex after an acknowledgment, lowers nextIndex after a rejection, or ignores the reply.
 //
-// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
-// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
-// against the run. A `remark` is a general truth about Raft.
+// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
+// a simpler `summary` for beginners.
 //
-// The leader's matchIndex can be wrong, and no sentence may then present it as the truth. So the simulator, which sees
-// every server, adds these fields to a fact:
-// - `staleMatchIndex` or `lostBy`: matchIndex counts entries that the follower does not have.
-// - `isMiscounted`: the follower may never have had those entries. Otherwise, it had them and lost them.
-// - `afterEdit`: the user has changed a server or a message by hand, in a way that voids Raft's guarantees.
+// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
+// sentences that assert the same thing share an ID.
+// `remark(text)` makes a general statement, which needs no such check.
+//
+// The leader's matchIndex can count entries that the follower does not have. Usually the follower has lost them. If the
+// fact says `isMiscounted`, the follower may never have had them.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -17,12 +17,16 @@ import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import type { FactDescription } from './fact-description.ts'
 
-/** Describes a higher matchIndex. The leader "knows" that the follower has the entries only if that is certain. */
+/**
+ * Describes a higher matchIndex. The leader "knows" that the follower has the entries only if that is certain. It is
+ * not certain after the user has edited a server or a message by hand (`afterEdit`).
+ */
 export function describeMatchIndexAdvance(
   { follower, from, to, lostBy, isMiscounted, afterEdit }: FactOfKind<'MatchAdvanced'>,
   server: ServerId,
 ): FactDescription {
   const values = { server, follower, from, to }
+  const followerStillHasEntry = lostBy === undefined
   if (isMiscounted)
     return {
       statement: claim(
@@ -40,25 +44,25 @@ export function describeMatchIndexAdvance(
       ),
     }
   return {
-    statement:
-      lostBy === undefined
-        ? claim(
-            'matchAdvanced',
-            '{server} knows that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
-            values,
-          )
-        : claim(
-            'matchAdvancedOverLostEntry',
-            '{server} got {follower}’s acknowledgment of entry {to}, which {follower} has since lost: matchIndex <b>{from} → {to}</b>.',
-            values,
-          ),
+    statement: followerStillHasEntry
+      ? claim(
+          'matchAdvanced',
+          '{server} knows that {follower} has all entries up to index {to}: matchIndex <b>{from} → {to}</b>.',
+          values,
+        )
+      : claim(
+          'matchAdvancedOverLostEntry',
+          '{server} got {follower}’s acknowledgment of entry {to}, which {follower} has since lost: matchIndex <b>{from} → {to}</b>.',
+          values,
+        ),
   }
 }
 
 /** Describes how a leader changes a follower's nextIndex after a rejection. */
 export function describeBacktracking(fact: FactOfKind<'NextBackedUp'>, server: ServerId): FactDescription {
   const { follower, from, to } = fact
-  // A pipelining leader backtracks from the rejected request rather than from nextIndex, so nextIndex need not fall.
+  // With pipelining, several requests are in flight at once. The leader then computes the new nextIndex from the
+  // request that was rejected, so the result is not always lower than the current nextIndex.
   if (to >= from)
     return {
       statement: claim(
@@ -89,7 +93,9 @@ function describeLowerNextIndex(fact: FactOfKind<'NextBackedUp'>, server: Server
       '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>).',
       values,
     )
-  if (fact.staleMatchIndex !== undefined && !fact.isMiscounted)
+  // `staleMatchIndex` is the leader's matchIndex, and is set only if it counts entries that the follower lacks.
+  const followerLostEntries = fact.staleMatchIndex !== undefined && !fact.isMiscounted
+  if (followerLostEntries)
     return claim(
       'backtrackedToLostEntries',
       '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>), but no further, because matchIndex still counts lost entries.',
@@ -132,8 +138,8 @@ function describeLowerNextIndex(fact: FactOfKind<'NextBackedUp'>, server: Server
 }
 
 /**
- * Describes a leader that corrects a nextIndex that was past the end of its log, or on an entry that the follower had
- * already acknowledged. Only an edit by the user can cause either.
+ * Describes a leader that corrects a nextIndex that the user has edited. Either it was too high (past the end of the
+ * leader's log), or it was too low (the follower has already acknowledged that entry).
  */
 export function describeNextIndexCorrection(
   { follower, from, to }: FactOfKind<'NextCorrected'>,
@@ -163,7 +169,8 @@ export function describeIgnoredAppendReply(
   server: ServerId,
 ): FactDescription {
   const values = { server, follower }
-  if (staleMatchIndex !== undefined && !isMiscounted)
+  const followerLostEntries = staleMatchIndex !== undefined && !isMiscounted
+  if (followerLostEntries)
     return {
       statement: claim('ignoredRejection', '{server} ignored {follower}’s rejection.', values),
       explanation: [

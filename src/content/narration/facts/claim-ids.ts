@@ -1,6 +1,9 @@
 // The IDs of the sentences that captions say about events. Such a sentence is called a *claim*, and its ID names what
 // it asserts: "S1 votes for S2." and "S1 voted for S2 in term 3." both have the ID `voted`. To see an ID's wording,
-// search for the ID in this folder.
+// search for the ID in this folder. IDs that are easy to confuse have an example beside them.
+//
+// Some IDs come in two tenses, such as `stepsDown` and `steppedDown`. The present tense is for a caption's summary for
+// beginners ("S1 steps down."), and the past tense is for its technical statement ("S1 stepped down.").
 //
 // Tests use the ID to pick an *oracle*, a function that checks the sentence against the run. The oracles are in
 // `src/ui/cluster/caption/testing/oracles`. Listing an ID here without giving it an oracle is a type error.
@@ -31,7 +34,7 @@ export type EventClaimId =
   | 'gotSurplusVote'
   | 'gotVote'
   | 'grantedPreVote'
-  | 'hadNoRecordAndIsUpToDate'
+  | 'hadNoRecordAndIsUpToDate' // "It had no record of a vote, and S2’s log is at least as up-to-date."
   | 'hadNoRecordOfVote'
   | 'hadNotVoted'
   | 'hadNotVotedAndIsUpToDate'
@@ -40,10 +43,10 @@ export type EventClaimId =
   | 'hasNoCluster'
   | 'hasNoElectionTimer'
   | 'heardFromLeader'
-  | 'heardNobody'
-  | 'heardNoLeader'
+  | 'heardNobody' // A leader "did not hear from any other voter within an election timeout."
+  | 'heardNoLeader' // A voter "has not heard from a leader recently."
   | 'heardNoLeaderAndIsUpToDate'
-  | 'heardOnly'
+  | 'heardOnly' // A leader "heard only from S2 within an election timeout."
   | 'heardTooFew'
   | 'ignoredPreVoteReply'
   | 'ignoredVote'
@@ -89,11 +92,11 @@ export type EventClaimId =
   | 'votedForItself'
   | 'votedForOther'
   | 'voteIsDuplicate'
-  | 'voteIsSplit'
+  | 'voteIsSplit' // "S1 and S2 split the vote."
   | 'voteRequestsHeld'
   | 'votesOnce'
   | 'voteTally'
-  | 'voteWasSplit'
+  | 'voteWasSplit' // "Split vote in term 3 between S1 and S2", and how many votes it takes to win
   | 'wasDeniedPreVote'
   | 'wasDeniedVote'
   | 'wasElected'
@@ -136,13 +139,13 @@ export type EventClaimId =
   | 'logIsOnDisk'
   | 'logsMatch'
   | 'matchAdvanced'
-  | 'matchAdvancedOnTrust'
+  | 'matchAdvancedOnTrust' // After an edit: "S1 believes that S2 has all entries up to index 4."
   | 'matchAdvancedOverLostEntry'
   | 'matchAdvancedOverMissingEntry'
   | 'messageHeld'
   | 'movedNextIndexBack'
   | 'noReplyYet'
-  | 'ownMatchCountsLostEntries'
+  | 'ownMatchCountsLostEntries' // "Its matchIndex for S2 is 4, which still counts entries that S2 has lost."
   | 'pipelineIsFull'
   | 'pipeliningIsOff'
   | 'previousEntryDiffers'
@@ -202,9 +205,9 @@ export type EventClaimId =
   | 'leaderWasSuperseded'
   | 'learnedCommit'
   | 'learnedEarlierCommit'
-  | 'majoritiesHadOldEntry'
-  | 'majorityHadOldEntry'
-  | 'majorityHasOldEntry'
+  | 'majoritiesHadOldEntry' // Joint consensus: "Majorities of both the old and new members have it."
+  | 'majorityHadOldEntry' // In the technical explanation: "A majority has it."
+  | 'majorityHasOldEntry' // In the summary: "A majority has entry 2." The entry is from an earlier term.
   | 'minorityHadOldEntry'
   | 'neverLost'
   | 'nobodyKnowsCommit'
@@ -227,7 +230,7 @@ export type EventClaimId =
   | 'clientSent'
   | 'clientTimedOut'
   | 'commandHasNoSession'
-  | 'commandIsClosed'
+  | 'commandIsClosed' // "C1 is no longer waiting for that command."
   | 'commandIsRepeated'
   | 'commandSucceeded'
   | 'commandWasLost'
@@ -259,7 +262,7 @@ export type EventClaimId =
   | 'newerValueWasRead'
   | 'openedSession'
   | 'othersConfirmed'
-  | 'ranOutOfPatience'
+  | 'ranOutOfPatience' // Why a client gave up: "It has no result after 2 s."
   | 'readIsStale'
   | 'readWithoutConfirming'
   | 'readWithoutLeader'
@@ -371,7 +374,7 @@ export type EventClaimId =
   | 'lostUnsyncedEntries'
   | 'lostUnwrittenEntries'
   | 'lostVote'
-  | 'noEffectAnswered'
+  | 'noEffectAnswered' // "No effect: S1 has no request to resend to S2."
   | 'noEffectDown'
   | 'noEffectNoCommand'
   | 'noEffectNoEntries'
@@ -380,7 +383,7 @@ export type EventClaimId =
   | 'noEffectNotPaused'
   | 'noEffectNotStalled'
   | 'noEffectPaused'
-  | 'noEffectUp'
+  | 'noEffectUp' // "No effect: S1 is up."
   | 'nothingChanged'
   | 'onlyCopyIsOnDisk'
   | 'releasedMessages'
@@ -446,7 +449,7 @@ export type EventClaimId =
   | 'messageWasExpedited'
   | 'noEffectConnected'
   | 'noEffectDisconnected'
-  | 'noEffectEnoughCopies'
+  | 'noEffectEnoughCopies' // The message has been duplicated as often as is allowed.
   | 'noEffectNoMessage'
   | 'noEffectNoSite'
   | 'noEffectSiteDown'

@@ -1,16 +1,18 @@
 // The sentences that captions and the event list show about clients' commands, retries and sessions. A session lets
 // the servers recognize a retried command, so that it takes effect only once (Raft §8, Thesis §6.3).
 //
-// Each formatter takes a *fact*, the record of one thing that a server or client did. It returns a technical
-// `statement`, and may add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by
-// which tests check it against the run. A `remark` is a general truth about Raft. An `id:` comment labels a string for
-// use in tests.
+// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
+// a simpler `summary` for beginners.
+//
+// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
+// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
+// `remark(text)` makes a general statement, which needs no such check.
 
 import type { ClientId, ServerId } from '#core/base/ids.ts'
 import type { CommandHandlingFact } from '#core/raft/model/client-facts.ts'
 import type { ClientSideFact, FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, type ClaimValues, claim, remark } from './claim.ts'
-import type { FactDescription, FactFormatters, Reason } from './fact-description.ts'
+import type { FactDescription, FactFormatters } from './fact-description.ts'
 import { CHANGE_REFUSAL_REASONS } from './membership.ts'
 
 /** Formatters for what a server does with a client's command or session. */
@@ -35,11 +37,13 @@ const SERVER_SIDE_FORMATTERS: FactFormatters<CommandHandlingFact['kind']> = {
       server,
       client,
       command,
+      // The placeholder `{result}` needs the command too, because a result's wording depends on what was asked.
       result: { command, result },
     }),
     explanation:
       skipReason === null ? [claim('entryWasApplied', 'Entry {index} has been applied.', { index })] : [],
   }),
+  // A leader takes no new commands while it transfers its leadership.
   CommandHeldOff: ({ client, to }, server) => ({
     statement: claim('askedToRetry', '{server} <b>asked {client} to retry</b>.', { server, client }),
     explanation: [
@@ -125,8 +129,8 @@ const CLIENT_SIDE_FORMATTERS: FactFormatters<ClientSideFact['kind'] | 'CommandLo
       ),
     ],
   }),
-  // No server has the command's entry anymore. `hasOtherAttempt` means that the user has also sent an equal command,
-  // which is not lost.
+  // No server has the command's entry anymore. `hasOtherAttempt` means that the command was submitted a second time,
+  // for example with the Retry button, and that the second attempt is not lost.
   CommandLost: ({ command, index, term, hasOtherAttempt }, client) => ({
     summary: hasOtherAttempt
       ? [
@@ -199,32 +203,37 @@ function describeRedirect(
 
 /**
  * Describes a committed command that the state machine does not apply, so that no command takes effect twice (Thesis
- * §6.3). `serial` is the client's number for the request. Each reason is worded for beginners, and then technically.
+ * §6.3). `serial` is the client's number for the request.
  */
 function describeSkippedCommand(
   { client, index, serial, why }: FactOfKind<'CommandSkipped'>,
   server: ServerId,
 ): FactDescription {
   const values = { server, client, index, serial }
-  const reasons: Record<typeof why, Reason> = {
-    Repeated: [
-      claim('commandIsRepeated', 'It has already applied that command.'),
-      claim('commandIsRepeated', '{client}’s request {serial} has already been applied.', values),
-    ],
-    Closed: [
-      claim('commandIsClosed', '{client} is no longer waiting for that command.', values),
-      claim('commandIsClosed', '{client} is no longer waiting for request {serial}.', values),
-    ],
-    SessionExpired: [
-      claim('commandHasNoSession', '{client}’s session has expired.', values),
-      claim('commandHasNoSession', 'The session for {client}’s request {serial} has expired.', values),
-    ],
+  const reasons: Record<typeof why, { simple: Claim; technical: Claim }> = {
+    Repeated: {
+      simple: claim('commandIsRepeated', 'It has already applied that command.'),
+      technical: claim('commandIsRepeated', '{client}’s request {serial} has already been applied.', values),
+    },
+    // The client has moved on from this request, and expects no reply to it.
+    Closed: {
+      simple: claim('commandIsClosed', '{client} is no longer waiting for that command.', values),
+      technical: claim('commandIsClosed', '{client} is no longer waiting for request {serial}.', values),
+    },
+    SessionExpired: {
+      simple: claim('commandHasNoSession', '{client}’s session has expired.', values),
+      technical: claim(
+        'commandHasNoSession',
+        'The session for {client}’s request {serial} has expired.',
+        values,
+      ),
+    },
   }
-  const [summary, reason] = reasons[why]
+  const { simple, technical } = reasons[why]
   return {
-    summary: [claim('skippedEntry', '{server} skips entry {index}.', values), summary],
+    summary: [claim('skippedEntry', '{server} skips entry {index}.', values), simple],
     statement: claim('skippedEntry', '{server} <b>did not apply entry {index}</b>.', values),
-    explanation: [reason],
+    explanation: [technical],
   }
 }
 

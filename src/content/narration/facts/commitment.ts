@@ -1,14 +1,13 @@
 // The sentences that captions and the event list show when entries are committed and applied (Raft §5.3, §5.4.2).
 //
-// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
-// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it.
+// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
+// a simpler `summary` for beginners.
 //
-// A server's belief can be wrong, and no sentence may present it as the truth. So the simulator, which sees every
-// server, adds these fields to a fact:
-// - `lostBy`: the servers whose replicas the leader counted, but which do not have the entry.
-// - `isMiscounted`: the leader's matchIndex may be wrong, so those servers may never have had the entry.
-// - `afterEdit`: the user has changed a server or a message by hand, in a way that voids Raft's guarantees.
-// - `logsDiffer`: another server's log may have a different entry at the same index.
+// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
+// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
+//
+// A server can be wrong about what is committed, for example after the user edits its state by hand (`afterEdit`).
+// The sentences then say only what the server did, or add a warning.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -16,12 +15,13 @@ import type { CommitFact } from '#core/raft/model/replication-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { CAPTION_UPDATES } from './caption-updates.ts'
 import { type Claim, claim } from './claim.ts'
-import type { FactDescription, FactFormatters, Reason } from './fact-description.ts'
+import type { FactDescription, FactFormatters } from './fact-description.ts'
 
 /** Formatters for committing and applying entries (Raft §5.3, §5.4.2). */
 export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
   Committed: describeCommit,
-  CommitHeld: describeHeldCommit,
+  // The leader holds back from committing an entry of an earlier term.
+  CommitHeld: describeUncommittableOldEntry,
   CommitLearned: describeLearnedCommit,
   Applied: ({ first, last }, server) => ({
     statement: claim('applied', '{server} applied {entries} to its state machine.', {
@@ -32,17 +32,18 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
 }
 
 /**
- * Describes a leader that advances its commitIndex over the entries `fact.first` through `fact.last`. Those up to
- * `committedBefore` had been committed already without this leader knowing, so only the others count as new.
+ * Describes a leader that advances its commitIndex over the entries `fact.first` through `fact.last`. The first few may
+ * have been committed already, without this leader knowing. Only the others are reported as newly committed.
  */
 function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDescription {
-  const { last, lostBy, committedBefore = fact.first - 1 } = fact
-  const commitsNothingNew = committedBefore === last
-  // After an edit, any new entries are still reported below, along with a warning about the edit.
-  const mayDifferFromEarlierCommit = fact.logsDiffer && !fact.afterEdit
-  if (commitsNothingNew || mayDifferFromEarlierCommit) return describeLateCommit(fact, server)
+  const { first, last, committedBefore: lastAlreadyCommitted, lostBy: serversLackingEntry } = fact
+  const isAllAlreadyCommitted = lastAlreadyCommitted === last
+  // `logsDiffer`: the command that was committed at `lastAlreadyCommitted` may not be the one in this leader's log.
+  // After an edit, the new entries are reported anyway, because the sentences below then come with a warning.
+  const needsCautiousWording = fact.logsDiffer && !fact.afterEdit
+  if (isAllAlreadyCommitted || needsCautiousWording) return describeRepeatedCommit(fact, server)
 
-  const newEntries = { first: committedBefore + 1, last }
+  const newEntries = { first: lastAlreadyCommitted === undefined ? first : lastAlreadyCommitted + 1, last }
   const values = { server, entries: newEntries }
   const statement = claim(
     'committed',
@@ -50,9 +51,9 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
     values,
   )
   const headline = claim('committed', '{server} commits {entries}.', values)
-  if (lostBy !== undefined) {
-    const [summary, reason] = explainMissingReplicas(fact, lostBy)
-    return { summary: [headline, summary], statement, explanation: [reason] }
+  if (serversLackingEntry !== undefined) {
+    const { simple, technical } = explainMissingReplicas(fact, serversLackingEntry)
+    return { summary: [headline, simple], statement, explanation: [technical] }
   }
   if (fact.afterEdit)
     return {
@@ -63,7 +64,7 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
   return {
     summary: summarizeCommit(fact, newEntries),
     statement,
-    explanation: [...explainCommit(fact, newEntries), describeEarlierCommit(fact, server)],
+    explanation: [...explainCommit(fact, newEntries), describeAlreadyCommittedEntries(fact, server)],
   }
 }
 
@@ -73,17 +74,18 @@ interface EntryRange {
   readonly last: number
 }
 
-/** Returns the index of the last entry from an earlier term. The commit begins with `earlier` such entries. */
-const lastIndexOfEarlierTerms = ({ first, earlier }: FactOfKind<'Committed'>): number => first + earlier - 1
+/** Returns the index of the commit's last entry from an earlier term than the leader's. Such entries come first. */
+function lastOldTermIndex({ first, earlier: oldTermEntryCount }: FactOfKind<'Committed'>): number {
+  return first + oldTermEntryCount - 1
+}
 
 /** Whether the last committed entry is from the leader's own term, as §5.4.2 requires. */
-const endsInCurrentTerm = (fact: FactOfKind<'Committed'>): boolean =>
-  lastIndexOfEarlierTerms(fact) < fact.last
+const endsInCurrentTerm = (fact: FactOfKind<'Committed'>): boolean => lastOldTermIndex(fact) < fact.last
 
 /** Returns the values for a sentence about the servers whose replicas of the last entry the leader counted. */
-const getReplicaValues = ({ storedOn, last }: FactOfKind<'Committed'>) => ({
-  servers: storedOn,
-  count: storedOn.length,
+const getReplicaValues = ({ storedOn: countedServers, last }: FactOfKind<'Committed'>) => ({
+  servers: countedServers,
+  count: countedServers.length,
   index: last,
 })
 
@@ -94,31 +96,37 @@ const describeReplicas = (fact: FactOfKind<'Committed'>): Claim =>
     getReplicaValues(fact),
   )
 
-/** Says that the leader counted replicas that `faultyServers` do not have: first for beginners, then technically. */
-function explainMissingReplicas(fact: FactOfKind<'Committed'>, faultyServers: readonly ServerId[]): Reason {
-  const values = { ...getReplicaValues(fact), faultyServers }
+/**
+ * Says that the leader counted replicas that `serversLackingEntry` do not have. They lost the entry after storing it,
+ * unless the leader's matchIndex may be wrong (`isMiscounted`), in which case they may never have had it.
+ */
+function explainMissingReplicas(
+  fact: FactOfKind<'Committed'>,
+  serversLackingEntry: readonly ServerId[],
+): { simple: Claim; technical: Claim } {
+  const values = { ...getReplicaValues(fact), faultyServers: serversLackingEntry }
   if (fact.isMiscounted)
-    return [
-      claim('countedMissingReplica', 'It counted a replica that did not exist.'),
-      claim(
+    return {
+      simple: claim('countedMissingReplica', 'It counted a replica that did not exist.'),
+      technical: claim(
         'countedMissingReplica',
         'It counted {servers}, but {faultyServers} did not have its entry {index}.',
         values,
       ),
-    ]
-  return [
-    claim('countedLostReplica', 'It counted a replica that had been lost.'),
-    claim(
+    }
+  return {
+    simple: claim('countedLostReplica', 'It counted a replica that had been lost.'),
+    technical: claim(
       'countedLostReplica',
       '{servers} stored entry {index}, but {faultyServers} lost it afterward.',
       values,
     ),
-  ]
+  }
 }
 
 /**
- * Says which entries are committed, and adds a warning if the leader broke a commit rule. Otherwise there is no second
- * sentence: the caption adds Raft's guarantee itself, because that depends on the whole run.
+ * Says which entries are committed, and adds a warning if the leader broke a commit rule. The usual second sentence,
+ * "Raft guarantees it will never be lost", is left to the caption, which knows whether the run has voided that promise.
  */
 function summarizeCommit(fact: FactOfKind<'Committed'>, { first, last }: EntryRange): Claim[] {
   const isSingleEntry = first === last
@@ -140,7 +148,7 @@ function summarizeCommit(fact: FactOfKind<'Committed'>, { first, last }: EntryRa
 /** Says which servers have the last entry, and which entries from earlier terms are committed along with it. */
 function explainCommit(fact: FactOfKind<'Committed'>, newEntries: EntryRange): (Claim | null)[] {
   if (!endsInCurrentTerm(fact)) return [describeReplicas(fact)]
-  const olderEntries = { first: newEntries.first, last: lastIndexOfEarlierTerms(fact) }
+  const olderEntries = { first: newEntries.first, last: lastOldTermIndex(fact) }
   const hasOlderEntries = olderEntries.last >= olderEntries.first
   return [
     claim(
@@ -155,23 +163,23 @@ function explainCommit(fact: FactOfKind<'Committed'>, newEntries: EntryRange): (
 }
 
 /** Names the entries that had been committed without the leader knowing, or returns `null` if there are none. */
-function describeEarlierCommit(
-  { first, committedBefore }: FactOfKind<'Committed'>,
+function describeAlreadyCommittedEntries(
+  { first, committedBefore: lastAlreadyCommitted }: FactOfKind<'Committed'>,
   server: ServerId,
 ): Claim | null {
-  if (committedBefore === undefined || committedBefore < first) return null
+  if (lastAlreadyCommitted === undefined || lastAlreadyCommitted < first) return null
   return claim(
     'learnedEarlierCommit',
     '{server} only now learns that {entries} had already been committed.',
     {
       server,
-      entries: { first, last: committedBefore },
+      entries: { first, last: lastAlreadyCommitted },
     },
   )
 }
 
 /** Describes a leader that advances its commitIndex over indexes of which some or all had been committed before. */
-function describeLateCommit(
+function describeRepeatedCommit(
   { first, last, afterEdit, logsDiffer }: FactOfKind<'Committed'>,
   server: ServerId,
 ): FactDescription {
@@ -199,8 +207,8 @@ function describeLateCommit(
  * Describes a leader that has counted enough replicas of an entry, but may not commit it because the entry is from an
  * earlier term (§5.4.2). If `alreadyCommitted` is set, the entry is in fact committed, but this leader cannot tell.
  */
-function describeHeldCommit(fact: FactOfKind<'CommitHeld'>, server: ServerId): FactDescription {
-  const { index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
+function describeUncommittableOldEntry(fact: FactOfKind<'CommitHeld'>, server: ServerId): FactDescription {
+  const { index, entryTerm, term, storedBy: quorumKind, lostBy: serversLackingEntry, alreadyCommitted } = fact
   if (fact.afterEdit)
     return {
       statement: claim('heldEntryOfOtherTerm', '{server} <b>did not mark entry {index} as committed</b>.', {
@@ -233,7 +241,7 @@ function describeHeldCommit(fact: FactOfKind<'CommitHeld'>, server: ServerId): F
         ),
       ],
     }
-  const mayLackMajority = storedBy === 'Minority' || lostBy !== undefined
+  const mayLackMajority = quorumKind === 'Minority' || serversLackingEntry !== undefined
   return {
     summary: mayLackMajority
       ? [
@@ -261,13 +269,15 @@ function describeHeldCommit(fact: FactOfKind<'CommitHeld'>, server: ServerId): F
 }
 
 /**
- * Says that enough servers have the entry, or only that the leader thinks so if some of them lack it. `storedBy` is
+ * Says that enough servers have the entry, or only that the leader thinks so if some of them lack it. `quorumKind` is
  * absent for an ordinary majority, `Majorities` during joint consensus (§6), and `Minority` if a bug shrank the quorum.
  */
-function describeOldEntryReplicas({ storedBy, lostBy, isMiscounted }: FactOfKind<'CommitHeld'>): Claim {
+function describeOldEntryReplicas(fact: FactOfKind<'CommitHeld'>): Claim {
+  const { storedBy: quorumKind, lostBy: serversLackingEntry, isMiscounted } = fact
   if (isMiscounted) return claim('oldEntryWasCounted', 'According to matchIndex, enough servers have it.')
-  if (lostBy !== undefined) return claim('oldEntryWasAcknowledged', 'Enough servers acknowledged it.')
-  switch (storedBy) {
+  if (serversLackingEntry !== undefined)
+    return claim('oldEntryWasAcknowledged', 'Enough servers acknowledged it.')
+  switch (quorumKind) {
     case undefined:
       return claim('majorityHadOldEntry', 'A majority has it.')
     case 'Majorities':
@@ -275,7 +285,7 @@ function describeOldEntryReplicas({ storedBy, lostBy, isMiscounted }: FactOfKind
     case 'Minority':
       return claim('minorityHadOldEntry', 'Only a minority has it, but the leader treats that as a quorum.')
     default:
-      return unreachable(storedBy)
+      return unreachable(quorumKind)
   }
 }
 

@@ -1,8 +1,14 @@
 // Turns what happens in a run into translated text for captions and the event list.
 //
 // A *fact* is a structured record of something that happened during a simulation event, such as a granted vote. Each
-// kind of fact has a formatter, which returns *claims*: sentences held as an ID, a message and values. The `list…`
-// functions here return those claims, and the `describe…` functions return them as text.
+// kind of fact has a formatter, which describes it in up to three ways:
+// - `summary`, for beginners: "S1 sees term 3 and steps down."
+// - `statement`, the technical account: "S1 stepped down."
+// - `explanation`, the details that follow the statement, such as which message had the higher term.
+//
+// A formatter returns these sentences as *claims*: data that tests can check against the run, and that is translated
+// only here. A claim's ID picks the check, so several sentences may share it. An inline `id:` comment lets tests look
+// up one exact wording.
 
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type NodeId } from '#core/base/ids.ts'
@@ -61,7 +67,7 @@ export function describeFact(fact: Fact): EventSentence {
   }
 }
 
-/** Returns the sentences that describe a fact, as data. */
+/** Returns a fact's claims, untranslated and grouped into summary, statement and explanation. */
 export function listFactClaims(fact: Fact): FactDescription {
   // The formatter matches the fact's kind, but TypeScript cannot follow that through the lookup.
   const format = FORMATTERS[fact.kind] as (fact: Fact, subject: NodeId | null) => FactDescription
@@ -76,13 +82,15 @@ export function findFactSubject(fact: Fact): NodeId | null {
   return 'server' in fact ? fact.server : null
 }
 
-/** Translates the statement, keeping its bold parts, and appends the explanation as one plain part. */
+/** Translates the statement into parts (runs of bold or plain text), and appends the explanation as a plain part. */
 function appendExplanation({ statement, explanation = [] }: FactDescription): readonly SentencePart[] {
   const parts = formatClaimParts(statement)
   const statementText = formatSentenceParts(parts)
   const reasons = explanation.filter((reason) => reason !== null).map(formatClaim)
-  // Join all sentences and cut the statement off again, which keeps the space after it if the language uses one.
-  const explanationText = joinSentences(statementText, ...reasons).slice(statementText.length)
+  // English puts a space between sentences and Chinese does not. To get the right separator in front of the
+  // explanation, join the whole text and take everything after the statement.
+  const wholeText = joinSentences(statementText, ...reasons)
+  const explanationText = wholeText.slice(statementText.length)
   return explanationText === '' ? parts : [...parts, { text: explanationText }]
 }
 
@@ -103,7 +111,7 @@ export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): Event
   }
 }
 
-/** Returns the sentences of `describeEventWithoutFacts`, as data. */
+/** Like `listFactClaims`, but for an event that recorded no facts. */
 export function listClaimsWithoutFacts(trigger: ExecutedEvent['what']): FactDescription {
   switch (trigger.kind) {
     case 'Client': {

@@ -1,9 +1,11 @@
 // The sentences that captions and the event list show about terms, votes and elections (Raft §5.1, §5.2), including
 // pre-votes, in which a server asks whether it could win before it starts an election (Thesis §9.6).
 //
-// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
-// add a `summary` for beginners and an `explanation`. A `Reason` is one reason in both wordings, the beginner's first.
-// A `claim` is one sentence, with an ID by which tests check it. An `id:` comment labels a string for use in tests.
+// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
+// a simpler `summary` for beginners.
+//
+// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
+// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
@@ -40,11 +42,11 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'Vo
   VoteGranted: describeVoteGrant,
   VoteRefused: (fact, server) => {
     const values = { server, candidate: fact.candidate }
-    const [summary, reason] = explainVoteRefusal(fact)
+    const [simpleCause, technicalCause] = explainVoteRefusal(fact)
     return {
-      summary: [claim('refusedVote', '{server} does not vote for {candidate}.', values), summary],
+      summary: [claim('refusedVote', '{server} does not vote for {candidate}.', values), simpleCause],
       statement: claim('refusedVote', '{server} <b>refused {candidate}’s vote request</b>.', values),
-      explanation: [reason, describeReplyWaitingForDisk(fact)],
+      explanation: [technicalCause, describeReplyWaitingForDisk(fact)],
     }
   },
   VoteCounted: (fact, server) => ({
@@ -74,14 +76,15 @@ const isPreVote = (rule: string): boolean => rule === PRE_VOTE_RULE
 
 function describeCandidacy(fact: FactOfKind<'BecameCandidate'>, server: ServerId): FactDescription {
   const { term, again: wasCandidateBefore } = fact
+  // `heldFor` lists the recipients whose messages cannot leave until a disk write finishes.
   const isWaitingForDisk = fact.heldFor !== undefined
-  const [summary, reason] = explainCandidacy(fact)
+  const [simpleCause, technicalCause] = explainCandidacy(fact)
   return {
     summary: [
       wasCandidateBefore
         ? claim('startsAnotherElection', '{server} starts another election.', { server })
         : claim('startsElection', '{server} starts an election.', { server }),
-      summary,
+      simpleCause,
     ],
     statement: wasCandidateBefore
       ? claim('becameCandidateAgain', '{server} <b>became a candidate again</b> in term {term}.', {
@@ -90,7 +93,7 @@ function describeCandidacy(fact: FactOfKind<'BecameCandidate'>, server: ServerId
         })
       : claim('becameCandidate', '{server} <b>became a candidate</b> in term {term}.', { server, term }),
     explanation: [
-      reason,
+      technicalCause,
       isWaitingForDisk ? claim('voteRequestsHeld', 'Its vote requests are waiting for a disk write.') : null,
     ],
   }
@@ -227,9 +230,10 @@ function describeWinningVoters({ server, term, voters, servers: total }: FactOfK
       )
 }
 
-/** Says how many of the `total` voters it took to win. The past tense keeps that true as more votes arrive. */
+/** Says how many votes the leader had at the moment it won, out of `total` voters. More may arrive later. */
 function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'BecameLeader'>): Claim {
   const votes = voters.length
+  // A leader can win without a majority if, for example, the user has turned on the bug that shrinks the quorum.
   const isMajority = 2 * votes > total
   if (!voters.includes(server) || !isMajority)
     return claim('wasElected', 'It won with {votes} of {total} votes.', { votes, total })
@@ -239,13 +243,14 @@ function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'B
 }
 
 /**
- * Says why a server became a candidate. `again` means that it was a candidate already. The reasons `FewPreVotes` and
- * `StaleTransfer` arise only from the deliberate bugs that the user can turn on.
+ * Says why a server became a candidate, first in simple words and then technically. `FewPreVotes` and `StaleTransfer`
+ * arise only from the deliberate bugs that the user can turn on.
  */
-function explainCandidacy({ why, term, again, waited, keepsTerm }: FactOfKind<'BecameCandidate'>): Reason {
+function explainCandidacy(fact: FactOfKind<'BecameCandidate'>): Reason {
+  const { why, term, again: wasCandidateBefore, waited, keepsTerm } = fact
   switch (why) {
     case 'TimedOut': {
-      if (!again)
+      if (!wasCandidateBefore)
         return [
           claim('electionTimerExpired', 'It heard from no leader in time.'),
           explainElectionTimeout(waited),
@@ -381,7 +386,7 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
         }),
     explanation: [explainPreVote(fact)],
   }),
-  PreVoteGranted: ({ candidate, term, broke: bugs }, server) => {
+  PreVoteGranted: ({ candidate, term, broke: bugsThatAllowedGrant }, server) => {
     const values = { server, candidate, term }
     return {
       statement: claim(
@@ -391,7 +396,7 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
       ),
       explanation: [
         // Call the log up-to-date only if the pre-vote did not depend on a bug in the comparison.
-        passedLogCheck(bugs)
+        passedLogCheck(bugsThatAllowedGrant)
           ? claim(
               'heardNoLeaderAndIsUpToDate',
               'It has not heard from a leader recently, and {candidate}’s log is at least as up-to-date.',
@@ -403,11 +408,11 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
   },
   PreVoteRefused: (fact, server) => {
     const values = { server, candidate: fact.candidate }
-    const [summary, reason] = explainVoteRefusal(fact)
+    const [simpleCause, technicalCause] = explainVoteRefusal(fact)
     return {
-      summary: [claim('refusedPreVote', '{server} would not vote for {candidate}.', values), summary],
+      summary: [claim('refusedPreVote', '{server} would not vote for {candidate}.', values), simpleCause],
       statement: claim('refusedPreVote', '{server} <b>refused {candidate}’s pre-vote</b>.', values),
-      explanation: [reason],
+      explanation: [technicalCause],
     }
   },
   PreVoteCounted: (fact, server) => ({
@@ -422,11 +427,11 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
     }),
   }),
   SteppedDown: ({ why }, server) => {
-    const [summary, reason] = explainStepDown(why)
+    const [simpleCause, technicalCause] = explainStepDown(why)
     return {
-      summary: [claim('stepsDown', '{server} steps down.', { server }), summary],
+      summary: [claim('stepsDown', '{server} steps down.', { server }), simpleCause],
       statement: claim('steppedDown', '{server} <b>stepped down</b>.', { server }),
-      explanation: [reason],
+      explanation: [technicalCause],
     }
   },
   ElectionNotStarted: ({ why }, server) => ({
@@ -445,9 +450,13 @@ const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'ElectionNotStarted'>['why
   ),
 }
 
-function explainPreVote({ again, waited, forced }: FactOfKind<'PreVoteStarted'>): Claim {
+function explainPreVote({
+  again: followsFailedPreVote,
+  waited,
+  forced,
+}: FactOfKind<'PreVoteStarted'>): Claim {
   if (forced) return claim('wasForcedToTimeOut', 'It was forced to time out.')
-  if (!again) return explainElectionTimeout(waited)
+  if (!followsFailedPreVote) return explainElectionTimeout(waited)
   return waited === null
     ? claim('lostPreVote', 'It did not get a majority of pre-votes.')
     : claim('lostPreVote', 'It did not get a majority of pre-votes within {duration}.', { duration: waited })

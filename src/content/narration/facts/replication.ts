@@ -1,13 +1,12 @@
 // The sentences that captions and the event list show as a leader sends entries and heartbeats, and as its followers
 // accept or reject them (Raft §5.3). The sentences for the leader's handling of replies are in `append-replies.ts`.
 //
-// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
-// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
-// against the run. A `remark` is a general truth about Raft. An `id:` comment labels a string for use in tests.
+// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
+// a simpler `summary` for beginners.
 //
-// The simulator adds to a fact what the server itself does not know, so that no sentence states a false belief:
-// - `afterEdit`: the user has changed a server or a message by hand, in a way that voids Raft's guarantees.
-// - `heldFor`: the messages to these servers have not left yet, because they are waiting for a disk write.
+// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
+// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
+// `remark(text)` makes a general statement, which needs no such check.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -44,7 +43,8 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
   EntriesSent: describeEntriesSent,
   AppendRefused: describeAppendRejection,
   HeartbeatAccepted: ({ leader, upTo, afterEdit, logsDiffer }, server) => {
-    // `logsDiffer` means that the follower accepted the heartbeat although it lacks the leader's entry at `upTo`.
+    // In correct Raft, accepting a heartbeat proves that the logs match through `upTo`. The proof fails if the user has
+    // edited a server or a message by hand (`afterEdit`), or if a bug or fault has let the logs differ (`logsDiffer`).
     const showsMatchingEntries = upTo > 0 && !afterEdit && !logsDiffer
     return {
       statement: claim('gotHeartbeat', '{server} got {leader}’s heartbeat.', { server, leader }),
@@ -79,6 +79,7 @@ export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']
 
 /** Says what a new leader's no-op entry is for (§8), which depends on whether its older entries are committed. */
 function explainNoOp({ afterEdit, alreadyCommitted }: FactOfKind<'NoOpAppended'>): Claim {
+  // After an edit by hand, say only that the edit has voided Raft's guarantees.
   if (afterEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
   return alreadyCommitted
     ? claim('noOpRevealsCommits', 'The no-op helps it learn what is committed.')
@@ -118,10 +119,11 @@ function describeTraceEntry(
 }
 
 function describeHeartbeats(
-  { to: followers, behind: laggingFollowers, heldFor }: FactOfKind<'HeartbeatsSent'>,
+  { to: followers, behind: laggingFollowers, heldFor: followersAwaitingDisk }: FactOfKind<'HeartbeatsSent'>,
   server: ServerId,
 ): FactDescription {
-  if (heldFor === undefined) {
+  // A heartbeat that carries entries may have to wait until the leader has written them to disk.
+  if (followersAwaitingDisk === undefined) {
     const values = { server, followers, laggingFollowers }
     return {
       statement:
@@ -134,11 +136,11 @@ function describeHeartbeats(
             ),
     }
   }
-  const sentTo = followers.filter((id) => !heldFor.includes(id))
+  const sentTo = followers.filter((id) => !followersAwaitingDisk.includes(id))
   return {
     statement: claim('queuedHeartbeats', '{server} queued heartbeats for {followers}.', {
       server,
-      followers: heldFor,
+      followers: followersAwaitingDisk,
     }),
     explanation: [
       claim('queuedHeartbeats', 'They carry entries, so they are waiting for a disk write.'),
@@ -154,7 +156,8 @@ function describeEntriesSent(
   server: ServerId,
 ): FactDescription {
   const values = { server, follower: to, entries: { first, last } }
-  if (heldFor !== undefined)
+  const isWaitingForDisk = heldFor !== undefined
+  if (isWaitingForDisk)
     return {
       statement: claim('queuedEntries', '{server} <b>queued</b> {entries} for {follower}.', values),
       explanation: [claim('messageHeld', 'The message is waiting for a disk write.')],
@@ -304,7 +307,9 @@ function explainStaleMatchIndex(
 
 /**
  * Describes a follower that deletes the entries `first` through `last`. The two terms are those of the follower's and
- * the leader's entry at `first`. `leaderTerm` is `null` if the leader sent no entry there, so nothing conflicted.
+ * the leader's entry at `first`.
+ *
+ * `leaderTerm` is `null` if the leader sent no entry there. Only a bug makes a follower delete entries in that case.
  */
 function describeDeletedEntries(
   { leader, first, last, mine: followerTerm, theirs: leaderTerm }: FactOfKind<'EntriesErased'>,
@@ -356,6 +361,7 @@ function describeKnownEntries(
       ),
       explanation: [remark('A follower compares only indexes and terms, not commands.')],
     }
+  // Say "nothing changed" only if no entries were deleted. The deletion itself is a separate `EntriesErased` fact.
   return {
     statement: erasedRest
       ? claim('hadEntries', '{server} already had {leader}’s {entries}.', values)

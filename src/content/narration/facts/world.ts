@@ -1,9 +1,12 @@
 // The sentences that captions and the event list show for what happens around the Raft servers: crashes, disk
 // failures, cut links, changes of settings, and actions by the user that had no effect.
 //
-// Each formatter takes a *fact*, the simulator's record of one such event. It returns a technical `statement`, and may
-// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
-// against the run. A `remark` is advice or a general truth. An `id:` comment labels a string for use in tests.
+// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
+// a simpler `summary` for beginners.
+//
+// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
+// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
+// `remark(text)` makes a general statement, which needs no such check.
 //
 // The placeholder `{log}` takes a log's length, and prints as "an empty log" or "a log of 3 entries".
 
@@ -24,7 +27,10 @@ import { describeEditWithoutEffect } from './edits.ts'
 import type { FactDescription, FactFormatters } from './fact-description.ts'
 import { nameLinkEnds } from './message-faults.ts'
 
-/** A fault, a recovery or a halted run: the simulator's facts that no other table of formatters covers. */
+/**
+ * A crash, restart, pause, partition, cut link or halted run, for example. The simulator has no type for this group, so
+ * it is defined as all facts that have no formatter elsewhere. A new kind of fact thus cannot be left without one.
+ */
 type FaultFact = Exclude<
   SimulatorFact,
   | EnvironmentChangeFact
@@ -247,24 +253,25 @@ const ENVIRONMENT_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
 /** Formatters for events outside the protocol: crashes, partitions, settings changes and simulator limits. */
 export const FAULT_AND_SETTINGS_FORMATTERS = { ...FAULT_FORMATTERS, ...ENVIRONMENT_FORMATTERS }
 
-/**
- * Describes a crash, and what the server lost or kept.
- * - `unwritten` counts the entries that were only in memory. It is `null` in an imported trace, which does not say.
- * - `unsynced` means that the server lost changes that it had treated as durable without an fsync.
- * - `diskIncomplete` means that the disk may lack the latest term, vote or log, so they are not said to survive.
- */
-function describeCrash(
-  { lastIndex, unwritten, diskIncomplete, unsynced }: FactOfKind<'ServerCrashed'>,
-  server: ServerId,
-): FactDescription {
+/** Describes a crash, and what the server lost or kept. */
+function describeCrash(fact: FactOfKind<'ServerCrashed'>, server: ServerId): FactDescription {
+  const {
+    lastIndex,
+    // How many entries were only in memory, or `null` in an imported trace, which does not say.
+    unwritten: lostEntryCount,
+    // The server had treated changes as durable without an fsync, and has lost them.
+    unsynced: lostUnsyncedChanges,
+    // The disk may lack the latest term, vote or log.
+    diskIncomplete: mayDiskBeBehind,
+  } = fact
   const headline = claim('isDown', '{server} has crashed.', { server })
   const statement = claim('crashed', '{server} <b>crashed</b>.', { server })
-  if (unsynced) {
-    const loss = unwritten
+  if (lostUnsyncedChanges) {
+    const loss = lostEntryCount
       ? claim(
           'lostUnsyncedEntries',
           'It lost {count, plural, one {# entry} other {# entries}} that it had not synced to disk.',
-          { count: unwritten },
+          { count: lostEntryCount },
         )
       : claim('lostUnsyncedChanges', 'It lost log changes that it had not synced to disk.')
     return {
@@ -280,8 +287,10 @@ function describeCrash(
       rule: 'Fig. 2',
     }
   }
-  if (unwritten === null || (unwritten === 0 && diskIncomplete)) return { summary: [headline], statement }
-  if (unwritten === 0)
+  // If it is unclear what survived, report only the crash.
+  if (lostEntryCount === null) return { summary: [headline], statement }
+  if (lostEntryCount === 0 && mayDiskBeBehind) return { summary: [headline], statement }
+  if (lostEntryCount === 0)
     return {
       summary: [
         headline,
@@ -297,7 +306,7 @@ function describeCrash(
   const loss = claim(
     'lostUnwrittenEntries',
     'It lost {count, plural, one {# entry that was} other {# entries that were}} not on disk yet.',
-    { count: unwritten },
+    { count: lostEntryCount },
   )
   return { summary: [headline, loss], statement, explanation: [loss], rule: 'Thesis §10.2.1' }
 }
@@ -343,8 +352,8 @@ function describeForcedConfiguration(
 }
 
 /**
- * Says why an action on the cluster, such as crashing a server that is already down, had no effect. Most reasons have
- * fields named after the placeholders, and serve as the values.
+ * Says why an action on the cluster, such as crashing a server that is already down, had no effect. Where `reason` is
+ * passed to `claim`, its fields fill the placeholders: `reason.server` becomes `{server}`.
  */
 export function describeNoEffect(reason: InterventionNoEffectReason): Claim {
   switch (reason.kind) {

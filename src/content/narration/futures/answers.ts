@@ -32,8 +32,8 @@ export const explainWhetherEntryCanBeLost = (loss: EntryLossAnalysis): ClusterQu
   prependConflicts(answerLoss(loss), loss.conflicts)
 
 /**
- * Puts a sentence before the other reasons for each command that servers hold in place of the entry's, with the same
- * index and term. Such a conflict violates Log Matching, and those servers would otherwise seem to have the entry.
+ * Starts the reasons with a sentence for each conflicting command, as in "S2 has x←2 instead, with the same index and
+ * term." Such a conflict violates Log Matching. Without the sentence, S2 would seem to have the entry.
  */
 function prependConflicts(
   text: ClusterQuestionAnswerText,
@@ -76,7 +76,10 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
   if (lossExample === null) return answerWithoutLossExample(loss)
 
   const reason = explainLoss(lossExample, loss.conflicts)
-  if (outcome === 'committed' && !loss.mayBeOtherCommand)
+  // With `mayBeOtherCommand`, an entry with this index and term was committed, but perhaps with a different command.
+  // Then the answer does not call this entry committed.
+  const isCertainlyCommitted = outcome === 'committed' && !loss.mayBeOtherCommand
+  if (isCertainlyCommitted)
     return createAnswer(
       t(/* id: committedButCanBeLost */ 'Yes, even though it is committed.'),
       [t(/* id: ruleWasBroken */ 'A Raft rule or assumption was broken in this run.'), reason],
@@ -92,8 +95,11 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
  * server stores the entry and Raft's rules are intact.
  */
 function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
-  const { outcome, rulesIntact, servers, isStoredOnAllServers, tried: simulatedFutureCount } = loss
-  // A server that has compacted the entry's index may have had another entry there, so do not say who stores it.
+  const { outcome, rulesIntact, servers: serverCount, tried: simulatedFutureCount } = loss
+  // Every server has the entry on disk, and no pending message or disk write can overwrite it.
+  const { isStoredOnAllServers } = loss
+  // A snapshot does not show which entry it replaced. With Raft's rules broken, that may have been a different entry,
+  // so do not say which servers store this one.
   if (loss.isCompacted && !rulesIntact) return createAnswer(NO_LOSING_FUTURE, [BUT_RULE_WAS_BROKEN], null)
   if (isStoredOnAllServers && rulesIntact)
     return createAnswer(
@@ -101,7 +107,7 @@ function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswe
       [
         t(
           /* id: storedEverywhere */ '{servers, plural, one {The only server stores} other {All # servers store}} it, so every new leader has it.',
-          { servers },
+          { servers: serverCount },
         ),
       ],
       '§5.4.1',
@@ -112,7 +118,7 @@ function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswe
       [
         t(
           /* id: storedEverywhereWithBug */ '{servers, plural, one {The only server stores} other {All # servers store}} it.',
-          { servers },
+          { servers: serverCount },
         ),
         BUT_RULE_WAS_BROKEN,
       ],
@@ -121,7 +127,8 @@ function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswe
   return createAnswer(
     NO_LOSING_FUTURE,
     [
-      // A future is simulated only for a server that lacks the entry.
+      // A future is simulated only for a server that lacks the entry. If there was none, the entry is in every log,
+      // although it may not be safely on every disk.
       simulatedFutureCount === 0
         ? t(/* id: inEveryLog */ 'Every server has the entry in its log.')
         : t(
@@ -242,9 +249,9 @@ function answerOpenCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerTex
 }
 
 function listReasonsNotCommitted(commit: EntryCommitAnalysis): string[] {
-  const { stored, servers, obstacles, leader } = commit
+  const { stored, servers: serverCount, obstacles, leader } = commit
   const copies = {
-    members: describeQuorumCount(stored, servers),
+    members: describeQuorumCount(stored, serverCount),
     count: stored.count,
     total: stored.size,
     needed: stored.needed,
@@ -296,8 +303,9 @@ function describeCommitWait({ entry, stored, leader, commitsOldTerms }: EntryCom
     return t(
       /* id: awaitsAcknowledgments */ 'The entry is waiting for a leader to learn that a quorum stores it.',
     )
-  // Outside joint consensus, there is only one set of voters to count.
-  return stored.set === 'only'
+  // `set` names the voters that were counted: `old` or `new` during joint consensus (§6), and `only` otherwise.
+  const hasSingleConfiguration = stored.set === 'only'
+  return hasSingleConfiguration
     ? t(
         /* id: awaitsReplicas */ 'It is waiting for {missing, plural, one {# more server} other {# more servers}} to store it.',
         { missing: missingCopies },
@@ -309,8 +317,8 @@ function describeCommitWait({ entry, stored, leader, commitsOldTerms }: EntryCom
 
 /** Returns the text that answers "Can the cluster still make progress?" */
 export function explainWhetherClusterCanProgress({
-  isRuledOut,
-  haltsUnaided,
+  isRuledOut: isProvenStuck,
+  haltsUnaided: reachesImpossibleState,
   obstacles,
   leader,
   recoveryPlan,
@@ -346,9 +354,10 @@ export function explainWhetherClusterCanProgress({
           ...describeAlternatives(recoveryPlan),
         ]
   const reasons = [...causes, ...remedies]
-  if (isRuledOut) return createAnswer(t(/* id: cannotProgress */ 'Not now.'), reasons, '§5.2')
-  // Nothing is proven, so report only what happened in the simulation.
-  const answer = haltsUnaided
+  if (isProvenStuck) return createAnswer(t(/* id: cannotProgress */ 'Not now.'), reasons, '§5.2')
+  // Nothing is proven, so report only what happened in the simulation. The simulator halts if a server reaches a
+  // state that is impossible in correct Raft.
+  const answer = reachesImpossibleState
     ? t(
         /* id: haltedInFuture */ 'In a simulated future with no intervention, the cluster reached a state that correct Raft rules out.',
       )

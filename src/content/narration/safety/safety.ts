@@ -1,6 +1,8 @@
 // The text about the safety properties that are checked during a run: each property's name and definition, and a
 // description of each way to violate it. Violations come from deliberate bugs, unsafe settings, manual edits and faults
 // that Raft does not tolerate.
+//
+// `t` translates a string. An inline `id:` comment lets tests look up that string without repeating its wording.
 
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type NodeId, type ServerId } from '#core/base/ids.ts'
@@ -24,7 +26,10 @@ export interface SafetyPropertyText {
   readonly section: PaperSection
 }
 
-/** Display text for each safety property. The five from Figure 3 of the Raft paper come first. */
+/**
+ * Display text for each safety property, keyed by the checker's short ID for it. The five from Figure 3 of the Raft
+ * paper come first.
+ */
 export const SAFETY_PROPERTY_TEXT: Readonly<Record<SafetyPropertyId, SafetyPropertyText>> = {
   ElectionSafety: {
     name: t('Election Safety'),
@@ -190,14 +195,14 @@ export function describeSafetyViolation(violation: SafetyViolation): ViolationTe
   }
 }
 
+/** Describes a `leader` that was elected without an entry that `committer` had marked as committed. */
 function describeIncompleteLeader(
   violation: ViolationOf<'LeaderCompleteness'>,
-  server: string,
-  other: string,
+  leader: string,
+  committer: string,
 ): ViolationText {
-  const { term, index, entryTerm, committedIn, found: foundTerm, commands } = violation
-  const values = { server, term, index, entryTerm }
-  // `server` is the leader, and `other` is the server that committed the entry.
+  const { term, index, entryTerm, committedIn, found: foundTerm, commands: conflictingCommands } = violation
+  const values = { server: leader, term, index, entryTerm }
   // `foundTerm` is the term of the entry that the leader has at that index instead, if any. If the two terms are
   // equal, only the commands tell the entries apart.
   const missingEntrySentence =
@@ -207,17 +212,21 @@ function describeIncompleteLeader(
           '{server} became leader in term {term} without entry {index} from term {entryTerm} (its entry at that index was from term {foundTerm}).',
           { ...values, foundTerm },
         )
+  const commitSentence = t('{server} marked that entry as committed in term {term}.', {
+    server: committer,
+    term: committedIn,
+  })
+  // The commands are given only if the leader has an entry with the same index and term, but another command.
+  // `{otherCommand}` is the committed one, and `{command}` is the leader's.
+  const conflictSentence =
+    conflictingCommands === undefined
+      ? ''
+      : t('It holds {otherCommand}, but {server}’s entry with that index and term held {command}.', {
+          server: leader,
+          ...nameCommands(conflictingCommands),
+        })
   return [
-    joinSentences(
-      missingEntrySentence,
-      t('{server} marked that entry as committed in term {term}.', { server: other, term: committedIn }),
-      commands === undefined
-        ? ''
-        : t('It holds {otherCommand}, but {server}’s entry with that index and term held {command}.', {
-            server,
-            ...nameCommands(commands),
-          }),
-    ),
+    joinSentences(missingEntrySentence, commitSentence, conflictSentence),
     t('Followers replicate the leader’s log, so they may erase the committed entry.'),
   ]
 }
@@ -278,6 +287,8 @@ function describeWrongStore(violation: ViolationOf<'StoreFollowsLog'>, server: s
 }
 
 function describeLostMajority(violation: ViolationOf<'CommittedStays'>): ViolationText {
+  // `outside` means that the cause lies outside the protocol: a disk lost data. `command` is given only if it is needed
+  // to tell the entry apart from another with the same index and term.
   const { command, outside: wasDataLost } = violation
   return [
     joinSentences(
@@ -297,6 +308,7 @@ function describeLostMajority(violation: ViolationOf<'CommittedStays'>): Violati
 }
 
 function describeRepeatedCommand(violation: ViolationOf<'ExactlyOnce'>): ViolationText {
+  // Exactly-once semantics are `promised` only to a client that has a session (Thesis §6.3).
   const { client, command, first, index, promised: hasSession } = violation
   return [
     t('{client}’s {command} was applied at index {firstIndex} and again at index {index}.', {
@@ -347,7 +359,8 @@ function describeAppliedEntries(
   server: string,
   other: string,
 ): string {
-  if (commands !== undefined) {
+  const differOnlyInCommand = commands !== undefined
+  if (differOnlyInCommand) {
     const values = { index, server, other, ...nameCommands(commands) }
     return server === other
       ? t('At index {index}, {server} applied {command}, but had earlier applied {otherCommand}.', values)

@@ -132,7 +132,7 @@ function serverStatusDifference({ servers }: Frame, otherFrame: Frame): Compared
 
 /**
  * Finds an old leader that has stepped down in one run but still believes that it leads in the other. Returns
- * `null` if there is none, or if the runs have different new leaders. `knows` is true if it has stepped down here.
+ * `null` if there is none, or if the runs have different new leaders. `hasSteppedDown` refers to this run.
  */
 function deposedLeaderDifference(frame: Frame, otherFrame: Frame): ComparedRunOutcome['deposed'] {
   // Leaders are listed with the highest term first, so a second one is stale.
@@ -141,9 +141,9 @@ function deposedLeaderDifference(frame: Frame, otherFrame: Frame): ComparedRunOu
   const hasSameLatestLeader =
     latest?.id === otherLatest?.id && latest?.currentTerm === otherLatest?.currentTerm
   if (!hasSameLatestLeader || stale?.id === otherStale?.id) return null
-  if (stale !== undefined) return { server: stale.id, knows: false }
+  if (stale !== undefined) return { server: stale.id, hasSteppedDown: false }
   const formerLeader = otherStale && frame.servers[otherStale.id - 1]
-  return formerLeader?.state === 'up' ? { server: formerLeader.id, knows: true } : null
+  return formerLeader?.state === 'up' ? { server: formerLeader.id, hasSteppedDown: true } : null
 }
 
 /** Returns the server whose measure differs most between the runs, with both values, or `null` if none differs. */
