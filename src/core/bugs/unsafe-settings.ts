@@ -1,15 +1,16 @@
 // Implements the values of ordinary settings that depart from Raft, such as reads without a quorum. Real systems offer
 // them, to trade safety for speed.
 //
-// Each is a patch, whose `override` replaces functions of the Raft core and receives the originals as `correct`. When
-// a patch departs from Raft, `report.breaksLast` marks the rule that was reported last as broken in the Algorithm
-// panel.
+// Each is a patch, whose `override` replaces functions of the Raft core and receives the originals as `correct`.
+//
+// The Algorithm panel shows the rules that a server evaluates. `context.rules?.report(rule, tookEffect, values)` lists
+// a rule there. A patch then calls `brokenRules.breaksLast`, which marks it as broken, whatever `tookEffect` was.
 
 import { isMember } from '../raft/clients/follower-reads.ts'
 import { sendReadResult } from '../raft/clients/reads.ts'
 import type { RaftSettings } from '../raft/model/settings.ts'
 import { hasCommittedInCurrentTerm } from '../raft/replication/commit.ts'
-import { ownEntryChecked } from '../raft/reports/commitment.ts'
+import { ownEntryChecked as reportOwnEntryCheck } from '../raft/reports/commitment.ts'
 import { asReadMethod } from './extensions.ts'
 import type { Patch } from './patch.ts'
 
@@ -25,12 +26,13 @@ export const UNSAFE_SETTING_PATCHES: readonly UnsafeSettingPatch[] = [
   {
     key: 'reads',
     isOn: ({ reads }) => reads === 'local',
-    override: (correct, report) => ({
+    override: (correct, brokenRules) => ({
       onReadRequest(server, request, context) {
         // A follower's request for a readIndex is still handled safely.
         if (request.follower !== undefined) return correct.onReadRequest(server, request, context)
-        context.rules?.report('read.confirm', false, { quorum: null })
-        report.breaksLast(context)
+        context.rules?.report('read.confirm', /* tookEffect */ false, { quorum: null })
+        brokenRules.breaksLast(context)
+        // The core's type lists only the safe ways to read, so `asReadMethod` casts this unsafe one.
         sendReadResult(server, request, asReadMethod({ kind: 'local' }), context)
       },
     }),
@@ -39,11 +41,11 @@ export const UNSAFE_SETTING_PATCHES: readonly UnsafeSettingPatch[] = [
   {
     key: 'followerReads',
     isOn: ({ followerReads }) => followerReads === 'stale',
-    override: (_, report) => ({
+    override: (_, brokenRules) => ({
       acceptFollowerRead(server, { from: client, serial }, key, context) {
         if (!isMember(server)) return false
-        context.rules?.report('read.askLeader', true, { leaderId: null })
-        report.breaksLast(context)
+        context.rules?.report('read.askLeader', /* tookEffect */ true, { leaderId: null })
+        brokenRules.breaksLast(context)
         sendReadResult(server, { client, serial, key }, asReadMethod({ kind: 'stale' }), context)
         return true
       },
@@ -53,11 +55,11 @@ export const UNSAFE_SETTING_PATCHES: readonly UnsafeSettingPatch[] = [
   {
     key: 'membership',
     isOn: ({ membership }) => membership === 'jump',
-    override: (correct, report) => ({
+    override: (correct, brokenRules) => ({
       findReasonToRefuseChange(server, target, changedCount, context) {
         const reason = correct.findReasonToRefuseChange(server, target, changedCount, context)
         if (reason !== 'NotOneAtATime') return reason
-        report.breaksLast(context)
+        brokenRules.breaksLast(context)
         return null
       },
     }),
@@ -66,13 +68,14 @@ export const UNSAFE_SETTING_PATCHES: readonly UnsafeSettingPatch[] = [
   {
     key: 'changeAfterOwnEntry',
     isOn: ({ changeAfterOwnEntry, membership }) => !changeAfterOwnEntry && membership !== 'joint',
-    override: (_, report) => ({
+    override: (_, brokenRules) => ({
       mustHoldChange(server, context) {
-        ownEntryChecked(server, 'membership.ownEntry', false, context)
+        const mustWait = false
+        reportOwnEntryCheck(server, 'membership.ownEntry', mustWait, context)
         // Mark the rule only for single-server changes. Changing several members at once is unsafe either way.
         if (!hasCommittedInCurrentTerm(server) && context.settings.membership === 'single')
-          report.breaksLast(context)
-        return false
+          brokenRules.breaksLast(context)
+        return mustWait
       },
     }),
   },

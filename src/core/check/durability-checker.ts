@@ -19,8 +19,8 @@ import {
 import type { ViolationReporter } from './properties.ts'
 
 /**
- * Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2). An entry in a page cache
- * counts until a crash erases it.
+ * Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2). With an unsafe setting, a
+ * server stores entries only in the operating system's page cache at first. They count as on disk until a crash.
  */
 export class CommitDurabilityChecker {
   /** The voters against which the most recent commit was checked for a majority. */
@@ -50,23 +50,26 @@ export class CommitDurabilityChecker {
     hosts: readonly Host[],
   ): void {
     const last = Math.min(log.length, commitIndex)
-    if (last <= this.committedLog.committed) return
+    const previousHighestCommit = this.committedLog.committed
+    if (last <= previousHighestCommit) return
     if (last <= log.base) {
-      // The newly committed entries are already compacted, so there is no entry to look for.
-      this.lastCommitVoters = this.membersAt(log, last)
+      // The newly committed entries are already compacted, so there is no entry to look for. Use the snapshot's voters.
+      this.lastCommitVoters = this.votersOfConfiguration(log, last)
       return
     }
     // By Log Matching, a disk that has the last entry also has the ones before it.
-    const lastEntry = log.buffer[last - 1 - log.base] as LogEntry
+    const lastEntry = findEntryIn(log, last) as LogEntry
     for (const index of candidateConfigurations(configurations, previousConfiguration)) {
-      this.lastCommitVoters = this.membersAt(log, index)
+      this.lastCommitVoters = this.votersOfConfiguration(log, index)
       if (findSetLackingMajority(this.lastCommitVoters, lastEntry, hosts) === null) return
     }
-    // No configuration has a majority. Report the first newly committed entry that lacks one.
-    for (let index = this.committedLog.committed + 1; index <= last; index++) {
-      const entry = log.buffer[index - 1 - log.base]
+    // No configuration has a majority. Judge by the newest one, which the loop tried last, and report the first newly
+    // committed entry that too few of its voters have.
+    const newestVoters = this.lastCommitVoters
+    for (let index = previousHighestCommit + 1; index <= last; index++) {
+      const entry = findEntryIn(log, index)
       if (entry === undefined) continue
-      const lackingSet = findSetLackingMajority(this.lastCommitVoters, entry, hosts)
+      const lackingSet = findSetLackingMajority(newestVoters, entry, hosts)
       if (lackingSet !== null) return this.reportMinority(id, entry, lackingSet, hosts)
     }
   }
@@ -78,10 +81,11 @@ export class CommitDurabilityChecker {
    */
   checkDisk(host: Host, observed: ObservedServerState, hosts: readonly Host[]): void {
     const log = getStoredLog(host)
-    const previousLog = observed.logOnDisk
+    const previousLog = observed.storedLog
     const hasDiskFailed = host.diskFailureCount !== observed.diskFailureCount
     if (hasDiskFailed) this.losses.add(host.id, previousLog, log)
-    // Overwriting an entry gives a log a new buffer. With the same buffer, it can lose entries only by shrinking.
+    // `buffer` is the log's array of entries, and is replaced by a copy whenever an entry is overwritten. So a log
+    // that has the same array and has not shrunk still has all of its entries.
     const keepsAllEntries = log.length >= previousLog.length && log.buffer === previousLog.buffer
     if (keepsAllEntries && !hasDiskFailed) return
     const { committed: lastCommitted } = this.committedLog
@@ -93,20 +97,21 @@ export class CommitDurabilityChecker {
     for (let index = from; index <= last; index++) {
       const record = this.committedLog.at(index)
       if (record === undefined) continue
-      const { entry, committed } = record
+      const { entry, committed: commitRecord } = record
       // A configuration entry needs a majority of its own voters, and any other entry of the voters that committed it.
-      const members = voterSetsOfEntry(entry) ?? committed?.members ?? this.initialMembers
+      const members = voterSetsOfEntry(entry) ?? commitRecord?.members ?? this.initialMembers
       const lacking = findSetLackingMajority(members, entry, hosts)
       if (lacking !== null) return this.reportMinority(host.id, entry, lacking, hosts)
     }
   }
 
   /**
-   * Returns the voters of the configuration entry at a log index. Without such an entry, uses the
-   * configuration in the snapshot, or else the initial one.
+   * Returns the voters of the configuration entry at `index`. For index 0 or any compacted index, returns the voters
+   * as of the log's snapshot, or the initial ones if they had not changed by then.
    */
-  private membersAt(log: Log, index: number): VoterSets {
+  private votersOfConfiguration(log: Log, index: number): VoterSets {
     const entryInLog = index > log.base ? log.buffer[index - 1 - log.base] : undefined
+    // The server no longer has a compacted entry, so look it up in the checker's own record.
     const committedIndex = this.committedLog.lastConfigurationUpTo(Math.max(index, log.base))
     const entry = entryInLog ?? this.committedLog.at(committedIndex)?.entry
     if (entry === undefined) return this.initialMembers
@@ -122,7 +127,7 @@ export class CommitDurabilityChecker {
     const { index, term } = entry
     const holders = voters.filter((id) => hasEntryOnDisk(hosts[id - 1], entry))
     // A violation is outside Raft's failure model if a voter lost the entry in a disk failure.
-    const outside = voters.some((id) => !holders.includes(id) && this.losses.has(id, entry))
+    const isOutsideFailureModel = voters.some((id) => !holders.includes(id) && this.losses.has(id, entry))
     // If a voter has a different entry with the same index and term, only the command tells the two apart.
     const isAmbiguous = hosts.some(
       (host) =>
@@ -130,8 +135,15 @@ export class CommitDurabilityChecker {
         !holders.includes(host.id) &&
         findEntryIn(getStoredLog(host), index)?.term === term,
     )
-    const command = isAmbiguous && { command: entry.command }
-    this.report([server], { kind: 'CommittedStays', index, term, voters, holders, outside, ...command })
+    this.report([server], {
+      kind: 'CommittedStays',
+      index,
+      term,
+      voters,
+      holders,
+      outside: isOutsideFailureModel,
+      ...(isAmbiguous && { command: entry.command }),
+    })
   }
 }
 

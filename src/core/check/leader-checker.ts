@@ -1,7 +1,8 @@
 // Part of the safety checker, which runs after every event of a simulation. It remembers each leader with the log that
 // it had when it was elected, so it also catches a violation between leaders that never led at the same time.
 //
-// `CommittedLog` is the checker's own record of the entries that any server has committed.
+// `CommittedLog` is the checker's own record of the entries that any server has committed or applied. A record's
+// `committed` field says who committed the entry and when. It is `null` if a faulty server applied the entry early.
 
 import { logIndex, type ServerId, type Term } from '../base/ids.ts'
 import type { LogEntry } from '../raft/model/log.ts'
@@ -14,10 +15,9 @@ import {
   type VoterSets,
 } from './committed-log.ts'
 import {
-  areEntriesEqual,
+  commandsFieldIfSameTerm,
   findEntryIn,
   type LogSlice,
-  listCommandsIfSameTerm,
   logSliceHasEntry,
   type ObservedServerState,
 } from './observed-state.ts'
@@ -84,12 +84,13 @@ export class LeaderChecker {
       entryTerm,
       committedIn,
       found,
-      ...listCommandsIfSameTerm(actual, entry),
+      ...commandsFieldIfSameTerm(actual, entry),
     })
   }
 
   /**
-   * Records a server's newly committed entries, and checks that the leaders of later terms have them.
+   * Marks a server's newly committed entries as committed, and checks that the leaders of later terms have them. The
+   * check of State Machine Safety must run first, because it adds their records to `committedLog`.
    * @param lastCheckedIndex The last log index that has already been checked.
    * @param voters The configuration that committed the entries.
    */
@@ -101,12 +102,13 @@ export class LeaderChecker {
     const last = Math.min(log.length, commitIndex)
     for (let index = lastCheckedIndex + 1; index <= last; index++) {
       const record = this.committedLog.at(index)
-      // Compacted entries are checked when the snapshot is loaded.
-      const entry = index <= log.base ? record?.entry : log.buffer[index - 1 - log.base]
-      // An entry that differs from the recorded one is left to the check of State Machine Safety.
-      if (record === undefined || entry === undefined || !areEntriesEqual(record.entry, entry)) continue
+      if (record === undefined) continue
+      // An entry that differs from the recorded one is left to the check of State Machine Safety. A compacted entry
+      // counts as matching, because snapshots are checked separately.
+      if (!logSliceHasEntry(log, record.entry)) continue
       // Keep the earliest term in which the entry was committed, since every leader after that term must have it.
       if (record.committed === null || currentTerm < record.committed.term) {
+        // `voters` belongs to the most recent commit, so it must not replace the voters that first committed the entry.
         const members = record.committed?.members ?? voters
         this.committedLog.commit(record, { server: id, term: currentTerm, members })
       }

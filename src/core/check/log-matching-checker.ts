@@ -21,16 +21,19 @@ export class LogMatchingChecker {
 
   /**
    * Checks the entries that follow the first `unchangedCount` ones in a server's log.
-   * @param configurations The indexes of the configuration entries among them are appended to this list.
+   * @param configurations The caller's list of the indexes of the log's configuration entries. The new ones are
+   * appended here, which saves the caller a second pass over the entries.
    */
   check(server: Server, unchangedCount: number, configurations: number[], hosts: readonly Host[]): void {
     const { id, log, currentTerm } = server
-    for (let i = Math.max(unchangedCount, log.base); i < log.length; i++) {
-      const entry = log.buffer[i - log.base] as LogEntry
+    // The entries up to `log.base` have been compacted into a snapshot.
+    for (let position = Math.max(unchangedCount, log.base) + 1; position <= log.length; position++) {
+      const entry = findEntryIn(log, position) as LogEntry
       const { index } = entry
-      assert(index === i + 1, 'an entry lies at its index')
+      assert(index === position, 'an entry lies at its index')
       const previousTerm = termBefore(log, index)
       this.checkEntry({ entry, previousTerm, server: id }, hosts)
+      // `LogTermsRise` is the property that terms never fall along a log, and never exceed the server's current term.
       if (entry.term < previousTerm || entry.term > currentTerm)
         this.report([id], {
           kind: 'LogTermsRise',
@@ -44,28 +47,42 @@ export class LogMatchingChecker {
   }
 
   private checkEntry(added: KnownEntry, hosts: readonly Host[]): void {
-    const { index, term } = added.entry
     const firstSeen = this.history.find(added.entry)
     if (firstSeen === null) return this.history.add(added)
-    // The user can edit servers and messages by hand, in ways that Raft does not tolerate. Such an edit may have
-    // replaced every copy of `firstSeen`, so from then on, compare only with the current logs.
-    const isEdited = hasUnsafeEdit({ hosts })
-    if (!isEdited && !conflicts(added, firstSeen)) return
-    // Prefer to report a conflict with an entry that is still in a log, if possible on the server that had it first.
-    const currentConflicts = listConflictingCopies(added, hosts)
-    const currentConflict =
-      currentConflicts.find(({ server }) => server === firstSeen.server) ?? currentConflicts[0]
-    if (isEdited && currentConflict === undefined) return
-    const conflicting = currentConflict ?? firstSeen
+    if (hasUnsafeEdit({ hosts })) {
+      // The user has edited a server or a message by hand, in a way that Raft does not tolerate. The edit may have
+      // replaced every copy of `firstSeen`, so compare only with the current logs.
+      const currentConflict = findCurrentConflict(added, firstSeen.server, hosts)
+      if (currentConflict !== undefined) this.reportConflict(added, currentConflict, { isPast: false })
+    } else if (conflicts(added, firstSeen)) {
+      // Prefer to report a conflict with an entry that is still in a log.
+      const currentConflict = findCurrentConflict(added, firstSeen.server, hosts)
+      this.reportConflict(added, currentConflict ?? firstSeen, { isPast: currentConflict === undefined })
+    }
+  }
+
+  /** Reports a violation of Log Matching. `isPast` means that `conflicting` is no longer in any log. */
+  private reportConflict(added: KnownEntry, conflicting: KnownEntry, { isPast }: { isPast: boolean }): void {
+    const { index, term } = added.entry
     this.report([added.server, conflicting.server], {
       kind: 'LogMatching',
       term,
       index,
       differs: doTermsDiffer(conflicting.previousTerm, added.previousTerm) ? 'EntryBefore' : 'Command',
       commands: [added.entry.command, conflicting.entry.command],
-      ...(currentConflict === undefined && { isPast: true }),
+      ...(isPast && { isPast: true }),
     })
   }
+}
+
+/** Finds an entry in the current logs that conflicts with `added`, if possible on the `preferred` server. */
+function findCurrentConflict(
+  added: KnownEntry,
+  preferred: ServerId,
+  hosts: readonly Host[],
+): KnownEntry | undefined {
+  const copies = listConflictingCopies(added, hosts)
+  return copies.find(({ server }) => server === preferred) ?? copies[0]
 }
 
 /** Lists the entries in the servers' current logs that have the index and term of `added`, but conflict with it. */
@@ -114,7 +131,7 @@ interface EntryNode extends KnownEntry {
 class LogEntryHistory {
   /** For each log index, a linked list of the entries seen there, newest first. */
   private readonly byIndex: (EntryNode | null)[] = [null]
-  /** The log indexes in insertion order, for rollback. */
+  /** The log indexes in insertion order, so that `restore` can undo the latest additions. */
   private readonly addedIndexes: number[] = []
 
   /** Returns the first entry that was seen with this entry's index and term, or `null`. */
@@ -131,6 +148,7 @@ class LogEntryHistory {
     this.addedIndexes.push(index)
   }
 
+  /** Returns a value that `restore` can roll back to, when the user rewinds the simulation. */
   checkpoint(): number {
     return this.addedIndexes.length
   }

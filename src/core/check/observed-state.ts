@@ -9,7 +9,20 @@ import type { Log, LogEntry } from '../raft/model/log.ts'
 import type { PersistentState, Role } from '../raft/model/server.ts'
 import { getStoredLog, type Host } from '../simulation/cluster/host.ts'
 
-/** The checker's copy of a server's state as of the previous event, used to detect what has changed. */
+/**
+ * A read-only view of a log. `buffer` holds the entries after the snapshot, `base` is the number of entries
+ * in the snapshot, and `length` is the total.
+ */
+export interface LogSlice {
+  readonly buffer: readonly LogEntry[]
+  readonly base: number
+  readonly length: number
+}
+
+/**
+ * The checker's copy of a server's state as of the previous event, used to detect what has changed. Its `buffer`,
+ * `base` and `length` are a `LogSlice` of the server's log in memory.
+ */
 export interface ObservedServerState {
   /** Whether the host was running, rather than crashed. */
   up: boolean
@@ -25,10 +38,10 @@ export interface ObservedServerState {
   /** The indexes of the configuration entries in the log. `updateObservedServerState` leaves these to its caller. */
   configurations: number[]
   /** The stored log: the one in the page cache if there is one, or else the one on disk. */
-  logOnDisk: { buffer: readonly LogEntry[]; base: number; length: number }
+  storedLog: { buffer: readonly LogEntry[]; base: number; length: number }
   /** The number of disk failures so far. */
   diskFailureCount: number
-  /** How often the user has edited this server, or a message to it, in a way that Raft does not tolerate. */
+  /** The number of the user's edits to this server, or to a message to it, that Raft does not tolerate. */
   unsafeEditCount: number
   /** The host's disk contents when last checked. Compared by identity to detect a completed write. */
   disk: PersistentState | null
@@ -49,7 +62,7 @@ export const createObservedServerState = (): ObservedServerState => ({
   base: 0,
   length: 0,
   configurations: [],
-  logOnDisk: { buffer: [], base: 0, length: 0 },
+  storedLog: { buffer: [], base: 0, length: 0 },
   diskFailureCount: 0,
   unsafeEditCount: 0,
   disk: null,
@@ -79,9 +92,14 @@ export function isHostUnchangedSinceLastCheck(
   )
 }
 
-/** Returns the state that must survive a crash: the server's, or the disk's while a write is in progress. */
-export const getDurableState = ({ server, disk, writing }: Host): PersistentState =>
-  writing.content === null ? server : disk
+/**
+ * Returns the state that must survive a crash. While the disk is idle, the server has no write outstanding, so it
+ * relies on all of its persistent state being stored. During a write, only what is already on the disk must survive.
+ */
+export function getDurableState({ server, disk, writing }: Host): PersistentState {
+  const isDiskIdle = writing.content === null
+  return isDiskIdle ? server : disk
+}
 
 /** Updates the checker's copy of a server's state. */
 export function updateObservedServerState(observed: ObservedServerState, host: Host): void {
@@ -95,9 +113,9 @@ export function updateObservedServerState(observed: ObservedServerState, host: H
   observed.buffer = server.log.buffer
   observed.base = server.log.base
   observed.length = server.log.length
-  observed.logOnDisk.buffer = stored.buffer
-  observed.logOnDisk.base = stored.base
-  observed.logOnDisk.length = stored.length
+  observed.storedLog.buffer = stored.buffer
+  observed.storedLog.base = stored.base
+  observed.storedLog.length = stored.length
   observed.diskFailureCount = diskFailureCount
   observed.unsafeEditCount = host.unsafeEditCount
   observed.disk = disk
@@ -132,16 +150,6 @@ export function areEntriesEqual(a: LogEntry, b: LogEntry): boolean {
   return a.index === b.index && a.term === b.term && haveSameEntryContent(a, b)
 }
 
-/**
- * A read-only view of a log. `buffer` holds the entries after the snapshot, `base` is the number of entries
- * in the snapshot, and `length` is the total.
- */
-export interface LogSlice {
-  readonly buffer: readonly LogEntry[]
-  readonly base: number
-  readonly length: number
-}
-
 /** Whether a log contains the entry. Compacted indexes count as present, since snapshots are checked separately. */
 export function logSliceHasEntry({ buffer, base, length }: LogSlice, entry: LogEntry): boolean {
   const { index } = entry
@@ -156,7 +164,7 @@ export const findEntryIn = ({ buffer, base, length }: LogSlice, index: number): 
  * If two conflicting entries have the same term, only their commands tell them apart. Returns `{ commands }` in that
  * case and `false` otherwise, so that the result can be spread into a violation.
  */
-export const listCommandsIfSameTerm = (offending: LogEntry | undefined, expected: LogEntry) =>
+export const commandsFieldIfSameTerm = (offending: LogEntry | undefined, expected: LogEntry) =>
   offending?.term === expected.term && { commands: [offending.command, expected.command] as const }
 
 /** Whether two entries carry the same command from the same client request, ignoring index and term. */
@@ -176,6 +184,7 @@ export function haveSameEntryContent(a: LogEntry, b: LogEntry): boolean {
 function samePayload(a: EntryPayload, b: EntryPayload): boolean {
   if (a === b) return true
   if (a.kind === 'NoOp') return b.kind === 'NoOp'
+  // `most` is the limit on the number of open sessions.
   if (a.kind === 'OpenSession') return b.kind === 'OpenSession' && a.most === b.most
   if (a.kind === 'Configuration') return b.kind === 'Configuration' && sameMembers(a, b)
   if (a.kind === 'Recorded') return b.kind === 'Recorded' && a.text === b.text

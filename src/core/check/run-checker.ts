@@ -24,7 +24,7 @@ export interface RunCheckerCheckpoint {
 export class RunChecker {
   /** A violation in the initial state, or `null`. */
   readonly initialViolation: SafetyViolation | null
-  /** What the checker found in the last event that does not stop the run, such as a double vote. */
+  /** The findings of the last event that do not stop the run, such as a double vote. */
   notes: readonly NonFatalCheckerFinding[] = []
   private readonly servers: SafetyChecker
   private readonly clients: ClientChecker
@@ -39,8 +39,8 @@ export class RunChecker {
   afterEvent(world: World): SafetyViolation | null {
     const violation = this.servers.afterEvent(world)
     const { notes } = this.servers
-    const clientNotes = this.clients.afterEvent(world)
-    this.notes = clientNotes.length === 0 ? notes : [...notes, ...clientNotes]
+    const clientFindings = this.clients.afterEvent(world)
+    this.notes = clientFindings.length === 0 ? notes : [...notes, ...clientFindings]
     return violation
   }
 
@@ -68,6 +68,9 @@ interface ObservedClient {
 /** The event index of a world in which nothing has happened yet. */
 const BEFORE_FIRST_EVENT = -1
 
+/** Stands for the client of a command that is in the servers' logs from the start, and that nobody sent. */
+const NO_CLIENT = null
+
 /** Feeds the simulated clients' requests and responses to a `LinearizabilityChecker`. */
 class ClientChecker {
   /** The store keys that have been reported as undecided, because the linearizability checker gave up on them. */
@@ -84,15 +87,15 @@ class ClientChecker {
 
   /** Checks the client activity of the event just executed. Returns new violations and newly undecided keys. */
   afterEvent(world: World): readonly NonFatalCheckerFinding[] {
-    let notes = NO_FINDINGS
+    let findings = NO_FINDINGS
     for (let i = 0; i < world.clients.length; i++) {
       const client = world.clients[i] as Client
       const observed = this.observed[i] as ObservedClient
       if (client.lastSerial > observed.lastSerial) this.recordInvocations(client, observed, world)
       if (getLastDoneSerial(client) !== observed.lastDoneSerial)
-        notes = [...notes, ...this.recordCompletions(client, observed, world)]
+        findings = [...findings, ...this.recordCompletions(client, observed, world)]
     }
-    return notes
+    return findings
   }
 
   checkpoint(): LinearizabilityCheckpoint {
@@ -119,8 +122,8 @@ class ClientChecker {
         const entryId = `${i} ${term}`
         if (recordedEntries.has(entryId)) continue
         recordedEntries.add(entryId)
-        this.checker.invoke(null, ++serial, command, BEFORE_FIRST_EVENT, now)
-        this.checker.abandon(null, serial)
+        this.checker.invoke(NO_CLIENT, ++serial, command, BEFORE_FIRST_EVENT, now)
+        this.checker.abandon(NO_CLIENT, serial)
       }
   }
 
@@ -139,19 +142,19 @@ class ClientChecker {
     const { done } = client
     const firstNew = done.findLastIndex(({ serial }) => serial === observed.lastDoneSerial) + 1
     observed.lastDoneSerial = getLastDoneSerial(client)
-    const notes: NonFatalCheckerFinding[] = []
+    const findings: NonFatalCheckerFinding[] = []
     for (let i = firstNew; i < done.length; i++) {
       const operation = done[i] as ClientOperation
       const { serial, command, result, state } = operation
       if (!isKeyValueCommand(command)) continue
       if (state !== 'answered' || result === null) this.checker.abandon(client.id, serial)
-      else notes.push(...this.answer(client, operation, command, world))
+      else findings.push(...this.checkResponse(client, operation, command, world))
     }
-    return notes
+    return findings
   }
 
-  /** Checks one response. Returns a violation, a note that the checker gave up on the key, or nothing. */
-  private answer(
+  /** Checks one response. Returns a violation, a finding that the checker gave up on the key, or nothing. */
+  private checkResponse(
     client: Client,
     operation: ClientOperation,
     { key }: KeyValueCommand,
@@ -159,8 +162,8 @@ class ClientChecker {
   ): NonFatalCheckerFinding[] {
     const { serial, result } = operation
     if (result === null) return []
-    // Find the server that answered. Unless that was a follower, the client has recorded it as the leader (§8).
-    // `operation.server` is the last resort, because the client may have retried with another server in the meantime.
+    // Find the server that answered. A follower that served a read is named in the operation. Any other answer came
+    // from the client's current leader. Failing that, use the server to which the client last sent the request.
     const server = operation.follower ?? client.leader ?? operation.server
     const evidence = this.checker.answer(client.id, serial, result, event, at)
     if (evidence !== null) {
@@ -178,14 +181,17 @@ class ClientChecker {
    * Finds a write that was applied again after the conflicting operations began, and whose repetition accounts
    * for the responses. If it takes several such writes, returns the last one that is needed.
    */
-  private findRepeatToBlame({ key, operations, operation }: LinearizabilityEvidence): RepeatedWrite | null {
-    const firstEvent = (operations[0] ?? operation).invoked.event
+  private findRepeatToBlame(evidence: LinearizabilityEvidence): RepeatedWrite | null {
+    const { key, operations: conflicting, operation: failing } = evidence
+    const firstEvent = (conflicting[0] ?? failing).invoked.event
     const repeats = this.committedLog.listRepeatedWrites(key, firstEvent)
     const isExplainedByFirst = (count: number) =>
       this.checker.isLinearizableWithRepeats(key, repeats.slice(0, count))
     if (repeats.length === 0 || !isExplainedByFirst(repeats.length)) return null
-    // A repeat is needed if the repeats before it do not explain the responses.
-    return repeats.findLast((_, i) => i === 0 || !isExplainedByFirst(i)) ?? null
+    // Drop repeats from the end for as long as the remaining ones still explain the responses.
+    let neededCount = repeats.length
+    while (neededCount > 1 && isExplainedByFirst(neededCount - 1)) neededCount--
+    return repeats[neededCount - 1] ?? null
   }
 
   private stillUndecided(): readonly string[] {

@@ -17,11 +17,11 @@ import { LeaderChecker } from './leader-checker.ts'
 import { LogMatchingChecker } from './log-matching-checker.ts'
 import {
   areEntriesEqual,
+  commandsFieldIfSameTerm,
   countUnchangedLogEntries,
   createObservedServerState,
   getDurableState,
   isHostUnchangedSinceLastCheck,
-  listCommandsIfSameTerm,
   type ObservedServerState,
   updateObservedServerState,
 } from './observed-state.ts'
@@ -45,6 +45,7 @@ export interface SafetyCheckerCheckpoint {
   readonly entryCount: number
   readonly voteCount: number
   readonly leaderCount: number
+  /** The number of disk failures that have erased entries. */
   readonly lossCount: number
   readonly committedLog: CommittedLogCheckpoint
 }
@@ -155,28 +156,51 @@ export class SafetyChecker {
     // A disk failure is outside Raft's failure model, so check only its consequences, not the loss itself.
     if (host.diskFailureCount !== observed.diskFailureCount)
       Object.assign(observed, createObservedServerState())
-    const unchangedCount = countUnchangedLogEntries(server.log, observed)
+    // The event left the log intact up to this index. Indexes start at 1, so it equals the number of intact entries.
+    const lastUnchangedIndex = countUnchangedLogEntries(server.log, observed)
     // Index 0 stands for the initial configuration, which has no entry.
     const previousConfiguration = observed.configurations.at(-1) ?? 0
     // An unsafe edit may lower a variable or change a vote. As with a disk failure, only its consequences are checked.
     const isEditedNow = host.unsafeEditCount !== observed.unsafeEditCount
 
     if (!isEditedNow) this.checkTermAndVote(host, observed)
-    this.leaders.check(server, observed, unchangedCount)
-    // Forget the configuration entries that the event removed. `logMatching.check` appends the ones that it added.
-    while ((observed.configurations.at(-1) ?? 0) > unchangedCount) observed.configurations.pop()
-    this.logMatching.check(server, unchangedCount, observed.configurations, hosts)
+    this.leaders.check(server, observed, lastUnchangedIndex)
+    this.checkNewEntries(server, observed, lastUnchangedIndex)
     if (!isEditedNow) this.checkIndexes(host, observed)
 
-    // The order matters: the first check sets `lastCommitVoters`, and the second adds entries to `committedLog`.
-    this.durability.checkCommitted(server, observed.configurations, previousConfiguration, hosts)
-    this.checkStateMachineSafety(host, observed, unchangedCount)
-    const lastCheckedIndex = Math.min(unchangedCount, observed.commitIndex)
-    this.leaders.checkCommitted(server, lastCheckedIndex, this.durability.lastCommitVoters)
+    this.checkCommits(host, observed, lastUnchangedIndex, previousConfiguration)
     if (server.lastApplied > observed.lastApplied) this.stores.check(server, observed.lastApplied)
   }
 
-  /** Records a violation. Keeps only the first fatal one per event and the first non-fatal one of each kind per run. */
+  /** Checks Log Matching for the entries that the event added, and brings `observed.configurations` up to date. */
+  private checkNewEntries(server: Server, observed: ObservedServerState, lastUnchangedIndex: number): void {
+    const { configurations } = observed
+    // Forget the configuration entries that the event removed. `logMatching.check` appends the ones that it added.
+    while ((configurations.at(-1) ?? 0) > lastUnchangedIndex) configurations.pop()
+    this.logMatching.check(server, lastUnchangedIndex, configurations, this.world.hosts)
+  }
+
+  /** Checks and records the entries that a server has newly committed. Each step uses what the one before recorded. */
+  private checkCommits(
+    host: Host,
+    observed: ObservedServerState,
+    lastUnchangedIndex: number,
+    previousConfiguration: number,
+  ): void {
+    const { server } = host
+    // 1. The entries are on a majority of disks. This saves the voters that were counted, as `lastCommitVoters`.
+    this.durability.checkCommitted(server, observed.configurations, previousConfiguration, this.world.hosts)
+    // 2. No server has committed other entries at these indexes. This adds the new ones to `committedLog`.
+    this.checkStateMachineSafety(host, observed, lastUnchangedIndex)
+    // 3. The leaders of later terms have the entries.
+    const lastCheckedCommit = Math.min(lastUnchangedIndex, observed.commitIndex)
+    this.leaders.checkCommitted(server, lastCheckedCommit, this.durability.lastCommitVoters)
+  }
+
+  /**
+   * Records a violation. Keeps only the first fatal one per event and the first non-fatal one of each kind per run.
+   * A `kind` names the property that should have held: a term that falls violates `TermsRise`.
+   */
   private report(servers: readonly ServerId[], details: SafetyViolationDetails): void {
     const { now, event } = this.world
     // Servers that disagree about the log have different stores, which is not a separate finding.
@@ -193,8 +217,9 @@ export class SafetyChecker {
   }
 
   /**
-   * Whether a violation ends the run. After an unsafe edit, or once a server has lost the end of its stored log, fewer
-   * violations do, so that the run can go on to show what the clients see.
+   * Whether a violation ends the run. In two cases, the run goes on in order to show what the clients see:
+   * - After an unsafe edit, only two leaders in one term end the run.
+   * - Once a server has lost the end of its stored log, a missing or replaced committed entry does not end it.
    */
   private isFatal({ kind }: SafetyViolationDetails): boolean {
     if (hasUnsafeEdit(this.world)) return kind === 'ElectionSafety'
@@ -248,11 +273,12 @@ export class SafetyChecker {
         was: observed.lastApplied,
         index: lastApplied,
       })
-    // An edit or a decrease of commitIndex may leave lastApplied above commitIndex, although nothing was applied early.
-    // That counts as a violation only if lastApplied has just risen.
+    // An edit or a decrease of commitIndex can leave lastApplied ahead, although nothing was applied early. That is
+    // excused as long as the server applies nothing more.
     const mayBeLeftAhead = host.unsafeEditCount > 0 || commitIndex < observed.commitIndex
-    const appliesEarly = lastApplied > commitIndex && (!mayBeLeftAhead || lastApplied > observed.lastApplied)
-    if (!appliesEarly && commitIndex <= log.length) return
+    const isExcused = mayBeLeftAhead && lastApplied <= observed.lastApplied
+    const isAppliedInOrder = lastApplied <= commitIndex || isExcused
+    if (isAppliedInOrder && commitIndex <= log.length) return
     const lastLogIndex = logIndex(log.length)
     this.report([id], { kind: 'IndexOrder', lastApplied, commitIndex, lastLogIndex })
   }
@@ -261,38 +287,44 @@ export class SafetyChecker {
    * Records the entries that a server has newly committed or applied, and checks that they match those of
    * other servers.
    */
-  private checkStateMachineSafety(host: Host, observed: ObservedServerState, unchangedCount: number): void {
+  private checkStateMachineSafety(
+    host: Host,
+    observed: ObservedServerState,
+    lastUnchangedIndex: number,
+  ): void {
     const { server } = host
     const { id, currentTerm, commitIndex, lastApplied, log } = server
-    const last = Math.min(log.length, Math.max(commitIndex, lastApplied))
+    const lastIndexToCheck = Math.min(log.length, Math.max(commitIndex, lastApplied))
     // An edit can commit entries that the server applies only later, or never. On an edited server, an entry therefore
     // counts as checked, and a mismatch as a violation, only once the entry is applied.
     const isEdited = host.unsafeEditCount > 0
-    const previousLast = isEdited
+    const checkedBeforeEvent = isEdited
       ? observed.lastApplied
       : Math.max(observed.commitIndex, observed.lastApplied)
-    const lastCheckedIndex = Math.min(unchangedCount, previousLast)
+    // An entry that the event replaced must be checked again.
+    const lastCheckedIndex = Math.min(lastUnchangedIndex, checkedBeforeEvent)
     this.checkSnapshotBoundary(server)
-    for (let index = Math.max(lastCheckedIndex, log.base) + 1; index <= last; index++) {
+    for (let index = Math.max(lastCheckedIndex, log.base) + 1; index <= lastIndexToCheck; index++) {
       const entry = log.buffer[index - 1 - log.base] as LogEntry
       const record = this.committedLog.at(index)
       if (record === undefined) {
         const members = this.durability.lastCommitVoters
         const committed = index <= commitIndex ? { server: id, term: currentTerm, members } : null
-        const firstAppliedAt = this.committedLog.add({
+        // If this entry repeats a client's write, `add` returns the index at which that write was first applied.
+        const duplicateOfIndex = this.committedLog.add({
           entry,
           server: id,
           event: this.world.event,
           committed,
         })
-        if (firstAppliedAt !== null) this.stores.reportDuplicate(id, entry, firstAppliedAt)
+        if (duplicateOfIndex !== null) this.stores.reportDuplicate(id, entry, duplicateOfIndex)
       } else if (!areEntriesEqual(record.entry, entry) && (!isEdited || index <= lastApplied)) {
         this.report([id, record.server], {
           kind: 'StateMachineSafety',
           index: logIndex(index),
           mine: entry.term,
           theirs: record.entry.term,
-          ...listCommandsIfSameTerm(entry, record.entry),
+          ...commandsFieldIfSameTerm(entry, record.entry),
         })
       }
     }
@@ -337,8 +369,10 @@ function configurationsIn({ log }: Server): number[] {
 function deduplicationKey(details: SafetyViolationDetails): string {
   switch (details.kind) {
     case 'ExactlyOnce':
+      // `promised`: whether the command was guaranteed to be applied only once.
       return `${details.kind} ${details.promised}`
     case 'CommittedStays':
+      // `outside`: whether a disk failure lost the entry, which is outside Raft's failure model.
       return `${details.kind} ${details.outside}`
     default:
       return details.kind

@@ -60,15 +60,15 @@ export type ServerInput =
  * @throws InvariantViolationError if the server detects a state that correct Raft rules out.
  */
 export function handleInput(server: Server, input: ServerInput, context: RaftContext): void {
-  handle(server, input, context)
-  settle(server, context)
+  dispatchInput(server, input, context)
+  doFollowUpWork(server, context)
 }
 
 /**
  * Does the work that may be due after any input: commits and applies entries, answers clients and sends
  * queued messages.
  */
-function settle(server: Server, context: RaftContext): void {
+function doFollowUpWork(server: Server, context: RaftContext): void {
   do {
     if (server.role === 'leader' && server.commitIndex < server.log.length)
       advanceCommitIndex(server, context)
@@ -82,7 +82,7 @@ function settle(server: Server, context: RaftContext): void {
   sendQueuedAppendEntries(server, context)
 }
 
-function handle(server: Server, input: ServerInput, context: RaftContext): void {
+function dispatchInput(server: Server, input: ServerInput, context: RaftContext): void {
   switch (input.kind) {
     case 'Started':
       return onStart(server, context)
@@ -95,7 +95,7 @@ function handle(server: Server, input: ServerInput, context: RaftContext): void 
     case 'Written':
       return onWriteDone(server, input, context)
     case 'ElectionTimeout':
-      return onElectionTimeout(server, true, context)
+      return onElectionTimeout(server, /* isForced */ true, context)
     case 'Heartbeat':
       if (server.role === 'leader') queueAppendEntries(server.peers, 'Heartbeat')
       return
@@ -126,10 +126,10 @@ function onMessage(server: Server, message: ServerMessage, context: RaftContext)
     return procedures.refuseVote(server, message, 'HearsLeader', context)
 
   procedures.adoptHigherTerm(server, message, context)
-  dispatch(server, message, context)
+  dispatchPeerMessage(server, message, context)
 }
 
-function dispatch(
+function dispatchPeerMessage(
   server: Server,
   message: Exclude<PeerMessage, { kind: 'PreVote' }>,
   context: RaftContext,
@@ -161,14 +161,19 @@ function dispatch(
   }
 }
 
-/** Fires the timers that are due. A snapshot or an election timeout is handled alone, without the other timers. */
+/**
+ * Fires the timers that are due. After taking a snapshot or handling an election timeout, it returns at once. Any other
+ * timer that is still due then fires in the next `Tick`.
+ */
 function onTick(server: Server, context: RaftContext): void {
   const { now, procedures } = context
   if (server.compactDue <= now) return compactLog(server, context)
-  if (server.electionDue <= now) return onElectionTimeout(server, false, context)
+  if (server.electionDue <= now) return onElectionTimeout(server, /* isForced */ false, context)
   if (server.role === 'leader') fireExtensionTimers(server, context)
+  // Check the role again, because the quorum check may have made the leader step down.
   if (server.role === 'leader') procedures.queueDueHeartbeats(server, context)
   if (server.role === 'follower') return
+  // Resend unanswered RPCs. A peer with a `sendReason` already has an AppendEntries queued, so it needs no retry.
   for (const peer of server.peers)
     if (peer.retryDue <= now && peer.sendReason === null) procedures.retry(server, peer, context)
 }
@@ -181,6 +186,7 @@ function fireExtensionTimers(server: Server, context: RaftContext): void {
   if (server.batchDue <= now) flushCommandBatch(server, context)
   if (server.transfer !== null && server.transfer.due <= now)
     context.procedures.abandonLeadershipTransfer(server, context)
+  // `change` is a membership change that is waiting for its new servers to catch up.
   if (server.change !== null && server.change.due <= now) abandonMembershipChange(server, context)
 }
 
@@ -202,7 +208,7 @@ function onWriteDone(
   { term, upTo, logVersion }: CompletedDiskWrite,
   context: RaftContext,
 ): void {
-  context.rules?.report('server.persist', true, { term, lastIndex: upTo, isSynced: true })
+  context.rules?.report('server.persist', /* tookEffect */ true, { term, lastIndex: upTo, isSynced: true })
   if (term > server.durableTerm) {
     server.durableTerm = term
     onOwnVoteWritten(server, context)

@@ -1,7 +1,7 @@
 // The data of the linearizability check for one key. A candidate is one order in which the key's operations could have
 // taken effect. The order itself is not stored, but only what can matter to later responses. Candidates are immutable.
 //
-// Time is measured in places: the sequence numbers of all invocations and responses, in the order that they happened.
+// Invocations and responses are numbered 0, 1, 2, … as they happen. That number, called a place, serves as the time.
 
 import type { KeyValueCommand } from '../../raft/model/commands.ts'
 import type { KeyValueAccess, StoredKeyValue } from './client-operation.ts'
@@ -15,10 +15,11 @@ export interface CandidateLinearization {
   /** The earlier values that pending reads may have observed. */
   readonly pastValues: readonly PastValue[]
   /**
-   * The place of the key's last put or delete, or `NO_PLACE` if no later response can depend on it. A write that was
-   * invoked before this place can still be inserted just before it, where it does not change the current value.
+   * The place of the key's last put or delete. Suppose that put x=1 is still pending when put x=2 is answered. Put x=1
+   * was invoked before this place, so it can later be ordered just before put x=2, which leaves x at 2.
+   * Reset to `BEFORE_ALL_PLACES` once no pending operation was invoked that early.
    */
-  readonly overwrittenAt: number
+  readonly lastWriteAt: number
 }
 
 /** An earlier value of the key, and the place at which it was replaced. */
@@ -28,7 +29,7 @@ interface PastValue {
 }
 
 /** Lies before every real place, so that no operation was invoked before it. */
-export const NO_PLACE = -1
+export const BEFORE_ALL_PLACES = -1
 
 /** An operation that has been invoked but not answered. */
 export interface PendingOperation {
@@ -42,7 +43,10 @@ export interface PendingOperation {
   readonly isResultKnown: boolean
 }
 
-/** Whether an operation's response can depend on the key's value, as that of a get or a compare-and-set does. */
+/**
+ * Whether an operation's response can depend on the key's value. That is so for a get, which writes no value, and for a
+ * compare-and-set. Increments never get here, because the check gives up on a key that is incremented.
+ */
 export const isReader = ({ command, effect }: PendingOperation): boolean =>
   effect.valueWritten === undefined || command.kind === 'CompareAndSet'
 
@@ -55,12 +59,15 @@ export function withAppliedId(candidate: CandidateLinearization, id: number): Ca
   return { ...candidate, appliedIds: [...candidate.appliedIds, id].sort((a, b) => a - b) }
 }
 
-/** Returns a copy of a candidate that no longer lists the operation `id`, for when that has been answered. */
+/** Returns a copy of a candidate without `id` in its `appliedIds`. Call it when that operation is answered. */
 export function withoutAppliedId(candidate: CandidateLinearization, id: number): CandidateLinearization {
   return { ...candidate, appliedIds: candidate.appliedIds.filter((other) => other !== id) }
 }
 
-/** Returns a candidate that remembers that the key had `value` up to the place `until`. The latest place is kept. */
+/**
+ * Returns a candidate that remembers that the key had `value` up to the place `until`. If the key had that value more
+ * than once, only the highest `until` is remembered.
+ */
 export function withPastValue(
   candidate: CandidateLinearization,
   value: StoredKeyValue,

@@ -3,6 +3,9 @@
 //
 // Invocations and responses are numbered in the order in which they happen, and that number is called their place.
 // Evidence is a small set of operations that proves a violation to the user.
+//
+// The check gives up on a key if the search for a valid order takes too much work. It also gives up on a key that gets
+// an Increment command, because the search must know in advance which value each operation writes.
 
 import { assert } from '../../base/assert.ts'
 import type { ClientId, Micros } from '../../base/ids.ts'
@@ -21,14 +24,14 @@ export interface LinearizabilityCheckpoint {
   readonly operationCount: number
   readonly answerCount: number
   readonly open: readonly OpenOperation[]
-  readonly keys: ReadonlyMap<string, PerKeyLinearizationSet>
+  readonly linearizationsByKey: ReadonlyMap<string, PerKeyLinearizationSet>
   readonly evidence: LinearizabilityEvidence | null
 }
 
 type LinearizabilityVerdict =
   | { readonly kind: 'yes' }
   | { readonly kind: 'no'; readonly evidence: LinearizabilityEvidence }
-  /** The listed keys exceeded the search budget or were incremented. All other keys are linearizable. */
+  /** The check has given up on the listed keys. All other keys are linearizable. */
   | { readonly kind: 'unknown'; readonly keys: readonly string[] }
 
 /** A client operation that has been invoked and is still waiting for its response. */
@@ -55,21 +58,27 @@ export class LinearizabilityChecker {
   private readonly answers: number[] = []
   private open: OpenOperation[] = []
   /**
-   * For each key of the store, the operation orders that are still valid. The map may be shared with a
-   * checkpoint, so change it only through `setOrders`, which copies it first.
+   * For each key of the store, the orders of its operations that are still valid. The map may be shared with a
+   * checkpoint, so change it only through `setLinearizations`, which copies it first.
    */
-  private keys = new Map<string, PerKeyLinearizationSet>()
-  private areKeysShared = false
+  private linearizationsByKey = new Map<string, PerKeyLinearizationSet>()
+  private isMapShared = false
   /** The evidence for the first violation, or `null` if there has been none. */
   private evidence: LinearizabilityEvidence | null = null
 
-  /** Records the first transmission of a command. `client` is `null` for a command in the initial logs. */
+  /**
+   * Records the first transmission of a command. A scenario can start with commands already in the servers' logs. Reads
+   * may see their effects, so they are recorded too, with `null` as the `client`.
+   */
   invoke(client: ClientId | null, serial: number, command: KeyValueCommand, event: number, at: Micros): void {
     const id = this.operations.length
     const invoked = this.nextTimestamp(event, at)
     this.open.push({ client, serial, id })
     this.operations.push({ client, serial, command, invoked, answered: null })
-    this.setOrders(command.key, this.getOrders(command.key).invoke(id, command, invoked.place))
+    this.setLinearizations(
+      command.key,
+      this.getLinearizations(command.key).invoke(id, command, invoked.place),
+    )
   }
 
   /** Records a response. Returns evidence if this is the first violation in the history, otherwise `null`. */
@@ -86,9 +95,9 @@ export class LinearizabilityChecker {
     const timestamp = this.nextTimestamp(event, at)
     operation.answered = { place: timestamp.place, event, at, result }
     this.answers.push(id)
-    const before = this.getOrders(key)
+    const before = this.getLinearizations(key)
     const after = before.answer(id, result, timestamp.place)
-    this.setOrders(key, after)
+    this.setLinearizations(key, after)
     if (this.evidence !== null || before.verdict.kind !== 'yes' || after.verdict.kind !== 'no') return null
     // Copy the operations, because later responses and rollbacks modify the originals.
     const operationsOnKey = this.operations
@@ -97,7 +106,8 @@ export class LinearizabilityChecker {
     const failing = operationsOnKey.find(
       ({ answered }) => answered?.place === timestamp.place,
     ) as ObservedClientOperation
-    this.evidence = buildLinearizabilityEvidence(operationsOnKey, failing, after.verdict.possible)
+    const validValues = after.verdict.possible
+    this.evidence = buildLinearizabilityEvidence(operationsOnKey, failing, validValues)
     return this.evidence
   }
 
@@ -105,7 +115,7 @@ export class LinearizabilityChecker {
   abandon(client: ClientId | null, serial: number): void {
     const id = this.close(client, serial)
     const { key } = (this.operations[id] as MutableOperation).command
-    this.setOrders(key, this.getOrders(key).abandon(id))
+    this.setLinearizations(key, this.getLinearizations(key).abandon(id))
   }
 
   /**
@@ -129,29 +139,33 @@ export class LinearizabilityChecker {
       })
       return [operation, ...copies]
     })
-    return replayClientOperationsOnKey(operations, /* lookahead */ true).states.verdict.kind === 'yes'
+    // All results are known by now, so the replay can look ahead at them to narrow its search.
+    const { states: linearizations } = replayClientOperationsOnKey(operations, /* lookahead */ true)
+    return linearizations.verdict.kind === 'yes'
   }
 
   /** Returns whether the whole history so far is linearizable. */
   verdict(): LinearizabilityVerdict {
     if (this.evidence !== null) return { kind: 'no', evidence: this.evidence }
-    const keys = [...this.keys].flatMap(([key, { verdict }]) => (verdict.kind === 'unknown' ? [key] : []))
+    const keys = [...this.linearizationsByKey].flatMap(([key, { verdict }]) =>
+      verdict.kind === 'unknown' ? [key] : [],
+    )
     return keys.length > 0 ? { kind: 'unknown', keys } : { kind: 'yes' }
   }
 
-  /** Returns false if the checker has given up on the key, because it took too much work or was incremented. */
+  /** Returns false if the checker has given up on the key. */
   isDecidable(key: string): boolean {
-    return this.getOrders(key).verdict.kind !== 'unknown'
+    return this.getLinearizations(key).verdict.kind !== 'unknown'
   }
 
   checkpoint(): LinearizabilityCheckpoint {
-    this.areKeysShared = true
+    this.isMapShared = true
     return {
       placeCount: this.placeCount,
       operationCount: this.operations.length,
       answerCount: this.answers.length,
       open: this.open.slice(),
-      keys: this.keys,
+      linearizationsByKey: this.linearizationsByKey,
       evidence: this.evidence,
     }
   }
@@ -162,7 +176,7 @@ export class LinearizabilityChecker {
     operationCount,
     answerCount,
     open,
-    keys,
+    linearizationsByKey,
     evidence,
   }: LinearizabilityCheckpoint): void {
     assert(placeCount <= this.placeCount, 'the checkpoint was made earlier')
@@ -171,24 +185,24 @@ export class LinearizabilityChecker {
     this.operations.length = operationCount
     this.placeCount = placeCount
     this.open = open.slice()
-    this.keys = new Map(keys)
-    this.areKeysShared = false
+    this.linearizationsByKey = new Map(linearizationsByKey)
+    this.isMapShared = false
     this.evidence = evidence
   }
 
-  private setOrders(key: string, orders: PerKeyLinearizationSet): void {
-    if (this.areKeysShared) this.keys = new Map(this.keys)
-    this.areKeysShared = false
-    this.keys.set(key, orders)
+  private setLinearizations(key: string, linearizations: PerKeyLinearizationSet): void {
+    if (this.isMapShared) this.linearizationsByKey = new Map(this.linearizationsByKey)
+    this.isMapShared = false
+    this.linearizationsByKey.set(key, linearizations)
   }
 
   private nextTimestamp(event: number, at: Micros): ClientOperationTimestamp {
     return { place: this.placeCount++, event, at }
   }
 
-  private getOrders(key: string): PerKeyLinearizationSet {
+  private getLinearizations(key: string): PerKeyLinearizationSet {
     // Every key starts out absent, which is the value `null`.
-    return this.keys.get(key) ?? PerKeyLinearizationSet.startingWith([null])
+    return this.linearizationsByKey.get(key) ?? PerKeyLinearizationSet.startingWith([null])
   }
 
   /** Removes an operation from the open ones, and returns its ID. */

@@ -4,7 +4,8 @@
 // It first finds a short suffix of the history that is contradictory by itself, and then removes operations from that
 // suffix for as long as the contradiction remains. Each attempt is tested by replaying it through the checker.
 //
-// Time is measured in places: the sequence numbers of all invocations and responses, in the order that they happened.
+// Invocations and responses are numbered 0, 1, 2, … as they happen. That number, called a place, serves as the time.
+// A value of `null` means that the key is absent.
 
 import {
   inferKeyValueAccess,
@@ -43,8 +44,8 @@ const SCANS_PER_REPLAY = 10
 const MAX_CHUNK_SIZE = 512
 
 /**
- * Picks a few operations that prove that a key's history is not linearizable. The other writes are treated as
- * optional, because dropping one could make a valid read look wrong.
+ * Picks a few operations that prove that a key's history is not linearizable. A write that is not picked may still
+ * have taken effect, so the proof must hold with or without it. Otherwise, a valid read of its value would look wrong.
  * @param failing The first operation with an impossible response.
  * @param possible The values that it could validly have returned.
  */
@@ -55,8 +56,7 @@ export function buildLinearizabilityEvidence(
 ): LinearizabilityEvidence {
   const { key } = failing.command
   const history = truncateClientHistory(operations, failing)
-  const { valueRead } = accessOf(failing)
-  const found = valueRead === UNMATCHABLE_VALUE_SENTINEL || valueRead === undefined ? null : valueRead
+  const found = valueReportedBy(failing)
   const writes = history.filter(({ command }) => command.kind !== 'Get')
   const source = writes.findLast(
     (write) => write !== failing && inferKeyValueAccess(write.command, null).valueWritten === found,
@@ -64,6 +64,16 @@ export function buildLinearizabilityEvidence(
   const { required, place, values } = new EvidenceShrinker(history, failing).run()
   const before = { place, values }
   return { key, operation: failing, found, possible, source: source ?? null, operations: required, before }
+}
+
+/** Returns the key's value according to an operation's response, or `null` if the response names no value. */
+function valueReportedBy(operation: ObservedClientOperation): StoredKeyValue {
+  const { valueRead } = accessOf(operation)
+  // The operation did not read the key.
+  if (valueRead === undefined) return null
+  // The response fits no value, as when a put reports a mismatch.
+  if (valueRead === UNMATCHABLE_VALUE_SENTINEL) return null
+  return valueRead
 }
 
 /** Returns the client operations as they were when `lastAnswered` got its response, in invocation order. */
@@ -144,6 +154,12 @@ const listValuesRead = (history: readonly ObservedClientOperation[]): StoredKeyV
 /** Whether an excerpt requires all answered operations, or only the writes and the failing operation. */
 type Scope = 'writes' | 'all'
 
+interface SuffixOptions {
+  /** Whether the key may start with any value, or only with those that a replay of the earlier history allows. */
+  readonly startValues: 'any' | 'replayed'
+  readonly scope: Scope
+}
+
 /** Searches a history that is not linearizable for a small excerpt that is not linearizable either. */
 class EvidenceShrinker {
   private readonly history: readonly ObservedClientOperation[]
@@ -164,9 +180,9 @@ class EvidenceShrinker {
     // Try the simplest kinds of evidence first. The whole history is always contradictory.
     const initial =
       this.findUnwrittenRead() ??
-      this.findSuffix('any', 'writes') ??
-      this.findSuffix('any', 'all') ??
-      this.findSuffix('replayed', 'all') ??
+      this.findSuffix({ startValues: 'any', scope: 'writes' }) ??
+      this.findSuffix({ startValues: 'any', scope: 'all' }) ??
+      this.findSuffix({ startValues: 'replayed', scope: 'all' }) ??
       this.wholeHistory()
     const { place, values } = initial
     const required = this.removeUnneededOperations(initial)
@@ -184,9 +200,8 @@ class EvidenceShrinker {
   /**
    * Tries suffixes that begin 0, 1, 3, 7, … operations before the failing one. Returns the first that is contradictory,
    * or `null`.
-   * @param startValues Whether the key may start with any value, or only with those that the earlier history allows.
    */
-  private findSuffix(startValues: 'any' | 'replayed', scope: Scope): Excerpt | null {
+  private findSuffix({ startValues, scope }: SuffixOptions): Excerpt | null {
     const { history, failing } = this
     const failingIndex = history.indexOf(failing)
     for (let size = 1; ; size *= 2) {
@@ -250,8 +265,8 @@ class EvidenceShrinker {
 }
 
 /**
- * Replays one key's operations. Returns the orders that remain valid (`states`), and the first operation with an
- * impossible response (`wrong`), if any.
+ * Replays one key's operations. Returns the checker's `states` at the end, which give the verdict and the values that
+ * the key may hold. Also returns the first operation with an impossible response (`wrong`), if any.
  * @param lookahead Speeds up the search by using each operation's result as soon as it is invoked.
  * @param options.values The values that the key may start with. By default, it is absent.
  * @param options.place The place before which to stop. By default, the whole history is replayed.
@@ -259,7 +274,10 @@ class EvidenceShrinker {
 export function replayClientOperationsOnKey(
   operations: readonly ObservedClientOperation[],
   lookahead: boolean,
-  { values = [null], place = Infinity }: { values?: readonly StoredKeyValue[]; place?: number } = {},
+  {
+    values = [null],
+    place: stopBefore = Infinity,
+  }: { values?: readonly StoredKeyValue[]; place?: number } = {},
 ): { readonly states: PerKeyLinearizationSet; readonly wrong: ObservedClientOperation | null } {
   // List every invocation and response in order, each with the index of its operation.
   const points = operations.flatMap(({ invoked, answered }, id) =>
@@ -268,7 +286,7 @@ export function replayClientOperationsOnKey(
   points.sort((a, b) => a.place - b.place)
   let states = PerKeyLinearizationSet.startingWith(values)
   for (const point of points) {
-    if (point.place >= place || states.verdict.kind === 'unknown') break
+    if (point.place >= stopBefore || states.verdict.kind === 'unknown') break
     const operation = operations[point.id] as ObservedClientOperation
     const { command, invoked, answered } = operation
     if (point.place === invoked.place) {

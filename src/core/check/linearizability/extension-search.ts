@@ -6,9 +6,9 @@
 // which overwrites it at once. For example, put x=1, put x=2 and a get are concurrent, and only put x=2 is answered. If
 // the get now returns 1, then put x=1 took effect either after put x=2, or hidden before it.
 //
-// Time is measured in places: the sequence numbers of all invocations and responses. In this file, a "write" is a put
-// or a delete, and a "swap" is a successful compare-and-set. An abandoned operation will never be answered, but may
-// still take effect.
+// Invocations and responses are numbered 0, 1, 2, … as they happen. That number, called a place, serves as the time.
+// A "write" is a put or a delete, and a "swap" is a successful compare-and-set. An abandoned operation will never be
+// answered, but may still take effect.
 
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import {
@@ -29,7 +29,13 @@ import {
 /** The most extensions that are attempted for one response before the search gives up. */
 const MAX_ATTEMPTS = 3000
 
-/** Finds every way to extend a candidate so that it also explains the response to one operation. */
+/**
+ * Finds every way to extend a candidate so that it also explains the response to one operation. Besides the key's
+ * current `value`, a candidate records:
+ * - `appliedIds`: the unanswered operations that it has already put into its order;
+ * - `pastValues`: the key's earlier values, each with the place `until` which the key had it;
+ * - `lastWriteAt`: the place of its last write.
+ */
 export class ExtensionSearch {
   private attemptCount = 0
   private readonly answered: PendingOperation
@@ -40,6 +46,7 @@ export class ExtensionSearch {
   private readonly swaps: readonly PendingOperation[]
   private readonly abandonedIds: ReadonlySet<number>
 
+  /** @param abandoned The abandoned operations, newest first. */
   constructor(
     pending: readonly PendingOperation[],
     abandoned: readonly PendingOperation[],
@@ -50,12 +57,8 @@ export class ExtensionSearch {
     this.now = now
     const stillPending = pending.filter(({ id }) => id !== answered.id)
     const unanswered = [...stillPending, ...relevantAbandoned(abandoned, [...stillPending, answered])]
-    this.writes = unanswered.filter(
-      ({ effect }) => effect.valueRead === undefined && effect.valueWritten !== undefined,
-    )
-    this.swaps = unanswered.filter(
-      ({ effect }) => effect.valueRead !== undefined && effect.valueWritten !== undefined,
-    )
+    this.writes = unanswered.filter((operation) => changesKey(operation) && !readsKey(operation))
+    this.swaps = unanswered.filter((operation) => changesKey(operation) && readsKey(operation))
     this.abandonedIds = new Set(abandoned.map(({ id }) => id))
   }
 
@@ -64,101 +67,108 @@ export class ExtensionSearch {
     return this.attemptCount > MAX_ATTEMPTS
   }
 
-  /** Appends to `results` every extension of `from` in which the answered operation reads and writes these values. */
-  explain(
-    from: CandidateLinearization,
+  /** Appends to `results` every extension of `base` in which the answered operation reads and writes these values. */
+  collectExtensions(
+    base: CandidateLinearization,
     { valueRead, valueWritten }: KeyValueAccess,
     results: CandidateLinearization[],
   ): void {
     this.attemptCount++
+    // No value of the key can explain some responses, such as a put that reports a mismatch.
     if (valueRead === UNMATCHABLE_VALUE_SENTINEL || this.hasGivenUp) return
-    if (from.appliedIds.includes(this.answered.id)) {
-      // The candidate has already assumed that the operation changed the key. It survives if the response agrees.
-      if (valueWritten !== undefined) results.push(withoutAppliedId(from, this.answered.id))
+    const isRead = valueWritten === undefined
+    if (base.appliedIds.includes(this.answered.id)) {
+      // The candidate has assumed that the operation changed the key. If the response says that it only read the key,
+      // as a failed compare-and-set does, drop the candidate. Otherwise keep it, with the operation now answered.
+      if (!isRead) results.push(withoutAppliedId(base, this.answered.id))
       return
     }
-    if (valueWritten === undefined) this.explainRead(from, valueRead as StoredKeyValue, results)
-    else if (valueRead === undefined) this.explainWrite(from, valueWritten, results)
-    else this.explainSwap(from, valueRead, valueWritten, results)
+    if (isRead) this.explainRead(base, valueRead as StoredKeyValue, results)
+    else if (valueRead === undefined) this.explainWrite(base, valueWritten, results)
+    else this.explainSwap(base, valueRead, valueWritten, results)
   }
 
   /** Returns every value that the answered operation could validly have observed. */
   listPossibleValues(candidates: readonly CandidateLinearization[]): StoredKeyValue[] {
     const { command } = this.answered
-    const values = candidates.flatMap((from) => [from.value, ...from.pastValues.map(({ value }) => value)])
+    const values = candidates.flatMap((base) => [base.value, ...base.pastValues.map(({ value }) => value)])
     for (const operation of [...this.writes, ...this.swaps]) values.push(valueWrittenBy(operation))
     if (command.kind === 'CompareAndSet') values.push(command.expected)
-    return [...new Set(values)].filter((value) => {
-      this.attemptCount = 0
-      const extensions: CandidateLinearization[] = []
-      const effect = inferKeyValueAccess(command, resultForValue(command, value))
-      for (const from of candidates) this.explain(from, effect, extensions)
-      return extensions.length > 0
-    })
+    return [...new Set(values)].filter((value) => this.canObserve(value, candidates))
+  }
+
+  /** Whether some candidate lets the answered operation observe `value`. Each call gets a fresh budget of attempts. */
+  private canObserve(value: StoredKeyValue, candidates: readonly CandidateLinearization[]): boolean {
+    this.attemptCount = 0
+    const { command } = this.answered
+    const extensions: CandidateLinearization[] = []
+    const effect = inferKeyValueAccess(command, resultForValue(command, value))
+    for (const base of candidates) this.collectExtensions(base, effect, extensions)
+    return extensions.length > 0
   }
 
   private explainRead(
-    from: CandidateLinearization,
+    base: CandidateLinearization,
     value: StoredKeyValue,
     results: CandidateLinearization[],
   ): void {
     const { invoked } = this.answered
     const hadValueDuringRead = (candidate: CandidateLinearization) =>
       candidate.pastValues.some((past) => past.value === value && past.until > invoked)
-    if (from.value === value || hadValueDuringRead(from)) {
-      results.push(from)
+    if (base.value === value || hadValueDuringRead(base)) {
+      results.push(base)
       return
     }
     // The read saw a value that was then overwritten by the last write.
-    for (const hidden of this.startHiddenWrites(from, value))
-      for (const afterSwaps of this.expandSwaps(hidden, from.overwrittenAt)) {
-        const extension = reapplyLastWrite(afterSwaps, from)
+    for (const hidden of this.startHiddenWrites(base, value))
+      for (const afterSwaps of this.expandSwaps(hidden, base.lastWriteAt)) {
+        const extension = reapplyLastWrite(afterSwaps, base)
         if (hadValueDuringRead(extension)) results.push(extension)
       }
     // Or the read comes at the end, after operations that produce its value.
-    results.push(...this.extendToValue(from, value))
+    results.push(...this.extendToValue(base, value))
   }
 
   private explainWrite(
-    from: CandidateLinearization,
+    base: CandidateLinearization,
     value: StoredKeyValue,
     results: CandidateLinearization[],
   ): void {
-    const { overwrittenAt } = from
+    const { lastWriteAt } = base
     // The answered write is hidden before the last write.
-    if (this.answered.invoked < overwrittenAt)
-      for (const afterSwaps of this.expandSwaps({ ...from, value }, overwrittenAt))
-        results.push(reapplyLastWrite(afterSwaps, from))
+    if (this.answered.invoked < lastWriteAt)
+      for (const afterSwaps of this.expandSwaps({ ...base, value }, lastWriteAt))
+        results.push(reapplyLastWrite(afterSwaps, base))
     // Or it comes at the end.
-    for (const afterSwaps of this.expandSwaps(from, this.now))
+    for (const afterSwaps of this.expandSwaps(base, this.now))
       results.push(applyWrite(afterSwaps, value, this.now))
   }
 
   private explainSwap(
-    from: CandidateLinearization,
+    base: CandidateLinearization,
     expected: StoredKeyValue,
     written: StoredKeyValue,
     results: CandidateLinearization[],
   ): void {
-    const { overwrittenAt } = from
+    const { lastWriteAt } = base
     // The answered swap comes at the end, after operations that produce the value that it expects.
-    for (const candidate of this.extendToValue(from, expected))
+    for (const candidate of this.extendToValue(base, expected))
       results.push(changeValue(candidate, written, this.now))
     // Or it is hidden before the last write: after another write, and perhaps between other swaps.
-    for (const hidden of this.startHiddenWrites(from, expected)) {
-      for (const beforeSwap of this.expandSwaps(hidden, overwrittenAt)) {
+    for (const hidden of this.startHiddenWrites(base, expected)) {
+      for (const beforeSwap of this.expandSwaps(hidden, lastWriteAt)) {
         if (beforeSwap.value !== expected) continue
-        const afterSwap = changeValue(beforeSwap, written, overwrittenAt)
-        for (const afterMoreSwaps of this.expandSwaps(afterSwap, overwrittenAt))
-          results.push(reapplyLastWrite(afterMoreSwaps, from))
+        const afterSwap = changeValue(beforeSwap, written, lastWriteAt)
+        for (const afterMoreSwaps of this.expandSwaps(afterSwap, lastWriteAt))
+          results.push(reapplyLastWrite(afterMoreSwaps, base))
       }
     }
   }
 
   /** Returns every way to give the key the wanted value now, by appending swaps and at most one write. */
-  private extendToValue(from: CandidateLinearization, wanted: StoredKeyValue): CandidateLinearization[] {
+  private extendToValue(base: CandidateLinearization, wanted: StoredKeyValue): CandidateLinearization[] {
     const extensions: CandidateLinearization[] = []
-    for (const candidate of this.expandSwaps(from, this.now)) {
+    for (const candidate of this.expandSwaps(base, this.now)) {
       if (candidate.value === wanted) extensions.push(candidate)
       for (const write of this.listEnablingWrites(candidate, this.now, wanted)) {
         const afterWrite = applyWrite(withAppliedId(candidate, write.id), valueWrittenBy(write), this.now)
@@ -172,18 +182,18 @@ export class ExtensionSearch {
    * Returns one candidate for each unanswered write that could lead to the wanted value just before the last write.
    * Each has the value of that hidden write, so the caller must finish it with `reapplyLastWrite`.
    */
-  private startHiddenWrites(from: CandidateLinearization, wanted: StoredKeyValue): CandidateLinearization[] {
+  private startHiddenWrites(base: CandidateLinearization, wanted: StoredKeyValue): CandidateLinearization[] {
     // An operation that was invoked after the last write cannot have seen a value from before it.
-    if (this.answered.invoked > from.overwrittenAt) return []
-    return this.listEnablingWrites(from, from.overwrittenAt, wanted).map((write) => ({
-      ...withAppliedId(from, write.id),
+    if (this.answered.invoked > base.lastWriteAt) return []
+    return this.listEnablingWrites(base, base.lastWriteAt, wanted).map((write) => ({
+      ...withAppliedId(base, write.id),
       value: valueWrittenBy(write),
     }))
   }
 
   /** Lists the writes available at `place` that could lead to the wanted value, directly or by enabling a swap. */
   private listEnablingWrites(
-    from: CandidateLinearization,
+    base: CandidateLinearization,
     place: number,
     wanted: StoredKeyValue,
   ): PendingOperation[] {
@@ -192,16 +202,16 @@ export class ExtensionSearch {
         effect.valueWritten === wanted ||
         this.swaps.some((swap) => swap.effect.valueRead === effect.valueWritten),
     )
-    return this.filterAvailable(enabling, from, place)
+    return this.filterAvailable(enabling, base, place)
   }
 
   /**
    * Returns every way to extend a candidate with zero or more unanswered swaps at `place`, by breadth-first search.
-   * Writes are not tried, because they can be inserted later.
+   * Unanswered writes are left out here. A write fits after any value, so it is added only when a response needs it.
    */
-  private expandSwaps(from: CandidateLinearization, place: number): CandidateLinearization[] {
-    if (this.swaps.length === 0) return [from]
-    const reached = [from]
+  private expandSwaps(base: CandidateLinearization, place: number): CandidateLinearization[] {
+    if (this.swaps.length === 0) return [base]
+    const reached = [base]
     const reachedKeys = new Set<string>()
     for (let i = 0; i < reached.length && !this.hasGivenUp; i++) {
       const candidate = reached[i] as CandidateLinearization
@@ -219,7 +229,8 @@ export class ExtensionSearch {
 
   /**
    * Keeps the operations that could take effect at `place`: those that were invoked before it and that the candidate
-   * has not applied. Of several abandoned operations with the same effect, only the first (the newest) is kept.
+   * has not applied. Of several abandoned operations with the same effect, only the newest is kept.
+   * @param operations The abandoned ones among them must be listed newest first.
    */
   private filterAvailable(
     operations: readonly PendingOperation[],
@@ -240,20 +251,20 @@ export class ExtensionSearch {
 
 /** Gives the key a new value at `place`, and remembers the old one for pending reads. This is all that a swap does. */
 function changeValue(
-  from: CandidateLinearization,
+  base: CandidateLinearization,
   value: StoredKeyValue,
   place: number,
 ): CandidateLinearization {
-  return { ...withPastValue(from, from.value, place), value }
+  return { ...withPastValue(base, base.value, place), value }
 }
 
 /** Like `changeValue`, but for a put or delete, which becomes the last write. */
 function applyWrite(
-  from: CandidateLinearization,
+  base: CandidateLinearization,
   value: StoredKeyValue,
   place: number,
 ): CandidateLinearization {
-  return { ...withPastValue(from, from.value, place), value, overwrittenAt: place }
+  return { ...withPastValue(base, base.value, place), value, lastWriteAt: place }
 }
 
 /** Restores the value of `original`, after operations have been hidden just before its last write. */
@@ -261,7 +272,7 @@ function reapplyLastWrite(
   candidate: CandidateLinearization,
   original: CandidateLinearization,
 ): CandidateLinearization {
-  return changeValue(candidate, original.value, original.overwrittenAt)
+  return changeValue(candidate, original.value, original.lastWriteAt)
 }
 
 /**
@@ -272,13 +283,16 @@ function relevantAbandoned(
   abandoned: readonly PendingOperation[],
   pending: readonly PendingOperation[],
 ): PendingOperation[] {
-  const isSwap = ({ effect }: PendingOperation) => effect.valueRead !== undefined
-  let relevant = abandoned.filter((operation) => !isSwap(operation))
-  if (relevant.length === abandoned.length || pending.some(mayReadAnyValue)) return [...abandoned]
+  const writes = abandoned.filter((operation) => !readsKey(operation))
+  const hasSwaps = writes.length < abandoned.length
+  // A pending get or compare-and-set whose result is not known yet could read the value of any swap.
+  if (!hasSwaps || pending.some(mayReadAnyValue)) return [...abandoned]
   const neededValues = new Set(pending.map(({ effect }) => effect.valueRead))
+  let relevant = writes
+  // A swap that writes a needed value makes the value that it reads needed too. Repeat until no swap is added.
   for (;;) {
     const expanded = abandoned.filter(
-      (operation) => !isSwap(operation) || neededValues.has(operation.effect.valueWritten),
+      (operation) => !readsKey(operation) || neededValues.has(operation.effect.valueWritten),
     )
     if (expanded.length === relevant.length) return relevant
     relevant = expanded
@@ -292,6 +306,10 @@ function resultForValue(command: KeyValueCommand, value: StoredKeyValue): Comman
   if (command.kind !== 'CompareAndSet' || value === command.expected) return { kind: 'Done' }
   return { kind: 'Mismatch', value }
 }
+
+// An effect's `valueRead` is `undefined` for a write, and its `valueWritten` for a read. A swap has both values.
+const readsKey = ({ effect }: PendingOperation): boolean => effect.valueRead !== undefined
+const changesKey = ({ effect }: PendingOperation): boolean => effect.valueWritten !== undefined
 
 /** Call this only for a write or a swap. */
 const valueWrittenBy = ({ effect }: PendingOperation): StoredKeyValue => effect.valueWritten as StoredKeyValue

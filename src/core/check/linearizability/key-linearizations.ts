@@ -4,14 +4,15 @@
 // every candidate with its extensions that explain the response, and redundant candidates are then pruned. If none is
 // left, the history is not linearizable. If there are too many, the check gives up.
 //
-// Time is measured in places: the sequence numbers of all invocations and responses, in the order that they happened.
+// Invocations and responses are numbered 0, 1, 2, … as they happen. That number, called a place, serves as the time.
+// A value of `null` means that the key is absent.
 
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import {
+  BEFORE_ALL_PLACES,
   type CandidateLinearization,
   isReader,
   mayReadAnyValue,
-  NO_PLACE,
   type PendingOperation,
 } from './candidate.ts'
 import { inferKeyValueAccess, type KeyValueAccess, type StoredKeyValue } from './client-operation.ts'
@@ -19,10 +20,14 @@ import { ExtensionSearch } from './extension-search.ts'
 
 /** The candidate that has no operations yet. */
 const EMPTY_ORDER: CandidateLinearization = {
+  // The key's value at the end of the order.
   value: null,
+  // The unanswered operations that the order already includes.
   appliedIds: [],
+  // The key's earlier values, each with the place `until` which the key had it.
   pastValues: [],
-  overwrittenAt: NO_PLACE,
+  // The place of the order's last put or delete.
+  lastWriteAt: BEFORE_ALL_PLACES,
 }
 
 /** The maximum number of candidates tracked per key. Above it, the verdict becomes `unknown`. */
@@ -41,7 +46,8 @@ type KeyVerdict =
  * Immutable.
  *
  * To keep the set small, an operation is ordered only when a response depends on it (Lowe 2017, "Testing for
- * linearizability"). Reads, and writes that are overwritten at once, are inserted afterward.
+ * linearizability"). For example, a pending put is left out of every order until it is answered or a response needs its
+ * value. It can then go at the end of an order, or just before the last put or delete, which overwrites it.
  */
 export class PerKeyLinearizationSet {
   readonly verdict: KeyVerdict
@@ -138,7 +144,7 @@ export class PerKeyLinearizationSet {
 
     const search = new ExtensionSearch(pending, abandoned, { ...answered, effect, isResultKnown: true }, now)
     const extensions: CandidateLinearization[] = []
-    for (const candidate of this.candidates) search.explain(candidate, effect, extensions)
+    for (const candidate of this.candidates) search.collectExtensions(candidate, effect, extensions)
     if (search.hasGivenUp) return PerKeyLinearizationSet.unknown
     if (extensions.length === 0) return this.rejectResponse(answered, now)
 
@@ -160,12 +166,18 @@ export class PerKeyLinearizationSet {
     { invoked }: PendingOperation,
     { valueRead, valueWritten }: KeyValueAccess,
   ): PerKeyLinearizationSet | null {
-    const [only] = this.candidates
-    if (only === undefined || this.candidates.length > 1 || only.appliedIds.length > 0) return null
-    const readsAnotherValue = valueRead !== undefined && valueRead !== only.value
-    const mayPrecedeLastWrite = valueWritten !== undefined && invoked < only.overwrittenAt
-    if (readsAnotherValue || mayPrecedeLastWrite) return null
-    return PerKeyLinearizationSet.startingWith([valueWritten === undefined ? only.value : valueWritten])
+    const [candidate] = this.candidates
+    if (candidate === undefined || this.candidates.length > 1) return null
+    // The shortcut appends the operation to the order, which is wrong if the order already includes it.
+    const isAlreadyApplied = candidate.appliedIds.length > 0
+    if (isAlreadyApplied) return null
+    const readsKey = valueRead !== undefined
+    const changesKey = valueWritten !== undefined
+    // A read of another value may have seen an earlier one, or may be a violation.
+    if (readsKey && valueRead !== candidate.value) return null
+    // A change that was invoked before the last write may come before or after it, which gives two orders.
+    if (changesKey && invoked < candidate.lastWriteAt) return null
+    return PerKeyLinearizationSet.startingWith([changesKey ? valueWritten : candidate.value])
   }
 }
 
@@ -217,16 +229,17 @@ function createNormalizer(
     const pastValues = candidate.pastValues.flatMap(({ value, until }) => {
       if (neededValues !== null && !neededValues.has(value)) return []
       const roundedUntil = roundDownToInvocation(until, readers)
-      return roundedUntil === NO_PLACE ? [] : [{ value, until: roundedUntil }]
+      return roundedUntil === BEFORE_ALL_PLACES ? [] : [{ value, until: roundedUntil }]
     })
     // The place of the last put or delete matters only if a pending operation was invoked before it.
-    if (candidate.overwrittenAt <= oldestInvocation)
-      return { ...candidate, pastValues, overwrittenAt: NO_PLACE }
-    const overwrittenAt = Math.max(
-      roundDownToInvocation(candidate.overwrittenAt, pending),
-      roundDownToInvocation(candidate.overwrittenAt, abandoned),
+    if (candidate.lastWriteAt <= oldestInvocation)
+      return { ...candidate, pastValues, lastWriteAt: BEFORE_ALL_PLACES }
+    // That operation may have read an abandoned write that came before the last write, so those invocations count too.
+    const lastWriteAt = Math.max(
+      roundDownToInvocation(candidate.lastWriteAt, pending),
+      roundDownToInvocation(candidate.lastWriteAt, abandoned),
     )
-    return { ...candidate, pastValues, overwrittenAt }
+    return { ...candidate, pastValues, lastWriteAt }
   }
 }
 
@@ -234,23 +247,25 @@ function createNormalizer(
 const HALF_PLACE = 0.5
 
 /**
- * Moves `place` back to just after the last invocation among `operations` that precedes it. Returns `NO_PLACE` if none
- * does. This loses nothing, because all that matters about a candidate's places is which invocations precede them.
+ * Moves `place` back to just after the last invocation among `operations` that precedes it. If none does, returns
+ * `BEFORE_ALL_PLACES`. This loses nothing, because all that matters about a place is which invocations precede it.
  */
 function roundDownToInvocation(place: number, operations: readonly PendingOperation[]): number {
-  let rounded = NO_PLACE
+  let rounded = BEFORE_ALL_PLACES
   for (const { invoked } of operations) if (invoked < place) rounded = Math.max(rounded, invoked + HALF_PLACE)
   return rounded
 }
 
 /**
- * Whether `a` can explain every future response that `b` can, given that both are in the same group. That is so if the
- * last put or delete of `a` is no earlier, `a` has applied no operation that `b` has not, and `a` had each past value
- * of `b` at least as recently.
+ * Whether `a` can explain every future response that `b` can, given that both have the same value and have applied the
+ * same pending operations. `a` must leave open every option that `b` does:
+ * - Its last write is no earlier, so at least as many unanswered writes can be inserted before it.
+ * - It has applied no abandoned write that `b` has not. Each can take effect only once.
+ * - It had each past value of `b` at least as recently, so at least as many pending reads can have seen that value.
  */
 function subsumes(a: CandidateLinearization, b: CandidateLinearization): boolean {
   return (
-    a.overwrittenAt >= b.overwrittenAt &&
+    a.lastWriteAt >= b.lastWriteAt &&
     a.appliedIds.every((id) => b.appliedIds.includes(id)) &&
     b.pastValues.every(({ value, until }) =>
       a.pastValues.some((other) => other.value === value && other.until >= until),

@@ -3,6 +3,10 @@
 // 2. It refuses a change that is invalid.
 // 3. With the `catchUp` setting, it first replicates its log to the joining servers as learners, which have no vote.
 // 4. It appends the new configuration, or the joint configuration that leads to it.
+//
+// A call through `context.procedures` runs the function of that name, unless a deliberate bug has replaced it.
+// `rules?.report(rule, tookEffect, values)` shows in the Algorithm panel that a rule was evaluated, and `out.fact`
+// records what happened for captions and the event log. Neither affects the algorithm.
 
 import { logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import { rejectClientRequest } from '../election/client-replies.ts'
@@ -55,11 +59,12 @@ export function onMembershipChangeRequest(
   const requestId = requestIdOf(request)
   const emitFact = (details: MembershipFact) =>
     context.out.fact({ server: server.id, rule: 'Thesis §4.1', ...details })
-  const holdReason = reasonToHold(server, context)
-  if (holdReason !== null) {
+  const retryReason = reasonToRetryLater(server, context)
+  if (retryReason !== null) {
     // Waiting for an entry of the leader's own term comes from a correction that was published after the thesis.
-    const rule = holdReason === 'NoOwnEntry' ? '2015 erratum' : 'Thesis §4.1'
-    context.out.fact({ server: server.id, rule, kind: 'ChangeHeld', why: holdReason })
+    const rule = retryReason === 'NoOwnEntry' ? '2015 erratum' : 'Thesis §4.1'
+    context.out.fact({ server: server.id, rule, kind: 'ChangeHeld', why: retryReason })
+    // The request is not queued. The rejection names this server as the leader, so the client retries here.
     rejectClientRequest(server, requestId, server.id, context)
     return
   }
@@ -72,7 +77,7 @@ export function onMembershipChangeRequest(
     (id) => isVoter(current, id) !== isVoter(wanted, id),
   )
   const refusal =
-    reasonToRefuseLearners(server, command, context) ??
+    reasonToRefuseLearnerOrPromotion(server, command, context) ??
     context.procedures.findReasonToRefuseChange(server, newVoters, changedVoters.length, context)
   if (refusal !== null) {
     const rule = command.kind === 'ChangeMembers' ? 'Thesis §4.1' : 'Thesis §4.2.1'
@@ -105,7 +110,7 @@ function applyMembershipCommand(
 }
 
 /** Returns why the learners in a command cannot be added or promoted, or `null` if they can. */
-function reasonToRefuseLearners(
+function reasonToRefuseLearnerOrPromotion(
   server: Server,
   command: ChangeMembersCommand | LearnerCommand,
   context: RaftContext,
@@ -136,6 +141,7 @@ function reasonToRefusePromotion(
   const peer = findPeer(server, id)
   if (peer === undefined) return 'NotALearner'
   const { matchIndex, ackedRpc, heardAt } = peer
+  // `ackedRpc` is the ID of the latest RPC that the peer has answered in this term, or 0 if there is none.
   const isResponsive = ackedRpc > 0 && now - heardAt <= settings.electionTimeoutMin
   const needed = logIndex(Math.ceil(MIN_PROMOTION_PROGRESS * server.commitIndex))
   const isReady = isResponsive && matchIndex >= needed
@@ -145,7 +151,7 @@ function reasonToRefusePromotion(
 }
 
 /** Returns why the client has to retry a membership change later, or `null` if the change can start now. */
-function reasonToHold(
+function reasonToRetryLater(
   server: Server,
   context: RaftContext,
 ): (MembershipFact & { kind: 'ChangeHeld' })['why'] | null {
@@ -162,7 +168,7 @@ function reasonToHold(
 
 /**
  * Whether a change must wait because the leader has not committed an entry in its term yet. Only joint consensus is
- * safe without this wait, so with any other method, this function ignores the `changeAfterOwnEntry` setting.
+ * safe without this wait, so the `changeAfterOwnEntry` setting can turn it off only there. Other methods always wait.
  */
 export function mustHoldChange(server: Server, context: RaftContext): boolean {
   const { changeAfterOwnEntry, membership } = context.settings
@@ -186,10 +192,12 @@ export function findReasonToRefuseChange(
   if (target.length === 0) return 'NobodyLeft'
   const isRefused = method !== 'joint' && changedCount > 1
   const isJoint = method === 'joint' && changedCount > 0
+  // The overlap rule takes effect by refusing the change, or by sending it through a joint configuration.
   rules?.report('membership.overlap', isRefused || isJoint, { changedCount, method })
   return isRefused ? 'NotOneAtATime' : null
 }
 
+/** Returns what identifies a request. `firstOpen` is the serial number of the client's oldest unanswered one. */
 const requestIdOf = ({ from: client, serial, session, firstOpen }: ClientRequest): RequestId => ({
   client,
   serial,
@@ -219,8 +227,8 @@ function startCatchUp(
   context: RaftContext,
 ): void {
   const { now, settings, out } = context
-  const due = (now + MAX_CATCH_UP_ROUNDS * settings.electionTimeoutMax) as Micros
-  const upTo = lastIndex(server.log)
+  const giveUpAt = (now + MAX_CATCH_UP_ROUNDS * settings.electionTimeoutMax) as Micros
+  const roundEndIndex = lastIndex(server.log)
   const { voters: target } = wanted
   const removedLearners = listLearners(currentConfiguration(server)).filter(
     (id) => !listMembers(wanted).includes(id),
@@ -231,14 +239,20 @@ function startCatchUp(
     target,
     learners,
     round: 1,
-    upTo,
+    upTo: roundEndIndex,
     startedAt: now,
-    due,
+    due: giveUpAt,
     ...(removedLearners.length > 0 && { removedLearners }),
   }
   syncPeersWithConfiguration(server, now)
-  context.rules?.report('membership.catchUp', true, { learners, lastIndex: upTo })
-  out.fact({ kind: 'CatchUpStarted', server: server.id, rule: 'Thesis §4.2.1', learners, upTo })
+  context.rules?.report('membership.catchUp', true, { learners, lastIndex: roundEndIndex })
+  out.fact({
+    kind: 'CatchUpStarted',
+    server: server.id,
+    rule: 'Thesis §4.2.1',
+    learners,
+    upTo: roundEndIndex,
+  })
   const peers = server.peers.filter(({ id }) => learners.includes(id))
   queueAppendEntries(peers, 'Heartbeat')
 }
@@ -277,8 +291,8 @@ function continueCatchUp(server: Server, context: RaftContext): void {
   const { change } = server
   // Wait during a leadership transfer, because a new entry would delay it (Thesis §3.10).
   if (change === null || server.transfer !== null) return
-  const { learners, upTo, round, startedAt } = change
-  if (!learners.every((id) => isCaughtUp(server, id, upTo))) return
+  const { learners, upTo: roundEndIndex, round, startedAt } = change
+  if (!learners.every((id) => isCaughtUp(server, id, roundEndIndex))) return
   const { now, settings, out } = context
   const took = (now - startedAt) as Micros
   const fast = took < settings.electionTimeoutMin
@@ -287,11 +301,11 @@ function continueCatchUp(server: Server, context: RaftContext): void {
   out.fact({ kind: 'CatchUpRoundDone', server: id, rule: 'Thesis §4.2.1', learners, round, took, fast })
   if (fast) {
     server.change = null
-    const { target, removedLearners = [], way, request } = change
+    const { target, removedLearners = [], way: method, request } = change
     const remainingLearners = listLearners(currentConfiguration(server)).filter(
       (learner) => !target.includes(learner) && !removedLearners.includes(learner),
     )
-    changeTo(server, createConfiguration(target, remainingLearners), way, request, context)
+    changeTo(server, createConfiguration(target, remainingLearners), method, request, context)
   } else if (round === MAX_CATCH_UP_ROUNDS) abandonMembershipChange(server, context)
   else {
     server.change = { ...change, round: round + 1, upTo: lastIndex(server.log), startedAt: now }
@@ -300,9 +314,9 @@ function continueCatchUp(server: Server, context: RaftContext): void {
 }
 
 /** Whether a joining server has replied at least once and stores the log up to the given index. */
-function isCaughtUp(server: Server, id: ServerId, upTo: number): boolean {
+function isCaughtUp(server: Server, id: ServerId, index: number): boolean {
   const peer = findPeer(server, id)
-  return peer !== undefined && peer.ackedRpc > 0 && peer.matchIndex >= upTo
+  return peer !== undefined && peer.ackedRpc > 0 && peer.matchIndex >= index
 }
 
 /** Aborts a membership change whose new servers failed to catch up, and notifies the client (Thesis §4.2.1). */

@@ -1,5 +1,9 @@
 // Extension: reads that a follower serves (Thesis §6.4). The follower asks the leader for a readIndex, which is the
 // leader's commitIndex. It waits until it has applied its log that far, and then answers from its own state machine.
+//
+// A call through `context.procedures` runs the function of that name, unless a deliberate bug has replaced it.
+// `rules?.report(rule, tookEffect, values)` shows in the Algorithm panel that a rule was evaluated, and `out.fact`
+// records what happened for captions and the event log. Neither affects the algorithm.
 
 import type { LogIndex } from '../../base/ids.ts'
 import { rejectClientRequest, sendReadIndexReply } from '../election/client-replies.ts'
@@ -17,17 +21,19 @@ import { sendReadResult } from './reads.ts'
  */
 export function acceptFollowerRead(
   server: Server,
-  { from: client, serial, firstOpen }: ClientRequest,
+  { from: client, serial, firstOpen: oldestAwaitedSerial }: ClientRequest,
   key: string,
   context: RaftContext,
 ): boolean {
   const { settings, rules, out } = context
   const { id, leaderId: leader, currentTerm: term } = server
   if (settings.followerReads === 'off' || !isMember(server) || leader === null) return false
-  // Forget an earlier attempt at this read, and the reads that the client no longer waits for.
+  // Keep the reads of other clients, and the other reads that this client still waits for. A retry has the same
+  // serial number, so it replaces the earlier attempt.
   const keptReads = server.followerReads.filter(
-    (read) => read.client !== client || (read.serial !== serial && read.serial >= firstOpen),
+    (read) => read.client !== client || (read.serial !== serial && read.serial >= oldestAwaitedSerial),
   )
+  // The read's `index` is its readIndex, which stays `null` until the leader replies.
   server.followerReads = [...keptReads, { client, serial, key, leader, index: null }]
   rules?.report('read.askLeader', true, { leaderId: leader })
   out.fact({ kind: 'ReadIndexRequested', server: id, rule: 'Thesis §6.4', client, key, leader })
@@ -45,11 +51,19 @@ export const isMember = (server: Server): boolean =>
  */
 export function onReadIndex(server: Server, request: ReadIndex, context: RaftContext): void {
   const { from: follower, client, serial, key } = request
-  const why = server.role !== 'leader' ? 'NotLeader' : request.term < server.currentTerm ? 'StaleTerm' : null
-  if (why === null)
+  const refusal =
+    server.role !== 'leader' ? 'NotLeader' : request.term < server.currentTerm ? 'StaleTerm' : null
+  if (refusal === null)
     return context.procedures.onReadRequest(server, { client, serial, key, follower }, context)
-  context.out.fact({ kind: 'ReadIndexRefused', server: server.id, rule: 'Thesis §6.4', follower, why })
-  sendReadIndexReply(server, follower, request, null, context)
+  context.out.fact({
+    kind: 'ReadIndexRefused',
+    server: server.id,
+    rule: 'Thesis §6.4',
+    follower,
+    why: refusal,
+  })
+  // A reply without a readIndex is a refusal.
+  sendReadIndexReply(server, follower, request, /* readIndex */ null, context)
 }
 
 /**

@@ -3,6 +3,10 @@
 // 2. records its commitIndex as the read's readIndex;
 // 3. confirms with a round of heartbeats that it is still the leader, and then answers.
 // With a lease, it skips the heartbeats for as long as no other leader can have been elected (Thesis §6.4.1).
+//
+// A call through `context.procedures` runs the function of that name, unless a deliberate bug has replaced it.
+// `rules?.report(rule, tookEffect, values)` shows in the Algorithm panel that a rule was evaluated, and `out.fact`
+// records what happened for captions and the event log. Neither affects the algorithm.
 
 import type { Micros, ServerId } from '../../base/ids.ts'
 import { sendReadIndexReply } from '../election/client-replies.ts'
@@ -29,6 +33,7 @@ export function onReadRequest(
   const { procedures, settings, out } = context
   const { id, currentTerm: term } = server
   const { client, serial, key, follower } = request
+  // `index`, the readIndex, stays `null` until step 2. In step 3, only replies to RPCs with IDs above `after` count.
   const read: PendingRead = { ...request, index: null, after: server.lastRpcId }
   // A retried Get replaces the earlier attempt, because the client needs only one answer.
   server.reads = server.reads.filter(
@@ -49,16 +54,17 @@ export function onReadRequest(
 /** Whether the leader has yet to commit an entry in its term, and so may not know all that is committed (step 1). */
 export function mustHoldRead(server: Server, context: RaftContext): boolean {
   const mustWait = !hasCommittedInCurrentTerm(server)
+  // Show this check and its outcome in the Algorithm panel.
   report.ownEntryChecked(server, 'read.ownEntry', mustWait, context)
   return mustWait
 }
 
 /** Answers a read at once if the leader's lease is valid (Thesis §6.4.1). Returns whether it did. */
 export function answerUnderLease(server: Server, read: PendingRead, context: RaftContext): boolean {
-  const left = Math.max(0, leaseExpiryTime(server, context) - context.now) as Micros
-  context.rules?.report('read.lease', left > 0, { remaining: left })
-  if (left > 0) answerRead(server, read, { kind: 'lease', left }, context)
-  return left > 0
+  const remaining = Math.max(0, leaseExpiryTime(server, context) - context.now) as Micros
+  context.rules?.report('read.lease', remaining > 0, { remaining })
+  if (remaining > 0) answerRead(server, read, { kind: 'lease', left: remaining }, context)
+  return remaining > 0
 }
 
 /** Makes a read wait for a new round of heartbeats. */
@@ -73,6 +79,7 @@ export function confirmLeadership(server: Server, read: PendingRead, context: Ra
 function startRead(server: Server, read: PendingRead, { out, rules }: RaftContext): PendingRead {
   const { commitIndex: index, lastRpcId: after } = server
   const { client, key, follower } = read
+  // During joint consensus, the fact notes that a majority of both the old and the new voters must confirm (§6).
   const isJoint = currentConfiguration(server).next !== null
   const details = {
     ...(isJoint && { askedOf: 'Majorities' as const }),
@@ -99,10 +106,10 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
       id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
     if (!context.procedures.hasMajority(server, agrees, 'read.confirm', context)) continue
     server.reads = server.reads.filter((other) => other !== read)
-    const heard = listVoters(currentConfiguration(server)).filter(
+    const confirmingVoters = listVoters(currentConfiguration(server)).filter(
       (id) => id !== server.id && agrees(server, id),
     )
-    answerRead(server, read, { kind: 'readIndex', heard }, context)
+    answerRead(server, read, { kind: 'readIndex', heard: confirmingVoters }, context)
   }
 }
 
@@ -110,13 +117,18 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
  * Completes a read on the leader, by answering the client or by sending the readIndex to the follower that
  * asked for it. Under a lease, the readIndex is the current commitIndex.
  */
-export function answerRead(server: Server, read: PendingRead, way: ReadMethod, context: RaftContext): void {
+export function answerRead(
+  server: Server,
+  read: PendingRead,
+  method: ReadMethod,
+  context: RaftContext,
+): void {
   const { follower } = read
-  if (follower === undefined) return sendReadResult(server, read, way, context)
+  if (follower === undefined) return sendReadResult(server, read, method, context)
   const index = read.index ?? server.commitIndex
-  const byLease = way.kind === 'lease'
+  const byLease = method.kind === 'lease'
   const rule = byLease ? 'Thesis §6.4.1' : 'Thesis §6.4'
-  const confirmed = way.kind === 'readIndex' ? { heard: way.heard } : {}
+  const confirmed = method.kind === 'readIndex' ? { heard: method.heard } : {}
   context.out.fact({
     kind: 'ReadIndexGranted',
     server: server.id,
@@ -133,13 +145,13 @@ export function answerRead(server: Server, read: PendingRead, way: ReadMethod, c
 export function sendReadResult(
   server: Server,
   { client, serial, key }: Pick<PendingRead, 'client' | 'serial' | 'key'>,
-  way: ReadMethod,
+  method: ReadMethod,
   { out }: RaftContext,
 ): void {
   const { id, leaderId: leader, lastApplied: index } = server
   const value = server.store.get(key) ?? null
-  const rule = way.kind === 'lease' ? 'Thesis §6.4.1' : 'Thesis §6.4'
-  out.fact({ kind: 'ReadAnswered', server: id, rule, client, key, value, index, way })
+  const rule = method.kind === 'lease' ? 'Thesis §6.4.1' : 'Thesis §6.4'
+  out.fact({ kind: 'ReadAnswered', server: id, rule, client, key, value, index, way: method })
   const result = { kind: 'Found', value } as const
   out.send({ kind: 'ClientReply', from: id, to: client, leader, serial, result, upTo: index })
 }
@@ -164,7 +176,8 @@ export function leaseExpiryTime(
 
 /** Discards the read lease after a settings change. Only replies to new RPCs can establish another (Thesis §6.4.1). */
 export function invalidateLease(server: Server, { now }: RaftContext): void {
-  // A non-leader acts as if it had just heard from a leader, so it refuses to vote for the length of a lease.
+  // A lease is safe only while the other servers refuse to vote. To be on the safe side after the change, a
+  // non-leader acts as if it had just heard from a leader, which makes it refuse for the length of a lease.
   if (server.role !== 'leader') server.heardAt = now
   for (const peer of server.peers) {
     peer.ackedSentAt = NOT_SENT

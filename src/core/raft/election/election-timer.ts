@@ -30,7 +30,10 @@ export function onRestart(server: Server, context: RaftContext): void {
   onStart(server, context)
 }
 
-/** Resets the election timer after hearing from the leader `peer`, or voting for it (Figure 2, "Followers"). */
+/**
+ * Resets the election timer because of a message from `peer` (Figure 2, "Followers").
+ * @param cause `leader` if `peer` is the current leader, or `vote` if it is a candidate that got this server's vote.
+ */
 export function postponeElection(
   server: Server,
   peer: ServerId,
@@ -43,7 +46,7 @@ export function postponeElection(
 
 type ElectionNotStartedFact = LeaderEligibilityFact & { kind: 'ElectionNotStarted' }
 
-/** A reason not to start an election that follows from the cluster's configuration. */
+/** Why the configuration keeps a server from starting an election: `NoConfiguration`, `Learner` or `NotAMember`. */
 type IneligibilityReason = Exclude<ElectionNotStartedFact['why'], 'LeaseMayBeValid'>
 
 /**
@@ -55,20 +58,23 @@ export function findReasonNotToStartElection(server: Server): IneligibilityReaso
   if (latest === undefined || listVoters(latest.configuration).length === 0) return 'NoConfiguration'
   if (isVotingMember(server)) return null
   if (isLearner(latest.configuration, server.id)) return 'Learner'
-  const isRemovalUncommitted = latest.index > server.commitIndex
-  const mayBeNeededAsLeader = isRemovalUncommitted && !isFormerOrFutureLearner(server)
+  // The latest configuration leaves this server out: it has been removed, or has not been added yet.
+  const isLatestUncommitted = latest.index > server.commitIndex
+  const mayBeNeededAsLeader = isLatestUncommitted && !isFormerOrFutureLearner(server)
   return mayBeNeededAsLeader ? null : 'NotAMember'
 }
 
 /**
  * Whether a server that is not in the latest configuration is a learner that has been removed or is yet to be added.
- * That is assumed if it had no vote in the previous configuration either, and the cluster uses learners. No election
- * can depend on such a server.
+ * A learner has no vote, so no election can depend on it. The server infers this from two signs:
+ * - It had no vote in the previous configuration either, so the latest one did not remove it as a voter.
+ * - The cluster uses learners. In a cluster that does not, the server cannot be one.
  */
 function isFormerOrFutureLearner({ id, configurations, wasAddedAsLearner }: Server): boolean {
   const previous = configurations.at(-2)?.configuration
   const wasAlreadyNonVoter = previous !== undefined && !isVoter(previous, id)
   if (!wasAlreadyNonVoter) return false
+  // A configuration without learners omits the `learners` field.
   const clusterUsesLearners =
     wasAddedAsLearner || configurations.some(({ configuration }) => configuration.learners !== undefined)
   return clusterUsesLearners

@@ -1,4 +1,7 @@
 // Figure 2, "Candidates": starting an election and counting its votes (§5.2).
+//
+// A call through `procedures` runs the function of that name, unless a deliberate bug has replaced it. The other
+// functions cannot be replaced. `report` only records what happened, for display.
 
 import { assert } from '../../base/assert.ts'
 import { type Micros, NEVER } from '../../base/ids.ts'
@@ -44,7 +47,7 @@ function convertToCandidate(server: Server, why: CandidacyReason): void {
   resetPeers(server) // forgets the votes of any earlier election
 }
 
-/** Casts a candidate's vote for itself, and counts it. */
+/** Casts a candidate's vote for itself. The vote counts once it is on disk: at once, or in `onOwnVoteWritten`. */
 export function voteForSelf(server: Server, _context: RaftContext): void {
   server.votedFor = server.id
   server.hasOwnVote = true
@@ -58,6 +61,7 @@ export function sendRequestVote(server: Server, peer: RaftPeerState, context: Ra
     kind: 'RequestVote',
     from: server.id,
     to: peer.id,
+    // Not in the paper: every message names the leader that its sender knows. A candidate knows none.
     leader: server.leaderId,
     term: server.currentTerm,
     candidateId: server.id,
@@ -78,6 +82,7 @@ export function onRequestVoteReply(server: Server, reply: RequestVoteReply, cont
 }
 
 function becomeLeaderOnMajority(server: Server, context: RaftContext): void {
+  // The string is the ID of the rule under which the Algorithm panel shows this count.
   if (context.procedures.hasMajority(server, hasVoteOf, 'candidate.majority', context))
     becomeLeader(server, context)
 }
@@ -104,8 +109,10 @@ export function findReasonToIgnoreVote(
   if (term < server.currentTerm && (voteGranted || !isLeaderStickinessEnabled(settings))) return 'OldElection'
   if (server.role !== 'candidate') return 'NotCandidate'
   const vote = findPeer(server, from)?.vote
+  // This election's requests went only to the current peers, so a reply from any other server is left over.
   if (vote === undefined) return 'OldElection'
-  // Each voter is counted once, except that a vote may replace that voter's earlier refusal.
+  // Each voter is counted once, except that a vote may replace that voter's earlier refusal. With leader stickiness,
+  // a voter can refuse a request while it still hears a leader, and then grant a second copy of that request.
   return vote === 'granted' || (vote === 'refused' && !voteGranted) ? 'CountedBefore' : null
 }
 

@@ -1,6 +1,10 @@
 // Extension: leadership transfer (Thesis §3.10). The leader stops accepting commands, brings the target's log up to
 // date, and sends it TimeoutNow, which makes the target start an election at once. If the leader is still in office
 // after the maximum election timeout, it gives up.
+//
+// A call through `context.procedures` runs the function of that name, unless a deliberate bug has replaced it.
+// `rules?.report(rule, tookEffect, values)` shows in the Algorithm panel that a rule was evaluated, and `out.fact`
+// records what happened for captions and the event log. Neither affects the algorithm.
 
 import type { Micros, ServerId } from '../../base/ids.ts'
 import { isVoter } from '../model/configuration.ts'
@@ -19,18 +23,21 @@ import { findReasonNotToStartElection } from './election-timer.ts'
 export function startLeadershipTransfer(server: Server, to: ServerId, context: RaftContext): void {
   const { out } = context
   const { id } = server
-  const why = reasonToRefuse(server, to)
+  const invalidRequestReason = reasonToRefuse(server, to)
   const peer = findPeer(server, to)
-  const refusal = why ?? (peer === undefined ? 'NotAVoter' : null)
+  // A target for which the leader keeps no replication state is refused like a non-voter.
+  const refusal = invalidRequestReason ?? (peer === undefined ? 'NotAVoter' : null)
   context.rules?.report('transfer.start', refusal === null, { target: to, refusal })
-  if (why !== null || peer === undefined) {
-    out.fact({ kind: 'TransferRefused', server: id, rule: 'Thesis §3.10', to, why: why ?? 'NotAVoter' })
+  if (refusal !== null || peer === undefined) {
+    out.fact({ kind: 'TransferRefused', server: id, rule: 'Thesis §3.10', to, why: refusal ?? 'NotAVoter' })
     return
   }
+  // `told` becomes true once TimeoutNow has been sent to the target.
   server.transfer = { to, due: transferDeadline(context), told: false }
   context.procedures.giveUpLease(server, context)
   const behind = peer.matchIndex < server.log.length
   out.fact({ kind: 'TransferStarted', server: id, rule: 'Thesis §3.10', to, behind })
+  // Setting `sendReason` queues an AppendEntries to the target.
   if (behind) peer.sendReason = 'StillBehind'
 }
 
@@ -102,5 +109,6 @@ function reasonToIgnore(
   if (term < server.currentTerm) return 'StaleTerm'
   if (server.role === 'leader') return 'Leader'
   const ineligibility = findReasonNotToStartElection(server)
+  // A server that has no configuration yet is not a member of the cluster either.
   return ineligibility === 'NoConfiguration' ? 'NotAMember' : ineligibility
 }

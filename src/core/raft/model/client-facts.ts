@@ -20,7 +20,10 @@ export type CommandHandlingFact =
       readonly leader: ServerId | null
       readonly command: ClientCommand
     }
-  /** The leader rejected a command because it is transferring leadership to server `to` (Thesis §3.10). */
+  /**
+   * The leader rejected a command because it is transferring leadership to server `to` (Thesis §3.10). The command is
+   * not queued, so the client has to retry.
+   */
   | {
       readonly kind: 'CommandHeldOff'
       readonly client: ClientId
@@ -39,7 +42,8 @@ export type CommandHandlingFact =
   /**
    * A committed command changed nothing (Thesis §6.3).
    * - `Repeated`: it was applied before.
-   * - `Closed`: its client had already received a reply or given up, and the session no longer records which.
+   * - `Closed`: it is a late copy of a request that its client no longer waits for. The session has discarded the
+   *   results of such requests, so it cannot tell whether the command was applied before.
    * - `SessionExpired`: its session has ended.
    */
   | {
@@ -54,8 +58,8 @@ export type CommandHandlingFact =
   | { readonly kind: 'SessionEnded'; readonly client: ClientId; readonly session: LogIndex }
 
 /**
- * What a server can report about reads that bypass the log (Thesis §6.4). Such a read reflects all entries up
- * to `index`.
+ * What a server can report about reads that bypass the log (Thesis §6.4). A read's readIndex is the log index up to
+ * which entries must be applied before the read is answered.
  */
 export type ReadOnlyQueryFact =
   /** The leader chose `index` as the readIndex, and began to confirm its leadership with heartbeats. */
@@ -64,12 +68,12 @@ export type ReadOnlyQueryFact =
       readonly client: ClientId
       readonly key: string
       readonly index: LogIndex
-      /** Set if the two majorities of joint consensus must confirm that the server is still the leader (§6). */
+      /** Present only during joint consensus, when majorities of both the old and the new voters must confirm (§6). */
       readonly askedOf?: 'Majorities'
       /** The follower that asked for the readIndex. Absent if the client asked the leader itself. */
       readonly follower?: ServerId
     }
-  /** The read has to wait until the leader has committed an entry in its `term`. */
+  /** The leader keeps the read waiting until it has committed an entry in its `term`. */
   | { readonly kind: 'ReadHeld'; readonly client: ClientId; readonly key: string; readonly term: Term }
   /** The leader has no valid lease, so it has to confirm its leadership before it answers. */
   | { readonly kind: 'LeaseOver'; readonly client: ClientId; readonly key: string }
@@ -78,7 +82,9 @@ export type ReadOnlyQueryFact =
       readonly client: ClientId
       readonly key: string
       readonly value: string | null
+      /** The server's lastApplied when it read the value. */
       readonly index: LogIndex
+      /** How the server made sure that the value is not stale. */
       readonly way: ReadMethod
     }
   /** A leader stepped down and rejected its unanswered reads. */

@@ -1,6 +1,7 @@
 // The facts that a server emits about replication, commitment and snapshots. A fact is a structured record of
 // something that the server did, from which captions and the event log are written. `first` and `last` are the
-// inclusive bounds of a range of log entries.
+// inclusive bounds of a range of log entries. In a fact about sending, `to` names the recipients. A pair of `from` and
+// `to` gives the old and the new value of a log index.
 
 import type { LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { RemovedEntries } from './log.ts'
@@ -24,6 +25,7 @@ export type ReplicationFact =
   /** A log entry was appended in an imported trace, which does not name the client. `text` may be empty. */
   | { readonly kind: 'EntryAdded'; readonly index: LogIndex; readonly term: Term; readonly text: string }
   | { readonly kind: 'AppendRefused'; readonly leader: ServerId; readonly why: AppendEntriesRefusalReason }
+  /** A follower accepted a request without entries. Its log matches the leader's through index `upTo`. */
   | { readonly kind: 'HeartbeatAccepted'; readonly leader: ServerId; readonly upTo: LogIndex }
   /** A follower deleted conflicting entries. `mine` is the term of its entry at `first`. */
   | (RemovedEntries & {
@@ -64,8 +66,8 @@ export type ReplicationFact =
       readonly conflictTerm: Term | null
     } & BackUp)
   /**
-   * The leader corrected a nextIndex that only the user's edit of its state can produce. Either nextIndex was past
-   * the end of the log, or a reply raised nextIndex without raising matchIndex.
+   * The leader repaired a follower's nextIndex, which the user had edited by hand. A value that is past the end of the
+   * leader's log is lowered. A value that is too low is raised when the follower acknowledges entries.
    */
   | {
       readonly kind: 'NextCorrected'
@@ -80,14 +82,18 @@ export type ReplicationFact =
       readonly why: IgnoredAppendReplyReason
     }
 
-/** A change of a follower's nextIndex after a rejection. */
+/** How a leader backs up in its log after a follower rejects an AppendEntries: it picks an earlier entry to send. */
 export interface BackUp {
-  /** The old nextIndex. With pipelining, `to` is computed from the rejected request and can be higher than this. */
+  /** The old nextIndex. */
   readonly from: LogIndex
+  /**
+   * The new nextIndex, which is computed from the rejected request. With pipelining, that can be an old request that
+   * began beyond the current nextIndex. In that case, `to` can be higher than `from`.
+   */
   readonly to: LogIndex
   /**
    * How `to` was chosen:
-   * - `PastTerm`: the follower's first index with the conflicting term, which skips that whole term.
+   * - `PastTerm`: back past the whole conflicting term, to the follower's first entry with that term.
    * - `ToOwnTerm`: just after the leader's own last entry with the conflicting term.
    * - `LogEnds`: just after the end of the follower's log.
    * - `OneByOne`: one entry before the start of the rejected request.
@@ -153,8 +159,9 @@ export type CommitFact =
       readonly kind: 'CommitHeld'
       readonly index: LogIndex
       readonly entryTerm: Term
+      /** The leader's current term. */
       readonly term: Term
-      /** Set if the entry is on the two majorities of joint consensus (§6). */
+      /** Present only during joint consensus: majorities of both the old and the new voters store the entry (§6). */
       readonly storedBy?: 'Majorities'
     }
   /** A follower raised its commitIndex after hearing the leader's. */
