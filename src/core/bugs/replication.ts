@@ -16,7 +16,7 @@ import { deleteEntriesFrom } from '../raft/replication/append-entries.ts'
 import { applyUpTo, isFromCurrentTerm, setCommitIndex } from '../raft/replication/commit.ts'
 import { clearInFlightRpcs } from '../raft/replication/pipeline.ts'
 import { staleReply } from '../raft/reports/elections.ts'
-import { backedUp, leaderCommitChecked, requestFilled } from '../raft/reports/replication.ts'
+import { backedUp, entriesPutInRequest, leaderCommitChecked } from '../raft/reports/replication.ts'
 import { afterBug } from './amended-facts.ts'
 import { type BugPatch, type BugReporter, LOST_ENTRY, MIXED_LOG } from './patch.ts'
 
@@ -355,7 +355,7 @@ export const REPLICATION_BUGS = {
     override: (correct, report) => ({
       sendEntries(server, peer, reason, context) {
         if (reason !== 'NewCommand') return correct.sendEntries(server, peer, reason, context)
-        requestFilled(server, peer, logIndex(peer.nextIndex - 1), context)
+        entriesPutInRequest(server, peer, logIndex(peer.nextIndex - 1), context)
         report.breaksLast(context)
       },
     }),

@@ -33,26 +33,32 @@ const MAX_ITEMS = 50
 /** The maximum length of a goal's conditions as JSON. It also limits how deeply conditions are nested. */
 const MAX_CONDITIONS_LENGTH = 2000
 
+/** For `validateFields`, whose last argument lists the fields that must be present. */
+const NO_REQUIRED_FIELDS: readonly string[] = []
+
+/** A scenario is rejected if a codec's `referencedServers` names a server that it lacks. This skips that check. */
+const noServersToCheck = (): readonly number[] => []
+
 const listOf = <T>(item: Codec<T>) => arrayCodec(item, MAX_ITEMS)
 const serverCodec = integerCodec<number>(1, MAX_SERVERS)
 const serverListCodec = listOf(serverCodec)
 const shortTextCodec = textCodec(200)
 const nullableTextCodec = nullableCodec(shortTextCodec)
 
-/** Creates a codec that validates with the given function, and stores a value as JSON text. */
+/** Creates a codec that stores a value as JSON text. `validate` returns the first issue, or `null` if there is none. */
 const jsonCodec = <T>(validate: Codec<T>['validate']): Codec<T> => ({
   validate,
   write: (writer, data) => void writer.text(JSON.stringify(data)),
   read(reader) {
     const json = reader.text()
     try {
-      // Text that is too long is cut off, so it fails to parse.
+      // Parse no more than the limit. Longer JSON loses its end, and so is rejected like any other malformed text.
       return JSON.parse(json.slice(0, MAX_CONDITIONS_LENGTH))
     } catch {
       throw new DecodeError('broken')
     }
   },
-  referencedServers: () => [],
+  referencedServers: noServersToCheck,
 })
 
 /** Validates an object whose keys are server IDs, all of them optional. */
@@ -61,7 +67,7 @@ const byServer = <T>(item: Codec<T>) =>
     validateFields(
       data,
       Object.fromEntries(Array.from({ length: MAX_SERVERS }, (_, i) => [i + 1, item])),
-      [],
+      NO_REQUIRED_FIELDS,
     ),
   )
 
@@ -79,25 +85,40 @@ const amountCodec = orAtLeast(nonNegativeIntegerCodec)
 const amountOrServersCodec = either(isAmount, amountCodec, orAtLeast(serverListCodec))
 const amountOrAmountByServerCodec = either(isAmount, amountCodec, byServer(amountCodec))
 
-const occurrenceCodec = jsonCodec<RunOccurrence>((data) =>
-  validateFields(
-    data,
-    {
-      kind: enumCodec(RUN_OCCURRENCE_KINDS),
-      server: nullableCodec(serverCodec),
-      times: nonNegativeIntegerCodec,
-      servers: nonNegativeIntegerCodec,
-    },
-    ['kind', 'server'],
-  ),
-)
+/** Validates an item of `happened`, such as a crash. */
+const occurrenceCodec = jsonCodec<RunOccurrence>((data) => {
+  const fields = {
+    kind: enumCodec(RUN_OCCURRENCE_KINDS),
+    server: nullableCodec(serverCodec),
+    // Both are counts: at least how many times it happened, and at how many different servers.
+    times: nonNegativeIntegerCodec,
+    servers: nonNegativeIntegerCodec,
+  }
+  const requiredFields = ['kind', 'server']
+  return validateFields(data, fields, requiredFields)
+})
+
+/** Validates `[server, key, value]`, which says what a server's store holds. */
+function validateDataRow(row: unknown) {
+  // There is no codec for tuples, so treat the row as an object with the fields 0, 1 and 2.
+  const itemsByIndex = Array.isArray(row) ? { ...row } : null
+  // An array that has its last item also has the two before it.
+  const requiredFields = ['2']
+  return validateFields(
+    itemsByIndex,
+    { 0: serverCodec, 1: shortTextCodec, 2: nullableTextCodec },
+    requiredFields,
+  )
+}
 
 /** Validates and encodes the conditions of a goal. It checks their total length first, and then each field. */
-const conditionsCodec: Codec<ClusterConditions> = jsonCodec(
-  (data) =>
-    (isJsonObject(data) ? textCodec(MAX_CONDITIONS_LENGTH).validate(JSON.stringify(data)) : null) ??
-    validateFields(data, CONDITION_CODECS, []),
-)
+const conditionsCodec: Codec<ClusterConditions> = jsonCodec((data) => {
+  if (isJsonObject(data)) {
+    const lengthIssue = textCodec(MAX_CONDITIONS_LENGTH).validate(JSON.stringify(data))
+    if (lengthIssue !== null) return lengthIssue
+  }
+  return validateFields(data, CONDITION_CODECS, NO_REQUIRED_FIELDS)
+})
 
 const CONDITION_CODECS: FieldCodecs<Required<ClusterConditions>> = {
   leaders: amountOrServersCodec,
@@ -109,17 +130,7 @@ const CONDITION_CODECS: FieldCodecs<Required<ClusterConditions>> = {
   extraEntries: amountCodec,
   stored: objectCodec({ index: nonNegativeIntegerCodec, term: nonNegativeIntegerCodec, on: serverListCodec }),
   logs: byServer(shortTextCodec),
-  // A row is `[server, key, value]`. It is validated as an object keyed by index, whose last item is required. A row
-  // that is not an array becomes `false`, which fails validation.
-  data: listOf(
-    jsonCodec((row) =>
-      validateFields(
-        Array.isArray(row) && { ...row },
-        { 0: serverCodec, 1: shortTextCodec, 2: nullableTextCodec },
-        ['2'],
-      ),
-    ),
-  ),
+  data: listOf(jsonCodec(validateDataRow)),
   voters: either(Array.isArray, serverListCodec, byServer(serverListCodec)),
   replies: orAtLeast(listOf(nullableTextCodec)),
   clientWaiting: timestampCodec,
@@ -139,10 +150,11 @@ export const createGoalFieldCodecs = (stepText: Codec<string>): FieldCodecs<Omit
   goal: conditionsCodec,
   allow: listOf(enumCodec(GOAL_CONTROLS)),
   // A button may add a server that the scenario does not have, so its servers are not checked for existence.
-  buttons: { ...listOf(interventionCodec), referencedServers: () => [] },
+  buttons: { ...listOf(interventionCodec), referencedServers: noServersToCheck },
   time: enumCodec(['auto', 'manual']),
   solution: movesCodec,
-  alsoSolvedBy: { ...listOf(movesCodec), referencedServers: () => [] },
+  // The lesson continues from `solution`, but never plays these alternatives. Their servers are not checked either.
+  alsoSolvedBy: { ...listOf(movesCodec), referencedServers: noServersToCheck },
   isImpossible: booleanCodec,
   hints: listOf(stepText),
   reply: stepText,

@@ -65,10 +65,16 @@ import { diffSettings, type SettingRow } from './settings/definition.ts'
 import { SETTING_TABLE } from './settings/table.ts'
 import { REMOVED_BUG_NUMBERS } from './upgrade.ts'
 
+/** For `validateFields`, whose last argument lists the fields that must be present. */
+const NO_REQUIRED_FIELDS: readonly string[] = []
+
+/** A codec's `referencedServers` lists the servers that must exist. This is for values that name no server. */
+const noServers = (): readonly number[] => []
+
 /** Every setting with its tag and codec, in the order in which links list them. */
 const ENCODED_SETTINGS = [
-  ...SETTING_TABLE.map((row) => ({ key: row.key, number: row.number, codec: codecForSetting(row) })),
-  ...BUG_IDS.map((key) => ({ key, number: BUG_TRAITS[key].number, codec: booleanCodec })),
+  ...SETTING_TABLE.map((row) => ({ key: row.key, tag: row.number, codec: codecForSetting(row) })),
+  ...BUG_IDS.map((key) => ({ key, tag: BUG_TRAITS[key].number, codec: booleanCodec })),
 ]
 
 /**
@@ -77,7 +83,7 @@ const ENCODED_SETTINGS = [
  */
 const READABLE_SETTINGS = [
   ...ENCODED_SETTINGS,
-  ...Object.entries(REMOVED_BUG_NUMBERS).map(([key, number]) => ({ key, number, codec: booleanCodec })),
+  ...Object.entries(REMOVED_BUG_NUMBERS).map(([key, tag]) => ({ key, tag, codec: booleanCodec })),
 ]
 
 const settingCodecs = Object.fromEntries(
@@ -92,24 +98,25 @@ function codecForSetting(row: SettingRow): Codec<never> {
 
 /** Encodes a subset of the settings as a count followed by tag-value pairs. */
 const partialSettingsCodec: Codec<Partial<Settings>> = {
-  validate: (value) => validateFields(value, settingCodecs, []),
+  validate: (value) => validateFields(value, settingCodecs, NO_REQUIRED_FIELDS),
   write(writer, settings) {
     const presentSettings = ENCODED_SETTINGS.filter(({ key }) => settings[key] !== undefined)
     writer.varint(presentSettings.length)
-    for (const { number, key } of presentSettings)
-      (settingCodecs[key] as Codec<unknown>).write(writer.varint(number), settings[key])
+    for (const { tag, key } of presentSettings)
+      (settingCodecs[key] as Codec<unknown>).write(writer.varint(tag), settings[key])
   },
   read(reader) {
     const settings: Record<string, unknown> = {}
     for (let remaining = reader.varint(); remaining > 0; remaining--) {
-      const number = reader.varint()
-      const row = READABLE_SETTINGS.find((definition) => definition.number === number)
+      const tag = reader.varint()
+      const row = READABLE_SETTINGS.find((definition) => definition.tag === tag)
+      // An unknown tag suggests that a newer version of the app wrote the link.
       if (row === undefined) throw new DecodeError('newer')
       settings[row.key] = row.codec.read(reader)
     }
     return settings
   },
-  referencedServers: () => [],
+  referencedServers: noServers,
 }
 
 /** Validates a complete `Settings` object and encodes only the values that differ from `BASIC_CLUSTER_SETTINGS`. */
@@ -121,7 +128,7 @@ export const settingsCodec: Codec<Settings> = {
     ...BASIC_CLUSTER_SETTINGS,
     ...(partialSettingsCodec.read(reader) as Partial<Settings>),
   }),
-  referencedServers: () => [],
+  referencedServers: noServers,
 }
 
 const linkSettingCodecs = Object.fromEntries(
@@ -235,7 +242,7 @@ const editedEntryCodec: Codec<EditedEntry> = {
     const term = Math.floor(termAndCommandFlag / 2)
     return termAndCommandFlag % 2 === 0 ? { term } : { term, command: keyValueCommandCodec.read(reader) }
   },
-  referencedServers: () => [],
+  referencedServers: noServers,
 }
 
 /** The value of an edited message field. Encodes `false` as 0, `true` as 1 and a number n as n + 2. */
@@ -246,7 +253,7 @@ const messageValueCodec: Codec<number | boolean> = {
     const encoded = reader.varint()
     return encoded < 2 ? encoded === 1 : encoded - 2
   },
-  referencedServers: () => [],
+  referencedServers: noServers,
 }
 
 /** The codec for each type of field that an intervention can have. Times are in µs. */
@@ -254,12 +261,15 @@ const CODECS_BY_FIELD_TYPE: {
   readonly [Type in keyof InterventionFieldTypes]: Codec<InterventionFieldTypes[Type]>
 } = {
   server: serverIdCodec,
+  // `null` lets the client choose the server.
   anyServer: nullableIntegerCodec(serverIdCodec),
   servers: arrayCodec(serverIdCodec, MAX_SERVERS),
+  // The servers that remain after a forced reconfiguration.
   survivors: arrayCodec(serverIdCodec, MAX_SERVERS),
   groups: arrayCodec(arrayCodec(serverIdCodec, MAX_SERVERS), MAX_SERVERS),
-  // The IDs of the clients C1 and C2.
+  // Of the client IDs 11 to 16, an intervention can name only the first two, which are C1 and C2.
   client: integerCodec<ClientId>(11, 12),
+  // The number of a command among those of its client.
   serial: integerCodec(1, MAX_COUNT),
   command: keyValueCommandCodec,
   message: messageIdCodec,
@@ -269,6 +279,7 @@ const CODECS_BY_FIELD_TYPE: {
   diskLatency: nullableIntegerCodec(integerCodec<Micros>(0, 10_000_000)),
   entryCount: integerCodec(1, 1000),
   stallDuration: integerCodec<Micros>(0, 60_000_000),
+  // What a storage fault erases: only the vote, or the whole disk.
   storage: enumCodec(['vote', 'disk']),
   settings: partialSettingsCodec,
   linkSettings: nullableCodec(linkSettingsCodec),
@@ -297,9 +308,9 @@ const CODECS_BY_FIELD_TYPE: {
 
 /** The tag and field codecs of each kind of intervention. The schemas give each field's type by name. */
 const variantCodecs = Object.fromEntries(
-  Object.entries(INTERVENTION_SCHEMAS).map(([kind, [number, fields]]) => {
+  Object.entries(INTERVENTION_SCHEMAS).map(([kind, [tag, fields]]) => {
     const fieldCodecs = Object.entries(fields).map(([name, type]) => [name, CODECS_BY_FIELD_TYPE[type]])
-    return [kind, [number, Object.fromEntries(fieldCodecs)]]
+    return [kind, [tag, Object.fromEntries(fieldCodecs)]]
   }),
 ) as unknown as UnionVariantCodecs<Intervention>
 
@@ -332,6 +343,9 @@ const FIRST_SINGLE_SERVER_TAG = 32
 type SingleServerIntervention = Extract<Intervention, { kind: (typeof SINGLE_SERVER_KINDS)[number] }>
 const isSingleServerIntervention = (intervention: Intervention): intervention is SingleServerIntervention =>
   SINGLE_SERVER_KINDS.some((kind) => kind === intervention.kind)
+
+const getSingleServerTag = ({ kind, server }: SingleServerIntervention): number =>
+  FIRST_SINGLE_SERVER_TAG + SINGLE_SERVER_KINDS.indexOf(kind) * MAX_SERVERS + server - 1
 
 /** The tag of a `Command` with the optional field `once`, which the client does not resend if no reply comes. */
 const SENT_ONCE_TAG = 113
@@ -374,7 +388,11 @@ function validateIntervention(intervention: unknown): ReturnType<typeof generalC
     const name = EDITABLE_VARIABLES.find((known) => known === fields['name'])
     // Report an unknown variable first, because the other fields cannot be checked without it.
     if (name === undefined)
-      return validateFields({ name: fields['name'] }, { name: CODECS_BY_FIELD_TYPE.variable }, [])
+      return validateFields(
+        { name: fields['name'] },
+        { name: CODECS_BY_FIELD_TYPE.variable },
+        NO_REQUIRED_FIELDS,
+      )
     const hasPeer = fields['peer'] !== undefined
     // nextIndex and matchIndex need a peer other than the server itself. The other variables must not have a peer.
     if (isLeaderVariable(name) ? !hasPeer || fields['peer'] === fields['server'] : hasPeer)
@@ -408,14 +426,8 @@ export const interventionCodec: Codec<Intervention> = {
   write(writer, intervention) {
     if (intervention.kind === 'Command' && intervention.once)
       commandCodec.write(writer.varint(SENT_ONCE_TAG), intervention)
-    else if (!isSingleServerIntervention(intervention)) generalCodec.write(writer, intervention)
-    else
-      writer.varint(
-        FIRST_SINGLE_SERVER_TAG +
-          SINGLE_SERVER_KINDS.indexOf(intervention.kind) * MAX_SERVERS +
-          intervention.server -
-          1,
-      )
+    else if (isSingleServerIntervention(intervention)) writer.varint(getSingleServerTag(intervention))
+    else generalCodec.write(writer, intervention)
     // The optional `peer` is not in the schema, so it follows the other fields.
     if (intervention.kind === 'SetVariable' && intervention.peer !== undefined)
       serverIdCodec.write(writer, intervention.peer)

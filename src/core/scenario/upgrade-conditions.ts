@@ -11,12 +11,14 @@ type Conditions = Readonly<Record<string, unknown>>
 const REMOVED = null
 
 /**
- * Brings unvalidated `ClusterConditions` up to date. Whatever is malformed is left for validation to report.
- * @returns `null` if they use something that was removed, and that nothing replaces.
+ * Brings unvalidated `ClusterConditions` up to date. Malformed fields are left for validation to report.
+ * @returns `null` if they use something that was removed, and that nothing replaces, or if an item of the former
+ * field `all` is not an object.
  */
 export function upgradeConditions(conditions: unknown): unknown {
   if (!isJsonObject(conditions)) return conditions
   const parts = Object.entries(conditions).flatMap(([name, value]) => upgradeCondition(name, value))
+  // A part that is not an object is `REMOVED`, or a malformed item of `all`. Neither can be merged.
   return parts.every(isJsonObject) ? mergeConditions(parts) : REMOVED
 }
 
@@ -32,6 +34,7 @@ function upgradeCondition(name: string, value: unknown): unknown[] {
   if (!Array.isArray(value)) return unchanged
   switch (name) {
     case 'happened':
+      // A kind of occurrence that is not in the current list is taken to be one that was removed.
       return value.every((item) => RUN_OCCURRENCE_KINDS.includes(item?.kind)) ? unchanged : [REMOVED]
     case 'all':
       // `all` no longer exists, so its parts are merged into the conditions around it.
@@ -50,7 +53,8 @@ function upgradeCondition(name: string, value: unknown): unknown[] {
  * Merges conditions into one object that holds when all of them do. An object can have each field only once, so:
  * - The lists of `now` and `happened` are concatenated.
  * - Several `not` fields become one, because "not A and not B" is "not any of A, B".
- * - Any other repeated field C joins those as a double negation, "not (not C)".
+ * - If any other field repeats, its second condition C is stored under `not`, as "not (not C)". For example,
+ *   `{ down: A }` and `{ down: B }` become `{ down: A, not: { not: { down: B } } }`.
  */
 function mergeConditions(parts: readonly Conditions[]): Conditions {
   const merged = new Map<string, unknown>()
@@ -58,11 +62,17 @@ function mergeConditions(parts: readonly Conditions[]): Conditions {
   for (const [name, value] of parts.flatMap(Object.entries)) {
     const existing = merged.get(name)
     const canConcatenate = (name === 'now' || name === 'happened') && Array.isArray(existing)
-    if (name === 'not') mustNotHold.push(value)
-    // Copy a list, because a later part may append to it.
-    else if (existing === undefined) merged.set(name, Array.isArray(value) ? [...value] : value)
-    else if (canConcatenate) existing.push(...[value].flat())
-    else mustNotHold.push({ not: { [name]: value } })
+    if (name === 'not') {
+      mustNotHold.push(value)
+    } else if (existing === undefined) {
+      // Copy a list, because a later part may append to it.
+      merged.set(name, Array.isArray(value) ? [...value] : value)
+    } else if (canConcatenate) {
+      const items = Array.isArray(value) ? value : [value]
+      existing.push(...items)
+    } else {
+      mustNotHold.push({ not: { [name]: value } })
+    }
   }
   if (mustNotHold.length === 1) merged.set('not', mustNotHold[0])
   else if (mustNotHold.length > 1) merged.set('not', { any: mustNotHold })

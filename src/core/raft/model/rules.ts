@@ -21,7 +21,10 @@ export interface RuleValues {
     ownTerm: Term | null
     lastIndex: LogIndex
   }
-  /** `leaderTerm` is the term of the request's entry at `first`, or `null` if it has none. */
+  /**
+   * `ownTerm` is the term of the first erased entry. `leaderTerm` is the term of the request's entry at the same index,
+   * or `null` if it has none.
+   */
   'appendEntries.truncate': { erased: (IndexRange & { ownTerm: Term; leaderTerm: Term | null }) | null }
   'appendEntries.append': { entryCount: number; appended: IndexRange | null }
   /** `to` is min(leaderCommit, lastNewIndex), which becomes commitIndex if it is higher. */
@@ -40,10 +43,12 @@ export interface RuleValues {
   'requestVote.grant': { candidateId: ServerId; isRepeated: boolean }
 
   // Figure 2, "All Servers"
+  /** `to` is the new lastApplied. */
   'server.apply': { commitIndex: LogIndex; lastApplied: LogIndex; to: LogIndex }
   'server.higherTerm': TermComparison & { role: Role }
   /** `isSynced` is `false` if an unsafe setting lets the server go on before the write has reached its disk. */
   'server.persist': { term: Term; lastIndex: LogIndex; isSynced: boolean }
+  /** `restored` differs from `stored` only if a deliberate bug makes the server forget its term or vote. */
   'server.restart': { stored: TermAndVote; restored: TermAndVote; lastIndex: LogIndex }
   'server.retry': { peer: ServerId }
   'server.staleReply': { peer: ServerId; requestTerm: Term; currentTerm: Term; role: Role }
@@ -70,9 +75,11 @@ export interface RuleValues {
   'leader.initialize': { nextIndex: LogIndex }
   'leader.heartbeat': { peers: readonly ServerId[] }
   'leader.append': EntryId
+  /** `sentThrough` is the index of the last entry in the request. */
   'leader.send': { peer: ServerId; nextIndex: LogIndex; lastIndex: LogIndex; sentThrough: LogIndex }
-  /** `nextIndex` is the new value. */
+  /** The reply says that the logs match up to index `acknowledged`. `nextIndex` is the new value. */
   'leader.success': { peer: ServerId; matchIndex: LogIndex; acknowledged: LogIndex; nextIndex: LogIndex }
+  /** `rejectedIndex` is the prevLogIndex that the follower rejected, and `to` is the new, lower nextIndex. */
   'leader.backUp': { peer: ServerId; rejectedIndex: LogIndex; to: LogIndex }
   /** `index` is the paper's N: the highest index that a quorum stores. `holders` are the voters that store it. */
   'leader.commit': { index: LogIndex; commitIndex: LogIndex; holders: readonly ServerId[] }
@@ -113,17 +120,22 @@ export interface RuleValues {
   // §6 and Thesis §4
   'membership.oneChange': { configurationIndex: LogIndex; commitIndex: LogIndex; isCatchingUp: boolean }
   'membership.ownEntry': CommittedTerm
+  /** Members change one at a time (`single`), by joint consensus (`joint`), or unsafely all at once (`jump`). */
   'membership.overlap': { changedCount: number; method: 'single' | 'joint' | 'jump' }
   'membership.catchUp': { learners: readonly ServerId[]; lastIndex: LogIndex }
   'membership.promote': { learners: readonly ServerId[]; took: Micros; limit: Micros }
   'membership.abort': { learners: readonly ServerId[] }
-  /** `isResponsive` says whether the learner replied within the minimum election timeout. */
+  /**
+   * `needed` is the matchIndex that the learner must reach. `isResponsive` says whether it replied within the minimum
+   * election timeout.
+   */
   'membership.promoteLearner': {
     peer: ServerId
     matchIndex: LogIndex
     needed: LogIndex
     isResponsive: boolean
   }
+  /** An operator forces a configuration on the server. `to` is the server's new term. */
   'membership.force': { voters: readonly ServerId[]; currentTerm: Term; to: Term }
   'membership.adopt': { index: LogIndex; configuration: Configuration }
   'membership.leaveJoint': { index: LogIndex; commitIndex: LogIndex }
@@ -178,10 +190,11 @@ export type RuleEvaluation<Id extends RuleId = RuleId> = {
   }
 }[Id]
 
+/** The arguments of `RuleReporter.report`. */
+type RuleReport = Parameters<RuleReporter['report']>
+
 /** Creates the evaluation that a call of `RuleReporter.report` describes. */
-export const toRuleEvaluation = (
-  ...[rule, tookEffect, values, brokenBy]: Parameters<RuleReporter['report']>
-): RuleEvaluation =>
+export const toRuleEvaluation = (...[rule, tookEffect, values, brokenBy]: RuleReport): RuleEvaluation =>
   (brokenBy === undefined
     ? { rule, outcome: tookEffect ? 'effect' : 'none', values }
     : { rule, outcome: 'broken', values, brokenBy }) as RuleEvaluation
@@ -211,7 +224,8 @@ interface TermAndVote {
 
 /**
  * An expired election timer. `isForced` means that the user fired it. `obstacle` is what keeps the server from
- * starting an election, or `null` if nothing does.
+ * starting an election, or `null` if nothing does. `LeaseMayBeValid` means that a leader may still be answering reads
+ * under its lease, so electing another now could make those reads stale (Thesis §6.4.1).
  */
 export interface ElectionTimeout {
   waited: Micros

@@ -1,6 +1,7 @@
 // Figure 2, "Leaders": what a leader does with the reply to an AppendEntries (§5.3). After a success, it raises the
 // follower's matchIndex and nextIndex. After a rejection, it lowers nextIndex and tries again. Nothing is sent here:
 // setting a follower's `sendReason` queues a request, which goes out once the reply has been handled.
+// Functions are called through the table `context.procedures`, so that a deliberate bug can replace them.
 
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
@@ -18,6 +19,9 @@ import {
   recordContact,
   resetPipeline,
 } from './pipeline.ts'
+
+/** The `unackedRpcId` of a follower that has no request to acknowledge. */
+const NO_RPC = 0
 
 /** Learns from a follower's reply how much of the log it has. Call `adoptHigherTerm` first. */
 export function onAppendEntriesReply(server: Server, reply: AppendEntriesReply, context: RaftContext): void {
@@ -71,7 +75,10 @@ export function onAppendRejected(
   follower.sendReason = 'AfterRefusal'
 }
 
-/** Chooses the nextIndex to try after a rejection. It stays above matchIndex, up to which the logs match. */
+/**
+ * Chooses the nextIndex to try after a rejection. It stays above matchIndex, up to which the logs match. Returns the
+ * old value (`from`), the new one (`to`) and a label for the case that applied (`why`), which only explains the choice.
+ */
 function chooseLowerNextIndex(
   server: Server,
   { nextIndex: from, matchIndex }: RaftPeerState,
@@ -92,12 +99,14 @@ function skipConflictingTerm(
   rejectedIndex: LogIndex,
   { conflictTerm, conflictIndex }: LogConflictHint,
 ): Omit<BackUp, 'from'> {
+  // The follower's log is too short, so resume where it ends.
   if (conflictTerm === null) return { to: conflictIndex, why: 'LogEnds' }
   const leaderLastInTerm = lastIndexOfTerm(log, conflictTerm, logIndex(rejectedIndex - 1))
   // If the leader has entries of that term too, resume after its last one, but not before `conflictIndex`. That limit
   // matters for hand-written initial logs, in which a term may start at different indexes on different servers.
   if (leaderLastInTerm !== null && leaderLastInTerm >= conflictIndex)
     return { to: logIndex(leaderLastInTerm + 1), why: 'ToOwnTerm' }
+  // Otherwise, go back past all of the follower's entries of that term.
   return { to: conflictIndex, why: 'PastTerm' }
 }
 
@@ -137,6 +146,7 @@ function assertInLog(
   context: RaftContext,
 ): void {
   const last = lastIndex(server.log)
+  // If the user has edited a server's state by hand, an impossible acknowledgment does not indicate a bug.
   if (acknowledged <= last || context.wasStateEdited) return
   throw new InvariantViolationError(server, {
     kind: 'AcknowledgedPastLog',
@@ -163,11 +173,17 @@ export function endSnapshotTransfer(peer: RaftPeerState): void {
 function queueRemainingEntries(server: Server, peer: RaftPeerState): void {
   // Once the whole log is acknowledged, there is nothing left to resend.
   if (peer.matchIndex >= server.log.length) stopRetrying(peer)
-  else if ((peer.unackedRpcId === 0 || peer.mode === 'replicate') && !awaitsBatch(server, peer))
-    peer.sendReason = 'StillBehind'
+  else if (maySendAnotherRequest(peer) && !awaitsBatch(server, peer)) peer.sendReason = 'StillBehind'
 }
 
-/** Whether the follower's next entries must wait because the leader is still batching them (Thesis §10.2.2). */
+/** The leader waits for each request's reply, except in `replicate` mode, which pipelines requests. */
+const maySendAnotherRequest = ({ unackedRpcId, mode }: RaftPeerState): boolean =>
+  unackedRpcId === NO_RPC || mode === 'replicate'
+
+/**
+ * Whether the follower's next entries must wait because the leader is still batching them (Thesis §10.2.2). They do
+ * not wait during a leadership `transfer`.
+ */
 const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: RaftPeerState): boolean =>
   batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
 
@@ -178,12 +194,13 @@ const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: R
 function stopRetryingIfAnswered(peer: RaftPeerState, reply: AppendEntriesReply): void {
   const { rpcId, success, conflict, lastNewEntryIndex } = reply
   assert(success === (conflict === null), 'a refusal in the current term names the conflict')
-  if (rpcId >= peer.unackedRpcId && !(success && hasUnacknowledgedData(peer, lastNewEntryIndex)))
-    stopRetrying(peer)
+  if (rpcId < peer.unackedRpcId) return
+  const awaitsMoreReplies = success && hasUnacknowledgedData(peer, lastNewEntryIndex)
+  if (!awaitsMoreReplies) stopRetrying(peer)
 }
 
 function stopRetrying(peer: RaftPeerState): void {
-  peer.unackedRpcId = 0
+  peer.unackedRpcId = NO_RPC
   peer.retryDue = NEVER
 }
 

@@ -1,4 +1,6 @@
 // Figure 2: the last rule for leaders, which commits entries, and the first for all servers, which applies them.
+// Functions are called through the table `context.procedures`, so that a deliberate bug can replace them.
+// A replacement may need the context, so some functions take one that they do not use.
 
 import { type LogIndex, logIndex } from '../../base/ids.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
@@ -43,7 +45,8 @@ export function setCommitIndex(server: Server, to: LogIndex): void {
   const from = server.commitIndex
   if (to < from) throw new InvariantViolationError(server, { kind: 'CommitMovesBack', from, to })
   server.commitIndex = to
-  if (server.incoming !== null && server.incoming.snapshot.lastIncludedIndex <= to) server.incoming = null
+  const { incoming: partialDownload } = server
+  if (partialDownload !== null && partialDownload.snapshot.lastIncludedIndex <= to) server.incoming = null
 }
 
 /** If commitIndex > lastApplied, applies the entries up to commitIndex (§5.3). */
@@ -77,16 +80,19 @@ function respondToClient(server: Server, entry: LogEntry, outcome: ApplyEntryRes
   const { command, index, term, request } = entry
   const { result } = outcome
   if (request === null || result === null || server.role !== 'leader' || term !== server.currentTerm) return
-  if (command.kind === 'Configuration' && command.configuration.next !== null) return
+  const isJointConfiguration = command.kind === 'Configuration' && command.configuration.next !== null
+  if (isJointConfiguration) return
   const { id } = server
   const { client: to, serial } = request
   report.commandAnswered(server, entry, outcome, context)
+  // `upTo` says how much of the log the server had applied when it answered.
   context.out.send({ kind: 'ClientReply', from: id, to, leader: id, serial, result, upTo: index })
 }
 
 /**
  * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8,
- * Thesis §6.4).
+ * Thesis §6.4). `log.base` is the index of the last compacted entry. `findTermAt` returns `null` for that entry, but
+ * the log keeps its term in `baseTerm`.
  */
 export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
   (commitIndex === log.base ? log.baseTerm : findTermAt(log, commitIndex)) === currentTerm

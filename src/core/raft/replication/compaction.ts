@@ -1,4 +1,5 @@
 // Log compaction (§7): a server takes a snapshot of its state machine, and discards the entries that it covers.
+// `log.base` is the index of the last discarded entry, or 0 if there is none.
 
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
@@ -8,12 +9,12 @@ import { compactLogTo, reportRemovedEntries, sampleEntriesUpTo, termAt } from '.
 import type { Server } from '../model/server.ts'
 import { lastSnapshotIndex, type Snapshot, snapshotBytes } from '../model/state-machine.ts'
 
-/** Schedules an immediate snapshot once `snapshotAt` entries have been applied since the last one (§7). */
-export function scheduleCompactionIfNeeded(
-  server: Server,
-  { settings: { snapshotAt }, now }: RaftContext,
-): void {
-  if (snapshotAt > 0 && server.lastApplied - lastSnapshotIndex(server) >= snapshotAt) server.compactDue = now
+/** Makes the compaction timer fire at once if enough entries have been applied since the last snapshot (§7). */
+export function scheduleCompactionIfNeeded(server: Server, { settings, now }: RaftContext): void {
+  const entriesPerSnapshot = settings.snapshotAt
+  const areSnapshotsOn = entriesPerSnapshot > 0
+  if (areSnapshotsOn && server.lastApplied - lastSnapshotIndex(server) >= entriesPerSnapshot)
+    server.compactDue = now
 }
 
 /**
@@ -27,20 +28,27 @@ export function compactLog(server: Server, context: RaftContext): void {
   if (lastApplied < first) return
   server.snapshot = context.procedures.createSnapshot(server, context)
   const lastDiscarded = lastApplied - context.settings.retainedEntries
-  const removed = reportRemovedEntries(sampleEntriesUpTo(log, logIndex(Math.max(0, lastDiscarded))))
+  // The report below lists the discarded entries, so save them first. To stay small, it lists only the last few.
+  const lastFewDiscarded = sampleEntriesUpTo(log, logIndex(Math.max(0, lastDiscarded)))
   if (lastDiscarded > log.base) compactLogTo(log, logIndex(lastDiscarded))
   const retained = lastApplied - log.base
   // Forget the configurations before the snapshot's. That one is committed, so a rollback never needs an older one.
   const { configuration: oldest } = server.snapshot
   server.configurations = [oldest, ...server.configurations.filter(({ index }) => index > oldest.index)]
+
+  // Persist the result. The rest only describes the snapshot to the UI: the rule that took effect, and what happened.
   context.rules?.report('snapshot.take', true, { first, last: lastApplied, retained })
   context.out.persist(server)
+  const removedField = reportRemovedEntries(lastFewDiscarded)
   const { bytes } = server.snapshot
-  const details = { first, last: lastApplied, bytes, ...(retained > 0 && { retained }), ...removed }
+  const details = { first, last: lastApplied, bytes, ...(retained > 0 && { retained }), ...removedField }
   context.out.fact({ kind: 'SnapshotTaken', server: server.id, rule: '§7', ...details })
 }
 
-/** Copies the state machine as of lastApplied, with the client sessions and the configuration (§7, Thesis §6.3). */
+/**
+ * Copies the state machine as of lastApplied, with the client sessions and the configuration (§7, Thesis §6.3).
+ * It is called through `context.procedures`, so that a deliberate bug can replace it. Replacements get the context too.
+ */
 export function createSnapshot(server: Server, _context: RaftContext): Snapshot {
   const { log, lastApplied, sessions } = server
   assert(lastApplied > log.base, 'the log has applied entries after its snapshot')

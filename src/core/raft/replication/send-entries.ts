@@ -1,6 +1,7 @@
 // Figure 2, "Leaders": sending heartbeats and entries (§5.2, §5.3). Handlers queue a request by setting a follower's
 // `sendReason`, and `sendQueuedAppendEntries` sends them all once the input has been handled. A follower in
 // `replicate` mode is sent entries without waiting for replies (pipelining, Thesis §10.2.2).
+// Functions are called through the table `context.procedures`, so that a deliberate bug can replace them.
 
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
@@ -10,17 +11,20 @@ import * as report from '../reports/replication.ts'
 import { hasPipelineCapacity, trackSentRpc } from './pipeline.ts'
 import { needsSnapshot } from './send-snapshot.ts'
 
+/** What `trackSentRpc` takes as the last index of a request without entries. */
+const NO_ENTRIES = 0 as LogIndex
+
 /** Sends AppendEntries with the log entries starting at nextIndex. Returns the last index that it covers. */
 function sendAppendEntries(server: Server, peer: RaftPeerState, context: RaftContext): LogIndex {
   const { maxEntries, rpcTimeout } = context.settings
   const prevLogIndex = logIndex(peer.nextIndex - 1)
   const entries = entriesBetween(server.log, peer.nextIndex, logIndex(prevLogIndex + maxEntries))
   const last = logIndex(prevLogIndex + entries.length)
-  transmit(server, peer, prevLogIndex, entries, context)
+  sendRpc(server, peer, prevLogIndex, entries, context)
   if (entries.length === 0) return last
 
+  report.entriesPutInRequest(server, peer, last, context)
   // Entries are resent until they are acknowledged (§5.1).
-  report.requestFilled(server, peer, last, context)
   peer.unackedRpcId = server.lastRpcId
   peer.retryDue = (context.now + rpcTimeout) as Micros
   if (peer.mode === 'replicate') peer.nextIndex = logIndex(last + 1) // for pipelining
@@ -28,7 +32,7 @@ function sendAppendEntries(server: Server, peer: RaftPeerState, context: RaftCon
 }
 
 /** Sends one AppendEntries with the next RPC ID, and schedules the follower's next heartbeat. */
-function transmit(
+function sendRpc(
   server: Server,
   peer: RaftPeerState,
   prevLogIndex: LogIndex,
@@ -38,11 +42,12 @@ function transmit(
   const { settings, now, out } = context
   server.lastRpcId++
   const nextHeartbeat = now + settings.heartbeatInterval
-  // A request postpones the next heartbeat, unless it waits for the disk and heartbeats are set to bypass the disk.
+  // Any request serves as a heartbeat, so it normally postpones the next one. But entries cannot leave until the leader
+  // has written them to its disk. If heartbeats are to continue meanwhile, such a request must not postpone them.
   const waitsForDisk = entries.length > 0 && mustHeartbeatsBypassDisk(server, context)
   peer.heartbeatDue = (waitsForDisk ? Math.min(peer.heartbeatDue, nextHeartbeat) : nextHeartbeat) as Micros
-  const last = entries.length === 0 ? logIndex(0) : logIndex(prevLogIndex + entries.length)
-  trackSentRpc(server, peer, last, context)
+  const lastEntryIndex = entries.length === 0 ? NO_ENTRIES : logIndex(prevLogIndex + entries.length)
+  trackSentRpc(server, peer, lastEntryIndex, context)
   out.send({
     kind: 'AppendEntries',
     from: server.id,
@@ -65,6 +70,7 @@ export function queueDueHeartbeats(server: Server, { now }: RaftContext): void {
 
 /** Sends what the handlers have queued. It runs last in `handleInput`, so that leaderCommit is up to date. */
 export function sendQueuedAppendEntries(server: Server, context: RaftContext): void {
+  // Heartbeats are sent and reported together. This function runs for every input, so it allocates only if needed.
   let heartbeats: RaftPeerState[] | null = null
   for (const peer of server.peers) {
     const { sendReason } = peer
@@ -84,14 +90,11 @@ type EntriesReason = Exclude<AppendEntriesReason, 'Heartbeat'>
 function replicateTo(server: Server, peer: RaftPeerState, reason: EntriesReason, context: RaftContext): void {
   const { procedures } = context
   if (lastIndex(server.log) < peer.nextIndex || peer.mode === 'snapshot') return
-  if (!needsSnapshot(server, peer)) procedures.sendEntries(server, peer, reason, context)
-  else
-    procedures.startSnapshotTransfer(
-      server,
-      peer,
-      reason === 'AfterSnapshot' ? 'CompactedAgain' : 'TooFarBehind',
-      context,
-    )
+  if (needsSnapshot(server, peer)) {
+    // If the follower has only just installed a snapshot, the leader must have compacted its log again meanwhile.
+    const snapshotReason = reason === 'AfterSnapshot' ? 'CompactedAgain' : 'TooFarBehind'
+    procedures.startSnapshotTransfer(server, peer, snapshotReason, context)
+  } else procedures.sendEntries(server, peer, reason, context)
 }
 
 /** Sends one request with entries or, with pipelining, as many as may be in flight (Thesis §10.2.2). */
@@ -137,10 +140,13 @@ function sendHeartbeats(server: Server, to: readonly RaftPeerState[], context: R
 export function sendBareHeartbeat(server: Server, peer: RaftPeerState, context: RaftContext): void {
   const { base, length } = server.log
   // prevLogIndex is the follower's matchIndex, clamped to the indexes whose terms the leader still knows.
-  transmit(server, peer, logIndex(Math.min(Math.max(peer.matchIndex, base), length)), [], context)
+  sendRpc(server, peer, logIndex(Math.min(Math.max(peer.matchIndex, base), length)), [], context)
 }
 
-/** Whether heartbeats must travel without entries, because a message with entries would wait for the disk. */
+/**
+ * Whether heartbeats must travel without entries, because a message with entries would wait for the disk. With
+ * `parallelWrite`, entries are sent while they are being written (Thesis §10.2.1), so nothing waits.
+ */
 const mustHeartbeatsBypassDisk = ({ durableIndex, log }: Server, { settings }: RaftContext): boolean =>
   settings.heartbeatsBypassDisk && !settings.parallelWrite && durableIndex < log.length
 

@@ -1,6 +1,8 @@
-// What a server reports about client commands, and about committing and applying them. The algorithm calls each
-// function at the point that its comment describes. `out.fact` records what happened, for captions and the event log.
-// `rules?.report` records a rule of Raft and whether it took effect, for the Algorithm panel.
+// What a server reports about client commands, and about committing and applying them. Callers import this file as
+// `report`, so a call reads `report.committing(…)`. Each function's comment says when it is called.
+//
+// `out.fact` records what happened, for captions and the event log. `rules?.report(rule, tookEffect, values)` records
+// that a rule of Raft was evaluated, for the Algorithm panel.
 
 import { type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
 import { isKeyValueCommand } from '../model/commands.ts'
@@ -24,7 +26,7 @@ export function commandAppended(
   out.fact({ kind: 'CommandAppended', server: id, rule: '§5.3', client, index, term, command })
 }
 
-/** The server has sent a client on to the leader. */
+/** The server has redirected a client to the leader. */
 export function clientRedirected(
   { id, leaderId: leader }: Server,
   { from: client, command }: ClientRequest,
@@ -35,33 +37,46 @@ export function clientRedirected(
 }
 
 /** Returns the voters that the leader knows to store the entry at `index`. */
-const listHolders = (server: Server, index: LogIndex): ServerId[] =>
+const listVotersStoring = (server: Server, index: LogIndex): ServerId[] =>
   listVoters(currentConfiguration(server)).filter((voter) => matchIndexOf(server, voter) >= index)
 
 /** The leader is about to commit the entries up to `index`. */
 export function committing(server: Server, index: LogIndex, { out, rules }: RaftContext): void {
   const { id, log, commitIndex, currentTerm } = server
-  const storedOn = listHolders(server, index)
+  const storedOn = listVotersStoring(server, index)
   rules?.report('leader.commit', true, { index, commitIndex, holders: storedOn })
+  // `leader.ownTerm` forbids committing an entry from an earlier term, so it takes effect only by blocking a commit.
   rules?.report('leader.ownTerm', false, { index, entryTerm: termAt(log, index), currentTerm })
   const first = logIndex(commitIndex + 1)
-  const earlier = entriesBetween(log, first, index).filter(({ term }) => term !== currentTerm).length
-  out.fact({ kind: 'Committed', server: id, rule: '§5.4.2', first, last: index, storedOn, earlier })
+  const oldTermCount = entriesBetween(log, first, index).filter(({ term }) => term !== currentTerm).length
+  out.fact({
+    kind: 'Committed',
+    server: id,
+    rule: '§5.4.2',
+    first,
+    last: index,
+    storedOn,
+    earlier: oldTermCount,
+  })
 }
 
 /**
  * The leader has nothing new to commit. `index` is the last entry that a majority stores. If that entry is
- * uncommitted, it is from an earlier term (§5.4.2). The leader checks after every input, so it uses
- * `lastReportedHeldIndex` to report each such entry only once.
+ * uncommitted, it is from an earlier term, and the rule `leader.ownTerm` is holding it back (§5.4.2).
+ *
+ * The leader checks after every input. To report each such entry only once, this function changes the server: it
+ * stores `index` in `lastReportedHeldIndex`.
  */
 export function nothingCommitted(server: Server, index: LogIndex, { out, rules }: RaftContext): void {
   const { id, log, commitIndex, currentTerm: term } = server
-  rules?.report('leader.commit', false, { index, commitIndex, holders: listHolders(server, index) })
+  rules?.report('leader.commit', false, { index, commitIndex, holders: listVotersStoring(server, index) })
   if (index <= commitIndex || index === server.lastReportedHeldIndex) return
   server.lastReportedHeldIndex = index
   const entryTerm = termAt(log, index)
   rules?.report('leader.ownTerm', true, { index, entryTerm, currentTerm: term })
-  const quorum = currentConfiguration(server).next === null ? {} : ({ storedBy: 'Majorities' } as const)
+  // In joint consensus, the entry is on a majority of the old voters and on a majority of the new ones (§6).
+  const isJointConsensus = currentConfiguration(server).next !== null
+  const quorum = isJointConsensus ? ({ storedBy: 'Majorities' } as const) : {}
   out.fact({ kind: 'CommitHeld', server: id, rule: '§5.4.2', index, entryTerm, term, ...quorum })
 }
 
@@ -113,9 +128,11 @@ export function sessionsChanged(
   const { client, serial } = request
   if (command.kind === 'OpenSession')
     rules?.report('session.open', true, { client, index, evictedCount: ended.length })
-  // A repeated command has no result if its client has stopped waiting for it.
-  const isClosed = skipped === 'Repeated' && result === null
-  if (skipped === 'Repeated') rules?.report('session.duplicate', true, { client, serial, index, isClosed })
+  // A session answers a repeated command with its saved result. It keeps no result for a command that the client has
+  // stopped waiting for. Such a command is called closed.
+  const isRepeated = skipped === 'Repeated'
+  const isClosed = isRepeated && result === null
+  if (isRepeated) rules?.report('session.duplicate', true, { client, serial, index, isClosed })
   if (skipped === 'SessionExpired') rules?.report('session.expired', true, { client, serial, index })
   if (server.role !== 'leader') return
   const why = isClosed ? 'Closed' : skipped

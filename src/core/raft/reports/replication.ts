@@ -8,7 +8,7 @@ import { lastIndex, sampleEntriesFrom, termAt } from '../model/log.ts'
 import { type AppendEntries, type AppendEntriesReply, indexOfLastNewEntry } from '../model/messages.ts'
 import type { BackUp, IgnoredAppendReplyReason } from '../model/replication-facts.ts'
 import type { AppendEntriesReason, RaftPeerState, Server } from '../model/server.ts'
-import { staleReply } from './elections.ts'
+import { staleReply as reportStaleReply } from './elections.ts'
 
 // Followers
 
@@ -35,7 +35,9 @@ export function previousEntryChecked(
   matches: boolean,
   { rules }: RaftContext,
 ): void {
-  rules?.report('appendEntries.prevLog', !matches, {
+  // The rule is "Reply false if the log doesn't contain…", so it takes effect when the check fails.
+  const isRejected = !matches
+  rules?.report('appendEntries.prevLog', isRejected, {
     prevLogIndex,
     prevLogTerm,
     ownTerm: prevLogIndex < log.base || prevLogIndex > log.length ? null : termAt(log, prevLogIndex),
@@ -46,13 +48,13 @@ export function previousEntryChecked(
 /** The follower has rejected a request that failed the consistency check. */
 export function inconsistentRequestRejected(
   { id, log }: Server,
-  { leaderId: leader, prevLogIndex: index, prevLogTerm: theirs }: AppendEntries,
+  { leaderId: leader, prevLogIndex: index, prevLogTerm }: AppendEntries,
   { out }: RaftContext,
 ): void {
   const why =
     index > log.length
       ? ({ kind: 'LogTooShort', prevLogIndex: index, lastLogIndex: lastIndex(log) } as const)
-      : ({ kind: 'TermDiffers', index, mine: termAt(log, index), theirs } as const)
+      : ({ kind: 'TermDiffers', index, mine: termAt(log, index), theirs: prevLogTerm } as const)
   out.fact({ kind: 'AppendRefused', server: id, rule: '§5.3', leader, why })
 }
 
@@ -69,13 +71,23 @@ export function deletingEntries(
   { out, rules }: RaftContext,
 ): void {
   const last = lastIndex(log)
-  const mine = termAt(log, first)
-  const theirs = entries.find(({ index }) => index === first)?.term ?? null
-  rules?.report('appendEntries.truncate', true, {
-    erased: { first, last, ownTerm: mine, leaderTerm: theirs },
-  })
+  const ownTerm = termAt(log, first)
+  // The request lacks an entry at `first` only if a deliberate bug deletes entries that do not conflict.
+  const leaderTerm = entries.find(({ index }) => index === first)?.term ?? null
+  rules?.report('appendEntries.truncate', true, { erased: { first, last, ownTerm, leaderTerm } })
+  // To stay small, the fact lists only the first few of the deleted entries.
   const removed = sampleEntriesFrom(log, first)
-  out.fact({ kind: 'EntriesErased', server: id, rule: '§5.3', leader, first, last, mine, theirs, removed })
+  out.fact({
+    kind: 'EntriesErased',
+    server: id,
+    rule: '§5.3',
+    leader,
+    first,
+    last,
+    mine: ownTerm,
+    theirs: leaderTerm,
+    removed,
+  })
 }
 
 /** The request is a heartbeat, or the follower already has all of its entries. */
@@ -104,7 +116,7 @@ export function entriesAppended(
   { out, rules }: RaftContext,
 ): void {
   const appended = { first: logIndex(log.length - count + 1), last: lastIndex(log) }
-  const known = entries.length - count
+  const alreadyStoredCount = entries.length - count
   rules?.report('appendEntries.append', true, { entryCount: entries.length, appended })
   out.fact({
     kind: 'EntriesAppended',
@@ -112,7 +124,7 @@ export function entriesAppended(
     rule: '§5.3',
     leader,
     ...appended,
-    ...(known > 0 && { known }),
+    ...(alreadyStoredCount > 0 && { known: alreadyStoredCount }),
   })
 }
 
@@ -168,7 +180,7 @@ export function acknowledged(
   })
 }
 
-/** The leader has lowered a follower's nextIndex after a rejection. */
+/** The leader has moved a follower's nextIndex back to `backUp.to` after a rejection. */
 export function backedUp(
   { id }: Server,
   { id: follower }: RaftPeerState,
@@ -189,12 +201,12 @@ export function appendReplyIgnored(
   context: RaftContext,
 ): void {
   const { from: follower, success } = reply
-  staleReply(server, reply, context)
+  reportStaleReply(server, reply, context)
   context.out.fact({ kind: 'AppendReplyIgnored', server: server.id, rule: '§5.3', follower, success, why })
 }
 
 /** The leader has put in a request the entries from the follower's nextIndex through `sentThrough`. */
-export function requestFilled(
+export function entriesPutInRequest(
   { log }: Server,
   { id: peer, nextIndex }: RaftPeerState,
   sentThrough: LogIndex,
@@ -203,7 +215,7 @@ export function requestFilled(
   rules?.report('leader.send', true, { peer, nextIndex, lastIndex: lastIndex(log), sentThrough })
 }
 
-/** The leader has sent a follower a range of entries, other than with a heartbeat. */
+/** The leader has sent entries to a follower. Entries that travel with a heartbeat go to `heartbeatsSent` instead. */
 export function entriesSent(
   { id, log }: Server,
   { id: to }: RaftPeerState,
@@ -230,6 +242,7 @@ export function heartbeatsSent(
 
 /** The leader holds entries back, because the follower has too many unanswered requests (Thesis §10.2.2). */
 export function pipelineFull({ id }: Server, peer: RaftPeerState, { out, rules }: RaftContext): void {
+  // Only requests with entries count toward the limit. An empty heartbeat has 0 as its `last` index.
   const inFlight = peer.inFlight.filter(({ last }) => last > 0).length
   rules?.report('pipeline.limit', true, { peer: peer.id, inFlight })
   out.fact({ kind: 'PipelineFull', server: id, rule: 'Thesis §10.2.2', to: peer.id, inFlight })

@@ -7,11 +7,14 @@ import { getEncodedDataLength } from './url-fragment.ts'
 
 /** Line breaks from wrapping, invisible characters such as the zero-width space, and Markdown's backslash escapes. */
 const INSERTED_CHARACTERS = /[\r\n\p{Default_Ignorable_Code_Point}]|\\(?=[_.~-])/gu
-/** The longest start of a fragment that has only characters of our own addresses. */
+/** Matches a fragment up to the first character that our addresses never contain. */
 const ADDRESS = /^#?[\w./~-]*/
-/** Text that looks like more of a mistyped address, as in `#/learn:two-leaders`. */
+/** A separator and then an ASCII letter or digit: probably a mistyped address, as in `#/learn:two-leaders`. */
 const CONTINUATION = /^[,;:+=@\\][^\W_]/
-/** People type log boards by hand, so a number after the address may be another log, as in `#/board/112 11`. */
+/**
+ * Any spaces or punctuation, and then a digit. People type log boards by hand, so the digit may begin another log, as
+ * in `#/board/112 11`. It does not after `?`, `&` or `#`, which begin a query or another fragment.
+ */
 const NEXT_LOG = /^[^\p{L}\p{N}?&#]*\p{N}/u
 const BOARD_PREFIX = '#/board/'
 /** Captures the base64url data at the end of an address, after a prefix such as `w1.`. */
@@ -44,11 +47,13 @@ function trimFinalPunctuation(address: string): string {
   let end = address.length
   while (/[./~_]/.test(address.charAt(end - 1))) end--
   const trimmed = address.slice(0, end)
-  const underscores = /^_*/.exec(address.slice(end))?.[0] ?? ''
-  return trimmed + underscores.slice(0, countMissingUnderscores(trimmed))
+  // Underscores right after the trimmed address may be its own, or may close Markdown's emphasis, as in `_link_`.
+  const followingUnderscores = /^_*/.exec(address.slice(end))?.[0] ?? ''
+  const ownUnderscores = followingUnderscores.slice(0, countMissingUnderscores(trimmed))
+  return trimmed + ownUnderscores
 }
 
-/** Returns the most underscores that can belong at the end of a trimmed address. Others close Markdown's emphasis. */
+/** Returns how many final underscores a trimmed address would need to be complete. */
 function countMissingUnderscores(address: string): number {
   // A log board escapes a character as its code between two underscores, such as `_29_`, so they come in pairs.
   if (address.startsWith(BOARD_PREFIX)) {

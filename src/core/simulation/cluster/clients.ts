@@ -25,7 +25,7 @@ import type { ClientSideFact } from '../model/facts.ts'
 import type { Settings } from '../model/settings.ts'
 import type { StaleReadDetector } from './stale-reads.ts'
 
-/** Client C1, which sends the commands from the user or the scenario's script. */
+/** Client C1, which sends the user's and the scenario's commands. Client IDs start at 11, above the servers' IDs. */
 export const MANUAL_CLIENT_ID = clientId(11)
 /** Client C2, which sends random commands at the rate set by `clientRate`. */
 export const WORKLOAD_CLIENT_ID = clientId(12)
@@ -75,14 +75,17 @@ export interface ClientOperation {
   readonly follower?: ServerId
   /** The index of the event that caused the current state. */
   readonly cause: number
-  /** Set if the client does not resend the command when no reply comes. */
+  /**
+   * Marks a *send-once* command, which the client does not resend when no reply comes. It is still resent after a
+   * refusal, such as a redirect. The three fields below exist only for send-once commands.
+   */
   readonly once?: true
-  /** The entry that a leader appended for a command sent once. Only the simulator knows this, not the client. */
+  /** The entry that a leader appended for a send-once command. Only the simulator knows this, not the client. */
   readonly entry?: { readonly index: LogIndex; readonly term: Term }
-  /** Any further entries that leaders appended for a command sent once, because the network duplicated its request. */
+  /** Further entries that leaders appended for a send-once command, because the network duplicated its request. */
   readonly duplicateEntries?: readonly NonNullable<ClientOperation['entry']>[]
   /**
-   * The index of the event in which a command sent once was lost: no server has its entry, and it can no longer be
+   * The index of the event in which a send-once command was lost: no server has its entry, and it can no longer be
    * committed. The client does not know this either, so `state` is unaffected.
    */
   readonly lostIn?: number
@@ -254,8 +257,10 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
     dueAt,
     cause: event,
   }
-  // Only a command that is sent once has optional fields to carry over.
-  replace(client, old, old.once ? { ...old, ...sent } : sent)
+  // Only a send-once command has optional fields to carry over.
+  const updated = old.once ? { ...old, ...sent } : sent
+  replace(client, old, updated)
+  const oldestOpenSerial = Math.min(...client.open.map((open) => open.serial))
   context.send({
     kind: 'ClientRequest',
     from: client.id,
@@ -263,21 +268,25 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
     leader: client.leader,
     serial,
     session,
-    firstOpen: Math.min(...client.open.map((open) => open.serial)),
+    firstOpen: oldestOpenSerial,
     command,
   })
 }
 
-/** Handles a server's reply: completes the operation, follows a redirect or backs off (§8). */
+/**
+ * Handles a server's reply: completes the operation, follows a redirect or backs off (§8). A reply without a result is
+ * a refusal. `reply.leader` is the leader that the sender knows: itself if it leads, or `null` if it knows none.
+ */
 export function onClientReply(client: Client, reply: ClientReply, context: ClientContext): void {
   const { from: server, leader, result } = reply
   const operation = client.open.find((open) => open.serial === reply.serial)
   if (operation === undefined) return ignoreReply(client, reply, context)
-  // A result counts whichever attempt it answers. A refusal counts only from the server that the client is waiting for.
+  // Accept a result even if it answers an earlier attempt. Heed a refusal only from the server that was tried last.
   if (result !== null) return finishAnswered(client, operation, reply, result, context)
   const isAwaited = operation.server === server && operation.state === 'waiting'
   if (!isAwaited) return ignoreReply(client, reply, context)
-  if (leader !== null && leader !== server) followRedirect(client, operation, server, leader, context)
+  const isRedirect = leader !== null && leader !== server
+  if (isRedirect) followRedirect(client, operation, server, leader, context)
   else backOff(client, operation, server, leader, context)
 }
 
@@ -289,7 +298,7 @@ function ignoreReply(client: Client, { serial, from: server }: ClientReply, cont
 function finishAnswered(
   client: Client,
   operation: ClientOperation,
-  { from: server, leader, upTo }: ClientReply,
+  { from: server, leader, upTo: appliedIndex }: ClientReply,
   result: CommandResult,
   context: ClientContext,
 ): void {
@@ -312,7 +321,8 @@ function finishAnswered(
   const stale = staleEvidence !== null
   const fact = { kind: 'ClientAnswered', client: client.id, command, server, result, took, stale } as const
   context.fact(staleEvidence === 'EarlierRead' ? { ...fact, newerValueWasRead: true } : fact)
-  if (result.kind === 'Done' && isKeyValueCommand(command)) context.acknowledge(command.key, upTo)
+  if (result.kind === 'Done' && isKeyValueCommand(command)) context.acknowledge(command.key, appliedIndex)
+  // An OpenSession command is itself sent outside any session, so its `session` is `null`.
   if (result.kind === 'SessionOpened' && session === null) onSessionOpened(client, result.session, context)
 }
 

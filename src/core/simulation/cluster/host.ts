@@ -33,26 +33,26 @@ interface CachedLog {
 
 /** The state of a simulated disk. It performs one write at a time and coalesces later requests into the next write. */
 interface DiskWriteState {
-  /**
-   * The data being written, or `null` when the disk is idle. `logVersion` and `cache` are as of the
-   * start of the write.
-   */
+  /** The write in progress, or `null` when the disk is idle. */
   content: {
+    /** What `host.disk` will hold once the write finishes. */
     readonly disk: PersistentState
+    /** The server's count of log truncations when the write began, to detect that the log was truncated since. */
     readonly logVersion: number
+    /** The page cache when the write began, to detect that the cache has changed since. */
     readonly cache: CachedLog | null
   } | null
   /** When the current disk write finishes, or `NEVER` if the disk is idle or stalled. */
   doneAt: Micros
-  /** The number of disk writes that the server has requested so far. */
+  /** How many write requests the server has made. They are numbered from 1, and one write can serve several. */
   requestedWriteCount: number
-  /** The number of write requests that will be durable once the current write finishes. */
+  /** The number of the last request that the write in progress serves. */
   lastRequestInWrite: number
-  /** The outgoing messages that are waiting for the disk, each with the number of the write that must finish first. */
-  heldMessages: { readonly message: Message; readonly needs: number }[]
+  /** The outgoing messages that are waiting for the disk, each with the number of the request that it waits for. */
+  heldMessages: { readonly message: Message; readonly awaitedRequest: number }[]
   /** How long a write to this disk takes, or `null` to use the cluster's `diskLatency` setting. */
   latency: Micros | null
-  /** The index of the event that started the write. */
+  /** The index of the event that started the write. Later changes in that same event join the write. */
   cause: number
   /** The unsynced log, or `null` if the page cache holds no changes. */
   cache: CachedLog | null
@@ -88,7 +88,7 @@ export interface Host {
   diskFailureCount: number
   /** Whether this host has ever lost the end of a log that it treated as durable, but kept its term and vote. */
   hasLostLogTail: boolean
-  /** How often the user has overwritten this server's state, or a message to it, in a way that Raft cannot tolerate. */
+  /** How many times the user has edited this server's state, or a message to it, in a way that Raft cannot tolerate. */
   unsafeEditCount: number
   /** Whether an operator has forced a configuration on this server. */
   wasConfigurationForced: boolean
@@ -112,8 +112,8 @@ export interface Host {
   /** For each node, the index of the event in which this server last sent it a message. */
   sendCauses: number[]
   /**
-   * The entries that this host has missed, indexed by the ID of the leader that failed to reach it: that leader's term
-   * and last log index at the latest failure. It serves to recognize a follower that is catching up, not to run Raft.
+   * Indexed by leader ID: that leader's term and last log index when it last failed to reach this host. Raft does not
+   * use it. It lets playback recognize a follower that is catching up on entries that it missed.
    */
   missed: { readonly term: Term; readonly upTo: LogIndex }[]
 }
@@ -173,7 +173,8 @@ export function scheduleNextHostEvent(host: Host, now: Micros): void {
 
 /**
  * Returns the time of the disk's next event, or `NEVER`. A stall must end before a write can finish, and a write must
- * finish before the page cache is flushed. Pausing the server holds up only the write.
+ * finish before the page cache is flushed. A paused server cannot complete its write, but the operating system still
+ * flushes the cache.
  */
 export function nextDiskEventTime({ writing, paused }: Host): Micros {
   if (writing.stall !== null) return writing.stall.until
@@ -295,14 +296,15 @@ export function persistServerState(
   }
   writing.requestedWriteCount++
   // A write from an earlier event must finish first. A write from this event starts over, to include this change.
-  const mustWait = writing.content !== null && writing.cause !== cause
-  if (!mustWait) beginWrite(host, server, latency, now, cause)
+  const isBusyWithEarlierEvent = writing.content !== null && writing.cause !== cause
+  if (!isBusyWithEarlierEvent) beginWrite(host, server, latency, now, cause)
   return true
 }
 
 /** Whether only the log has changed since the last write began, and that write was not part of this event. */
 function canSkipFsync({ writing, disk }: Host, server: Server, cause: number): boolean {
-  if (writing.content !== null && writing.cause === cause) return false
+  const hasWriteBegunInThisEvent = writing.content !== null && writing.cause === cause
+  if (hasWriteBegunInThisEvent) return false
   const { currentTerm, votedFor, snapshot } = writing.content?.disk ?? disk
   return server.currentTerm === currentTerm && server.votedFor === votedFor && server.snapshot === snapshot
 }
@@ -353,11 +355,11 @@ export function finishDiskWrite(
   if (writing.cache === content.cache) writing.cache = null
   writing.content = null
   writing.doneAt = NEVER
-  writing.heldMessages = heldMessages.filter(({ needs }) => needs > lastRequestInWrite)
+  writing.heldMessages = heldMessages.filter(({ awaitedRequest }) => awaitedRequest > lastRequestInWrite)
   if (writing.requestedWriteCount > lastRequestInWrite)
     beginWrite(host, server, writing.latency ?? settings.diskLatency, now, cause)
   const released = heldMessages
-    .filter(({ needs }) => needs <= lastRequestInWrite)
+    .filter(({ awaitedRequest }) => awaitedRequest <= lastRequestInWrite)
     .map(({ message }) => message)
   const { disk, logVersion } = content
   const upTo = logIndex(disk.log.length)
@@ -373,7 +375,7 @@ export function holdMessageForDiskWrite(
   if (writing.content === null || !requiresPersistence(message)) return false
   // Thesis §10.2.1: a leader may replicate entries before they reach its own disk.
   if (settings.parallelWrite && server.role === 'leader' && message.kind === 'AppendEntries') return false
-  writing.heldMessages.push({ message, needs: writing.requestedWriteCount })
+  writing.heldMessages.push({ message, awaitedRequest: writing.requestedWriteCount })
   return true
 }
 

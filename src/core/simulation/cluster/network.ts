@@ -31,14 +31,14 @@ const LINK_MATRIX_SIZE = 17
 const linkIndex = (from: number, to: number): number => from * LINK_MATRIX_SIZE + to
 
 /** A randomly lost message disappears somewhere in the middle half of its link. */
-const MIN_LOSS_PLACE = 250_000
-const MAX_LOSS_PLACE = 750_000
+const MIN_LOSS_PROGRESS = 250_000
+const MAX_LOSS_PROGRESS = 750_000
 /** The `lossPlace` of a message that is not randomly lost. State hashes depend on this value. */
 export const NO_LOSS_PLACE = 0
 
 /** A reordered message is delayed by up to this many times the link's highest latency. */
 const MAX_REORDER_LATENCIES = 3
-/** Combines a message's number and a duplicate's number into one, to draw the latency of a duplicate made by hand. */
+/** Each duplicate that the user makes needs its own random draw. Copy `c` of message `n` uses draw `n * 16 + c`. */
 const COPY_DRAW_STRIDE = 16
 
 /** The settings that a single link can override. State hashes depend on their order. */
@@ -116,30 +116,22 @@ export class Network {
     const { from, to } = message
     const link = linkIndex(from, to)
     const settings = this.effectiveSettings(from, to, base)
-    const n = ((this.sent[link] as number) + 1) | 0
+    const n = ((this.sent[link] as number) + 1) | 0 // `| 0` keeps it a 32-bit integer.
     this.sent[link] = n
     const arrivesAt = this.drawArrivalTime(link, n, settings, now)
     const lost = randomChance(this.seed, RandomPurpose.Loss, link, n, settings.loss)
     const lossPlace = lost
-      ? randomIntBetween(this.seed, RandomPurpose.LossPlace, link, n, MIN_LOSS_PLACE, MAX_LOSS_PLACE)
+      ? randomIntBetween(this.seed, RandomPurpose.LossPlace, link, n, MIN_LOSS_PROGRESS, MAX_LOSS_PROGRESS)
       : NO_LOSS_PLACE
     const copies = randomChance(this.seed, RandomPurpose.Duplicate, link, n, settings.duplicate) ? 1 : 0
-    const flight = this.launch({ from, to, n, copy: 0 }, copies, message, now, cause, arrivesAt, lossPlace)
+    const name = { from, to, n, copy: 0 }
+    const flight = this.launch(name, copies, message, now, cause, arrivesAt, lossPlace)
     if (copies === 0) return { flight, duplicate: null }
-    const duplicateArrivesAt = (now +
-      this.latency(RandomPurpose.DuplicateLatency, link, n, settings)) as Micros
-    return {
-      flight,
-      duplicate: this.launch(
-        { from, to, n, copy: 1 },
-        copies,
-        message,
-        now,
-        cause,
-        duplicateArrivesAt,
-        NO_LOSS_PLACE,
-      ),
-    }
+    const duplicateLatency = this.latency(RandomPurpose.DuplicateLatency, link, n, settings)
+    const copyArrivesAt = (now + duplicateLatency) as Micros
+    const copyName = { from, to, n, copy: 1 }
+    const duplicate = this.launch(copyName, copies, message, now, cause, copyArrivesAt, NO_LOSS_PLACE)
+    return { flight, duplicate }
   }
 
   /** Schedules immediate delivery of a message that was queued at a paused server. */
@@ -201,6 +193,7 @@ export class Network {
   effectiveSettings(from: NodeId, to: NodeId, base: NetworkLinkSettings): NetworkLinkSettings {
     const { topology } = this
     if (topology === FLAT_TOPOLOGY) return this.linkOverrides[linkIndex(from, to)] ?? base
+    // A client that is placed next to a server uses that server's links.
     const override = this.settingsOf(getLinkEndpoint(topology, from), getLinkEndpoint(topology, to))
     if (override !== null) return override
     const latency = getSiteLatency(topology, from, to)
@@ -222,9 +215,9 @@ export class Network {
    * A negative duration speeds it up, and must not move its arrival before `now`.
    */
   delay(flight: InFlightMessage, by: Micros, now: Micros): void {
-    const legFrom = getStartOfNewLeg(flight, now)
+    const startProgress = getStartOfNewLeg(flight, now)
     const arrivesAt = (flight.arrivesAt + by) as Micros
-    const later = { ...flight, legAt: now, legFrom, arrivesAt }
+    const later = { ...flight, legAt: now, legFrom: startProgress, arrivesAt }
     this.replace(
       flight,
       scheduleMessageArrivalOrLoss(later, this.isCut(flight.name.from, flight.name.to), now),
@@ -243,7 +236,7 @@ export class Network {
       this.effectiveSettings(flight.message.from, flight.message.to, base),
     )
     const arrivesAt = (Math.max(flight.arrivesAt, now) + extraLatency) as Micros
-    const legFrom = getStartOfNewLeg(flight, now)
+    const startProgress = getStartOfNewLeg(flight, now)
     const duplicate = {
       ...flight,
       name: { from, to, n, copy },
@@ -252,7 +245,7 @@ export class Network {
       serial: this.serial++,
       seq: this.seq++,
       legAt: now,
-      legFrom,
+      legFrom: startProgress,
       arrivesAt,
       lossPlace: NO_LOSS_PLACE,
     }
@@ -302,6 +295,7 @@ export class Network {
       const delay = randomIntBetween(this.seed, RandomPurpose.ReorderDelay, link, n, minDelay, maxDelay)
       return (earliest + delay) as Micros
     }
+    // Arrive at least 1 µs after the link's previous in-order message.
     const inOrder = Math.max(earliest, (this.lastArrival[link] as number) + 1)
     this.lastArrival[link] = inOrder
     return inOrder as Micros
@@ -322,12 +316,13 @@ export class Network {
 export interface InFlightMessage extends ScheduledHeapItem {
   /** When the message arrives or is lost. */
   readonly at: Micros
+  /** The link, the message's number `n` on it, and which `copy` this is: 0 for the original. */
   readonly name: MessageId
   readonly message: Message
   readonly sentAt: Micros
   /** The index of the event that sent the message. */
   readonly cause: number
-  /** The message's sequence number within the run, in sending order. */
+  /** Numbers all of the run's messages in sending order, across links. */
   readonly serial: number
   /** The number of duplicates made so far, by the network or by interventions. */
   readonly copies: number

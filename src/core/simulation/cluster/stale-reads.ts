@@ -18,24 +18,26 @@ export type StaleReadEvidence = 'AcknowledgedWrite' | 'EarlierRead'
 const BEFORE_START = -1
 /** The time of something that has not happened. It is later than every event. */
 const NOT_YET = Infinity
+/** The replacement time of a value that the key is not known to have had. It is earlier than every event. */
+const NEVER_STORED = BEFORE_START
 
-/**
- * What the clients know about one value of one key. A value that the key is not yet known to have had, because none of
- * its writes is known to have taken effect, has `BEFORE_START` for all of its times.
- */
+/** What the clients know about one value of one key. */
 interface KnownValue {
   /** The value, or `null` for an absent key. */
   readonly value: string | null
   /** How many writes of this value may still take effect. An abandoned write always may. */
-  pending: number
-  /** The time by which the writes of this value that are no longer pending had taken effect. */
-  settledAt: number
-  /** The time of the last read that showed that all writes of this value so far had taken effect. */
-  readAt: number
-  /** When a write of another value, sent after `settledAt`, was first acknowledged, or `NOT_YET`. */
-  overwrittenAt: number
-  /** When a read, sent after `settledAt`, first returned another value, or `NOT_YET`. */
-  outdatedAt: number
+  pendingWriteCount: number
+  /** When the clients last learned that a write of this value had taken effect, or `BEFORE_START`. */
+  confirmedAt: number
+  /** When a read last revealed that this value's pending write had taken effect, or `BEFORE_START`. */
+  confirmedByReadAt: number
+  /**
+   * When a write of another value, sent after `confirmedAt`, was first acknowledged. It is `NOT_YET` until then, and
+   * `NEVER_STORED` while the key is not known to have had this value at all.
+   */
+  replacedByWriteAt: number
+  /** The same, for the first read that was sent after `confirmedAt` and returned another value. */
+  seenReplacedAt: number
 }
 
 /**
@@ -78,27 +80,27 @@ export class StaleReadDetector {
     const value = valueWrittenBy(command)
     const values = this.valuesOf(command.key)
     const known = values.find((candidate) => candidate.value === value)
-    if (known !== undefined) known.pending++
+    if (known !== undefined) known.pendingWriteCount++
     else values.push(createPendingValue(value))
   }
 
   /**
-   * Records the result of a command that was issued in event `sent` and answered in event `now`. Returns why
+   * Records the result of a command that was issued in event `sentAt` and answered in event `now`. Returns why
    * the value in the result is stale, or `null` if it is not known to be.
    */
   onResult(
     command: KeyValueCommand,
     result: CommandResult,
-    sent: number,
+    sentAt: number,
     now: number,
   ): StaleReadEvidence | null {
     if (command.kind === 'Increment' || this.counters.has(command.key)) return null
     const values = this.valuesOf(command.key)
     const hasReadValue = result.kind === 'Found' || result.kind === 'Mismatch'
-    const read = hasReadValue ? values.find(({ value }) => value === result.value) : undefined
-    const evidence = read === undefined ? null : findEvidence(read, sent)
-    if (read !== undefined && evidence === null) recordRead(values, read, sent, now)
-    if (command.kind !== 'Get') recordWrite(values, valueWrittenBy(command), result, sent, now)
+    const returned = hasReadValue ? values.find(({ value }) => value === result.value) : undefined
+    const evidence = returned === undefined ? null : findEvidence(returned, sentAt)
+    if (returned !== undefined && evidence === null) recordRead(values, returned, sentAt, now)
+    if (command.kind !== 'Get') recordWrite(values, valueWrittenBy(command), result, sentAt, now)
     return evidence
   }
 
@@ -108,11 +110,11 @@ export class StaleReadDetector {
     if (tracked !== undefined) return tracked
     const absent = {
       value: null,
-      pending: 0,
-      settledAt: BEFORE_START,
-      readAt: BEFORE_START,
-      overwrittenAt: NOT_YET,
-      outdatedAt: NOT_YET,
+      pendingWriteCount: 0,
+      confirmedAt: BEFORE_START,
+      confirmedByReadAt: BEFORE_START,
+      replacedByWriteAt: NOT_YET,
+      seenReplacedAt: NOT_YET,
     }
     const values: KnownValue[] = [absent]
     this.keys.set(key, values)
@@ -123,64 +125,69 @@ export class StaleReadDetector {
 /** Creates the record of a value whose first write has just been issued. */
 const createPendingValue = (value: string | null): KnownValue => ({
   value,
-  pending: 1,
-  settledAt: BEFORE_START,
-  readAt: BEFORE_START,
-  overwrittenAt: BEFORE_START,
-  outdatedAt: BEFORE_START,
+  pendingWriteCount: 1,
+  confirmedAt: BEFORE_START,
+  confirmedByReadAt: BEFORE_START,
+  replacedByWriteAt: NEVER_STORED,
+  seenReplacedAt: NEVER_STORED,
 })
 
 const valueWrittenBy = (command: Exclude<KeyValueCommand, { kind: 'Get' | 'Increment' }>): string | null =>
   command.kind === 'Delete' ? null : command.value
 
-/** Returns what shows that a read, issued in event `sent`, should not have returned this value, or `null`. */
+/** Returns what shows that a read, issued in event `sentAt`, should not have returned this value, or `null`. */
 function findEvidence(
-  { pending, overwrittenAt, outdatedAt }: KnownValue,
-  sent: number,
+  { pendingWriteCount, replacedByWriteAt, seenReplacedAt }: KnownValue,
+  sentAt: number,
 ): StaleReadEvidence | null {
   // A pending write may have made the value current again.
-  if (pending > 0) return null
+  if (pendingWriteCount > 0) return null
   // If every write of the value has failed, the key never had it. Such a read is wrong, but not stale.
-  if (overwrittenAt === BEFORE_START) return null
-  if (overwrittenAt < sent) return 'AcknowledgedWrite'
-  return outdatedAt < sent ? 'EarlierRead' : null
+  if (replacedByWriteAt === NEVER_STORED) return null
+  if (replacedByWriteAt < sentAt) return 'AcknowledgedWrite'
+  return seenReplacedAt < sentAt ? 'EarlierRead' : null
 }
 
-/** Records a read that was not stale. It shows that other values that settled before it was sent have been replaced. */
-function recordRead(values: readonly KnownValue[], read: KnownValue, sent: number, now: number): void {
+/** Records a read that was not stale. Any other value that was confirmed before it was sent has been replaced. */
+function recordRead(values: readonly KnownValue[], returned: KnownValue, sentAt: number, now: number): void {
   for (const known of values)
-    if (known !== read && known.settledAt < sent && known.outdatedAt > now) known.outdatedAt = now
-  // If the earlier writes of this value had been replaced, the read must have seen the only pending one.
-  const sawPendingWrite = read.pending === 1 && Math.min(read.overwrittenAt, read.outdatedAt) < sent
+    if (known !== returned && known.confirmedAt < sentAt && known.seenReplacedAt === NOT_YET)
+      known.seenReplacedAt = now
+  // Say x=1 was replaced by x=2, and a second x=1 is pending. A read that returns 1 has seen that second write.
+  const wasReplacedBeforeRead = Math.min(returned.replacedByWriteAt, returned.seenReplacedAt) < sentAt
+  const sawPendingWrite = wasReplacedBeforeRead && returned.pendingWriteCount === 1
   if (!sawPendingWrite) return
-  read.pending = 0
-  read.readAt = now
-  settle(read, now)
+  returned.pendingWriteCount = 0
+  returned.confirmedByReadAt = now
+  confirmWrite(returned, now)
 }
 
-/** Records the reply to a write. If it succeeded, it has replaced the values that had settled before it was sent. */
+/** Records the reply to a write. If it succeeded, it has replaced the values confirmed before it was sent. */
 function recordWrite(
   values: readonly KnownValue[],
   written: string | null,
   result: CommandResult,
-  sent: number,
+  sentAt: number,
   now: number,
 ): void {
   const isDone = result.kind === 'Done'
   for (const known of values) {
     if (known.value !== written) {
-      if (isDone && known.settledAt < sent && known.overwrittenAt > now) known.overwrittenAt = now
-    } else if (sent > known.readAt) {
-      // No read has accounted for this write yet.
-      known.pending--
-      if (isDone) settle(known, now)
+      if (isDone && known.confirmedAt < sentAt && known.replacedByWriteAt === NOT_YET)
+        known.replacedByWriteAt = now
+      continue
     }
+    // If a read revealed this write before its reply came, `recordRead` has already stopped counting it as pending.
+    const wasConfirmedByRead = sentAt <= known.confirmedByReadAt
+    if (wasConfirmedByRead) continue
+    known.pendingWriteCount--
+    if (isDone) confirmWrite(known, now)
   }
 }
 
 /** Records that a write of this value has taken effect by `now`, and may be the latest. */
-function settle(known: KnownValue, now: number): void {
-  known.settledAt = now
-  known.overwrittenAt = NOT_YET
-  known.outdatedAt = NOT_YET
+function confirmWrite(known: KnownValue, now: number): void {
+  known.confirmedAt = now
+  known.replacedByWriteAt = NOT_YET
+  known.seenReplacedAt = NOT_YET
 }

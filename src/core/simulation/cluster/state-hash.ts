@@ -31,8 +31,8 @@ export function* hashWorldStateIncrementally(world: WorldState): Generator<void,
   const hash = new Hasher()
     .number(world.now)
     .number(world.eventCount)
-    .number(world.eventCountNow)
-    .number(world.scriptDone)
+    .number(world.eventCountNow) // How many events have run at exactly `now`.
+    .number(world.scriptDone) // How many of the scenario's actions have run.
   hashValue(hash, world.settings)
   for (const host of world.hosts) yield* hashHost(hash, host)
   for (const client of world.clients) hashClient(hash, client)
@@ -65,28 +65,48 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
   const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
   const { configurations, currentTerm, durableTerm, quorumDue, batchDue, byTransfer, isLeaseDisabled } =
     server
+  const hasUnwrittenState = durableIndex !== log.length || durableTerm !== currentTerm
+  const hasSlowDisk = writing.requestedWriteCount > 0 || writing.latency !== null
   // A row's position is hashed along with its value, so never reorder or remove rows.
-  const extensions: readonly (readonly [value: unknown, isUsed: boolean])[] = [
-    [snapshot?.lastIncludedIndex, snapshot !== null],
-    [[...sessions], sessions.size > 0],
-    [[transfer, isLeaseDisabled, byTransfer], transfer !== null || isLeaseDisabled || byTransfer],
-    [change, change !== null],
-    [reads, reads.length > 0],
-    [[incoming?.snapshot.lastIncludedIndex, incoming?.received], incoming !== null],
-    [[durableIndex, durableTerm], durableIndex !== log.length || durableTerm !== currentTerm],
-    [configurations, configurations.length > 1],
-    [[quorumDue, batchDue], quorumDue !== NEVER || batchDue !== NEVER],
-    [compactDue, compactDue !== NEVER],
-    [
-      [writing.doneAt, writing.requestedWriteCount, writing.latency, disk.log.length],
-      writing.requestedWriteCount > 0 || writing.latency !== null,
-    ],
-    [null, false], // A placeholder that keeps the later rows in their positions.
-    [[writing.cache?.flushAt, disk.log.length], writing.cache !== null],
-    [writing.stall?.until, writing.stall !== null],
-    [server.followerReads, server.followerReads.length > 0],
+  const extensions: readonly { readonly isUsed: boolean; readonly value: unknown }[] = [
+    // The latest snapshot
+    { isUsed: snapshot !== null, value: snapshot?.lastIncludedIndex },
+    // Client sessions
+    { isUsed: sessions.size > 0, value: [...sessions] },
+    // A leadership transfer, and its effects: leases are disabled, or the current election was started by it
+    {
+      isUsed: transfer !== null || isLeaseDisabled || byTransfer,
+      value: [transfer, isLeaseDisabled, byTransfer],
+    },
+    // A membership change in progress
+    { isUsed: change !== null, value: change },
+    // Reads that wait for the leader to confirm its leadership
+    { isUsed: reads.length > 0, value: reads },
+    // A partly received snapshot
+    { isUsed: incoming !== null, value: [incoming?.snapshot.lastIncludedIndex, incoming?.received] },
+    // How much of the server's state has reached its disk
+    { isUsed: hasUnwrittenState, value: [durableIndex, durableTerm] },
+    // Configurations from membership changes
+    { isUsed: configurations.length > 1, value: configurations },
+    // The timers for CheckQuorum and batching
+    { isUsed: quorumDue !== NEVER || batchDue !== NEVER, value: [quorumDue, batchDue] },
+    // The timer for log compaction
+    { isUsed: compactDue !== NEVER, value: compactDue },
+    // Disk writes that take time
+    {
+      isUsed: hasSlowDisk,
+      value: [writing.doneAt, writing.requestedWriteCount, writing.latency, disk.log.length],
+    },
+    // A placeholder that keeps the later rows in their positions
+    { isUsed: false, value: null },
+    // Entries that are only in the page cache
+    { isUsed: writing.cache !== null, value: [writing.cache?.flushAt, disk.log.length] },
+    // A stalled disk
+    { isUsed: writing.stall !== null, value: writing.stall?.until },
+    // Reads that a follower has yet to answer
+    { isUsed: server.followerReads.length > 0, value: server.followerReads },
   ]
-  for (const [i, [value, isUsed]] of extensions.entries()) {
+  for (const [i, { isUsed, value }] of extensions.entries()) {
     if (!isUsed) continue
     hash.number(i)
     hashValue(hash, value)
@@ -146,21 +166,27 @@ const FORMER_FIELD_NAMES: ReadonlyMap<string, string> = new Map([
 
 /** Bookkeeping fields that are never hashed, in any object. Hashing them would invalidate the hashes in older URLs. */
 const UNHASHED_FIELDS = new Set([
+  // Of a server's record of a peer:
   'heardAt',
   'sendReason',
   'ackedRpc',
   'ackedSentAt',
+  // Of requests and replies, among others:
   'firstOpen',
   'upTo',
+  // Of a `ClientOperation`:
   'issuedIn',
   'tried',
   'duplicateEntries',
 ])
 /** Fields left out of the state hash while they have these default values, to keep hashes in older URLs valid. */
 const UNHASHED_DEFAULTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
+  // Of a server's record of a peer: no pipelining, and no snapshot being sent.
   ['mode', 'probe'],
   ['sending', null],
+  // Of a client's command: sent outside any session.
   ['session', null],
+  // Of a RequestVote: not part of a leadership transfer.
   ['transfer', false],
   ...RAFT_EXTENSION_SETTING_KEYS.map((key) => [key, BASIC_CLUSTER_SETTINGS[key]] as const),
 ])

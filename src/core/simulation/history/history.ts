@@ -1,9 +1,10 @@
 // Makes a simulation seekable and editable, for the seek bar and for actions that the user inserts into the past.
 //
-// A run is deterministic, so going back means restoring a saved state (a *keyframe*) and replaying from there. Each
-// event is checked for safety the first time that it runs. Near the seek position, the run's messages and *facts*
-// (reports of what happened) are recorded for display. The *script* is the run's timed list of *interventions*, which
-// are outside actions such as crashes. An *event count* names the position after that many events.
+// A run is deterministic, so going back means restoring a saved state (a *keyframe*) and replaying from there. The
+// first pass over an event checks it for safety, and replays do not. Near the seek position, the run's messages and
+// *facts* (reports of what happened) are recorded for display.
+//
+// Events are indexed from 0. After three, `world.eventCount` is 3, and `world.event`, the last one's index, is 2.
 
 import type { Micros, ServerId } from '../../base/ids.ts'
 import type { ServerInput } from '../../raft/handle-input.ts'
@@ -51,15 +52,24 @@ const MAX_RECORDED_SEEK_MICROS = 60_000_000
 /** How many events a forward search simulates past its start, or past the last intervention if that is later. */
 export const SEARCH_AHEAD_EVENTS = 20_000
 
-// How far a recording extends around a position. Each distance, in events, is the `records` limit over its divisor.
-/** The recording must reach this far past the position. */
-const REQUIRED_LOOKAHEAD_DIVISOR = 10
-/** Once started, recording continues this far past the position, so that playback does not need more right away. */
-const TARGET_LOOKAHEAD_DIVISOR = 5
-/** The recording must begin this far before the position, unless it begins at the start of the run. */
-const REQUIRED_LOOKBACK_DIVISOR = 80
-/** A new recording begins this far before the position. An existing one is extended if it ends no earlier than that. */
-const LEAD_IN_DIVISOR = 2
+/** How far the recording extends around a position. All distances are in events. */
+interface RecordingMargins {
+  /** A recording that reaches less far past the position must be extended. */
+  readonly minAfter: number
+  /** How far past the position it is then extended, so that playback does not need more right away. */
+  readonly targetAfter: number
+  /** A recording that begins less far before the position must start over, unless it begins with the run. */
+  readonly minBefore: number
+  /** How far before the position it then starts. A recording that ends even earlier also starts over. */
+  readonly targetBefore: number
+}
+
+const getRecordingMargins = ({ records }: SimulationHistoryMemoryLimits): RecordingMargins => ({
+  minAfter: records / 10,
+  targetAfter: records / 5,
+  minBefore: records / 80,
+  targetBefore: records / 2,
+})
 
 const neverYield = () => false
 
@@ -72,34 +82,34 @@ export interface NonFatalFindingBase {
  * A safety checker that inspects the world after each new event and ends the run by returning a violation.
  * Its state is saved in keyframes, so that checking can resume from there after the script is edited.
  */
-export interface SimulationChecker<Verdict, Note extends NonFatalFindingBase = NonFatalFindingBase> {
+export interface SimulationChecker<Violation, Finding extends NonFatalFindingBase = NonFatalFindingBase> {
   /** A violation in the initial state, or `null` if there is none. */
-  readonly initialViolation: Verdict | null
+  readonly initialViolation: Violation | null
   /** The safety checker's non-fatal findings about the last event. */
-  readonly notes?: readonly Note[]
+  readonly notes?: readonly Finding[]
   /** Set to end the run after the last event, for a reason other than a violation. */
   readonly endsRun?: boolean
   /** Checks the event that has just run. Returns the violation, or `null` if there is none. */
-  afterEvent(world: World): Verdict | null
+  afterEvent(world: World): Violation | null
   /** Returns the checker's state, in a form that only `restore` needs to understand. */
   checkpoint(): unknown
   restore(checkpoint: unknown, world: World): void
 }
 
 /** When and why a run ended. `fact` is set if the simulation halted, and `verdict` if a safety check failed. */
-export interface SimulationEndInfo<Verdict> {
+export interface SimulationEndInfo<Violation> {
   /** The index of the last event, or `NO_EVENT` if the initial state was already unsafe. */
   readonly event: number
   readonly at: Micros
   readonly fact: Fact | null
-  readonly verdict: Verdict | null
+  readonly verdict: Violation | null
 }
 
 /**
  * A simulation that can seek to any point in its run, by replaying from the nearest earlier keyframe.
  * To limit memory use, it keeps the messages and facts of only part of the run.
  */
-export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFatalFindingBase>
+export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = NonFatalFindingBase>
   implements SimulationObserver, RuleReporter
 {
   /** The simulated cluster, as of the position last sought. */
@@ -109,16 +119,19 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   /** The time of the latest event simulated so far. */
   knownTo: Micros
   /** How the run ends, or `null` if the events simulated so far have not ended it. */
-  end: SimulationEndInfo<Verdict> | null = null
+  end: SimulationEndInfo<Violation> | null = null
   /** The safety checker's non-fatal findings so far, such as double votes, in event order. */
-  notes: readonly Note[] = []
-  /** The event index of each executed script item. */
+  notes: readonly Finding[] = []
+  /** The event index of each executed item of the script, the run's timed list of interventions such as crashes. */
   readonly interventionEvents: number[] = []
+  /** The messages and facts of a stretch of the run. `recording.end` is the event count at which it stops. */
   recording: RunRecorder
+  /** As of the seek position: the last event, the last notable one, and in `last`, the last index of each kind. */
   private latestEvents = copyLastEventsByKind(EMPTY_LAST_EVENTS_BY_KIND)
   private readonly keyframes: KeyframeStore
   private readonly budget: SimulationHistoryMemoryLimits
-  private readonly checker: SimulationChecker<Verdict, Note>
+  private readonly margins: RecordingMargins
+  private readonly checker: SimulationChecker<Violation, Finding>
   /** What the servers run in place of the built-in Raft, if anything. */
   readonly raft: RaftImplementation | undefined
   /** The facts of the current event. */
@@ -134,7 +147,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   constructor(
     setup: SimulationConfig,
-    checker: (world: World) => SimulationChecker<Verdict, Note>,
+    checker: (world: World) => SimulationChecker<Violation, Finding>,
     budget: SimulationHistoryMemoryLimits = {
       keyframes: KEYFRAME_BUDGET_BYTES,
       records: MIN_RETAINED_RUN_RECORDS,
@@ -143,6 +156,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   ) {
     this.raft = raft
     this.budget = budget
+    this.margins = getRecordingMargins(budget)
     this.keyframes = new KeyframeStore(budget.keyframes)
     this.world = new World(setup, DEFAULT_RUN_LIMITS, raft)
     this.world.observer = this
@@ -175,7 +189,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * Returns false if `shouldYield` interrupted the seek; call again to continue.
    */
   goTo(position: RunPosition, shouldYield = neverYield): boolean {
-    const keyframe = this.keyframes.lastUpTo(position)
+    const keyframe = this.keyframes.beginReplayTo(position)
     const isPastTarget = hasRunAnyEventAfter(this.world, position)
     const isKeyframeCloser = keyframe.state.eventCount > this.world.eventCount
     if (isPastTarget || isKeyframeCloser) this.restore(keyframe)
@@ -190,8 +204,8 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   }
 
   /**
-   * Returns the index of the last event of the given kind before a position, or `NO_EVENT` if there is none. The
-   * event that has just run at that position is skipped. Changes the seek position.
+   * Returns the index of the last event of the given kind before a position, or `NO_EVENT` if there is none. The search
+   * starts one event back, so that repeating it from a match finds an earlier match. Changes the seek position.
    */
   findPreviousEvent(kind: SeekableEventKind | RuleId, eventCount: number): number {
     this.seek(Math.max(0, eventCount - 1))
@@ -211,20 +225,22 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   ): number | 'later' {
     const lastMatchIn = ({ last }: LastEventsByKind) => last[kind] ?? NO_EVENT
     const isFound = () => lastMatchIn(this.latestEvents) >= eventCount
-    // Skip the events that are known not to match: those up to the last keyframe before any match, and those up to the
-    // seek position if they include no match. The latter resumes an interrupted search.
-    const { state } = this.keyframes.lastFirstPass(
+    // No match comes before this keyframe, so the search can start there.
+    const keyframeBeforeMatch = this.keyframes.bisectFirstPass(
       ({ latestEvents }) => lastMatchIn(latestEvents) < eventCount,
     )
-    const alreadySearched = isFound() ? 0 : this.world.eventCount
-    this.seek(Math.max(eventCount, state.eventCount, alreadySearched))
+    let searchFrom = Math.max(eventCount, keyframeBeforeMatch.state.eventCount)
+    // If no match comes before the seek position either, skip ahead to it. This resumes an interrupted search.
+    if (!isFound()) searchFrom = Math.max(searchFrom, this.world.eventCount)
+    this.seek(searchFrom)
     const isExhausted = () => {
-      const { world, count, interventionEvents } = this
-      if (world.scriptDone < world.setup.script.length) return false
+      const { world, count: simulatedCount, interventionEvents } = this
+      const hasInterventionsLeft = world.scriptDone < world.setup.script.length
+      if (hasInterventionsLeft) return false
       // No intervention can follow the end of the script.
       if (kind === 'act') return true
       const start = Math.max(eventCount, interventionEvents.at(-1) ?? 0)
-      return world.eventCount >= Math.max(count, start + SEARCH_AHEAD_EVENTS)
+      return world.eventCount >= Math.max(simulatedCount, start + SEARCH_AHEAD_EVENTS)
     }
     if (!this.run(() => isFound() || isExhausted(), shouldYield)) return 'later'
     return isFound() ? lastMatchIn(this.latestEvents) : NO_EVENT
@@ -248,7 +264,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * the event's index, or `NO_EVENT` if the condition held from the start. Changes the seek position.
    */
   findEventThatMadeTrue(eventCount: number, predicate: (hosts: readonly Host[]) => boolean): number {
-    const before = this.keyframes.last(
+    const before = this.keyframes.findLastInFirstPass(
       ({ state }) => state.eventCount <= eventCount && !predicate(state.hosts),
     )
     if (before === null) return NO_EVENT
@@ -263,8 +279,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   /** Whether the messages and facts shortly before and after the given event count are already recorded. */
   isRecordedAround(eventCount: number): boolean {
-    const lookahead = this.budget.records / REQUIRED_LOOKAHEAD_DIVISOR
-    return this.canExtendRecordingTo(eventCount) && this.isRecordedThrough(eventCount, lookahead)
+    return this.canExtendRecordingTo(eventCount) && this.isRecordedThrough(eventCount, this.margins.minAfter)
   }
 
   /**
@@ -280,16 +295,16 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     return isDone
   }
 
+  /** Extends the recording past `eventCount`, or starts a new one if it is too far away. False if interrupted. */
   private recordAround(eventCount: number, shouldYield: () => boolean): boolean {
-    const { records } = this.budget
     if (!this.canExtendRecordingTo(eventCount)) {
-      const start = Math.max(0, Math.floor(eventCount - records / LEAD_IN_DIVISOR))
+      const start = Math.max(0, Math.floor(eventCount - this.margins.targetBefore))
       if (!this.goTo({ kind: 'events', eventCount: start }, shouldYield)) return false
       this.startRecording()
     }
     this.seek(this.recording.end)
     this.isFastForwarding = false
-    return this.run(() => this.isRecordedThrough(eventCount, records / TARGET_LOOKAHEAD_DIVISOR), shouldYield)
+    return this.run(() => this.isRecordedThrough(eventCount, this.margins.targetAfter), shouldYield)
   }
 
   /**
@@ -321,14 +336,16 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
 
   // SimulationObserver callbacks
 
-  event(event: number, at: Micros, cause: number, what: SimulationEventTrigger): void {
+  /** An event is beginning. `cause` is the index of the event that led to it. */
+  event(event: number, at: Micros, cause: number, trigger: SimulationEventTrigger): void {
     this.facts = []
     this.inputs = []
-    this.latestEvents.lastEvent = { event, at, cause, what, facts: this.facts, inputs: this.inputs }
-    this.latestEvents.variablesBefore = copyVariablesBeforeEvent(this.world.hosts, what)
+    this.latestEvents.lastEvent = { event, at, cause, what: trigger, facts: this.facts, inputs: this.inputs }
+    this.latestEvents.variablesBefore = copyVariablesBeforeEvent(this.world.hosts, trigger)
     // A recording has no gaps, so only the event right after its end can be added.
     this.isRecording = event === this.recording.end && !this.isFastForwarding
-    if (what.kind !== 'Act') return
+    if (trigger.kind !== 'Act') return
+    // The event is an intervention.
     this.markCurrentEventAs('notable', 'act')
     const isNew = event === this.count
     if (isNew) this.interventionEvents.push(event)
@@ -344,6 +361,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     if (this.isRecording) this.recording.fact(fact, lastEvent, this.world)
   }
 
+  /** A server is about to handle an input. It will pass the rules that it evaluates to `report`. */
   input(server: ServerId, input: ServerInput): RuleReporter {
     this.evaluations = []
     this.inputs.push({ server, input, evaluations: this.evaluations })
@@ -361,10 +379,12 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     if (this.isRecording) this.recording.sent(flight, this.world)
   }
 
+  /** A message has been lost, or delivered if `lost` is `null`. */
   ended(flight: InFlightMessage, lost: MessageLossReason | null): void {
     if (this.isRecording) this.recording.ended(flight, lost, this.world)
   }
 
+  /** An intervention may have changed when or whether the messages in flight arrive. */
   redirected(): void {
     if (this.isRecording) this.recording.redirected(this.world)
   }
@@ -388,11 +408,10 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
    * starting over.
    */
   private canExtendRecordingTo(eventCount: number): boolean {
-    const { records } = this.budget
     const { completeFromEvent, end } = this.recording
-    const endsCloseEnough = eventCount <= end + records / LEAD_IN_DIVISOR
+    const endsCloseEnough = eventCount <= end + this.margins.targetBefore
     const beginsEarlyEnough =
-      completeFromEvent === 0 || eventCount >= completeFromEvent + records / REQUIRED_LOOKBACK_DIVISOR
+      completeFromEvent === 0 || eventCount >= completeFromEvent + this.margins.minBefore
     return endsCloseEnough && beginsEarlyEnough
   }
 
@@ -405,7 +424,10 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     return end >= Math.min(this.count, eventCount + lookahead) || (isFull && end > eventCount)
   }
 
-  /** Remembers the current event as the latest of each given kind, so that playback can jump to it. */
+  /**
+   * Remembers the current event as the latest of each given kind, so that playback can jump to it. An event of any of
+   * these kinds is also kept whole as `notable`, so that `startRecording` can carry over its facts.
+   */
   private markCurrentEventAs(...kinds: readonly SeekableEventKind[]): void {
     const { latestEvents } = this
     for (const kind of kinds) latestEvents.last[kind] = this.world.event
@@ -478,7 +500,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     // A valid keyframe has executed only shared items, and has not passed the new script's first differing item.
     const next = script[sharedCount]
     const divergence = next === undefined ? null : toRunPosition(next)
-    return this.keyframes.lastFirstPass(
+    return this.keyframes.bisectFirstPass(
       ({ state }) =>
         state.scriptDone <= sharedCount && (divergence === null || !hasRunAnyEventAfter(state, divergence)),
     )

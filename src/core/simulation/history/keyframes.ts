@@ -1,5 +1,7 @@
 // Keyframes make seeking fast. As in a video, each is a complete saved state: to reach a position in a run, the
 // simulator restores the nearest earlier keyframe and replays the events from there.
+//
+// The *first pass* is the first time that events are simulated. Only then are they checked for safety.
 
 import { countLeadingMatches } from '../../base/count-while.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
@@ -29,7 +31,7 @@ export interface Keyframe {
 
 /**
  * Names one of the two saved simulation states that are never evicted: `displayed` for the position on
- * screen, and `recorder` for where an interrupted recording will resume.
+ * screen, and `recorder` for where to resume an interrupted replay that collects messages for display.
  */
 export type PinnedKeyframeName = 'displayed' | 'recorder'
 
@@ -49,8 +51,8 @@ export class KeyframeStore {
   private readonly pinned = new Map<PinnedKeyframeName, Keyframe>()
   private firstPassBytes = 0
   private replayedBytes = 0
-  /** The event count of the keyframe that was last added, or last returned by `lastUpTo`. */
-  private latestEventCount = 0
+  /** The event count of the keyframe that was last added, or last chosen to replay from. `isDue` counts from it. */
+  private lastKeyframeEventCount = 0
   private readonly maxBytes: number
 
   constructor(maxBytes: number) {
@@ -59,19 +61,22 @@ export class KeyframeStore {
 
   /** Whether enough events have passed to add another keyframe. `isFirstPass` is false during a replay. */
   isDue(world: World, isFirstPass: boolean): boolean {
-    const eventsSinceLatest = world.eventCount - this.latestEventCount
+    const eventsSinceLatest = world.eventCount - this.lastKeyframeEventCount
     if (eventsSinceLatest < MIN_EVENTS_BETWEEN_KEYFRAMES) return false
     if (eventsSinceLatest * MAX_COPIED_MESSAGES_PER_EVENT < world.countUndeliveredMessages()) return false
     if (!isFirstPass) return true
-    // Spread as many keyframes as the budget holds, at their average size so far, evenly over the run.
-    const affordableCount = (this.firstPass.length * this.maxBytes) / this.firstPassBytes
-    return eventsSinceLatest >= world.eventCount / affordableCount
+    // Spread as many keyframes as the budget holds evenly over the run. For example, if 10 keyframes fill half of the
+    // budget, it holds 20, so a run of 100,000 events gets one every 5,000.
+    const keyframesInBudget = (this.firstPass.length * this.maxBytes) / this.firstPassBytes
+    const eventsPerKeyframe = world.eventCount / keyframesInBudget
+    return eventsSinceLatest >= eventsPerKeyframe
   }
 
   /** Stores a keyframe, and evicts others if that exceeds the memory budget. */
   add(keyframe: Keyframe): void {
-    const sized = { ...keyframe, bytes: estimateBytes(keyframe.state, this.latestEventCount) }
-    this.latestEventCount = keyframe.state.eventCount
+    const sized = { ...keyframe, bytes: estimateBytes(keyframe.state, this.lastKeyframeEventCount) }
+    this.lastKeyframeEventCount = keyframe.state.eventCount
+    // A replay does not run the safety checker, so it has no checker state to save.
     const isFromReplay = keyframe.checker === null
     if (isFromReplay) {
       this.replayed.push(sized)
@@ -90,14 +95,14 @@ export class KeyframeStore {
     this.pinned.set(name, keyframe)
   }
 
-  /** Returns the latest keyframe at or before a position. `isDue` counts from that keyframe afterward. */
-  lastUpTo(position: RunPosition): Keyframe {
+  /** Returns the latest keyframe of any kind at or before a position, and makes `isDue` count from it. */
+  beginReplayTo(position: RunPosition): Keyframe {
     const isAtOrBefore = ({ state }: Keyframe) => !hasRunAnyEventAfter(state, position)
-    let last = this.lastFirstPass(isAtOrBefore)
+    let last = this.bisectFirstPass(isAtOrBefore)
     for (const keyframes of [this.replayed, this.pinned.values()])
       for (const keyframe of keyframes)
         if (keyframe.state.eventCount > last.state.eventCount && isAtOrBefore(keyframe)) last = keyframe
-    this.latestEventCount = last.state.eventCount
+    this.lastKeyframeEventCount = last.state.eventCount
     return last
   }
 
@@ -105,7 +110,7 @@ export class KeyframeStore {
    * Returns the last keyframe that matches a predicate, or else the initial one. Ignores keyframes saved during
    * replays. Uses binary search, so all matching keyframes must come before the others.
    */
-  lastFirstPass(predicate: (keyframe: Keyframe) => boolean): Keyframe {
+  bisectFirstPass(predicate: (keyframe: Keyframe) => boolean): Keyframe {
     const lastMatch = countLeadingMatches(this.firstPass, predicate) - 1
     return this.firstPass[Math.max(0, lastMatch)] as Keyframe
   }
@@ -114,7 +119,7 @@ export class KeyframeStore {
    * Returns the last keyframe that matches a predicate, or `null`. Uses linear search, and ignores keyframes
    * saved during replays.
    */
-  last(predicate: (keyframe: Keyframe) => boolean): Keyframe | null {
+  findLastInFirstPass(predicate: (keyframe: Keyframe) => boolean): Keyframe | null {
     return this.firstPass.findLast(predicate) ?? null
   }
 
@@ -125,7 +130,7 @@ export class KeyframeStore {
 
   /** Discards the keyframes that are later than the given one, and all pinned keyframes. */
   discardAfter({ state: { eventCount } }: Keyframe): void {
-    this.keep((keyframe) => keyframe.state.eventCount <= eventCount)
+    this.filterFirstPass((keyframe) => keyframe.state.eventCount <= eventCount)
     this.replayed = this.replayed.filter(({ state }) => state.eventCount <= eventCount)
     this.replayedBytes = totalBytes(this.replayed)
     this.pinned.clear()
@@ -133,16 +138,16 @@ export class KeyframeStore {
 
   /** Discards about half of the first pass's keyframes, by doubling their average spacing. Keeps the initial one. */
   private thin(): void {
-    const spacing = (2 * this.latestEventCount) / this.firstPass.length
+    const spacing = (2 * this.lastKeyframeEventCount) / this.firstPass.length
     let lastKeptAt = -Infinity
-    this.keep(({ state: { eventCount } }) => {
+    this.filterFirstPass(({ state: { eventCount } }) => {
       if (eventCount - lastKeptAt < spacing) return false
       lastKeptAt = eventCount
       return true
     })
   }
 
-  private keep(isKept: (keyframe: Keyframe) => boolean): void {
+  private filterFirstPass(isKept: (keyframe: Keyframe) => boolean): void {
     this.firstPass = this.firstPass.filter(isKept)
     this.firstPassBytes = totalBytes(this.firstPass)
   }
@@ -167,19 +172,23 @@ const BYTES_PER = {
 
 /** Estimates how many bytes a keyframe adds, not counting logs and messages that it shares with earlier ones. */
 function estimateBytes(
-  { hosts, network, acked, staleReads }: WorldState,
+  { hosts, network, acked: acknowledgedWrites, staleReads }: WorldState,
   previousKeyframeEventCount: number,
 ): number {
   const isNew = ({ cause }: InFlightMessage) => cause >= previousKeyframeEventCount
   const flights = [...network.inFlight.all(), ...hosts.flatMap(({ inbox }) => inbox)]
-  let bytes = BYTES_PER.keyframe + BYTES_PER.mapEntry * acked.size + BYTES_PER.trackedValue * staleReads.size
+  let bytes =
+    BYTES_PER.keyframe +
+    BYTES_PER.mapEntry * acknowledgedWrites.size +
+    BYTES_PER.trackedValue * staleReads.size
   bytes += BYTES_PER.reference * flights.length + BYTES_PER.message * flights.filter(isNew).length
   for (const { server } of hosts) {
     const { log, store, sessions, peers } = server
     bytes += BYTES_PER.host + BYTES_PER.peer * peers.length + BYTES_PER.mapEntry * store.size
     for (const { answers } of sessions.values())
       bytes += BYTES_PER.session + BYTES_PER.mapEntry * answers.size
-    // Count a compacted log as unshared, along with its snapshot's copy of the store.
+    // Keyframes share a log's array until compaction replaces it. So count the entries only of a compacted log, along
+    // with its snapshot's copy of the store.
     if (log.base > 0) bytes += BYTES_PER.logEntry * (log.length - log.base) + BYTES_PER.mapEntry * store.size
   }
   return bytes
