@@ -24,7 +24,7 @@ import { clearInFlightRpcs } from '../raft/replication/pipeline.ts'
 import { staleReply as reportStaleReply } from '../raft/reports/elections.ts'
 import {
   backedUp as reportBackUp,
-  requestFilled as reportEntriesSent,
+  entriesPutInRequest as reportEntriesSent,
   leaderCommitChecked as reportLeaderCommitCheck,
 } from '../raft/reports/replication.ts'
 import { afterBug } from './amended-facts.ts'
