@@ -43,9 +43,12 @@ export class SimulatedRaftContext implements ContextWithBugs {
         const host = world.hosts[server.id - 1] as Host
         const isSynced = persistServerState(host, server, world.settings, world.now, world.event)
         if (isSynced) return
-        // The change is only in the page cache. Report that the setting has broken Figure 2's rule on persistence.
-        const unsynced = { term: server.currentTerm, lastIndex: lastIndex(server.log), isSynced }
-        this.rules?.report('server.persist', true, unsynced, 'replyBeforeFsync')
+        // With the `replyBeforeFsync` setting, the change has reached only the page cache. Report that the server has
+        // carried out Figure 2's rule on persistence, but that this setting broke it.
+        const values = { term: server.currentTerm, lastIndex: lastIndex(server.log), isSynced }
+        const tookEffect = true
+        const brokenBy = 'replyBeforeFsync'
+        this.rules?.report('server.persist', tookEffect, values, brokenBy)
       },
       fact: (fact: ServerFact) => world.observer?.fact?.(annotateFact(fact, world)),
     }
@@ -90,11 +93,11 @@ export class SimulatedRaftContext implements ContextWithBugs {
 function annotateFact(fact: ServerFact, world: SimulationEventContext): Fact {
   const host = world.hostOf(fact.server)
   if (host === undefined) return fact
-  const heldFor = heldRecipients(fact, host, world)
-  const notes = compareWithCluster(fact, host, world)
-  const isAfterUnsafeEdit = FACTS_THAT_TRUST_LOGS.includes(fact.kind) && hasUnsafeEdit(world)
-  const annotations = isAfterUnsafeEdit ? ({ ...notes, afterEdit: true } as const) : notes
-  if (heldFor.length > 0) return { ...fact, ...annotations, heldFor }
+  const recipientsAwaitingDisk = listRecipientsAwaitingDisk(fact, host, world)
+  let annotations = compareWithCluster(fact, host, world)
+  if (FACTS_THAT_TRUST_LOGS.includes(fact.kind) && hasUnsafeEdit(world))
+    annotations = { ...annotations, afterEdit: true }
+  if (recipientsAwaitingDisk.length > 0) annotations = { ...annotations, heldFor: recipientsAwaitingDisk }
   return annotations === null ? fact : { ...fact, ...annotations }
 }
 
@@ -114,12 +117,13 @@ const FACTS_THAT_TRUST_LOGS: readonly ServerFact['kind'][] = [
 const NOBODY: readonly ServerId[] = []
 
 /** Returns the recipients of the messages reported in a fact that are still waiting for the sender's disk write. */
-function heldRecipients(
+function listRecipientsAwaitingDisk(
   fact: ServerFact,
   { writing, server }: Host,
   { settings }: SimulationEventContext,
 ): readonly ServerId[] {
-  if (writing.content === null) return NOBODY
+  const isDiskIdle = writing.content === null
+  if (isDiskIdle) return NOBODY
   switch (fact.kind) {
     case 'BecameCandidate':
       return server.peers.map(({ id }) => id)
@@ -135,12 +139,14 @@ function heldRecipients(
     case 'EntriesSent':
       return settings.parallelWrite ? NOBODY : [fact.to]
     case 'HeartbeatsSent': {
-      // Only heartbeats that carry entries wait for the disk. To tell this round's from older held messages, use their
-      // RPC IDs: the round has taken the leader's last `count` IDs.
-      const count = fact.to.length
-      return writing.heldMessages.slice(-count).flatMap(({ message }) => {
+      // Only heartbeats that carry entries wait for the disk, and older messages may be waiting too. Each heartbeat
+      // took a new RPC ID, so if 4 were sent and the last ID is 20, this round's have the IDs above 16.
+      const heartbeatCount = fact.to.length
+      const lastRpcIdBeforeRound = server.lastRpcId - heartbeatCount
+      const newestHeld = writing.heldMessages.slice(-heartbeatCount)
+      return newestHeld.flatMap(({ message }) => {
         if (message.kind !== 'AppendEntries' || message.term !== server.currentTerm) return []
-        return message.rpcId > server.lastRpcId - count ? [message.to] : []
+        return message.rpcId > lastRpcIdBeforeRound ? [message.to] : []
       })
     }
     default:
@@ -163,16 +169,19 @@ function compareWithCluster(
     case 'AppendReplyIgnored':
       return fact.why === 'KnownToMatch' ? noteStaleMatchIndex(server, fact.follower, world) : null
     case 'NextBackedUp': {
+      const { to: newNextIndex } = fact
       const stale = noteStaleMatchIndex(server, fact.follower, world)
       // Mention the stale matchIndex only if nextIndex has backed up to the entry right after it.
-      return stale?.staleMatchIndex === fact.to - 1 ? stale : null
+      return stale?.staleMatchIndex === newNextIndex - 1 ? stale : null
     }
     case 'HeartbeatAccepted':
       return noteDifferingLogs(server, fact.leader, fact.upTo, fact.upTo, world)
     case 'CommitLearned':
       return noteDifferingLogs(server, fact.leader, fact.first, fact.last, world)
-    case 'MatchAdvanced':
-      return noteLostCopies(server, [fact.follower], fact.to, world)
+    case 'MatchAdvanced': {
+      const { to: newMatchIndex } = fact
+      return noteLostCopies(server, [fact.follower], newMatchIndex, world)
+    }
     case 'EntriesAppended':
       return noteCatchUp(fact, host, (world.hostOf(fact.leader) as Host).server)
     case 'Committed':
@@ -239,19 +248,23 @@ function noteCommitDetails(
   return { ...lost, committedBefore, ...(isAmbiguous && { logsDiffer: true }) }
 }
 
-/** If the user sent any of the newly committed commands, adds all of them to `notes`, except the automatic ones. */
+/**
+ * Adds the newly committed commands to the annotations, provided that the user sent at least one of them. Those of
+ * the automatic workload client are left out. Those with no client, such as an entry that an edit wrote, are included.
+ */
 function addUserCommands(
-  notes: FactAnnotations | null,
+  annotations: FactAnnotations | null,
   { first, last }: FactOfKind<'Committed'>,
   { log }: Server,
 ): FactAnnotations | null {
-  const firstNew = notes?.committedBefore === undefined ? first : logIndex(notes.committedBefore + 1)
+  const firstNew =
+    annotations?.committedBefore === undefined ? first : logIndex(annotations.committedBefore + 1)
   const entries = entriesBetween(log, firstNew, last)
-  if (!entries.some(({ request }) => request?.client === MANUAL_CLIENT_ID)) return notes
+  if (!entries.some(({ request }) => request?.client === MANUAL_CLIENT_ID)) return annotations
   const commands = entries.flatMap(({ command, request }) =>
     request?.client !== WORKLOAD_CLIENT_ID && isKeyValueCommand(command) ? command : [],
   )
-  return commands.length === 0 ? notes : { ...notes, commands }
+  return commands.length === 0 ? annotations : { ...annotations, commands }
 }
 
 /** Notes that the server's entry at `index` is committed, whether or not the server knows it. */
@@ -296,33 +309,38 @@ function noteLostCopies(
 }
 
 /**
- * Given followers that lack an entry that the leader has counted, notes that they may never have had it. That is so if
- * a bug or an edit may have falsified matchIndex, or if a follower has had no way to lose an entry, which takes a disk
- * fault or a later leader.
+ * The leader has counted these followers as having an entry that they lack. Either they lost it, or the leader
+ * miscounted and they never had it. Notes when a miscount is possible.
  */
 function noteMiscount(
   leader: Server,
   followers: readonly ServerId[],
   world: SimulationEventContext,
 ): FactAnnotations | null {
-  const couldLose = (id: ServerId) => {
+  // A follower can lose an entry only through a disk fault, or because a later leader overwrites it.
+  const couldHaveLostEntry = (id: ServerId) => {
     const { diskFailureCount, hasLostLogTail, server } = world.hostOf(id) as Host
     return diskFailureCount > 0 || hasLostLogTail || server.currentTerm > leader.currentTerm
   }
-  const countsWrongly = isBugEffectActive(world.settings, 'overstatesMatchIndex')
-  return countsWrongly || hasUnsafeEdit(world) || !followers.every(couldLose) ? { isMiscounted: true } : null
+  const mayMatchIndexBeFalse =
+    isBugEffectActive(world.settings, 'overstatesMatchIndex') || hasUnsafeEdit(world)
+  if (mayMatchIndexBeFalse) return { isMiscounted: true }
+  return followers.every(couldHaveLostEntry) ? null : { isMiscounted: true }
 }
 
 /** Whether a follower lacks the leader's entry at `index`. Compacted entries are committed, and so count as equal. */
 function lacksEntry({ log }: Server, leader: Server, index: LogIndex): boolean {
-  if (index > log.length || index > leader.log.length) return true
+  if (index > lastIndex(log) || index > lastIndex(leader.log)) return true
+  // `base` is a log's last compacted index. The log still knows that entry's term, so the terms can be compared there.
   if (index < Math.max(log.base, leader.log.base)) return false
   return termAt(log, index) !== termAt(leader.log, index) || hasOtherCommand(log, leader.log, index)
 }
 
 /** Whether two logs violate Log Matching (§5.3) at `index`: the entries have the same term but different commands. */
 function hasOtherCommand(a: Log, b: Log, index: LogIndex): boolean {
-  if (index <= Math.max(a.base, b.base) || index > Math.min(a.length, b.length)) return false
+  // Unlike its term, the command of the entry at `base` is gone.
+  const isInBothLogs = index > Math.max(a.base, b.base) && index <= Math.min(lastIndex(a), lastIndex(b))
+  if (!isInBothLogs) return false
   const entryOfA = entryAt(a, index)
   const entryOfB = entryAt(b, index)
   return entryOfA.term === entryOfB.term && !isSamePayload(entryOfA.command, entryOfB.command)

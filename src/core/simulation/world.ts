@@ -4,6 +4,7 @@
 // list of them, the *script*. An *edit* is an intervention that overwrites state.
 //
 // The world keeps no history. It reports what happens to its observer, as structured records called *facts*.
+// It also reports each event's *cause*: the earlier event that sent the message, set the timer or began the write.
 
 import { AssertionFailedError } from '../base/assert.ts'
 import {
@@ -240,7 +241,9 @@ export class World {
 
   /** Call when an edit sets a term, so that the terms that it skips do not count toward the run's limit on terms. */
   skipToTerm(term: Term): void {
-    this.skippedTermCount = Math.max(this.skippedTermCount, term - this.termCount)
+    // If 3 terms have begun and an edit sets term 10, then 7 terms were skipped.
+    const termsNeverBegun = term - this.termCount
+    this.skippedTermCount = Math.max(this.skippedTermCount, termsNeverBegun)
   }
 
   /** Updates the run's record of commits and reschedules the host, after an edit has changed its server. */
@@ -265,11 +268,13 @@ export class World {
   private transmit(message: Message): void {
     const { flight, duplicate } = this.network.send(message, this.settings, this.now, this.event)
     const { from, to } = message
+    // Remember this event as the cause of the next heartbeat or retry to the same recipient.
     if (isServer(from)) (this.hosts[from - 1] as Host).sendCauses[to] = this.event
     if (this.observer === null) return
     this.observer.sent?.(flight)
     if (duplicate === null) return
     this.observer.sent?.(duplicate)
+    // The network made this copy at random. `byHand` is for copies that the user makes.
     this.observer.fact?.({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
   }
 
@@ -280,18 +285,16 @@ export class World {
     const { electionDue, log, role, currentTerm, votedFor } = server
     const oldLogLength = log.length
     try {
-      this.handleInput(
-        server,
-        input,
-        this.serverContext.forHost(host, this.observer?.input?.(host.id, input)),
-        host,
-      )
+      // The observer may supply a reporter, to which the server reports each Raft rule that it evaluates.
+      const ruleReporter = this.observer?.input?.(host.id, input)
+      this.handleInput(server, input, this.serverContext.forHost(host, ruleReporter), host)
     } catch (error) {
       // A failed assertion is normally a bug in this program. Once the user has broken Raft's assumptions, it is an
       // expected consequence, so turn it into a violation, which halts the run with an explanation.
       if (!(error instanceof AssertionFailedError) || !hasBrokenRaftAssumptions(this)) throw error
       throw new InvariantViolationError(server, { kind: 'Contradiction', assumed: error.assumed })
     }
+    // If the election timer was reset, this event will be the cause of its timeout.
     if (server.electionDue !== electionDue) host.electionCause = this.event
     if (role !== server.role && server.role === 'leader') this.forgetLostCommits(server)
     if (server.votedFor !== votedFor || server.currentTerm !== currentTerm) this.reportSplitVote(server)
@@ -304,22 +307,28 @@ export class World {
     scheduleNextHostEvent(host, this.now)
   }
 
+  /** Whether anyone receives facts. If not, the work of finding them can be skipped. */
+  private areFactsObserved(): boolean {
+    return this.observer?.fact !== undefined
+  }
+
   private reportSplitVote(voter: Server): void {
-    const fact = this.observer?.fact && findSplitVote(voter, this)
+    if (!this.areFactsObserved()) return
+    const fact = findSplitVote(voter, this)
     // Do not report the split if Raft's assumptions are broken: with a bug or a lost vote, a candidate may still win.
     if (fact && !hasBrokenRaftAssumptions(this)) this.fact(fact)
   }
 
   private reportDuplicates(leader: Server): void {
-    if (this.observer?.fact) for (const fact of listDuplicates(leader, this)) this.fact(fact)
+    if (this.areFactsObserved()) for (const fact of listDuplicates(leader, this)) this.fact(fact)
   }
 
   /** Stops counting entries as committed once a new leader lacks them because log tails were lost or edited. */
   private forgetLostCommits({ log, currentTerm }: Server): void {
     if (!this.hosts.some(({ hasLostLogTail, unsafeEditCount }) => hasLostLogTail || unsafeEditCount > 0))
       return
-    // If delayed votes elect a leader after an entry of its term or a later one was committed, the leader may lack
-    // committed entries without any having been lost.
+    // Delayed votes can elect a leader of term 2 after term 3 has committed entries. Such an outdated leader lacks
+    // those entries although nothing was lost, so its log proves nothing.
     const lastCommittedTerm = this.committedTerms.at(-1)?.term ?? 0
     if (lastCommittedTerm >= currentTerm) return
     const lastKept = lastCommittedIndexIn(log, this)
@@ -339,7 +348,7 @@ export class World {
   arrive(flight: InFlightMessage): void {
     const { message } = flight
     if (message.kind === 'ClientReply') {
-      this.observer?.ended?.(flight, null)
+      this.reportDelivery(flight)
       onClientReply(this.client(message.to), message, this.forClient())
       return
     }
@@ -352,8 +361,13 @@ export class World {
       this.fact({ kind: 'MessageHeld', from, to, message: kind })
       return
     }
-    this.observer?.ended?.(flight, null)
+    this.reportDelivery(flight)
     this.run(host, { kind: 'Message', message })
+  }
+
+  private reportDelivery(flight: InFlightMessage): void {
+    const lossReason = null
+    this.observer?.ended?.(flight, lossReason)
   }
 
   /** Reports the loss of a message that has been taken out of the network. */
@@ -465,13 +479,13 @@ export class World {
    * were waiting for it and tells the server what is now durable.
    */
   private runDiskEvent(host: Host): void {
-    const { stall, content } = host.writing
+    const { stall, content: writeInProgress } = host.writing
     this.observer?.event?.(this.event, this.now, findCauseOfNextDiskEvent(host), {
       kind: 'Disk',
       server: host.id,
     })
     if (stall !== null) return endDiskStall(this, host)
-    if (content === null) return flushPageCache(this, host)
+    if (writeInProgress === null) return flushPageCache(this, host)
     const { released, written } = finishDiskWrite(host, this.settings, this.now, this.event)
     if (released.length > 0) this.fact({ kind: 'MessagesReleased', server: host.id, count: released.length })
     for (const message of released) this.transmit(message)

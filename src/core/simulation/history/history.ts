@@ -341,7 +341,7 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
     if (factImportance(fact) === 'notable') this.markCurrentEventAs('notable')
     if (fact.kind === 'BecameLeader') this.markCurrentEventAs('election')
     if (isNewCommit(fact)) this.markCurrentEventAs('commit')
-    if (this.isRecording) this.recording.fact(fact, lastEvent, this.world)
+    if (this.isRecording) this.recording.recordFact(fact, lastEvent, this.world)
   }
 
   input(server: ServerId, input: ServerInput): RuleReporter {
@@ -358,15 +358,15 @@ export class SimulationHistory<Verdict, Note extends NonFatalFindingBase = NonFa
   }
 
   sent(flight: InFlightMessage): void {
-    if (this.isRecording) this.recording.sent(flight, this.world)
+    if (this.isRecording) this.recording.recordSentMessage(flight, this.world)
   }
 
   ended(flight: InFlightMessage, lost: MessageLossReason | null): void {
-    if (this.isRecording) this.recording.ended(flight, lost, this.world)
+    if (this.isRecording) this.recording.recordMessageOutcome(flight, lost, this.world)
   }
 
   redirected(): void {
-    if (this.isRecording) this.recording.redirected(this.world)
+    if (this.isRecording) this.recording.refreshUndeliveredMessages(this.world)
   }
 
   /** Executes events until `isDone` holds or the run ends. Returns false if `shouldYield` interrupted it. */

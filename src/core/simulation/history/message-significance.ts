@@ -12,7 +12,10 @@ import type { InFlightMessage } from '../cluster/network.ts'
 import type { World } from '../world.ts'
 import { type MessageRecord, toMessageRecord } from './records.ts'
 
-/** How much more an entry that a follower must erase adds to `repairSize` than an entry that it lacks. */
+/**
+ * When several followers need a repair, playback shows the one with the largest `repairSize` in detail. In that size,
+ * an entry that the follower lacks counts once, and an entry that it must erase counts this many times.
+ */
 const ERASED_ENTRY_WEIGHT = 2
 
 /** Summarizes a message that is being sent, including whether it is significant and how much it has to repair. */
@@ -33,17 +36,19 @@ export function recordMessage(flight: InFlightMessage, world: World): MessageRec
  * nor the entries that a leader keeps resending to a follower that it cannot reach or hear from.
  */
 function isSignificant(flight: InFlightMessage, world: World): boolean {
-  const { message, lost } = flight
+  const { message, lost: lossReason } = flight
+  // A cut link loses every message, so such a loss is routine. A random loss is occasional, and worth watching.
+  const isLinkCut = lossReason === 'Cut'
   const { hosts, network } = world
   if (confirmsRead(flight, world)) return true
   if (message.kind === 'AppendEntriesReply') {
     const acknowledgesEntries = message.lastNewEntryIndex > message.prevLogIndex
-    return lost !== 'Cut' && (!message.success || acknowledgesEntries)
+    return !isLinkCut && (!message.success || acknowledgesEntries)
   }
   if (message.kind !== 'AppendEntries' && message.kind !== 'InstallSnapshot') return true
 
   const recipient = hosts[message.to - 1]
-  if (recipient === undefined || !recipient.up || recipient.paused || lost === 'Cut') return false
+  if (recipient === undefined || !recipient.up || recipient.paused || isLinkCut) return false
   // A leader that gets no replies keeps resending entries that the follower already has.
   const isReplyCut = network.isCut(message.to, message.from)
   if (isReplyCut && recipient.server.log.length === hosts[message.from - 1]?.server.log.length) return false
@@ -56,8 +61,10 @@ function isHeartbeatSignificant(heartbeat: AppendEntries, recipient: Server): bo
   const { log, currentTerm, leaderId, commitIndex } = recipient
   const isFromOtherLeader = term !== currentTerm || from !== leaderId
   if (isFromOtherLeader) return true
-  const revealsLogMismatch =
-    prevLogIndex > lastIndex(log) || (prevLogIndex === lastIndex(log) && prevLogTerm !== lastTerm(log))
+  // Only the end of the recipient's log is examined. A mismatch further back does not make a heartbeat significant.
+  const isLogTooShort = prevLogIndex > lastIndex(log)
+  const doesLastEntryConflict = prevLogIndex === lastIndex(log) && prevLogTerm !== lastTerm(log)
+  const revealsLogMismatch = isLogTooShort || doesLastEntryConflict
   const advancesCommitIndex = Math.min(leaderCommit, prevLogIndex) > commitIndex
   return revealsLogMismatch || advancesCommitIndex
 }
@@ -109,13 +116,15 @@ function isRepair(
 ): boolean {
   const failsConsistencyCheck = lastMatch < prevLogIndex
   if (failsConsistencyCheck) return true
-  const firstNew = entries[lastMatch - prevLogIndex]
+  // The request's entries start right after prevLogIndex. Skip those that the follower already has.
+  const alreadyStoredCount = lastMatch - prevLogIndex
+  const firstNew = entries[alreadyStoredCount]
   if (firstNew === undefined) return false
   const replacesEntry = firstNew.index <= follower.server.log.length
-  // The follower has missed an entry if it is from an earlier term, or if this leader already had the entry when it
-  // last failed to reach the follower.
-  const missed = follower.missed[from]
-  const missedUpTo = missed?.term === term ? missed.upTo : 0
+  // The follower is catching up if the entry is old: it is from an earlier term, or this leader has failed to deliver
+  // it before. `missed` holds each leader's term and last log index at its latest failure to reach the follower.
+  const lastFailure = follower.missed[from]
+  const missedUpTo = lastFailure?.term === term ? lastFailure.upTo : 0
   const wasMissed = firstNew.term < term || firstNew.index <= missedUpTo
   return replacesEntry || wasMissed
 }

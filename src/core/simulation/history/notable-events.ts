@@ -1,6 +1,7 @@
 // Decides which of a run's events deserve the user's attention, and tracks the latest event of each kind that playback
 // can jump to. An event, such as a message's arrival, produces *facts*: records of what happened, such as a granted
-// vote. Each fact has an importance, and an event is notable if one of its facts is, or if it is an outside action.
+// vote. Each fact has an importance, and an event is notable if one of its facts is. An event is also notable if it is
+// an action of the user or the scenario's script, such as crashing a server.
 
 import { isServer, type Micros, type ServerId } from '../../base/ids.ts'
 import type { ServerInput } from '../../raft/handle-input.ts'
@@ -76,6 +77,7 @@ const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 /** Classifies a fact as `notable`, `minor` or `quiet` (routine), which determines where it is shown. */
 export function factImportance(fact: Fact): FactImportance {
   // A retry is normally quiet, but the event log shows one that makes up for a message that the user dropped.
+  // Only such a retry has the field `afterDrop`, which lists its recipients.
   const isRetryAfterDrop = 'afterDrop' in fact
   if (MINOR.has(fact.kind) || isRetryAfterDrop) return 'minor'
   if (QUIET.has(fact.kind)) return 'quiet'
@@ -111,18 +113,15 @@ function snapshotChunkImportance({ why }: FactOfKind<'SnapshotSent'>): FactImpor
   return why === 'NextChunk' || why === 'ChunkMissing' ? 'minor' : 'notable'
 }
 
-/**
- * A cut link or a crashed server loses every heartbeat, so those losses are quiet. An occasional loss is minor, and a
- * message that the user has dropped is notable.
- */
+/** Losses that repeat with every heartbeat are quiet, and occasional ones are minor. A user's drop is notable. */
 function messageLossImportance({ why, from, to }: FactOfKind<'MessageLost'>): FactImportance {
   switch (why) {
     case 'Dropped':
       return 'notable'
-    case 'Loss':
-    case 'ServerCrashed':
+    case 'Loss': // The network lost the message at random.
+    case 'ServerCrashed': // The message was queued at a paused server, which then crashed.
       return 'minor'
-    case 'ServerDown':
+    case 'ServerDown': // The message arrived at a server that was already down.
       return 'quiet'
     case 'Cut':
       // Unlike heartbeats, a client's messages are not routine.
@@ -144,6 +143,7 @@ export interface ExecutedEvent {
   readonly event: number
   readonly at: Micros
   readonly cause: number
+  /** What triggered the event: a message, a timer, a disk, a client or an intervention. */
   readonly what: SimulationEventTrigger
   readonly facts: readonly Fact[]
   /** The inputs that servers handled. Most events have one or none, but a change of settings has one per server. */
@@ -159,13 +159,16 @@ export interface HandledInput {
 
 /** Tracks a run's most recent event, as well as its most recent election, commit, intervention and notable event. */
 export interface LastEventsByKind {
-  /** The last event; `null` at the start. */
+  /** The very last event, notable or not; `null` at the start. */
   lastEvent: ExecutedEvent | null
   /** The variables of the servers that the last event could change, as they were before it. */
   variablesBefore: readonly ServerVariables[]
   /** The last notable event, or `null` if there has been none. */
   notable: ExecutedEvent | null
-  /** The index of the last event of each kind, and of the last in which each rule took effect or was broken. */
+  /**
+   * Event indexes to jump to. For example, `last.commit` is the index of the latest commit. Under a Raft rule's ID is
+   * the latest event in which that rule took effect or was broken.
+   */
   readonly last: Partial<Record<SeekableEventKind | RuleId, number>>
 }
 

@@ -46,14 +46,21 @@ export class RunRecorder extends RunRecords {
   }
 
   /** Records a fact of the current event unless it is routine. First adds the details that need earlier records. */
-  fact(reported: Fact, { event, at, cause, what }: ExecutedEvent, world: World): void {
-    const fact =
-      reported.kind === 'EntriesErased'
-        ? noteErasedMajority(reported, this.facts, world)
-        : noteRetryAfterDrop(reported, this.messages, world)
+  recordFact(reported: Fact, { event, at, cause, what: trigger }: ExecutedEvent, world: World): void {
+    const fact = this.addDetailsFromHistory(reported, world)
     if (factImportance(fact) === 'quiet') return
     const record = { event, at, cause, fact }
-    this.facts.push(what.kind === 'Act' ? this.noteChangeOfSides(record, world) : record)
+    const isIntervention = trigger.kind === 'Act'
+    this.facts.push(isIntervention ? this.noteChangeOfSides(record, world) : record)
+  }
+
+  /**
+   * Marks the erasure of an entry that was stored on a majority, and a retry that makes up for a dropped message.
+   * Any other fact is returned unchanged.
+   */
+  private addDetailsFromHistory(fact: Fact, world: World): Fact {
+    if (fact.kind === 'EntriesErased') return noteErasedMajority(fact, this.facts, world)
+    return noteRetryAfterDrop(fact, this.messages, world)
   }
 
   /** Adds `sidesBefore` to the record of an intervention that has begun, changed or ended a partition. */
@@ -64,17 +71,17 @@ export class RunRecorder extends RunRecords {
   }
 
   /** Records a message that has just been sent, with the outcome that is planned for it. */
-  sent(flight: InFlightMessage, world: World): void {
+  recordSentMessage(flight: InFlightMessage, world: World): void {
     this.messages.push(recordMessage(flight, world))
   }
 
   /** Records a message's actual outcome. `lost` is `null` if it was delivered. */
-  ended(flight: InFlightMessage, lost: MessageLossReason | null, { now }: World): void {
+  recordMessageOutcome(flight: InFlightMessage, lost: MessageLossReason | null, { now }: World): void {
     this.updateOutcome(flight, buildMessageOutcome(flight, now, lost))
   }
 
   /** Refreshes the outcomes of all undelivered messages after an intervention. */
-  redirected(world: World): void {
+  refreshUndeliveredMessages(world: World): void {
     for (const flight of listUndeliveredMessages(world)) {
       this.updateOutcome(flight, plannedMessageOutcome(flight))
       this.updateTone(flight)
@@ -95,7 +102,7 @@ export class RunRecorder extends RunRecords {
     this.sides = findWorldSides(world)
     this.latestStatuses = []
     for (const status of this.statusChanges) this.latestStatuses[status.server] = status
-    this.redirected(world)
+    this.refreshUndeliveredMessages(world)
   }
 
   private updateOutcome({ serial }: InFlightMessage, outcome: MessageOutcome): void {
@@ -126,7 +133,8 @@ export class RunRecorder extends RunRecords {
       const { role, currentTerm: term, id: server, votedFor, electionDue } = host.server
       const old = this.latestStatuses[server]
       if (old !== undefined && old.role === role && old.term === term && old.state === state) continue
-      const resetsTimer = host.electionCause === event && electionDue !== NEVER
+      const { electionCause: eventThatSetTimer } = host
+      const resetsTimer = eventThatSetTimer === event && electionDue !== NEVER
       const status: ServerStatusChange = { event, at, server, role, term, state, votedFor, resetsTimer }
       this.statusChanges.push(status)
       this.latestStatuses[server] = status
@@ -148,5 +156,6 @@ function listUndeliveredMessages({ network, hosts }: World): InFlightMessage[] {
   return flights.sort((a, b) => a.serial - b.serial)
 }
 
+/** Whether two outcomes agree on when the trip ends, why the message is lost, and how far along its link it gets. */
 const isSameOutcome = (a: MessageOutcome, b: MessageOutcome): boolean =>
   a.endsAt === b.endsAt && a.lost === b.lost && a.place === b.place

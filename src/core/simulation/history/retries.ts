@@ -15,8 +15,8 @@ interface Retry {
 }
 
 /**
- * Takes a fact (a report of what happened) from the world's current event. If it reports a retry, returns it with
- * `afterDrop`: the recipients whose previous attempt was dropped. Returns the same object if there are none.
+ * Marks a fact (a report of what happened in the current event) that reports a retry after a drop. The returned copy
+ * lists in `afterDrop` the recipients whose previous attempt was dropped. Any other fact is returned unchanged.
  * @param messages The messages recorded so far, in sending order.
  */
 export function noteRetryAfterDrop(fact: Fact, messages: readonly MessageRecord[], world: World): Fact {
@@ -38,6 +38,7 @@ function findRetry(fact: Fact): Retry | null {
     case 'VoteRetried':
       return { kind: fact.rule === PRE_VOTE_RULE ? 'PreVote' : 'RequestVote', to: [fact.to] }
     case 'VoteGranted':
+      // The voter has been asked again by the candidate that it voted for, so it resends its reply.
       return fact.again ? { kind: 'RequestVoteReply', to: [fact.candidate] } : null
     case 'EntriesSent':
       return fact.why === 'Unanswered' ? { kind: 'AppendEntries', to: [fact.to] } : null
@@ -50,22 +51,26 @@ function findRetry(fact: Fact): Retry | null {
 }
 
 /**
- * Whether the previous message of this kind from `from` to `to` was dropped, or a reply to that kind has been dropped
- * since. `event` is the event of the retry. Routine heartbeats and their replies do not count: they need no retry.
+ * Whether the previous attempt failed because either the message or its reply was dropped. The first argument
+ * describes the retry. Routine heartbeats and their replies do not count, because they need no retry.
  */
 function wasLastAttemptDropped(
   { kind, from, to, event }: Pick<MessageRecord, 'kind' | 'from' | 'to' | 'event'>,
   messages: readonly MessageRecord[],
 ): boolean {
+  // Search backward for the previous attempt. Its reply was sent later, so the search passes the reply first.
   let wasReplyDropped = false
   for (let i = messages.length - 1; i >= 0; i--) {
     const earlier = messages[i] as MessageRecord
-    const wasDropped = earlier.lost === 'Dropped' && !earlier.routine
+    const wasDropped = earlier.lost === 'Dropped'
     const isOnReturnLink = earlier.from === to && earlier.to === from
-    if (wasDropped && isOnReturnLink && earlier.kind === `${kind}Reply`) wasReplyDropped = true
+    if (wasDropped && !earlier.routine && isOnReturnLink && earlier.kind === `${kind}Reply`)
+      wasReplyDropped = true
     const isOnSameLink = earlier.from === from && earlier.to === to
-    if (!isOnSameLink || earlier.event === event) continue
-    if (earlier.kind === kind) return wasDropped || (wasReplyDropped && !earlier.routine)
+    const isFromRetryEvent = earlier.event === event
+    if (!isOnSameLink || isFromRetryEvent) continue
+    const isPreviousAttempt = earlier.kind === kind
+    if (isPreviousAttempt) return !earlier.routine && (wasDropped || wasReplyDropped)
     // Stop at the sender's latest election, because what it sent before that belongs to another term.
     if (earlier.kind === 'RequestVote') return false
   }

@@ -14,7 +14,10 @@ import type { Host } from '../cluster/host.ts'
 import { lastCommittedIndexIn } from '../cluster/world-state.ts'
 import type { MessageField } from '../model/edit.ts'
 
-/** Whether a server may raise its commitIndex to `index`: that entry is committed, and no server has a later term. */
+/**
+ * Whether a server may raise its commitIndex to `index`. That entry must be committed, and no server may have a later
+ * term. Otherwise, the commit may belong to that later term, of which this server cannot have heard yet.
+ */
 export const mayLearnCommit = (
   world: SimulationEventContext,
   { log, currentTerm }: Server,
@@ -23,7 +26,7 @@ export const mayLearnCommit = (
   index <= lastCommittedIndexIn(log, world) &&
   world.hosts.every(({ server }) => server.currentTerm <= currentTerm)
 
-/** Whether a follower is in the leader's term and has stored the leader's entry at `index`. */
+/** Whether a follower is in the leader's term and has the leader's entry at `index`, in memory and on disk. */
 export function couldAcknowledge(
   world: SimulationEventContext,
   leader: Server,
@@ -49,10 +52,12 @@ export function couldReplicate(
 ): boolean {
   const leader = findLeader(world, currentTerm)
   if (role !== 'follower' || leader === undefined || first <= leader.log.base) return false
+  // The edit erases the follower's entry at `first`. A leader would never erase an entry that it has itself.
   const erasesLeadersEntry = matchesAt(log, leader.log, first)
   if (erasesLeadersEntry) return false
   if (entries.length === 0) return true
   const passesConsistencyCheck = matchesAt(log, leader.log, first - 1)
+  // Logs share their entry objects, and an edit reuses an existing entry if it can. So identity means "same entry".
   const isLeadersEntry = (entry: LogEntry) =>
     entriesBetween(leader.log, entry.index, entry.index)[0] === entry
   return passesConsistencyCheck && entries.every(isLeadersEntry)
@@ -80,7 +85,8 @@ export function isMessageEditTolerated(
   if (message.kind === 'AppendEntries') return isRequestEditTolerated(world, message, field, isLower)
   // Withholding a vote or an acknowledgment, or understating a log, is no worse than losing the message.
   if (isLower) return true
-  // A raised value is safe only in a reply to AppendEntries that still refuses, or whose acknowledgment is true.
+  // A raised value is safe only in a reply to AppendEntries that still refuses, or that acknowledges only
+  // entries that the follower really has.
   if (message.kind !== 'AppendEntriesReply') return false
   const leader = findLeader(world, message.requestTerm)
   return (
@@ -101,15 +107,14 @@ function isRequestEditTolerated(
   if (field === 'leaderCommit') return leaderCommit <= leader.commitIndex
   // Changing prevLogIndex moves the request's entries to other indexes, which invents entries that the leader lacks.
   if (field === 'prevLogIndex' && entries.length > 0) return false
-  // The consistency check must pass only for a log that matches the leader's up to prevLogIndex. That is so if:
-  // - prevLogTerm is at least the leader's term, since a follower in that term has such entries only from this leader;
-  // - prevLogTerm is the true term of the leader's entry; or
-  // - the follower's log matches the leader's there anyway.
-  return (
-    prevLogTerm >= term ||
-    prevLogTerm === termIn(leader.log, prevLogIndex) ||
-    couldAcknowledge(world, leader, to, prevLogIndex)
-  )
+  // The edited request must not pass the consistency check unless the follower's log matches the leader's up to
+  // prevLogIndex. Entries of the leader's current term come only from this leader, so a match on one is genuine. A
+  // follower that accepts the request has no entries of later terms.
+  if (prevLogTerm >= term) return true
+  const describesLeadersEntry = prevLogTerm === termIn(leader.log, prevLogIndex)
+  if (describesLeadersEntry) return true
+  // A false prevLogTerm does no harm if the logs match there anyway.
+  return couldAcknowledge(world, leader, to, prevLogIndex)
 }
 
 const findLeader = ({ hosts }: SimulationEventContext, term: number): Server | undefined =>

@@ -1,6 +1,7 @@
 // Applies *edits*, with which the user overwrites a server's variable, log or timer, or a message in flight. Related
 // state is adjusted to match: a new term also clears the vote, for example. Each edit is reported in a *fact*, a record
 // for the event log, which says whether Raft *tolerates* the edit: whether its safety guarantees still hold.
+// In short, Raft tolerates an edit if delays, lost messages or ordinary behavior could have had the same result.
 
 import { unreachable } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, serverId, term } from '../../base/ids.ts'
@@ -10,6 +11,7 @@ import { isSamePayload } from '../../raft/model/commands.ts'
 import {
   appendToLog,
   entriesBetween,
+  type Log,
   type LogEntry,
   lastIndex,
   reportRemovedEntries,
@@ -52,6 +54,7 @@ export function executeEdit(world: SimulationEventContext, edit: Edit): void {
   if (fact === null) return world.fact({ kind: 'NothingToDo', why: { kind: 'SameValue' } })
   if (!fact.isTolerated) host.unsafeEditCount++
   world.fact(fact)
+  // Record any commit that the edit has made, and reschedule the server's timers.
   world.afterEdit(host)
   // The rules for committing and applying hold at any time (Figure 2), so wake the server at once to act on them.
   if ('server' in edit && isHostRunning(host) && mayCommitOrApply(host.server, fact)) host.wakeAt = world.now
@@ -61,6 +64,7 @@ export function executeEdit(world: SimulationEventContext, edit: Edit): void {
 function mayCommitOrApply({ role, commitIndex, lastApplied, log }: Server, fact: EditFact): boolean {
   if (lastApplied < commitIndex) return true
   const isLeaderWithUncommittedEntries = role === 'leader' && commitIndex < log.length
+  // A higher matchIndex can complete a majority. So can an unsafe edit, such as one that rewrites the leader's log.
   return isLeaderWithUncommittedEntries && (!fact.isTolerated || isMatchRaised(fact))
 }
 
@@ -104,7 +108,8 @@ function editVariable(
     ...(deposesLeader && { wasLeader: true as const }),
     isTolerated,
   })
-  const index = logIndex(value ?? 0)
+  // The new value, for the variables that are log indexes. Only votedFor can be `null`.
+  const newIndex = logIndex(value ?? 0)
   switch (name) {
     case 'currentTerm': {
       const newTerm = value ?? 0
@@ -119,25 +124,25 @@ function editVariable(
       // Only a term's first vote is safe. After an unsafe edit, `null` may hide a vote that the edit erased.
       return report(before === null && host.unsafeEditCount === 0)
     case 'commitIndex': {
-      const isTolerated = index > server.commitIndex && mayLearnCommit(world, server, index)
-      server.commitIndex = index
+      const isTolerated = newIndex > server.commitIndex && mayLearnCommit(world, server, newIndex)
+      server.commitIndex = newIndex
       // Abandon a partly received snapshot that covers only entries that are now committed.
-      if (server.incoming !== null && server.incoming.snapshot.lastIncludedIndex <= index)
+      if (server.incoming !== null && server.incoming.snapshot.lastIncludedIndex <= newIndex)
         server.incoming = null
       return report(isTolerated)
     }
     case 'lastApplied':
-      server.lastApplied = index
+      server.lastApplied = newIndex
       // The history caches its copy of a store by the map's identity and lastApplied. A new map invalidates that copy.
       server.store = new Map(server.store)
       return report(false)
     case 'nextIndex':
-      peer.nextIndex = index
+      peer.nextIndex = newIndex
       // Any value is safe, because nextIndex is only a guess that the consistency check verifies (§5.3).
       return report(true)
     case 'matchIndex': {
-      const isTolerated = index < peer.matchIndex || couldAcknowledge(world, server, peer.id, index)
-      peer.matchIndex = index
+      const isTolerated = newIndex < peer.matchIndex || couldAcknowledge(world, server, peer.id, newIndex)
+      peer.matchIndex = newIndex
       return report(isTolerated)
     }
     default:
@@ -148,6 +153,7 @@ function editVariable(
 /** Sets a server's term. Roles and votes last for one term, so it becomes a follower that has not voted (§5.1). */
 function enterTerm(world: SimulationEventContext, host: Host, value: number): void {
   const { server } = host
+  // A run has a limit on its number of terms. The terms that this edit jumps over must not count toward it.
   world.skipToTerm(term(value))
   server.currentTerm = term(value)
   server.durableTerm = term(value)
@@ -164,14 +170,16 @@ function editLog(world: SimulationEventContext, host: Host, edit: EditOfKind<'Se
   const keptCount = countSharedEntries(old, entries)
   if (keptCount === old.length && keptCount === entries.length) return null
   const first = logIndex(edit.from + keptCount)
-  const isTolerated = couldReplicate(world, server, first, entries.slice(keptCount))
-  const removed = reportRemovedEntries(
-    sampleEntriesFrom(log, first).filter((entry) => !entries.includes(entry)),
-  )
-  if (first <= log.length) truncateLogFrom(log, first)
-  // Switch to a new array, from which the safety checker sees that entries may have changed even if the length has not.
-  log.buffer = log.buffer.slice(0, log.length - log.base)
-  for (const entry of entries.slice(keptCount)) appendToLog(log, entry)
+  const newEntries = entries.slice(keptCount)
+
+  // Judge and describe the edit while the old log is still there. The fact lists only the first few removed entries.
+  const isTolerated = couldReplicate(world, server, first, newEntries)
+  const removedSample = sampleEntriesFrom(log, first).filter((entry) => !entries.includes(entry))
+  const removedEntriesField = reportRemovedEntries(removedSample)
+
+  replaceLogFrom(log, first, newEntries)
+
+  // Bring the rest of the server's state, and its disk, in line with the new log.
   const last = lastIndex(log)
   server.logVersion++
   server.durableIndex = last
@@ -184,10 +192,18 @@ function editLog(world: SimulationEventContext, host: Host, edit: EditOfKind<'Se
     server: server.id,
     first,
     lastIndex: last,
-    ...removed,
+    ...removedEntriesField,
     isRolledBack,
     isTolerated,
   }
+}
+
+function replaceLogFrom(log: Log, first: LogIndex, newEntries: readonly LogEntry[]): void {
+  if (first <= log.length) truncateLogFrom(log, first)
+  // Switch to a new array, from which the safety checker sees that entries may have changed even if the length has not.
+  const uncompactedCount = log.length - log.base
+  log.buffer = log.buffer.slice(0, uncompactedCount)
+  for (const entry of newEntries) appendToLog(log, entry)
 }
 
 /** Makes a server forget that the entries after `index` were committed, and undoes their effect on its store. */
@@ -249,6 +265,7 @@ function editTimer(world: SimulationEventContext, host: Host, remaining: Micros)
   const { server, clock } = host
   const { reads, electionTimeoutMin } = world.settings
   server.electionDue = simulationTimeToHostClock(clock, (world.now + remaining) as Micros)
+  // Remember which event set the timer, so that the timeout can be traced back to this edit.
   host.electionCause = world.event
   // Safety depends on timing only with lease reads. They assume that a follower waits at least the shortest election
   // timeout after it last heard from the leader (Thesis §6.4.1).
@@ -269,7 +286,9 @@ function editMessageField(
     [getMessageProperty(field)]: value,
   }) as PeerMessage
   replaceMessage(world, flight, edited)
-  const isTolerated = isMessageEditTolerated(world, edited, field, value < before)
+  // For a boolean field, this means a change from `true` to `false`.
+  const isLower = value < before
+  const isTolerated = isMessageEditTolerated(world, edited, field, isLower)
   const { from, to, kind: message } = flight.message
   return { kind: 'MessageEdited', from, to, message, field, before, value, isTolerated }
 }
@@ -307,5 +326,6 @@ function editMessageEntries(
 
 function replaceMessage(world: SimulationEventContext, flight: InFlightMessage, message: Message): void {
   world.network.replace(flight, { ...flight, message })
+  // Have the observer update its record of the message.
   world.observer?.redirected?.()
 }

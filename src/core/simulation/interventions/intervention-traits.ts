@@ -37,12 +37,16 @@ export interface InterventionTraits {
   readonly effects: readonly InterventionEffect[]
   /**
    * `fault` disturbs the cluster, as a crash, a partition or a membership change does. `harmless` repairs a fault,
-   * acts as a client, or affects only a single message or timer.
+   * acts as or moves a client, or affects only a single message or timer. It does not mean safe: see `assumptions`.
    */
   readonly impact: 'fault' | 'harmless'
   /** Whether Raft's guarantees survive it. With `depends`, the values and the state at that moment decide. */
   readonly assumptions: 'kept' | 'broken' | 'depends'
-  /** Whether it gives a server a lasting property, such as a slow clock, that later interventions build on or undo. */
+  /**
+   * Whether it makes a lasting change to servers that it names, such as a slow clock or a cut or mended link. When a
+   * script is adapted to another run, a server must keep its identity between two such changes. `Heal` and
+   * `DisconnectSite` name no server, so they do not count. Neither do crashes and pauses.
+   */
   readonly isLasting: boolean
   /** The priority of its label on the timeline. When space is short, `major` comes first and `command` last. */
   readonly mark: 'major' | 'normal' | 'command'
@@ -58,6 +62,7 @@ const EDIT = { ...FAULT, assumptions: 'depends', mark: 'major', effects: ['edit'
 export const INTERVENTION_TRAITS: Readonly<Record<Intervention['kind'], InterventionTraits>> = {
   Crash: { ...FAULT, effects: ['crash', 'dataLoss'] },
   Restart: { ...HARMLESS, effects: ['restart'] },
+  // Restarts a server without its vote or its whole disk.
   RestartWithout: { ...STORAGE_FAULT, effects: ['restart', 'dataLoss'] },
   RestartWithoutTail: { ...STORAGE_FAULT, effects: ['restart', 'dataLoss'] },
   Pause: { ...FAULT, effects: ['pause'] },
@@ -73,10 +78,12 @@ export const INTERVENTION_TRAITS: Readonly<Record<Intervention['kind'], Interven
   ChangeMembers: { ...FAULT, effects: ['voters', 'linkCut'] },
   AddLearner: { ...FAULT, effects: ['linkCut'] },
   PromoteLearner: { ...FAULT, effects: ['voters'] },
+  // An operator's repair after the loss of a majority. It bypasses Raft's rules for membership changes.
   ForceConfiguration: { ...HARMLESS, assumptions: 'broken', effects: ['voters'] },
   Partition: { ...LASTING_FAULT, effects: ['linkCut'] },
   Isolate: { ...LASTING_FAULT, effects: ['linkCut'] },
   Cut: { ...LASTING_FAULT, effects: ['linkCut'] },
+  // `Mend` restores one link, and `Heal` restores all of them.
   Mend: { ...HARMLESS, isLasting: true, effects: [] },
   Heal: { ...HARMLESS, effects: [] },
   Command: { ...HARMLESS, mark: 'command', effects: [] },
@@ -86,6 +93,7 @@ export const INTERVENTION_TRAITS: Readonly<Record<Intervention['kind'], Interven
   Expedite: { ...HARMLESS, effects: [] },
   Duplicate: { ...HARMLESS, effects: [] },
   Deliver: { ...HARMLESS, effects: [] },
+  // A change of the cluster's settings.
   Change: { ...FAULT, assumptions: 'depends', effects: ['linkSettings', 'diskLatency', 'timerSettings'] },
   SetLink: { ...LASTING_FAULT, effects: ['linkSettings'] },
   SetSites: { ...LASTING_FAULT, effects: ['linkSettings'] },
@@ -95,6 +103,7 @@ export const INTERVENTION_TRAITS: Readonly<Record<Intervention['kind'], Interven
   RestartSite: { ...HARMLESS, effects: ['restart'] },
   DisconnectSite: { ...FAULT, effects: ['linkCut'] },
   ReconnectSite: { ...HARMLESS, effects: [] },
+  // A client that moves may no longer reach some servers.
   PlaceClient: { ...HARMLESS, effects: ['linkCut'] },
   SetVariable: EDIT,
   SetLog: { ...EDIT, effects: ['edit', 'dataLoss', 'voters'] },
@@ -181,6 +190,7 @@ type Rename = (id: ServerId) => ServerId | null
  */
 export function renameServers(act: Intervention, rename: Rename): Intervention | null {
   const renamed: Record<string, unknown> = { ...act }
+  // The second part of a schema maps each field's name to its type, such as `server` or `time`.
   const [, fieldTypes] = INTERVENTION_SCHEMAS[act.kind]
   for (const [field, type] of Object.entries(fieldTypes)) {
     const renameField = FIELD_RENAMERS[type]
@@ -203,12 +213,12 @@ function renameInVariable(
   const id = act[field] ?? null
   if (id === null) return act
   const renamed = rename(serverId(id))
-  return renamed && { ...act, [field]: renamed }
+  return renamed === null ? null : { ...act, [field]: renamed }
 }
 
 const renameOne = (id: ServerId, rename: Rename) => rename(id) ?? undefined
 
-/** Renames a list of servers, leaving out the removed ones. A list that was in ascending order is sorted again. */
+/** Renames a list of servers, leaving out the removed ones. A sorted list stays sorted under the new IDs. */
 function renameAll(ids: readonly ServerId[], rename: Rename): ServerId[] {
   const renamed = ids.flatMap((id) => rename(id) ?? [])
   const wasAscending = ids.every((id, i) => id > (ids[i - 1] ?? 0))
@@ -225,7 +235,8 @@ const FIELD_RENAMERS: {
     | null
 } = {
   server: renameOne,
-  anyServer: (id, rename) => id && renameOne(id, rename),
+  // `null` stands for any server, and needs no renaming.
+  anyServer: (id, rename) => (id === null ? null : renameOne(id, rename)),
   servers: renameAll,
   survivors(ids, rename) {
     const survivors = renameAll(ids, rename)
@@ -236,12 +247,13 @@ const FIELD_RENAMERS: {
   clientPlace(place, rename) {
     if (place?.kind !== 'server') return place
     const server = renameOne(place.server, rename)
-    return server && { ...place, server }
+    return server === undefined ? undefined : { ...place, server }
   },
   message(name, rename) {
     const [from, to] = [name.from, name.to]
       .map(serverId)
       .map((id) => (isServer(id) ? renameOne(id, rename) : id))
+    // The result is `undefined` if either end of the message is a removed server.
     return from && to && { ...name, from, to }
   },
   client: null,

@@ -1,6 +1,8 @@
 // Carries out *interventions*: the outside actions that the user or a scenario's script applies to the cluster, such as
 // a crash, a partition or a client command. Each reports what it did as a *fact* (`world.fact`), from which captions
-// and the event log are written. Actions on servers, links and messages are implemented here, in that order.
+// and the event log are written.
+//
+// `executeIntervention` dispatches on the kind. Below it come the actions on settings, servers, links and messages.
 
 import { unreachable } from '../../base/assert.ts'
 import {
@@ -96,7 +98,7 @@ export function executeIntervention(world: SimulationEventContext, intervention:
     case 'Command':
       if (intervention.server !== null && world.hostOf(intervention.server) === undefined)
         reportNoEffect(world, { kind: 'NoSuchServer', server: intervention.server })
-      else issueClientCommand(world.client(MANUAL_CLIENT_ID), intervention, world.forClient())
+      else issueUserCommand(world, intervention)
       return
     case 'ChangeMembers':
     case 'AddLearner':
@@ -104,11 +106,7 @@ export function executeIntervention(world: SimulationEventContext, intervention:
       for (const id of listServersAddedBy(intervention)) world.ensureServer(id)
       if (intervention.kind === 'AddLearner')
         (world.hostOf(intervention.server) as Host).server.wasAddedAsLearner = true
-      issueClientCommand(
-        world.client(MANUAL_CLIENT_ID),
-        { command: intervention, server: null },
-        world.forClient(),
-      )
+      issueUserCommand(world, { command: intervention, server: null })
       return
     case 'ForceConfiguration':
       executeForcedConfiguration(world, intervention.survivors)
@@ -157,16 +155,23 @@ export function executeIntervention(world: SimulationEventContext, intervention:
   }
 }
 
+/** Has the client that acts for the user send a command. */
+function issueUserCommand(
+  world: SimulationEventContext,
+  request: Parameters<typeof issueClientCommand>[1],
+): void {
+  const client = world.client(MANUAL_CLIENT_ID)
+  const clientContext = world.forClient()
+  issueClientCommand(client, request, clientContext)
+}
+
 /** Updates the settings and notifies every server that is up, including paused ones. */
 function changeSettings(world: SimulationEventContext, settings: Partial<Settings>): void {
   const was = world.settings
-  // The run started with all of the script's changes at time 0 already applied. Apply them again on top, so that an
-  // earlier change at time 0 does not briefly undo a later one.
-  world.settings = {
-    ...was,
-    ...settings,
-    ...(world.now === 0 && getInitialSettingsChanges(world.setup.script)),
-  }
+  // A run starts with the combined result of all the script's changes at time 0. If those set `loss` to 0.1 and then
+  // to 0.2, executing the first must not bring 0.1 back. So at time 0, the combined result takes precedence.
+  const initialChanges = world.now === 0 ? getInitialSettingsChanges(world.setup.script) : {}
+  world.settings = { ...was, ...settings, ...initialChanges }
   if (settings.clientRate !== undefined)
     rescheduleClientWorkload(world.client(WORKLOAD_CLIENT_ID), world.forClient())
   world.fact({ kind: 'SettingsChanged', settings })
@@ -193,7 +198,7 @@ function executeOnServer(world: SimulationEventContext, host: Host, intervention
     case 'StallDisk':
       return stallHostDisk(world, host, intervention.duration)
     case 'RestartWithout':
-      return restartWithout(world, host, intervention.loses)
+      return restartWithoutVoteOrDisk(world, host, intervention.loses)
     case 'Transfer':
       return world.run(host, { kind: 'Transfer', to: intervention.to })
     case 'SetDisk':
@@ -252,10 +257,11 @@ function findNoEffectReason(intervention: ServerIntervention, host: Host): Inter
   return null
 }
 
-/** Restarts a server after erasing some persistent state, which breaks Raft's assumption of stable storage. */
-function restartWithout(world: SimulationEventContext, host: Host, loses: 'vote' | 'disk'): void {
+/** Restarts a server after erasing its vote or its whole disk, which breaks Raft's assumption of stable storage. */
+function restartWithoutVoteOrDisk(world: SimulationEventContext, host: Host, loses: 'vote' | 'disk'): void {
   const { id: server } = host
   if (host.up) crashServer(world, host, 'withDiskFault')
+  // The fact lists only a sample of the erased entries, to stay small however long the log is.
   const removed = loses === 'disk' ? sampleEntriesUpTo(host.disk.log, lastIndex(host.disk.log)) : []
   eraseHostStorage(host, loses)
   world.fact({ kind: 'StorageLost', server, what: loses, ...reportRemovedEntries(removed) })
@@ -283,10 +289,12 @@ function restartServer(world: SimulationEventContext, host: Host): void {
 
 /** Crashes a server and reports what it has lost. With `withDiskFault`, the caller erases stored data next. */
 function crashServer(world: SimulationEventContext, host: Host, mode?: 'withDiskFault'): void {
-  const unsynced = host.writing.cache !== null
+  // The page cache holds log changes that were never synced, and `content` is the data of a write in progress.
+  const { cache: unsyncedLog, content: writeInProgress } = host.writing
+  const unsynced = unsyncedLog !== null
   const forgetsVote = isBugEffectActive(world.settings, 'volatileVote')
-  const wasWriting = host.writing.content !== null
-  const diskIncomplete = mode === 'withDiskFault' || forgetsVote || unsynced || wasWriting
+  // In each of these cases, the server may restart with less persistent state than it had in memory.
+  const diskIncomplete = mode === 'withDiskFault' || forgetsVote || unsynced || writeInProgress !== null
   const queuedMessages = host.inbox
   const logInMemory = copyLog(host.server.log)
   const wasLeader = host.server.role === 'leader'
@@ -294,6 +302,7 @@ function crashServer(world: SimulationEventContext, host: Host, mode?: 'withDisk
   scheduleNextHostEvent(host, world.now)
   const lastOnDisk = lastIndex(host.disk.log)
   const unwritten = Math.max(0, lastIndex(logInMemory) - lastOnDisk)
+  const removedEntriesField = reportRemovedEntries(sampleEntriesFrom(logInMemory, logIndex(lastOnDisk + 1)))
   world.fact({
     kind: 'ServerCrashed',
     server: host.id,
@@ -301,7 +310,7 @@ function crashServer(world: SimulationEventContext, host: Host, mode?: 'withDisk
     unwritten,
     ...(diskIncomplete && { diskIncomplete }),
     ...(unsynced && { unsynced }),
-    ...reportRemovedEntries(sampleEntriesFrom(logInMemory, logIndex(lastOnDisk + 1))),
+    ...removedEntriesField,
     ...(wasLeader && { wasLeader }),
   })
   for (const flight of queuedMessages) world.lose(flight, 'ServerCrashed')
@@ -325,7 +334,7 @@ function executeOnLinks(world: SimulationEventContext, intervention: LinkInterve
   const setCuts = (isCut: (from: NodeId, to: NodeId) => boolean) => {
     endSiteDisconnections(network, intervention)
     network.setCuts(isCut, world.ids(), world.now)
-    world.observer?.redirected?.()
+    refreshMessageRecords(world)
   }
   switch (intervention.kind) {
     case 'Partition': {
@@ -394,18 +403,19 @@ function executeOnMessage(world: SimulationEventContext, intervention: MessageIn
       return world.lose(flight, 'Dropped')
     case 'Delay':
       network.delay(flight, intervention.by, world.now)
-      world.observer?.redirected?.()
+      refreshMessageRecords(world)
       return world.fact({ kind: 'MessageDelayed', from, to, message, by: intervention.by })
     case 'Expedite': {
       const by = Math.min(intervention.by, flight.arrivesAt - world.now) as Micros
       network.delay(flight, -by as Micros, world.now)
-      world.observer?.redirected?.()
+      refreshMessageRecords(world)
       return world.fact({ kind: 'MessageExpedited', from, to, message, by })
     }
     case 'Duplicate': {
       if (flight.copies >= MAX_MESSAGE_COPIES)
         return reportNoEffect(world, { kind: 'EnoughCopies', from, to, most: MAX_MESSAGE_COPIES })
       const duplicate = network.duplicate(flight, world.settings, world.now, world.event)
+      // Every copy of a message carries the number of copies. Update the copies that wait at paused servers too.
       for (const host of world.hosts)
         host.inbox = host.inbox.map((other) => withMessageDuplicateCount(other, duplicate))
       world.observer?.sent?.(duplicate)
@@ -422,8 +432,15 @@ function deliverNow(world: SimulationEventContext, flight: InFlightMessage): voi
   const { from, to, kind: message } = flight.message
   world.network.remove(flight)
   world.fact({ kind: 'MessageExpedited', from, to, message })
-  world.arrive({ ...flight, at: world.now, arrivesAt: world.now, lossPlace: NO_LOSS_PLACE, lost: null })
+  // The network may have planned to lose the message partway along its link. Cancel that plan.
+  const noLoss = { lossPlace: NO_LOSS_PLACE, lost: null }
+  world.arrive({ ...flight, at: world.now, arrivesAt: world.now, ...noLoss })
   // If the recipient is paused, the message is now in its inbox and its record needs the new arrival time.
+  refreshMessageRecords(world)
+}
+
+/** Tells the observer that messages in flight may now arrive at other times, or be lost, so that it updates them. */
+function refreshMessageRecords(world: SimulationEventContext): void {
   world.observer?.redirected?.()
 }
 

@@ -26,7 +26,7 @@ export type SiteIntervention = Extract<
 /**
  * Applies an intervention on sites or on a client's place.
  * @param executeOnServer Applies the crash or restart of one server.
- * @returns Why it had no effect, or `null` if it had one.
+ * @returns Why it had no effect, or `null` if it had one. For example, `SiteDown` means that the site was already down.
  */
 export function executeSiteIntervention(
   world: SimulationEventContext,
@@ -68,6 +68,7 @@ export function executeSiteIntervention(
       return null
     }
     case 'DisconnectSite':
+      // As a returned reason, `SiteDisconnected` means "already disconnected". As a fact, it reports the change.
       if (topology.disconnected.includes(site)) return { kind: 'SiteDisconnected', site }
       changeTopology(world, { disconnected: [...topology.disconnected, site] })
       world.fact({ kind: 'SiteDisconnected', site })
@@ -101,9 +102,11 @@ function withLatency(
 export function placeNewServer(world: SimulationEventContext, server: ServerId): void {
   const { sites } = world.network.topology
   if (sites.length === 0) return
+  // `distributeServers` places only the servers that have no site yet. The others stay where they are.
   changeTopology(world, { sites: distributeServers(sites, world.ids()) })
   const { topology } = world.network
-  world.fact({ kind: 'ServerPlaced', server, site: (sites[findSiteIndex(topology, server)] as Site).name })
+  const site = topology.sites[findSiteIndex(topology, server)] as Site
+  world.fact({ kind: 'ServerPlaced', server, site: site.name })
 }
 
 /** Replaces the sites with new ones, all connected. A client at a site that no longer exists loses its place. */
@@ -123,10 +126,11 @@ function moveServer(
   site: string,
 ): InterventionNoEffectReason | null {
   if (world.hostOf(server) === undefined) return { kind: 'NoSuchServer', server }
-  const sites = world.network.topology.sites.map(({ name, servers }) => ({
-    name,
-    servers: world.ids().filter((id) => (id === server ? name === site : servers.includes(id))),
-  }))
+  const sites = world.network.topology.sites.map(({ name, servers }) => {
+    const isDestination = name === site
+    const belongsHere = (id: ServerId) => (id === server ? isDestination : servers.includes(id))
+    return { name, servers: world.ids().filter(belongsHere) }
+  })
   changeTopology(world, { sites })
   world.fact({ kind: 'ServerPlaced', server, site })
   return null
@@ -161,5 +165,6 @@ function changeTopology(world: SimulationEventContext, changes: Partial<Topology
     return !wasSeparated
   }
   network.setCuts(isCut, world.ids(), world.now)
+  // Messages in flight on these links may now be lost, or arrive after all. Have the observer update its records.
   world.observer?.redirected?.()
 }

@@ -1,8 +1,13 @@
-// Works out how far playback advances in one animation frame, and moves the playhead that far.
+// Works out how far playback advances each time the screen is redrawn, and moves the playhead that far.
 //
-// Distances are in viewing time: the milliseconds that playback takes at the default speed, including its
-// pauses at important events. A schedule maps viewing time to positions in the run. The speed that the user
-// chose, `autoRate`, multiplies each advance.
+// Three kinds of time meet here:
+// - Simulated time is the cluster's clock, in µs. Its names end in `At` or `Micros`.
+// - Viewing time is how long playback takes at the default speed, in ms, including its pauses at important events.
+//   A schedule maps viewing time to positions in the run.
+// - Real time is the user's clock, in ms. At 2× speed, 16 ms of real time cover 32 ms of viewing time.
+//
+// An *advance* is given in real time: how long ordinary playback would take to get that far. When playback hurries,
+// the advance is longer than the time that has really elapsed.
 //
 // When two runs are compared side by side, they share one simulated time, so both advance at the pace of the
 // slower one.
@@ -21,7 +26,7 @@ import type { RunState } from './state.ts'
 import type { ViewingClock } from './viewing-clock.ts'
 
 /** The real time that a message would take to cross its link while the user points at it. */
-const POINTED_CROSSING_MS = 10_000
+const POINTED_CROSSING_REAL_MS = 10_000
 /** Keeps rounding from leaving the shared time just short of an event that the compared run pauses at. */
 const SHARED_CLOCK_MARGIN_MICROS = 0.01
 /** The smallest share of a link from which a message's speed is estimated, to avoid dividing by zero. */
@@ -52,6 +57,11 @@ export class PlaybackAdvancer {
     this.playhead = playhead
   }
 
+  /** The speed that the user has chosen, as viewing time per real time. */
+  private get userSpeed(): number {
+    return this.state.getState().autoRate
+  }
+
   /** The displayed viewing time in the current schedule. */
   get currentMs(): number {
     const { frame } = this.state.getState()
@@ -63,78 +73,87 @@ export class PlaybackAdvancer {
     return this.clock.schedule.viewingTimeOf(end) - this.currentMs
   }
 
-  /** Returns the viewing time that is left until `end`, in this run or the compared one, whichever is longer. */
-  measureLongerTimeUntil(end: PlaybackPosition): number {
-    return Math.max(this.measureTimeUntil(end), this.compared?.measureLongerTimeUntil({ at: end.at }) ?? 0)
+  /** Returns the viewing time that is left until both this run and the compared one have reached `end`. */
+  measureTimeUntilBothReach(end: PlaybackPosition): number {
+    return Math.max(this.measureTimeUntil(end), this.compared?.measureTimeUntilBothReach({ at: end.at }) ?? 0)
   }
 
-  /** Returns the advance toward a `playTo` destination in `elapsedMs` of real time, not yet scaled by `autoRate`. */
-  measureApproachAdvance({ end, speedup, hurriesWhenQuiet }: ApproachingMode, elapsedMs: number): number {
-    if (!hurriesWhenQuiet) return elapsedMs * speedup
+  /**
+   * Returns the advance while playback heads for a given position, `end`. It runs `speedup` times as fast as usual.
+   * With `hurriesWhenQuiet`, it also fast-forwards wherever nothing important happens.
+   */
+  measureApproachAdvance({ end, speedup, hurriesWhenQuiet }: ApproachingMode, elapsedRealMs: number): number {
+    if (!hurriesWhenQuiet) return elapsedRealMs * speedup
     const { schedule } = this.clock
-    const { autoRate } = this.state.getState()
+    const { userSpeed } = this
     const stretch = { fromMs: this.currentMs, endMs: schedule.viewingTimeOf(end) }
-    return (measureHurriedAdvance(schedule, stretch, elapsedMs * autoRate) / autoRate) * speedup
+    const hurriedViewingMs = measureHurriedAdvance(schedule, stretch, elapsedRealMs * userSpeed)
+    const hurriedRealMs = hurriedViewingMs / userSpeed
+    return hurriedRealMs * speedup
   }
 
   /**
-   * Returns the advance in `elapsedMs` of real time after a press of the › button, not yet scaled by `autoRate`.
-   * Playback then hurries through idle time, but only where the compared run can hurry too.
+   * Returns the advance after the user has pressed Step forward (›), which plays up to the next important event.
+   * Playback hurries through the idle time before that event, but only where the compared run can hurry too.
    */
-  measureSteppingAdvance(elapsedMs: number): number {
-    const { stepping, autoRate } = this.state.getState()
+  measureSteppingAdvance(elapsedRealMs: number): number {
     const { schedule } = this.clock
-    const viewingMs = this.currentMs
-    // Do not hurry through a round of heartbeats, except where playback pauses at an event. Only there does a
-    // position have an event count.
-    if (stepping === 'heartbeats' && schedule.positionAt(viewingMs).eventCount === undefined) return elapsedMs
-    const advanceMs = schedule.measureSteppingAdvance(viewingMs, elapsedMs * autoRate) / autoRate
-    return Math.min(advanceMs, this.compared?.measureSteppingAdvance(elapsedMs) ?? Infinity)
+    const { currentMs, userSpeed } = this
+    // If no important event is coming, the button shows a round of heartbeats instead. Do not rush those messages.
+    const isShowingHeartbeats = this.state.getState().stepping === 'heartbeats'
+    if (isShowingHeartbeats && !isPausedAtEvent(schedule, currentMs)) return elapsedRealMs
+    const hurriedViewingMs = schedule.measureSteppingAdvance(currentMs, elapsedRealMs * userSpeed)
+    const hurriedRealMs = hurriedViewingMs / userSpeed
+    return Math.min(hurriedRealMs, this.compared?.measureSteppingAdvance(elapsedRealMs) ?? Infinity)
   }
 
   /**
-   * Moves the playhead forward by up to `advanceMs` times `autoRate`. If that leads past `frame`, the
-   * displayed state of the cluster, it requests the next one from the worker.
+   * Moves the playhead forward by at most the given advance. `frame` is the displayed state of the cluster. If
+   * the playhead leaves the time that it covers, this requests the next frame from the simulation worker.
    */
-  advance(frame: Frame, advanceMs: number): void {
-    // Wait for the worker's records, because the schedule needs them to know at which events to pause.
+  advance(frame: Frame, advanceRealMs: number): void {
+    // The schedule learns where to pause from the worker's records of what happened in each event. Wait for them.
     if (this.lacksRecords() || this.compared?.lacksRecords()) return
     const { playhead } = this
     const { schedule } = this.clock
     const fromMs = this.currentMs
-    const toMs = this.advanceViewingTime(schedule, fromMs, advanceMs)
+    const toMs = this.advanceViewingTime(schedule, fromMs, advanceRealMs)
     const position = schedule.positionAt(toMs)
     if (isFrameAt(frame, position)) return playhead.showTime(frame, { schedule, ms: toMs })
-    // While the next frame is being fetched, move on to the last microsecond of the displayed one.
-    const frameEndMs = schedule.viewingTimeOf({ at: frame.until - 1, eventCount: frame.eventCount })
+    // While the next frame is being fetched, move on to the end of the displayed one. `until` is exclusive.
+    const frameLastAt = frame.until - 1
+    const frameEndMs = schedule.viewingTimeOf({ at: frameLastAt, eventCount: frame.eventCount })
     if (frameEndMs > fromMs && frameEndMs < toMs) playhead.showTime(frame, { schedule, ms: frameEndMs })
     playhead.requestForPlayback(toSeekPosition(position), { schedule, ms: toMs })
   }
 
   /** Returns the viewing time that an advance leads to, and moves the compared run's clock along with it. */
-  private advanceViewingTime(schedule: PlaybackSchedule, fromMs: number, advanceMs: number): number {
+  private advanceViewingTime(schedule: PlaybackSchedule, fromMs: number, advanceRealMs: number): number {
     const { compared } = this
-    const distanceMs = advanceMs * this.state.getState().autoRate
-    const limitAt = this.playhead.now + this.measureMaxAdvanceMicros(advanceMs)
-    if (compared === null) return advanceUpTo(schedule, fromMs, distanceMs, limitAt)
+    const viewingDistanceMs = advanceRealMs * this.userSpeed
+    const limitAt = this.playhead.now + this.measureMaxAdvanceMicros(advanceRealMs)
+    if (compared === null) return advanceUpTo(schedule, fromMs, viewingDistanceMs, limitAt)
 
-    // This run goes no further than the compared run could, which then goes no further than this run did.
+    // Keep both runs at the same simulated time. First, limit this run to the time that the compared run can reach.
     const comparedSchedule = compared.clock.schedule
     const comparedFromMs = compared.currentMs
     const comparedLimitAt =
-      comparedSchedule.positionAt(comparedFromMs + distanceMs).at + SHARED_CLOCK_MARGIN_MICROS
-    const toMs = advanceUpTo(schedule, fromMs, distanceMs, Math.min(limitAt, comparedLimitAt))
+      comparedSchedule.positionAt(comparedFromMs + viewingDistanceMs).at + SHARED_CLOCK_MARGIN_MICROS
+    const toMs = advanceUpTo(schedule, fromMs, viewingDistanceMs, Math.min(limitAt, comparedLimitAt))
+    // Then advance the compared run, but only up to the time that this run has reached.
     compared.clock.displayed = {
       schedule: comparedSchedule,
-      ms: advanceUpTo(comparedSchedule, comparedFromMs, distanceMs, schedule.positionAt(toMs).at),
+      ms: advanceUpTo(comparedSchedule, comparedFromMs, viewingDistanceMs, schedule.positionAt(toMs).at),
     }
     return toMs
   }
 
   /** Returns the most simulated time that an advance may cover. It is unlimited unless the user points at a message. */
-  private measureMaxAdvanceMicros(advanceMs: number): number {
+  private measureMaxAdvanceMicros(advanceRealMs: number): number {
     const pointed = this.pointedMessage ?? this.compared?.pointedMessage ?? null
-    return pointed === null ? Infinity : (advanceMs * measureCrossingMicros(pointed)) / POINTED_CROSSING_MS
+    return pointed === null
+      ? Infinity
+      : (advanceRealMs * measureCrossingMicros(pointed)) / POINTED_CROSSING_REAL_MS
   }
 
   /** Whether records up to the displayed position are still to come. A worker that has failed will send none. */
@@ -144,23 +163,29 @@ export class PlaybackAdvancer {
   }
 }
 
-/** Returns the viewing time `distanceMs` after `fromMs`, but stops at the simulated time `limitAt` (µs). */
+/** Whether the schedule pauses at an event at this viewing time. Positions between events have no event count. */
+const isPausedAtEvent = (schedule: PlaybackSchedule, viewingMs: number): boolean =>
+  schedule.positionAt(viewingMs).eventCount !== undefined
+
+/** Returns the viewing time `viewingDistanceMs` after `fromMs`, but stops at the simulated time `limitAt` (µs). */
 function advanceUpTo(
   schedule: PlaybackSchedule,
   fromMs: number,
-  distanceMs: number,
+  viewingDistanceMs: number,
   limitAt: number,
 ): number {
-  if (schedule.positionAt(fromMs + distanceMs).at <= limitAt) return fromMs + distanceMs
+  if (schedule.positionAt(fromMs + viewingDistanceMs).at <= limitAt) return fromMs + viewingDistanceMs
   return Math.max(fromMs, schedule.viewingTimeOf({ at: limitAt }))
 }
 
 /**
- * Returns how long a message would take to cross its whole link at its current speed. It has had that speed
- * since the time `legAt`, when its progress along the link was `legFrom`.
+ * Returns how long a message would take to cross its whole link at its current speed. The speed changes when the
+ * user delays the message, so it is measured only over the last leg of the trip: the part since the latest change.
  */
-function measureCrossingMicros({ legAt, legFrom, arrivesAt }: InFlightMessage): number {
-  const legMicros = Math.max(1, arrivesAt - legAt)
-  const legShareOfLink = Math.max(MIN_LINK_SHARE, 1 - legFrom / MESSAGE_PROGRESS_AT_ARRIVAL)
-  return legMicros / legShareOfLink
+function measureCrossingMicros(message: InFlightMessage): number {
+  const { legAt: legStartsAt, legFrom: progressAtLegStart, arrivesAt } = message
+  const legMicros = Math.max(1, arrivesAt - legStartsAt)
+  const shareBeforeLeg = progressAtLegStart / MESSAGE_PROGRESS_AT_ARRIVAL
+  const shareOfLeg = Math.max(MIN_LINK_SHARE, 1 - shareBeforeLeg)
+  return legMicros / shareOfLeg
 }

@@ -1,9 +1,10 @@
-// Finds where the ‹ and › buttons lead, simulating no further than it takes to know.
+// Finds where the Step back (‹) and Step forward (›) buttons stop, simulating no further than it takes to know.
 //
-// They stop at *rests*. There is one for each group of key events (similar important events that share a
-// caption, such as a round of votes), one at each safety violation, and one at the end of the run. There is
-// also one wherever the cluster falls *quiet*, with only routine heartbeats in flight, and turns out to be stuck
-// in a new way, such as without a majority.
+// A position at which playback comes to rest like this is a `Rest`, or a *stop* in this file. There is a stop:
+// - after each group of key events, which are similar important events with one caption, such as a round of votes;
+// - at each safety violation, and at the end of the run;
+// - where only routine heartbeats are in flight (the cluster is *quiet*), if the cluster is stuck in a new way, such
+//   as without a majority.
 
 import { micros } from '#core/base/ids.ts'
 import { getLongestLatency } from '#core/simulation/cluster/network.ts'
@@ -23,13 +24,16 @@ const IDLE_TIMEOUTS = { usual: 10, patient: 40 } as const
 /** With very frequent heartbeats, the search gives up after this many rounds, so that the button responds quickly. */
 const MAX_IDLE_HEARTBEATS = 1000
 
+/** However frequent the heartbeats, the search covers this many election timeouts, so that it sees an election. */
+const MIN_IDLE_TIMEOUTS = 2
+
 /** A position at which stepping stops, and what it shows there. */
 export interface Rest extends PlaybackPosition {
   readonly kind: RestKind
 }
 
 /**
- * Returns the first rest after a position. It is `null` if the run is idle from there on, or on failure or
+ * Returns the first stop after a position. It is `null` if the run is idle from there on, or on failure or
  * cancellation.
  */
 export async function findNextRest(
@@ -46,26 +50,27 @@ export async function findNextRest(
     const frameAhead = await fetchFrame(run, searchTo, isCancelled)
     if (frameAhead === null) return null
     const hasRunEnded = frameAhead.end !== null
-    const candidates = listPossibleRests(run, frameAhead).filter((rest) => comparePositions(rest, from) > 0)
-    const rest = await findFirstRest(run, candidates, isCancelled)
-    if (rest === undefined) {
+    const candidates = listCandidateStops(run, frameAhead).filter((stop) => comparePositions(stop, from) > 0)
+    const stop = await findFirstConfirmedStop(run, candidates, isCancelled)
+    if (stop === undefined) {
       if (searchTo >= idleAt || hasRunEnded) return null
       // Look twice as far ahead.
       searchTo = Math.min(idleAt, searchTo + (searchTo - from.at))
     } else {
-      if (hasRunEnded || isRestCertain(run, rest, searchTo)) return rest
-      searchTo = Math.max(searchTo, rest.at) + electionTimeoutMax
+      if (hasRunEnded || isStopCertain(run, stop, searchTo)) return stop
+      // More events may still join the stop's group and move the stop. Look a little past it, and check again.
+      searchTo = Math.max(searchTo, stop.at) + electionTimeoutMax
     }
   }
 }
 
 /**
- * Whether searching beyond the time `searchedTo` (µs) could not change the first rest. A rest beyond that
+ * Whether searching beyond the time `searchedTo` (µs) could not change the first stop. A stop beyond that
  * time may come after a violation that has not been seen yet. An earlier one still moves if more events join
  * its group.
  */
-const isRestCertain = ({ player }: Run, rest: Rest, searchedTo: number): boolean =>
-  rest.at <= searchedTo && player.getSteppingSchedule().isRestFinal(rest, searchedTo)
+const isStopCertain = ({ player }: Run, stop: Rest, searchedTo: number): boolean =>
+  stop.at <= searchedTo && player.getSteppingSchedule().isRestFinal(stop, searchedTo)
 
 const fetchFrame = (run: Run, at: number, isCancelled: () => boolean): Promise<Frame | null> =>
   run.frameAt({ kind: 'time', at: micros(at) }, SMALLEST_LOG_WINDOW, isCancelled)
@@ -75,7 +80,10 @@ function findIdleTime({ state, records }: Run, frame: Frame, from: PlaybackPosit
   const { electionTimeoutMax, heartbeatInterval } = frame.settings
   const needsPatience = canMissHeartbeats(frame) || isAnyoneWaiting(frame)
   const idleMicros = (needsPatience ? IDLE_TIMEOUTS.patient : IDLE_TIMEOUTS.usual) * electionTimeoutMax
-  const affordableMicros = Math.max(MAX_IDLE_HEARTBEATS * heartbeatInterval, 2 * electionTimeoutMax)
+  const affordableMicros = Math.max(
+    MAX_IDLE_HEARTBEATS * heartbeatInterval,
+    MIN_IDLE_TIMEOUTS * electionTimeoutMax,
+  )
   const lastInterventionAt = Math.max(from.at, state.getState().scenario.script.at(-1)?.at ?? 0)
   const idleAt = lastInterventionAt + Math.min(idleMicros, affordableMicros)
   // Whatever has already been simulated is searched too.
@@ -83,33 +91,34 @@ function findIdleTime({ state, records }: Run, frame: Frame, from: PlaybackPosit
 }
 
 /** Whether a follower of a healthy leader may time out by chance, after any length of quiet. */
-const canMissHeartbeats = ({ settings, links, servers }: Frame): boolean =>
-  settings.loss > 0 ||
-  links.length > 0 ||
-  settings.heartbeatInterval + getLongestLatency(settings) > settings.electionTimeoutMin ||
-  new Set(servers.map(({ clockRate }) => clockRate)).size > 1
+function canMissHeartbeats({ settings, links: linkOverrides, servers }: Frame): boolean {
+  const mayBeUnreliable = settings.loss > 0 || linkOverrides.length > 0
+  const longestHeartbeatGap = settings.heartbeatInterval + getLongestLatency(settings)
+  const hasClockDrift = new Set(servers.map(({ clockRate }) => clockRate)).size > 1
+  return mayBeUnreliable || longestHeartbeatGap > settings.electionTimeoutMin || hasClockDrift
+}
 
 /** Whether a client or a disk is waiting, which can last for many election timeouts. */
 const isAnyoneWaiting = ({ clients, servers }: Frame): boolean =>
   clients.some(({ open }) => open.length > 0) || servers.some(({ stalledUntil }) => stalledUntil !== null)
 
-/** Returns the last rest before a position, or else the start of the run. */
+/** Returns the last stop before a position, or else the start of the run. */
 export async function findPreviousRest(
   run: Run,
   from: PlaybackPosition,
   isCancelled: () => boolean,
 ): Promise<Rest> {
   // Simulate a little ahead first. In the middle of a round of votes, the latest vote would otherwise look
-  // like the end of its group, and so like a rest.
+  // like the end of its group, and so like a stop.
   const { frame, scenario } = run.state.getState()
   await run.simulateTo(micros(from.at + (frame ?? scenario).settings.electionTimeoutMax), isCancelled)
-  const findLastRest = (knownFrame: Frame | null) => {
+  const findLastStop = (knownFrame: Frame | null) => {
     if (knownFrame === null) return undefined
-    const candidates = listPossibleRests(run, knownFrame).filter((rest) => comparePositions(rest, from) < 0)
-    return findFirstRest(run, candidates.reverse(), isCancelled)
+    const candidates = listCandidateStops(run, knownFrame).filter((stop) => comparePositions(stop, from) < 0)
+    return findFirstConfirmedStop(run, candidates.reverse(), isCancelled)
   }
-  const rest = (await findLastRest(frame)) ?? (await findLastRest(await fetchEarlierRecords(run)))
-  return rest ?? { kind: 'keyEvents', at: 0, eventCount: 0 }
+  const stop = (await findLastStop(frame)) ?? (await findLastStop(await fetchEarlierRecords(run)))
+  return stop ?? toUnconditionalStop({ at: 0, eventCount: 0 })
 }
 
 /**
@@ -125,14 +134,17 @@ async function fetchEarlierRecords(run: Run): Promise<Frame | null> {
     : null
 }
 
-/** Returns the first candidate that really is a rest. A quiet position is one only if the cluster is newly stuck. */
-async function findFirstRest(
+/** Makes a stop that needs no check for a stuck cluster. All such stops have the kind `keyEvents`. */
+const toUnconditionalStop = (position: PlaybackPosition): Rest => ({ ...position, kind: 'keyEvents' })
+
+/** Returns the first candidate that really is a stop. A quiet position is one only if the cluster is newly stuck. */
+async function findFirstConfirmedStop(
   run: Run,
   candidates: readonly Rest[],
   isCancelled: () => boolean,
 ): Promise<Rest | undefined> {
-  for (const rest of candidates)
-    if (rest.kind !== 'stuck' || (await isNewlyStuck(run, rest, isCancelled))) return rest
+  for (const stop of candidates)
+    if (stop.kind !== 'stuck' || (await isNewlyStuck(run, stop, isCancelled))) return stop
   return undefined
 }
 
@@ -153,42 +165,44 @@ async function isNewlyStuck(
 }
 
 /**
- * Lists the positions at which the messages that matter after a group have arrived, and the next group has
- * not begun. Runs of other Raft implementations have none, because we cannot predict whether those are stuck.
+ * Lists the quiet positions: a group's messages have arrived, except for routine heartbeats, and the next group has
+ * not begun. Each is a candidate for a `stuck` stop, which `isNewlyStuck` has yet to confirm.
  */
 function listQuietPositions(run: Run): Rest[] {
-  if (run.isRecorded || run.hasProgram) return []
-  const groups = listRecordedGroups(run)
+  // We cannot predict whether an imported trace or a learner's program is stuck.
+  const isOtherImplementation = run.isRecorded || run.hasProgram
+  if (isOtherImplementation) return []
+  const groups = listCachedGroups(run)
   return groups.flatMap(({ quietAt: at }, i) => {
     if (at === null) return []
-    // If the user acted at this rest, the next group starts at the same time. Give the rest an event count
-    // then, so that it sorts before that group.
-    const next = groups[i + 1]
-    return { kind: 'stuck', at, eventCount: next?.at === at ? next.event : undefined }
+    // Suppose that the user stops here and crashes S1. The crash starts a group at this very time. The time alone
+    // would then not put the stop before the crash, so also count the events that precede it.
+    const nextGroup = groups[i + 1]
+    const eventCount = nextGroup?.at === at ? nextGroup.event : undefined
+    return { kind: 'stuck', at, eventCount }
   })
 }
 
 /** Lists the groups of key events whose records the page still has. */
-const listRecordedGroups = ({ player, records }: Run): KeyEventGroup[] =>
+const listCachedGroups = ({ player, records }: Run): KeyEventGroup[] =>
   player.getSteppingSchedule().keyEventGroups.filter(({ event }) => event >= (records.facts[0]?.event ?? 0))
 
 /**
- * Lists, in order, the rests of the recorded groups, the quiet positions between them, the violations up to
+ * Lists, in order, the stops of the cached groups, the quiet positions between them, the violations up to
  * `frame`, and the end of the run if `frame` has reached it.
  */
-function listPossibleRests(run: Run, frame: Frame): Rest[] {
+function listCandidateStops(run: Run, frame: Frame): Rest[] {
   const { records } = run
   const violations = frame.safety.pauseEvents.flatMap((event) => {
-    // Take the event's time from the last fact that it recorded. Skip the event if the page has none of its facts.
-    const lastFact = records.facts[records.factsUpTo(event + 1) - 1]
-    return lastFact?.event === event ? { at: lastFact.at, eventCount: event + 1 } : []
+    // Take the event's time from its last fact (a record of what happened). Skip it if none of its facts is cached.
+    const eventCount = event + 1
+    const factCount = records.factsUpTo(eventCount)
+    const lastFact = records.facts[factCount - 1]
+    return lastFact?.event === event ? { at: lastFact.at, eventCount } : []
   })
   const end = frame.end === null ? [] : [{ at: frame.at, eventCount: frame.eventCount }]
-  const positions = [...listRecordedGroups(run).map(({ rest }) => rest), ...violations, ...end]
-  return [
-    ...positions.map((position): Rest => ({ ...position, kind: 'keyEvents' })),
-    ...listQuietPositions(run),
-  ]
+  const positions = [...listCachedGroups(run).map((group) => group.rest), ...violations, ...end]
+  return [...positions.map(toUnconditionalStop), ...listQuietPositions(run)]
     .filter(({ at }) => at <= (frame.end?.at ?? Infinity))
     .sort(comparePositions)
 }

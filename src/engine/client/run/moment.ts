@@ -1,13 +1,13 @@
-// A *moment* is everything that is needed to draw one instant of playback: the cluster's state (a *frame*),
-// the records of what has happened in the run (*facts* and messages), and the progress of animations.
+// Builds a *moment*: everything that is needed to draw one instant of playback. It has the cluster's state, the
+// records of what has happened so far, and the progress of animations.
 //
-// Animations run in *viewing time*, the milliseconds that playback takes at the default speed, Auto. It keeps
-// running while playback *holds*, or stops simulated time, at an important event. Some events are shown in
-// several *stages*, one per Raft rule, each with its own caption.
+// Animations run in *viewing time*, the milliseconds that playback takes at the default speed. Viewing time keeps
+// running while playback stops the simulated clock to show an important event.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
+import type { KeyEventGroup } from '../schedule/key-event-groups.ts'
 import type { PlaybackPosition } from '../schedule/playback-position.ts'
 import { MAX_READING_MS } from '../schedule/reading-time.ts'
 import type { PlaybackSchedule } from '../schedule/schedule.ts'
@@ -21,17 +21,20 @@ import type { RunRecordsCache } from './record-cache.ts'
  * the same position give equal moments, so they give the same picture.
  */
 export interface PlaybackMoment {
-  /** The cluster's state. If `position` is inside an event, the stages that are still to come are undone. */
+  /** The cluster's state. If only part of an event has been shown, the event's later changes are undone. */
   readonly frame: Frame
   readonly position: PlaybackPosition
-  /** The simulated time in µs. It may be fractional, and stands still while playback holds at an event. */
+  /** The simulated time in µs. It may be fractional, and stands still while playback shows an event. */
   readonly now: number
   /**
-   * How far the animation of `frame.lastEvent` has run, from 0 to 1. It is 1 except during the first part of
-   * a hold. Pictures use it to blend the states before and after that event.
+   * How far the animation of `frame.lastEvent` has run, from 0 to 1. Pictures use it to blend the states
+   * before and after that event. It stays at 1 until the next animation begins.
    */
   readonly transition: number
-  /** The recorded facts, in event order. Those from `factCount` on lie in the future and must not be drawn. */
+  /**
+   * The records of what happened, such as a granted vote, in event order. Those from `factCount` on lie in the
+   * future and must not be drawn.
+   */
   readonly facts: readonly FactRecord[]
   readonly factCount: number
   /** The recorded messages, in sending order. Those with `event >= frame.eventCount` lie in the future. */
@@ -41,15 +44,22 @@ export interface PlaybackMoment {
    * the future.
    */
   readonly statusChanges: readonly ServerStatusChange[]
-  /** Returns how long ago playback at Auto speed reached an earlier event, in milliseconds of viewing time. */
+  /** Returns how long ago playback reached an earlier event, in milliseconds of viewing time. */
   ageOf(record: { readonly event: number; readonly at: number }): number
   /** The stages of the latest two captions, latest first. A caption that is not about a stage is left out. */
   readonly stages: readonly ShownStage[]
-  /** The simulated time before which log repairs are shown in stages, in µs. */
+  /**
+   * The simulated time before which log repairs are shown in stages, in µs. Playback may show only a run's first
+   * repair in such detail, and then this is that repair's end. It is `Infinity` for all repairs, and 0 for none.
+   */
   readonly repairsStagedUntil: number
 }
 
-/** A stage of a command or a repair that playback has reached. Times are in milliseconds of viewing time. */
+/**
+ * Playback shows a client command or a log repair in *stages*, each with its own caption. For example, a follower
+ * deletes its conflicting entries in one stage, and copies the leader's in the next. This is a stage that playback
+ * has reached. Times are in milliseconds of viewing time.
+ */
 export interface ShownStage {
   readonly kind: Stage
   /** The stage's facts that have happened so far. The first one determines its kind. */
@@ -74,7 +84,7 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
   const { frame, now, viewingMs, records, schedule } = source
   const { eventCount } = frame
   const scheduled = schedule.positionAt(viewingMs)
-  // If the schedule is not holding at this frame's last event, that event is shown as complete.
+  // If the schedule is not stopped at this frame's last event, that event is shown as complete.
   const { stage, transition } =
     scheduled.eventCount === eventCount ? scheduled : { stage: undefined, transition: 1 }
   const position = { at: now, eventCount, stage }
@@ -93,7 +103,10 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
   }
 }
 
-/** Counts the recorded facts of the first `eventCount` events, except those that come after `stage` in the last. */
+/**
+ * Counts the facts of the first `eventCount` events that have been shown.
+ * @param stage The stage at which playback stands inside the last event, or `undefined` if that event is complete.
+ */
 function countShownFacts(
   records: RunRecordsCache,
   eventCount: number,
@@ -112,18 +125,16 @@ function listShownStages(
   viewingMs: number,
 ): ShownStage[] {
   const count = schedule.countGroupsUpTo(position)
-  const latestGroups = schedule.keyEventGroups.slice(Math.max(0, count - 2), count).reverse()
-  return latestGroups.flatMap((group, i) => {
+  const lastTwoGroups = schedule.keyEventGroups.slice(Math.max(0, count - 2), count)
+  const stages = lastTwoGroups.flatMap((group, i) => {
     if (group.stage === undefined) return []
     const facts = group.facts.filter(({ event }) => event < position.eventCount)
-    // A caption ends when its reading time is over, or when the next group begins. While stepping, it also
-    // ends just before the cluster falls quiet, because stepping can stop there to show that the cluster is stuck.
-    const expiryMs = schedule.viewingTimeOfEvent(facts.at(-1) ?? group) + MAX_READING_MS
-    const nextGroupMs = latestGroups[i - 1]?.viewingMs ?? Infinity
-    const { quietAt } = group
-    const isQuiet = schedule.pacing === 'stepping' && quietAt !== null && position.at >= quietAt
-    const quietMs = isQuiet ? schedule.viewingTimeOf({ at: quietAt - 1 }) : Infinity
-    const endMs = Math.min(expiryMs, quietMs, nextGroupMs)
+    // The reading time counts from the caption's latest fact, or else from the group's first event.
+    const latestEvent: Pick<FactRecord, 'event' | 'at'> = facts.at(-1) ?? group
+    const readingEndsMs = schedule.viewingTimeOfEvent(latestEvent) + MAX_READING_MS
+    const nextCaptionMs = lastTwoGroups[i + 1]?.viewingMs ?? Infinity
+    const stuckCheckMs = findStuckCheckMs(schedule, group, position) ?? Infinity
+    const endMs = Math.min(readingEndsMs, stuckCheckMs, nextCaptionMs)
     return {
       kind: group.stage,
       facts,
@@ -131,12 +142,29 @@ function listShownStages(
       lifetimeMs: endMs - group.viewingMs,
     }
   })
+  return stages.reverse()
+}
+
+/**
+ * The Step forward button can stop at `quietAt`, when a group's messages have all arrived, to explain that the cluster
+ * is stuck. The group's caption must be gone by then. Returns the viewing time 1 µs before that stop, or `null` if
+ * the user is not stepping or has not reached it.
+ */
+function findStuckCheckMs(
+  schedule: PlaybackSchedule,
+  { quietAt }: KeyEventGroup,
+  position: PlaybackPosition,
+): number | null {
+  const hasReachedCheck = schedule.pacing === 'stepping' && quietAt !== null && position.at >= quietAt
+  return hasReachedCheck ? schedule.viewingTimeOf({ at: quietAt - 1 }) : null
 }
 
 /** Returns how far the animation of an event, or of one of its facts, has run, from 0 to 1. */
 export function getTransitionOf(moment: PlaybackMoment, record: Pick<FactRecord, 'event' | 'at'>): number {
   const { frame, transition } = moment
   if (transition === 1 || record.event !== frame.eventCount - 1) return 1
+  // Each stage of an event has its own animation, which lasts `TRANSITION_MS`. A record that is older than that
+  // has finished its animation, so the one that is running now belongs to a later stage.
   const isOfEarlierStage = moment.ageOf(record) > TRANSITION_MS
   return isOfEarlierStage ? 1 : transition
 }

@@ -9,8 +9,12 @@ import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
 import type { InnerStage } from '../schedule/stages.ts'
 
-/** The kinds of fact that can follow each stage. An event's first such fact starts its later stages. */
+/**
+ * An `InnerStage` is a stage after which playback can stop inside an event. For each, this lists the kinds of fact that
+ * can begin the next stage. The event's facts are cut just before the first fact of such a kind.
+ */
 const NEXT_FACTS: Readonly<Record<InnerStage, readonly FactKind[]>> = {
+  // A server changes its role, as when a leader steps down.
   roleChange: [
     'VoteRefused',
     'VoteSplit',
@@ -19,11 +23,15 @@ const NEXT_FACTS: Readonly<Record<InnerStage, readonly FactKind[]>> = {
     'EntriesAppended',
     'CommitLearned',
   ],
+  // The leader appends a client's command.
   append: ['Committed', 'EntriesSent'],
+  // The leader commits entries.
   commit: ['EntriesSent'],
+  // In a log repair, the follower passes the consistency check, deletes conflicting entries and copies the leader's.
   match: ['EntriesErased', 'EntriesAppended'],
   delete: ['EntriesAppended'],
   copy: ['CommitLearned'],
+  // Outside a repair, a follower stores a new command.
   store: ['CommitLearned'],
 }
 
@@ -61,22 +69,24 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
     inFlightMessages,
     inFlightCount: frame.inFlightCount - (frame.inFlightMessages.length - inFlightMessages.length),
     lastEvent: { ...lastEvent, facts: lastEvent.facts.slice(0, shownCount) },
-    // `changes` lists the variables that the event has changed. After `commit`, all of them have, because only
-    // sending remains. After any other stage, list only the term and the vote.
+    // `changes` lists the variables that the whole event changed. Only sending follows `commit`, so the list is then
+    // accurate. After other stages, keep only the term and the vote, which a server updates before it touches its log.
     changes:
       stage === 'commit'
         ? frame.changes
         : frame.changes.filter(({ name }) => name === 'currentTerm' || name === 'votedFor'),
     clients: laterFacts.some(({ kind }) => kind === 'EntriesErased') ? undoLosses(frame) : frame.clients,
+    // Show a safety violation only once the whole event has been shown.
     violation: null,
   }
 }
 
 /** A command is lost when its last copy is deleted. This undoes the losses that happened in the frame's last event. */
 function undoLosses({ clients, eventCount }: Frame): Frame['clients'] {
+  const lastEventIndex = eventCount - 1
   const undo = (operation: ClientOperation): ClientOperation => {
-    const { lostIn, ...before } = operation
-    return lostIn === eventCount - 1 ? before : operation
+    const { lostIn: lostInEvent, ...beforeLoss } = operation
+    return lostInEvent === lastEventIndex ? beforeLoss : operation
   }
   return clients.map((client) => ({ ...client, open: client.open.map(undo), done: client.done.map(undo) }))
 }
@@ -96,7 +106,7 @@ function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerView
       return { ...server, commitIndex: logIndex(fact.first - 1) }
     case 'ConfigurationAdopted':
     case 'ConfigurationRolledBack':
-      // A configuration without learners omits that field, so clear it first.
+      // `fact.was` is the previous configuration. It omits `learners` if there were none, so clear that field first.
       return { ...server, members: { ...server.members, learners: [], ...fact.was } }
     case 'EntriesAppended':
       return removeEntriesFrom(server, fact.first)
@@ -110,7 +120,8 @@ function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerView
 function removeEntriesFrom(server: ServerViewModel, first: number): ServerViewModel {
   const entries = server.entries.filter(({ index }) => index < first)
   const removedCount = server.lastIndex - first + 1
-  // `tail` has the terms of the log's last few entries.
+  // A frame has only parts of a log: `tail` has the terms of the last few entries, and `entries` has the range that
+  // the page asked for. If the whole tail is removed, fall back on `entries`, and then on the snapshot.
   const tail = server.tail.slice(0, -removedCount)
   const lastTerm = tail.at(-1) ?? entries.at(-1)?.term ?? server.snapshot?.lastIncludedTerm ?? (0 as Term)
   return { ...server, entries, tail, lastTerm, lastIndex: logIndex(first - 1) }

@@ -1,9 +1,13 @@
 // The playback controls of a run: seeking, playing to a position, and stepping with the ‹ and › buttons.
 //
-// A *frame* is the state of the cluster at one position, as the worker sends it. A *schedule* maps positions
-// to *viewing time*, the milliseconds that playback takes to reach them at the default speed, Auto. At an
-// important event, it stops simulated time to animate the change (a *transition*), and may show the event in
-// several *stages*, one per Raft rule. A *rest* is a position at which stepping stops.
+// The player is always in one mode:
+// - `ordinary`: it plays with no destination.
+// - `planning`, then `approaching`: `playTo` waits until its destination is simulated, and then plays up to it.
+// - `stepping`: after a press of ›, it plays up to the next `Rest`, which is a position at which stepping stops.
+// - `following`: another run's clock sets the time.
+//
+// A `Frame` is the state of the cluster at one position. A *schedule* maps positions to *viewing time*: the
+// milliseconds that playback takes to reach them at the default speed, Auto, including pauses at important events.
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -70,9 +74,9 @@ export class Player {
   constructor(state: StoreApi<RunState>, records: RunRecordsCache, run: PlayerHost) {
     this.run = run
     this.clock = new ViewingClock(state, records, {
-      // A trace and a learner's program have no stages, because the order of the rules within their events is
-      // unknown. Compared runs have none either: they share only the time, so they would differ if one of
-      // them stopped inside an event.
+      // Playback can show one event in *stages*, one per Raft rule. That is impossible for a trace or a learner's
+      // program, whose order of rules is unknown. Compared runs have no stages either: they share only the time, so
+      // they would differ if one of them stopped inside an event.
       hasStages: () => !run.isRecorded && !run.hasProgram && this.companion === null && !this.isFollowing(),
       choosePacing: () => this.choosePacing(),
     })
@@ -86,7 +90,7 @@ export class Player {
         canPlayPastEnd: () => this.canPlayPastEnd(),
         isOrdinary: () => this.mode.kind === 'ordinary',
         pauseAfterTransition: (frame) => this.pauseAfterTransition(frame),
-        onLoad: (frame) => this.restAfterAppend(frame),
+        onLoad: (frame) => this.pauseBetweenAppendAndSend(frame),
       },
     })
     this.advancer = new PlaybackAdvancer({ state, records, clock: this.clock, playhead: this.playhead })
@@ -97,10 +101,13 @@ export class Player {
     const hasPaused = before.playing && !playing
     const hasResumed = !before.playing && playing
     if (hasPaused) this.playhead.cancelPlaybackRequest()
+    // `ruleStop` names the Raft rule at which playback last paused, as for a breakpoint. Playing makes it obsolete.
     if (playing && this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
-    // Stepping ends if the user pauses before reaching the rest, or starts ordinary playback from there.
+    // `state.stepping` stays set while paused at a rest, but the mode is `stepping` only on the way there.
     const isHeadingForRest = this.mode.kind === 'stepping'
-    if ((hasPaused && isHeadingForRest) || (hasResumed && !isHeadingForRest)) this.stopStepping()
+    const hasInterruptedStepping = hasPaused && isHeadingForRest
+    const hasStartedOtherPlayback = hasResumed && !isHeadingForRest
+    if (hasInterruptedStepping || hasStartedOtherPlayback) this.stopStepping()
     requestRedraw()
   }
 
@@ -222,12 +229,21 @@ export class Player {
     return this.skipStagesConditions.some((holds) => holds())
   }
 
+  /** Chooses the schedule to use: the one for the ‹ and › buttons, the one without stages, or the usual one. */
   private choosePacing(): Pacing {
     const { stepping, playing, frame } = this.state.getState()
     if (stepping !== null) return 'stepping'
     // A seek to an event, as when the user moves by single events, shows that event whole.
-    const isPausedAtEvent = !playing && this.clock.displayed === null && this.now === frame?.at
+    const isPausedAtEvent = !playing && !this.hasExactViewingTime() && this.now === frame?.at
     return isPausedAtEvent || this.skipsStages() ? 'wholeEvents' : 'auto'
+  }
+
+  /**
+   * Whether the clock holds a viewing time (`displayed`), which can lie in the middle of an event's animation.
+   * Without one, as after a plain seek, the frame's last event is shown as complete.
+   */
+  private hasExactViewingTime(): boolean {
+    return this.clock.displayed !== null
   }
 
   /** Returns the displayed viewing time in milliseconds, by default in the schedule of Auto speed. */
@@ -236,7 +252,7 @@ export class Player {
     return frame === null ? 0 : this.clock.getTime(frame, this.now, schedule)
   }
 
-  /** Skips the remainder of the displayed transition. Call it when pausing to show the result of an event. */
+  /** Skips to the end of the displayed event's animation, its *transition*. Call it when pausing to show a result. */
   finishTransition(): void {
     this.clock.displayed = null
     requestRedraw()
@@ -280,7 +296,7 @@ export class Player {
 
   /**
    * Plays forward, past any breakpoints and violations, and pauses at `position` once its transition has run.
-   * Resolves on arrival, or when a seek or an edit interrupts it.
+   * Resolves on arrival, or when a seek or an edit interrupts it. With `options.playsOn`, it keeps playing on arrival.
    */
   playTo(position: RunPosition, options: PlayToOptions = {}): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
@@ -309,28 +325,28 @@ export class Player {
 
   /** Pauses at a rest without playing up to it. Resolves when the rest is displayed. */
   jumpToRest(kind: RestKind, rest: PlaybackPosition): Promise<void> {
-    return new Promise((resolve) => this.run.afterQueuedActions(() => resolve(this.restAt(kind, rest))))
+    return new Promise((resolve) => this.run.afterQueuedActions(() => resolve(this.pauseAtRest(kind, rest))))
   }
 
-  private restAt(kind: RestKind, rest: PlaybackPosition): Promise<void> {
+  private pauseAtRest(kind: RestKind, rest: PlaybackPosition): Promise<void> {
     this.dropPlayTo()
     if (this.mode.kind === 'stepping') this.mode = { kind: 'ordinary' }
     this.companion?.finishTransition()
     this.state.setState({ playing: false, stepping: kind })
-    // An event count identifies neither a stage nor a time between two events, so pass the rest's viewing
-    // time too, provided that the schedule maps it back to the same event count.
+    // A seek shows a whole event. To stop at a stage inside it, or some time after it, pass the viewing time too.
+    // That works only where the schedule pauses. Elsewhere, the viewing time could stand for another event.
     const schedule = this.currentSchedule
     const ms = schedule.viewingTimeOf(rest)
-    const isScheduled =
+    const doesSchedulePauseThere =
       rest.eventCount !== undefined && schedule.positionAt(ms).eventCount === rest.eventCount
-    return this.requestPosition(toSeekPosition(rest), isScheduled ? { schedule, ms } : undefined)
+    return this.requestPosition(toSeekPosition(rest), doesSchedulePauseThere ? { schedule, ms } : undefined)
   }
 
   /**
    * If the user has just given a leader a command while paused, shows only the first stage of that event. The
    * user can then act after the leader has appended the entry, and before it sends it.
    */
-  private restAfterAppend(frame: Frame): void {
+  private pauseBetweenAppendAndSend(frame: Frame): void {
     const { at, eventCount, lastEvent } = frame
     // An `Act` event is an action of the user or the script.
     const hasUserAppendedCommand =
@@ -354,7 +370,8 @@ export class Player {
 
   /**
    * Simulates the run up to a destination, and then starts to approach it, fast enough to arrive within
-   * `maxMs`. If even `maxSpeedup` is too slow for that, it skips the beginning.
+   * `maxMs`. If even `maxSpeedup` is too slow for that, it skips the beginning. With `hurriesWhenQuiet`, it also
+   * fast-forwards wherever nothing important happens.
    */
   private async planApproach(destination: Destination, options: PlayToOptions): Promise<void> {
     const { maxMs = Infinity, maxSpeedup = Infinity, hurriesWhenQuiet = false } = options
@@ -411,7 +428,8 @@ export class Player {
    */
   jumpToDestination(): void {
     const { stepping } = this.state.getState()
-    if (this.mode.kind === 'stepping' && stepping !== null) return void this.restAt(stepping, this.mode.end)
+    if (this.mode.kind === 'stepping' && stepping !== null)
+      return void this.pauseAtRest(stepping, this.mode.end)
     const destination = this.getDestination()
     if (destination === null) return
     if (destination.playsOn) return this.dropDestination()
@@ -494,13 +512,15 @@ export class Player {
       this.approach(frame, advanceMs, advancer.measureTimeUntil(mode.end))
     } else if (mode.kind === 'stepping') {
       const advanceMs = advancer.measureSteppingAdvance(elapsedMs * mode.rate)
-      this.approach(frame, advanceMs, advancer.measureLongerTimeUntil(mode.end))
+      this.approach(frame, advanceMs, advancer.measureTimeUntilBothReach(mode.end))
     }
   }
 
   /** Advances toward a destination that is `remainingMs` of viewing time away, or arrives there. */
   private approach(frame: Frame, advanceMs: number, remainingMs: number): void {
-    const isArriving = remainingMs <= advanceMs * this.state.getState().autoRate
+    // `advanceMs` is real time. Convert it to viewing time for the comparison, as the advancer does for itself.
+    const { autoRate: userSpeed } = this.state.getState()
+    const isArriving = remainingMs <= advanceMs * userSpeed
     if (isArriving || this.hasFinished(frame)) this.jumpToDestination()
     else this.advancer.advance(frame, advanceMs)
   }
