@@ -358,7 +358,7 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
     if (factImportance(fact) === 'notable') this.markCurrentEventAs('notable')
     if (fact.kind === 'BecameLeader') this.markCurrentEventAs('election')
     if (isNewCommit(fact)) this.markCurrentEventAs('commit')
-    if (this.isRecording) this.recording.fact(fact, lastEvent, this.world)
+    if (this.isRecording) this.recording.recordFact(fact, lastEvent, this.world)
   }
 
   /** A server is about to handle an input. It will pass the rules that it evaluates to `report`. */
@@ -376,17 +376,17 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
   }
 
   sent(flight: InFlightMessage): void {
-    if (this.isRecording) this.recording.sent(flight, this.world)
+    if (this.isRecording) this.recording.recordSentMessage(flight, this.world)
   }
 
   /** A message has been lost, or delivered if `lost` is `null`. */
   ended(flight: InFlightMessage, lost: MessageLossReason | null): void {
-    if (this.isRecording) this.recording.ended(flight, lost, this.world)
+    if (this.isRecording) this.recording.recordMessageOutcome(flight, lost, this.world)
   }
 
   /** An intervention may have changed when or whether the messages in flight arrive. */
   redirected(): void {
-    if (this.isRecording) this.recording.redirected(this.world)
+    if (this.isRecording) this.recording.refreshUndeliveredMessages(this.world)
   }
 
   /** Executes events until `isDone` holds or the run ends. Returns false if `shouldYield` interrupted it. */
