@@ -65,7 +65,10 @@ export interface FrameSource {
    * was there from the start.
    */
   origin(request: { eventCount: number; server: ServerId; index: LogIndex }): { event: number }
-  /** Returns the causes of something at `event`. `of` says of what, and defaults to `'violation'`. */
+  /**
+   * Returns the events that explain something at `event`. Each of the `links` is one event in the chain of causes.
+   * @param request.of What to explain. It defaults to `'violation'`.
+   */
   causes(request: { event: number; of?: CauseTopic }): { links: readonly CausalEvent[] }
 }
 
@@ -86,7 +89,10 @@ export interface SimulationWorkerApi extends FrameSource {
   futures(request: { position: RunPosition; asked: ClusterQuestion }): ClusterQuestionAnswer
   /** Works out what forcing a configuration of `survivors` at `position` would lose. */
   previewForce(request: { position: RunPosition; survivors: readonly ServerId[] }): ForcedConfigurationPreview
-  /** Simulates the loaded scenario and another one (`from`), and returns the times at which they differ. */
+  /**
+   * Simulates the loaded scenario and another one up to the time `until`, and returns the times at which they differ.
+   * @param request.from The other scenario, from which the loaded one differs.
+   */
   differences(request: { from: SimulationConfig; until: Micros }): RunDifferences
 }
 
@@ -159,18 +165,21 @@ export interface Frame {
   readonly epoch: number
   /** The number of events processed. */
   readonly eventCount: number
-  /** The time that this frame shows, from `at` onward. During a long seek, it is earlier than the requested time. */
+  /**
+   * The time that this frame shows. It lies between the last event (`at`) and the next (`until`). During a long seek,
+   * it is earlier than the requested time.
+   */
   readonly time: Micros
   /** Whether the seek has finished. If false, repeat the request so that the worker simulates further. */
   readonly reached: boolean
+  /** The time of the last event. */
+  readonly at: Micros
   /** The time of the next event, up to which this frame stays valid; Infinity if there is none. */
   readonly until: Micros
   /** How many of the processed events have the same timestamp as the latest one. */
   readonly eventCountNow: number
   /** The highest commitIndex that any server has had. */
   readonly committed: LogIndex
-  /** The time of the last event. */
-  readonly at: Micros
   /** The number of scripted interventions applied so far. */
   readonly scriptDone: number
   readonly servers: readonly ServerViewModel[]
@@ -198,7 +207,10 @@ export interface Frame {
   readonly end: Omit<SimulationEndInfo<unknown>, 'verdict'> | null
   /** The violation first detected in the last event, if any. */
   readonly violation: SafetyViolation | null
-  /** The bugs and faults without which this violation, or else the last event's failed invariant, still happens. */
+  /**
+   * The bugs and faults that are not to blame for the violation, because it also happens without them. If there is no
+   * violation, they refer to the invariant that failed in the last event.
+   */
   readonly harmlessFaults?: HarmlessFaults
   readonly safety: SafetyCheckSummary
   /** Why there have been elections lately, if there have. A trace and a learner's program are not diagnosed. */

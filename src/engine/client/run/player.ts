@@ -84,7 +84,7 @@ export class Player {
       playback: {
         isFollowing: () => this.isFollowing(),
         canPlayPastEnd: () => this.canPlayPastEnd(),
-        isOrdinary: () => this.mode.kind === 'ordinary',
+        stopsAtBreakpointsAndViolations: () => this.mode.kind === 'ordinary',
         pauseAfterTransition: (frame) => this.pauseAfterTransition(frame),
         onLoad: (frame) => this.restAfterAppend(frame),
       },

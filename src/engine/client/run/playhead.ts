@@ -1,9 +1,11 @@
-// Fetches *frames*, the states of the cluster at requested positions, from the simulation worker and displays them.
+// Fetches *frames* from the simulation worker and displays them. A frame is the cluster's state between two events.
 //
-// Playback asks for a *viewing time*: milliseconds on screen, which include pauses to animate important
-// events. A *schedule* maps that time to a position, but can only guess beyond the *records* (messages and
-// facts) that the worker has sent so far. Each frame brings more records, so the playhead checks the guess
-// when the frame arrives, and asks again if it was wrong.
+// A seek asks for a position in the run, such as "after 40 events". Playback instead asks for a *viewing time*, such
+// as "3 s into the animation", which includes the pauses at important events. The playback schedule turns that into a
+// position, but it can only guess about the part of the run that is not simulated yet. So:
+// 1. Request the frame at the guessed position.
+// 2. Store the records of messages and events that come with the frame. They extend the schedule.
+// 3. If the schedule now gives another position, request that one. Otherwise, display the frame.
 
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
@@ -29,12 +31,12 @@ import { convertViewingTime, type ViewingClock, type ViewingTime } from './viewi
 
 /** What a playhead needs to know about the playback that moves it. */
 interface PlaybackPolicy {
-  /** Whether another run's clock sets the time, as for the second of two compared runs. */
+  /** Whether this run is the second of two compared runs, and so follows the first one's clock. */
   isFollowing(): boolean
   /** Whether time may pass beyond the end of this run, because a compared run is still playing. */
   canPlayPastEnd(): boolean
-  /** Whether playback has no destination, and so stops at breakpoints and violations. */
-  isOrdinary(): boolean
+  /** True after a plain press of Play. False while playback heads for a given position or follows another run. */
+  stopsAtBreakpointsAndViolations(): boolean
   /** Makes playback pause once the last event of `frame` has been animated. */
   pauseAfterTransition(frame: Frame): void
   /** Called when the frame at which an edit or a scenario opens has been displayed. */
@@ -52,8 +54,8 @@ interface PositionRequest {
 /** The viewing time that a request was made for, and where the schedule puts it, given the latest records. */
 interface ScheduleTarget {
   readonly time: ViewingTime
-  /** `transition` is the progress of the last event's animation, from 0 to 1. */
-  readonly point: PlaybackPosition & { readonly transition: number }
+  /** The position at `time`. `transition` is the progress of the last event's animation, from 0 to 1. */
+  readonly position: PlaybackPosition & { readonly transition: number }
 }
 
 interface PlayheadOptions {
@@ -72,15 +74,19 @@ export class Playhead {
   client: SimulationWorkerClient | null = null
   /** The revision number of the scenario whose frames are displayed. */
   epoch = 0
+  /** Whether a fetch is in flight, or is waiting for its turn to use the worker. */
   private isFetching = false
   /** Whether the displayed frame must be fetched again, to get other log entries or missing messages and facts. */
   private needsRefresh = false
-  /** The range of log entries that frames include. */
+  /** The range of log entries that frames include. At first, it is the newest ten. */
   window: LogWindow = { first: 'head', columns: 10 }
-  /** Whether the pending frame request belongs to a cancelled seek, so its result must not be displayed. */
-  private isCancelled = false
-  /** The latest intermediate frame of a long seek, whether or not it is displayed. */
-  private unfinishedFrame: Frame | null = null
+  /** Whether the fetch in flight belongs to a cancelled seek, so that its frame must not be displayed. */
+  private discardsResponse = false
+  /**
+   * The worker answers a long seek in installments, with frames that have not `reached` the position yet. This is the
+   * latest of them, whether or not it is displayed.
+   */
+  private seekProgressFrame: Frame | null = null
   /** The latest result of `getMoment`, and the frame that it was built from. */
   private lastDrawn: { readonly frame: Frame; readonly moment: PlaybackMoment } | null = null
   private settleCallbacks: (() => void)[] = []
@@ -122,7 +128,7 @@ export class Playhead {
 
   /** Seeks to the position that an edit or a newly loaded scenario opens at. */
   requestAfterLoad(position: RunPosition): Promise<void> {
-    if (this.playback.isFollowing()) this.clock.displayed = null
+    if (this.playback.isFollowing()) this.forgetViewingTime()
     return this.request({ kind: 'load', position })
   }
 
@@ -132,6 +138,7 @@ export class Playhead {
   }
 
   private request(request: PositionRequest): Promise<void> {
+    // `ruleStop` names the Raft rule at which playback has stopped. Any move makes it obsolete.
     if (this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
     this.pending = request
     this.fetchIfNeeded()
@@ -143,13 +150,16 @@ export class Playhead {
    * If the displayed frame predates the last edit, it shows the seek's latest intermediate frame instead.
    */
   cancelSeek(): void {
-    const frame = this.unfinishedFrame
-    if (frame?.epoch === this.epoch && this.state.getState().frame?.epoch !== this.epoch) {
+    const frame = this.seekProgressFrame
+    const isDisplayOutdated = this.state.getState().frame?.epoch !== this.epoch
+    if (isDisplayOutdated && frame?.epoch === this.epoch) {
       this.now = frame.time
-      this.clock.displayed = null
+      this.forgetViewingTime()
       this.state.setState({ frame })
     }
-    this.isCancelled = this.state.getState().frame !== null
+    // With nothing on screen yet, even the cancelled seek's frame is worth displaying.
+    const hasDisplayedFrame = this.state.getState().frame !== null
+    this.discardsResponse = hasDisplayedFrame
     this.pending = null
     this.notifySettled()
     // Fetch the displayed frame again, because an intermediate frame comes without the surrounding records.
@@ -184,7 +194,10 @@ export class Playhead {
     this.fetchIfNeeded()
   }
 
-  /** Returns the displayed position. `frame` is the displayed frame. */
+  /**
+   * Returns the displayed position: its time, and how many of the events at that very time have run (`skip`). `frame`
+   * is the displayed frame.
+   */
   currentPosition(frame: Frame): StoredPosition {
     const at = Math.floor(this.now) as Micros
     return { at, skip: countEventsShownAt(frame, at) }
@@ -212,8 +225,8 @@ export class Playhead {
   }
 
   /**
-   * Updates `RunState.stage` if playback has entered or left a stage of the displayed frame's last event. A
-   * stage is the part of an event that one Raft rule accounts for.
+   * Updates `RunState.stage`. Playback shows some events in stages: a follower first deletes entries and then appends
+   * others, for example. The stage says how much of the frame's last event has been shown.
    */
   publishStage(): void {
     const { frame, stage: published } = this.state.getState()
@@ -231,6 +244,11 @@ export class Playhead {
     const isStoppedAtEnd = end !== null && !this.playback.canPlayPastEnd()
     this.now = isStoppedAtEnd ? end.at : time.schedule.positionAt(time.ms).at
     this.clock.displayed = time
+  }
+
+  /** Makes the clock derive the viewing time from the displayed frame, whose last event then appears complete. */
+  private forgetViewingTime(): void {
+    this.clock.displayed = null
   }
 
   /** Starts to fetch a frame if one is wanted, unless a fetch is already in flight. */
@@ -257,22 +275,25 @@ export class Playhead {
     const { pending, window } = this
     const { frame, breakpoints: rules } = this.state.getState()
     const position = this.findPositionToFetch()
-    this.isFetching = position !== null
-    if (position === null) return
-    this.isCancelled = false
+    if (position === null) {
+      this.isFetching = false
+      return
+    }
+    this.isFetching = true
+    this.discardsResponse = false
     this.needsRefresh = false
-    const stopsAtBreakpoints = pending?.kind === 'playback' && this.playback.isOrdinary()
+    const stopsAtBreakpoints = pending?.kind === 'playback' && this.playback.stopsAtBreakpointsAndViolations()
     const breakpoints =
       stopsAtBreakpoints && frame !== null && rules.length > 0 ? { rules, from: frame.eventCount } : undefined
     const onResponse = (response: Frame) => {
       if (this.client !== client) return
-      // Written this way, the check also rejects `NaN` and a missing time.
+      // This form of the check also rejects `NaN` and a missing time. The `catch` below completes the message.
       if (!(response.time >= 0)) throw new Error('it has no time')
       this.isFetching = false
       // Records are sent only once, so apply them even if the frame is obsolete.
       this.records.applyDelta(response.recordDelta)
       requestRedraw()
-      if (response.epoch === this.epoch && !this.isCancelled) this.applyFrame(response, pending)
+      if (response.epoch === this.epoch && !this.discardsResponse) this.applyFrame(response, pending)
       if (this.pending === null) this.notifySettled()
       this.fetchIfNeeded()
     }
@@ -296,7 +317,7 @@ export class Playhead {
    */
   private applyFrame(frame: Frame, request: PositionRequest | null): void {
     if (request === null) return this.applyRefresh(frame)
-    if (!frame.reached && this.isSeeking()) this.setUnfinishedFrame(frame)
+    if (!frame.reached && this.isSeeking()) this.setSeekProgressFrame(frame)
     if (!this.isWorthDisplaying(frame, request)) return
 
     const target = this.findScheduleTarget(request)
@@ -331,7 +352,7 @@ export class Playhead {
   private isWorthDisplaying(frame: Frame, request: PositionRequest): boolean {
     if (request.kind === 'playback' && request !== this.pending) return false
     if (frame.reached) return true
-    // Skip intermediate frames while catching up with the external clock.
+    // Skip intermediate frames while catching up with the other run's clock.
     if (this.playback.isFollowing()) return false
     // Show only forward progress, because the worker resumes from a saved state that can lie well before the
     // displayed position.
@@ -344,11 +365,11 @@ export class Playhead {
    */
   private findScheduleTarget(request: PositionRequest): ScheduleTarget | null {
     if (request !== this.pending || request.time === undefined) return null
-    // In a long run, the new records may cover a different stretch, which replaces the schedule and shifts
-    // its times.
+    // The clock may have built a new schedule since the request, because a long run keeps only some of its records.
+    // The same position can have another viewing time in the new schedule, so convert the time.
     const schedule = this.clock.getSchedule(request.time.schedule.pacing)
     const ms = convertViewingTime(request.time, schedule)
-    return { time: { schedule, ms }, point: schedule.positionAt(ms) }
+    return { time: { schedule, ms }, position: schedule.positionAt(ms) }
   }
 
   /** Returns the position to fetch instead, if the records that came with `frame` show that it is the wrong one. */
@@ -357,14 +378,14 @@ export class Playhead {
     request: PositionRequest,
     target: ScheduleTarget | null,
   ): RunPosition | null {
-    if (target !== null && this.isWrongFrame(frame, target.point, request.position))
-      return toSeekPosition(target.point)
+    if (target !== null && this.isWrongFrame(frame, target.position, request.position))
+      return toSeekPosition(target.position)
     if (!this.playback.isFollowing() || request !== this.pending) return null
-    // The shared clock can pass an event before this run's records show that its schedule pauses there. Go
+    // The other run's clock can pass an event before this run's records show that its schedule pauses there. Go
     // back to where the schedule is, so that this run catches up at its own pace.
-    const scheduledPoint = this.clock.getPosition()
-    return scheduledPoint !== null && isFramePast(frame, scheduledPoint)
-      ? toSeekPosition(scheduledPoint)
+    const scheduledPosition = this.clock.getPosition()
+    return scheduledPosition !== null && isFramePast(frame, scheduledPosition)
+      ? toSeekPosition(scheduledPosition)
       : null
   }
 
@@ -372,8 +393,8 @@ export class Playhead {
   private findStop(frame: Frame, target: ScheduleTarget | null) {
     return findPlaybackStop(frame, {
       fromEventCount: (this.state.getState().frame ?? frame).eventCount,
-      isInTransition: target !== null && target.point.transition < 1,
-      stopsAtViolations: this.playback.isOrdinary(),
+      isInTransition: target !== null && target.position.transition < 1,
+      stopsAtViolations: this.playback.stopsAtBreakpointsAndViolations(),
     })
   }
 
@@ -392,10 +413,11 @@ export class Playhead {
     const request: PositionRequest = { kind: 'seek', position: { kind: 'events', eventCount } }
     this.pending = request
     this.state.setState({ playing: false })
-    const isFrameBeyondStop = eventCount < frame.eventCount || frame.time > frame.at
+    const { at: lastEventAt, time: shownTime } = frame
+    const isFrameBeyondStop = eventCount < frame.eventCount || shownTime > lastEventAt
     if (isFrameBeyondStop) return
-    this.now = frame.at
-    this.clock.displayed = null
+    this.now = lastEventAt
+    this.forgetViewingTime()
     this.display(frame)
     if (request === this.pending) this.pending = null
   }
@@ -410,7 +432,8 @@ export class Playhead {
       status: { kind: 'ready' },
       ...breakpointState,
     })
-    if (frame.recordDelta.unfinished) this.needsRefresh = true
+    const hasMoreRecordsToFetch = frame.recordDelta.unfinished
+    if (hasMoreRecordsToFetch) this.needsRefresh = true
   }
 
   private isAheadOfDisplay({ epoch, eventCount }: Frame): boolean {
@@ -418,36 +441,40 @@ export class Playhead {
     return displayed?.epoch === epoch && displayed.eventCount <= eventCount
   }
 
-  private setUnfinishedFrame(frame: Frame | null): void {
-    if (frame === this.unfinishedFrame) return
-    this.unfinishedFrame = frame
+  private setSeekProgressFrame(frame: Frame | null): void {
+    if (frame === this.seekProgressFrame) return
+    this.seekProgressFrame = frame
     this.state.setState({ seekProgress: frame && { time: frame.time, eventCount: frame.eventCount } })
   }
 
   /**
-   * Whether another frame must be fetched to show `point`, after `frame` was fetched for `requested`. The
+   * Whether another frame must be fetched to show `wanted`, after `frame` was fetched for `requested`. The
    * records that came with it can move a viewing time to another position, such as a pause at an earlier event.
    */
-  private isWrongFrame(frame: Frame, point: PlaybackPosition, requested: RunPosition): boolean {
+  private isWrongFrame(frame: Frame, wanted: PlaybackPosition, requested: RunPosition): boolean {
     if (!frame.reached || this.records.lacksFactsUpTo(frame.eventCount)) return true
     // A frame that stopped at a breakpoint is meant to fall short, so it is wrong only if it went too far.
-    if (frame.breakpoint) return isFramePast(frame, point)
+    if (frame.breakpoint) return isFramePast(frame, wanted)
     // Repeating the same request would only return the same frame.
-    return !isFrameAt(frame, point) && !dequal(toSeekPosition(point), requested)
+    return !isFrameAt(frame, wanted) && !dequal(toSeekPosition(wanted), requested)
   }
 
   /** Sets the viewing time for a frame that was requested by position, just before it is displayed. */
   private resetViewingTime(frame: Frame, { kind }: PositionRequest): void {
     const { playing, frame: previous } = this.state.getState()
-    const isEdit = kind === 'load' && frame.eventCount !== previous?.eventCount
-    // After an edit during playback, go straight to the start of the new event, so that it is animated next.
-    if (playing && isEdit) {
+    const hasLoadChangedEventCount = kind === 'load' && frame.eventCount !== previous?.eventCount
+    // An edit during playback, such as a crash, adds an event. Go to the start of that event, to animate it next.
+    if (playing && hasLoadChangedEventCount) {
       const { schedule } = this.clock
       this.clock.displayed = {
         schedule,
         ms: schedule.viewingTimeOfEvent({ event: frame.eventCount - 1, at: frame.time }),
       }
-    } else if (!this.playback.isFollowing() || kind === 'load') this.clock.displayed = null
+      return
+    }
+    // A run that follows another's clock requests frames as it plays. Those must not cut its animations short.
+    const isKeepingUpWithOtherRun = this.playback.isFollowing() && kind !== 'load'
+    if (!isKeepingUpWithOtherRun) this.forgetViewingTime()
   }
 
   /** Returns the time to display for a frame, in µs. It can lie past the run's end while a compared run still plays. */
@@ -458,7 +485,7 @@ export class Playhead {
   }
 
   private notifySettled(): void {
-    this.setUnfinishedFrame(null)
+    this.setSeekProgressFrame(null)
     const waiting = this.settleCallbacks
     this.settleCallbacks = []
     for (const resolve of waiting) resolve()

@@ -10,11 +10,17 @@ import type { RunRecordsDelta } from '../../protocol/protocol.ts'
 export class RunRecordsCache extends RunRecords {
   /** How far the run has been simulated, in µs. */
   knownTo = 0
-  /** Incremented on every update. */
+  /** Incremented on every update, even one that only appends records. */
   version = 0
-  /** Incremented when existing records are changed or replaced. Evicting the oldest ones does not count. */
+  /**
+   * Incremented when a record is changed or replaced, but not when the oldest are evicted. Indexes of the records,
+   * such as the timeline's, must then be rebuilt.
+   */
   rewriteCount = 0
-  /** Like `rewriteCount`, but only for updates that replace all records from some event on, as after an edit. */
+  /**
+   * Incremented when the records from some event on are discarded, as after an edit. The playback schedule must then
+   * be rebuilt.
+   */
   truncationCount = 0
   /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
@@ -26,16 +32,16 @@ export class RunRecordsCache extends RunRecords {
     return this.deltaNumber
   }
 
-  /** Replaces the records from the event `delta.from` on, updates changed messages, and evicts the oldest records. */
+  /** Replaces the end of the records with the delta's, updates changed messages, and evicts the oldest records. */
   applyDelta(delta: RunRecordsDelta): void {
-    const { from, changed } = delta
-    const isTruncating = from < this.firstMissingEvent
+    const { from: firstEvent, upTo: endEvent, knownTo: simulatedToMicros, changed } = delta
+    const isTruncating = firstEvent < this.firstMissingEvent
     if (isTruncating || changed.length > 0) this.rewriteCount++
     if (isTruncating) {
       this.truncationCount++
       this.copyLists()
     }
-    this.truncateFrom(from)
+    this.truncateFrom(firstEvent)
     for (const record of delta.messages) this.messages.push(record)
     for (const change of delta.statusChanges) this.statusChanges.push(change)
     for (const fact of delta.facts) this.facts.push(fact)
@@ -46,12 +52,15 @@ export class RunRecordsCache extends RunRecords {
     if (this.isOverfull) this.copyLists()
     this.evictOldest()
     this.deltaNumber = delta.number
-    this.firstMissingEvent = delta.upTo
-    this.knownTo = delta.knownTo
+    this.firstMissingEvent = endEvent
+    this.knownTo = simulatedToMicros
     this.version++
   }
 
-  /** Copies the lists of messages and facts before any are removed, because pictures may still be using them. */
+  /**
+   * Copies the lists of messages and facts before any are removed. What is on screen may still be drawn from the old
+   * lists, and refer to their elements by index.
+   */
   private copyLists(): void {
     this.messages = this.messages.slice()
     this.facts = this.facts.slice()

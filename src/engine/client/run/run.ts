@@ -115,6 +115,7 @@ export class Run {
   load(scenario: Scenario, position: RunPosition): Promise<void> {
     const { client } = this
     if (client !== null && this.isRecorded) {
+      // The worker already has the trace, which cannot be edited. There is nothing to send, and only one revision.
       this.epoch = RECORDED_TRACE_EPOCH
       this.player.connect(client, this.epoch)
     } else if (client !== null) {
@@ -176,13 +177,16 @@ export class Run {
     request: WorkerRequest & { kind: Kind },
   ): Promise<WorkerResponseMap[Kind] | null> {
     const response = this.client?.request<Kind>(request).catch(() => null) ?? Promise.resolve(null)
-    return (await (this.state.getState().playing ? response : trackWork(response))) ?? null
+    // Browser tests wait until all tracked work is done. Requests during playback never stop, so skip those.
+    const { playing } = this.state.getState()
+    return (await (playing ? response : trackWork(response))) ?? null
   }
 
   /**
    * Fetches the frame at a position without displaying it, and updates the record cache.
    * Playback and other calls wait until it has finished. Resolves to `null` if the request fails, the scenario is
    * edited in the meantime, or `isCancelled`, which is checked before each request to the worker, returns true.
+   * @param window The range of log entries that the frame includes for each server.
    */
   async frameAt(position: RunPosition, window: LogWindow, isCancelled = () => false): Promise<Frame | null> {
     const { client, epoch, records } = this
@@ -212,7 +216,7 @@ export class Run {
   }
 
   /**
-   * Fetches everything that is needed to draw playback `viewingMs` after its start, without displaying it.
+   * Fetches everything that is needed to draw the picture `viewingMs` into playback, without displaying it.
    * Resolves to `null` if a request fails or the scenario is edited in the meantime.
    * @param previous The result of an earlier call with the same window, whose frame is reused if it still applies.
    */
@@ -224,16 +228,18 @@ export class Run {
     // A frame that shows only part of its last event (a stage) cannot be reused.
     let frame = previous !== undefined && previous.position.stage === undefined ? previous.frame : null
     let requested: RunPosition | null = null
-    // The records that come with a frame can move `viewingMs` to another position, so fetch until they agree.
+    // The schedule maps `viewingMs` to a position, but only guesses beyond the records that it has. Each frame brings
+    // more records, which can reveal a pause on the way. Fetch until the frame matches the schedule's position.
     for (;;) {
       const { records } = this
       const { schedule } = this.player
-      const point = schedule.positionAt(viewingMs)
-      if (frame !== null && (isFrameAt(frame, point) || dequal(requested, toSeekPosition(point)))) {
-        const now = frame.end?.at ?? point.at
+      const position = schedule.positionAt(viewingMs)
+      if (frame !== null && (isFrameAt(frame, position) || dequal(requested, toSeekPosition(position)))) {
+        // Simulated time stops once the run has ended.
+        const now = frame.end === null ? position.at : frame.end.at
         return createPlaybackMoment({ frame, now, viewingMs, records, schedule })
       }
-      requested = toSeekPosition(point)
+      requested = toSeekPosition(position)
       frame = await this.frameAt(requested, window)
       if (frame === null) return null
     }
@@ -249,10 +255,11 @@ export class Run {
   private startWorker(): void {
     if (this.makePort === null) return
     this.client?.stop()
-    this.client = new SimulationWorkerClient(this.makePort(), (message) => {
-      // `null` means that a worker that had timed out has responded after all.
-      if (message === null) this.state.setState({ status: { kind: 'ready' } })
-      else this.state.setState({ status: { kind: 'failed', message }, playing: false })
+    this.client = new SimulationWorkerClient(this.makePort(), (failureMessage) => {
+      // A worker that had timed out has responded after all.
+      const hasRecovered = failureMessage === null
+      if (hasRecovered) this.state.setState({ status: { kind: 'ready' } })
+      else this.state.setState({ status: { kind: 'failed', message: failureMessage }, playing: false })
     })
   }
 }

@@ -9,13 +9,15 @@ import type { Frame } from '../../protocol/protocol.ts'
 
 /** How `Player.playTo` gets to its position. */
 export interface PlayToOptions {
-  /** Playback speeds up to take at most this many ms at the default speed. Unlimited by default. */
+  /**
+   * The longest that getting there may take, in ms at the default speed. Playback speeds up to fit. No default limit.
+   */
   readonly maxMs?: number
   /** Playback skips the beginning instead of speeding up by more than this factor. Unlimited by default. */
   readonly maxSpeedup?: number
   /** Whether to fast-forward through long stretches in which nothing important happens. */
   readonly hurriesWhenQuiet?: boolean
-  /** Whether ordinary playback takes over on arrival, instead of a pause. */
+  /** Whether to keep playing after reaching the position. By default, playback pauses there. */
   readonly playsOn?: boolean
 }
 
@@ -42,12 +44,14 @@ export class SharedClockFollower {
   }
 
   /**
-   * Returns the time at which to draw the displayed frame (the cluster's state), or else the position whose
-   * frame must be fetched. Returns `null` if that frame has already been requested.
+   * Says what the player must do to show the clock's current time:
+   * - `{ now }`: keep the displayed frame (the cluster's state), and draw it at this time.
+   * - `{ position }`: fetch the frame at this position.
+   * - `null`: nothing. The right frame has been requested, and has yet to arrive.
    * @param frame The displayed frame, or `null` if it is about to be replaced.
    * @param epoch The revision number of the player's scenario.
-   * @param heldEventCount The number of events to show while the shared clock waits for this run to animate an
-   * event. Otherwise `undefined`.
+   * @param heldEventCount Set while both runs stand still for an event of this one, such as a vote that is being
+   * animated. It is the number of events that this run shows meanwhile.
    */
   sync(
     frame: Frame | null,
@@ -61,6 +65,7 @@ export class SharedClockFollower {
         ? { kind: 'time', at, eventCountAtTime }
         : { kind: 'events', eventCount: heldEventCount }
     const isRequested = dequal({ epoch, position }, this.lastRequest)
+    // If the position was requested and no frame is on its way, the displayed frame is the answer.
     if (frame !== null && (isRequested || isWithinFrame(position, frame))) return { now }
     if (isRequested) return null
     this.lastRequest = { epoch, position }
@@ -69,7 +74,10 @@ export class SharedClockFollower {
 }
 
 /** Whether a frame is the one to show at a position. It is valid between its last event and the next one. */
-function isWithinFrame(position: RunPosition, { eventCount, at, until, end }: Frame): boolean {
-  if (position.kind === 'events') return position.eventCount === eventCount
-  return at < position.at && (position.at < until || end !== null)
+function isWithinFrame(position: RunPosition, frame: Frame): boolean {
+  if (position.kind === 'events') return position.eventCount === frame.eventCount
+  const { at: lastEventAt, until: nextEventAt } = frame
+  const hasRunEnded = frame.end !== null
+  // Both bounds are strict: at the very time of an event, the frame may include too few or too many events.
+  return lastEventAt < position.at && (position.at < nextEventAt || hasRunEnded)
 }

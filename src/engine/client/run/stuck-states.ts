@@ -1,5 +1,6 @@
-// Recognizes the ways in which a cluster can be stuck until the user intervenes. The ‹ and › buttons make an
-// extra stop wherever the cluster is stuck in a new way, so that a caption can explain it.
+// Recognizes the ways in which a cluster can be stuck until the user intervenes. When the user steps through a run
+// from one important event to the next, playback makes an extra stop wherever the cluster is stuck in a new way, so
+// that a caption can explain it.
 
 import {
   areConnected,
@@ -27,24 +28,27 @@ export function listStuckStates(frame: Frame): string[] {
   const leaders = runningLeaders(servers)
   const workingLeader = leaders.find(reachesQuorum)
   const isCampaigning = ({ state, role }: ServerViewModel) =>
-    state === 'up' && role !== 'follower' && role !== 'leader'
+    state === 'up' && (role === 'candidate' || role === 'pre-candidate')
   // A command that is sent only `once` is not retried when no reply comes.
   const awaitsFormerLeader = ({ once, state, server }: ClientOperation) =>
     once === true && state === 'waiting' && !leaders.some(({ id }) => id === server)
   // The first client sends the user's own commands.
   const [manualClient] = clients
+  const pendingOperations = manualClient?.open ?? []
+  // The leader's heartbeats still reach every server, so nobody starts an election, but too few replies get back.
+  const hasOneWayLinks = (leader: ServerViewModel) =>
+    !reachesQuorum(leader) && servers.every(({ id }) => canSendMessage(frame, leader.id, id))
   const conditions = {
     'no majority': listServersWithQuorum(frame).length === 0,
-    'leader that keeps its followers without hearing them': leaders.some(
-      (leader) => !reachesQuorum(leader) && servers.every(({ id }) => canSendMessage(frame, leader.id, id)),
-    ),
+    'leader that keeps its followers without hearing them': leaders.some(hasOneWayLinks),
     'read without a majority': leaders.some((leader) => !reachesQuorum(leader) && hasPendingReads(leader)),
     'two leaders': leaders.length > 1 && !leaders.every(reachesQuorum),
     'elections in a minority':
       workingLeader !== undefined &&
       servers.some((server) => isCampaigning(server) && !reachesQuorum(server)),
-    'unanswered command': workingLeader !== undefined && manualClient?.open.some(awaitsFormerLeader),
+    'unanswered command': workingLeader !== undefined && pendingOperations.some(awaitsFormerLeader),
   }
+  // The name includes the index, so that each further write counts as a new way of being stuck.
   const stuckWrites = leaders
     .filter((leader) => hasStuckWrite(frame, leader))
     .map(({ id, lastIndex }) => `write ${id}:${lastIndex}`)

@@ -8,17 +8,21 @@ import { getFrameAfterStage } from './partial-frame.ts'
 import { memoizePerRun, type Run } from './run.ts'
 import type { RunState } from './state.ts'
 
-/** The usual interval between text updates, and that between graphics updates under heavy load. */
-const THROTTLE_MS = 100
+/** Real time is divided into slots of this length. Throttled updates happen between slots, to share one repaint. */
+const SLOT_MS = 100
+/** The interval between graphics updates under heavy load and during a long seek. */
+const BUSY_GRAPHICS_INTERVAL_MS = SLOT_MS
+/** The usual interval between text updates. */
+const TEXT_INTERVAL_MS = SLOT_MS
 /** The interval between text updates while playback produces events too fast to read. */
-const CROWDED_THROTTLE_MS = 500
+const UNREADABLE_TEXT_INTERVAL_MS = 500
 /** The interval between text updates during a long seek. */
-const SEEK_THROTTLE_MS = 2000
+const SEEK_TEXT_INTERVAL_MS = 2000
 const MAX_READABLE_FACTS_PER_SECOND = 8
 /** The rate of reported facts, per second of real time, above which graphics are updated less often. */
-const MAX_LIVE_FACTS_PER_SECOND = 120
+const MAX_DRAWABLE_FACTS_PER_SECOND = 120
 /** With more messages in flight than this, nobody can follow a single one, so graphics are updated less often. */
-const MAX_FOLLOWED_MESSAGES = 100
+const MAX_DRAWABLE_MESSAGES = 100
 
 /**
  * Returns two throttled copies of a run's state store, to save React renders: `live` for graphics, and the
@@ -28,19 +32,20 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
   let factCount = 0
   let factsPerSecond = 0
   const measureFactRate = (elapsedMs: number) => {
+    // A long run evicts its oldest facts from memory, but they still count toward the total.
     const count = records.evicted.facts + records.factsUpTo(state.getState().frame?.eventCount ?? 0)
     factsPerSecond = ((count - factCount) * 1000) / elapsedMs
     factCount = count
   }
   const isCrowded = () => state.getState().playing && factsPerSecond > MAX_READABLE_FACTS_PER_SECOND
-  const isOverloaded = ({ playing, frame }: RunState) =>
+  const isTooBusyToDraw = ({ playing, frame }: RunState) =>
     playing &&
-    (factsPerSecond > MAX_LIVE_FACTS_PER_SECOND || (frame?.inFlightCount ?? 0) > MAX_FOLLOWED_MESSAGES)
+    (factsPerSecond > MAX_DRAWABLE_FACTS_PER_SECOND || (frame?.inFlightCount ?? 0) > MAX_DRAWABLE_MESSAGES)
   const chooseGraphicsIntervalMs = (current: RunState) =>
-    isSeeking(current) || isOverloaded(current) ? THROTTLE_MS : 0
+    isSeeking(current) || isTooBusyToDraw(current) ? BUSY_GRAPHICS_INTERVAL_MS : 0
   const chooseTextIntervalMs = (current: RunState) => {
-    if (isSeeking(current)) return SEEK_THROTTLE_MS
-    return isCrowded() ? CROWDED_THROTTLE_MS : THROTTLE_MS
+    if (isSeeking(current)) return SEEK_TEXT_INTERVAL_MS
+    return isCrowded() ? UNREADABLE_TEXT_INTERVAL_MS : TEXT_INTERVAL_MS
   }
   return {
     /** The store for graphics. It gets every frame, except under heavy load and during a long seek. */
@@ -57,10 +62,9 @@ export const getThrottledRunStores = memoizePerRun(({ state, records }) => {
  * the same animation frames, so that their changes share one repaint. Returns a function that unsubscribes.
  */
 export function onThrottledTick({ player, state }: Run, listener: (now: number) => void): () => void {
-  // Real time is divided into slots of `THROTTLE_MS`, and the listener runs once in each.
   let lastSlot: number | null = null
   return player.onTick((now) => {
-    const slot = Math.floor(performance.now() / THROTTLE_MS)
+    const slot = Math.floor(performance.now() / SLOT_MS)
     if (slot === lastSlot && state.getState().playing) return
     lastSlot = slot
     listener(now)
@@ -80,41 +84,42 @@ function throttleFrames(
 ): StoreApi<RunState> {
   const mirror = createStore(() => withShownFrame(source.getState()))
   let lastIntervalEndMs = -Infinity
-  let timer: ReturnType<typeof setTimeout> | undefined
+  let delayedUpdate: ReturnType<typeof setTimeout> | undefined
   // While playback is paused, a delayed update counts as pending work, which browser tests wait for.
-  let endWork: (() => void) | undefined
-  const flush = () => {
-    clearTimeout(timer)
-    timer = undefined
+  let endPendingWork: (() => void) | undefined
+  const publishNow = () => {
+    clearTimeout(delayedUpdate)
+    delayedUpdate = undefined
     mirror.setState(withShownFrame(source.getState()), true)
-    endWork?.()
-    endWork = undefined
+    endPendingWork?.()
+    endPendingWork = undefined
   }
-  const endInterval = () => {
-    timer = undefined
+  const endIntervalAndPublish = () => {
+    delayedUpdate = undefined
     onInterval?.(performance.now() - lastIntervalEndMs)
     lastIntervalEndMs = performance.now()
-    flush()
+    publishNow()
   }
   source.subscribe((current, before) => {
     const hasSeekEnded = isSeeking(before) && !isSeeking(current)
-    if (hasSeekEnded || !differsOnlyInFrame(current, before)) return flush()
+    if (hasSeekEnded || !differsOnlyInFrame(current, before)) return publishNow()
     const intervalMs = chooseIntervalMs(current)
     const waitMs = intervalMs === 0 ? 0 : roundToSlot(lastIntervalEndMs + intervalMs) - performance.now()
     if (waitMs > 0) {
-      timer ??= setTimeout(endInterval, waitMs)
-      if (!current.playing) endWork ??= beginWork()
+      delayedUpdate ??= setTimeout(endIntervalAndPublish, waitMs)
+      if (!current.playing) endPendingWork ??= beginWork()
     } else {
-      clearTimeout(timer)
-      endInterval()
+      clearTimeout(delayedUpdate)
+      endIntervalAndPublish()
     }
   })
   return mirror
 }
 
 /**
- * While playback has shown only part of an event (up to `stage`), replaces the frame with the state at that
- * point. Only views get this frame. The run's own store keeps the whole event, because edits apply after it.
+ * Playback shows some events in stages: a follower first deletes entries and then appends others, for example. Midway,
+ * this gives the views a frame with the later stages undone. The run's own store keeps the complete frame, because a
+ * user's action, such as a crash, can only take effect after the whole event.
  */
 function withShownFrame(state: RunState): RunState {
   const { frame, stage } = state
@@ -122,9 +127,9 @@ function withShownFrame(state: RunState): RunState {
 }
 
 /** Rounds a time (ms) to the start of an `onThrottledTick` slot, so that all updates share one repaint. */
-const roundToSlot = (time: number): number => Math.round(time / THROTTLE_MS) * THROTTLE_MS
+const roundToSlot = (time: number): number => Math.round(time / SLOT_MS) * SLOT_MS
 
-/** Whether playback is paused and the worker is still simulating toward the requested position. */
+/** Whether playback is paused and the worker is still simulating: the frame has not `reached` the seek's target. */
 const isSeeking = ({ frame, playing }: RunState): boolean => frame?.reached === false && !playing
 
 /** Whether two run states are equal apart from `frame`. `status` is compared by kind only. */

@@ -33,7 +33,10 @@ interface ClockOptions {
  * throughout all the stages of its last event.
  */
 export class ViewingClock {
-  /** The displayed viewing time, or `null` to take it from the frame, whose last event is then complete. */
+  /**
+   * The displayed viewing time. It is `null` after a seek, until playback resumes. The time is then derived from the
+   * displayed frame, with its last event fully animated.
+   */
   displayed: ViewingTime | null = null
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
@@ -45,7 +48,7 @@ export class ViewingClock {
   >()
   /** The values that the schedules were built from. If any of them changes, the schedules are discarded. */
   private dependencies: readonly unknown[] = []
-  private followedServer: number | null = null
+  private selectedServer: number | null = null
 
   constructor(state: StoreApi<RunState>, records: RunRecordsCache, options: ClockOptions) {
     this.state = state
@@ -58,15 +61,16 @@ export class ViewingClock {
     return this.getSchedule(this.options.choosePacing())
   }
 
-  /** Returns a schedule of the records received so far. It is replaced when records are, as after an edit. */
+  /** Returns the schedule for a pacing, extended with the latest records. After an edit, it builds a new schedule. */
   getSchedule(pacing: Pacing): PlaybackSchedule {
     const { scenario } = this.state.getState()
     const { truncationCount, version } = this.records
     const hasStages = this.options.hasStages()
+    // A schedule can only grow. `truncationCount` rises when records that it may have read are discarded.
     const dependencies = [scenario.script, truncationCount, hasStages]
     if (dependencies.some((value, i) => value !== this.dependencies[i])) this.schedules.clear()
     this.dependencies = dependencies
-    const selected = pacing === 'stepping' ? this.followedServer : null
+    const selected = pacing === 'stepping' ? this.selectedServer : null
     const entry = this.schedules.get(pacing) ?? {
       schedule: new PlaybackSchedule(scenario, { pacing, selected, hasStages }),
       version: null,
@@ -79,8 +83,8 @@ export class ViewingClock {
 
   /** Chooses the server whose stages are shown while stepping. `null` chooses the one whose log needs most repair. */
   followServer(server: number | null): void {
-    if (server !== this.followedServer) this.schedules.delete('stepping')
-    this.followedServer = server
+    if (server !== this.selectedServer) this.schedules.delete('stepping')
+    this.selectedServer = server
   }
 
   /** Returns the displayed viewing time in a schedule, given the displayed frame and simulated time (µs). */
@@ -90,7 +94,7 @@ export class ViewingClock {
     return convertViewingTime(displayed, schedule)
   }
 
-  /** Returns the position that playback has reached, or `null` if the displayed one came from a seek. */
+  /** Returns the position (simulated time, event count and stage) at `displayed`, or `null` if that is `null`. */
   getPosition(): PlaybackPosition | null {
     if (this.displayed === null) return null
     const { schedule } = this
@@ -114,6 +118,7 @@ export class ViewingClock {
 export function convertViewingTime({ schedule, ms }: ViewingTime, target: PlaybackSchedule): number {
   if (schedule === target) return ms
   const position = schedule.positionAt(ms)
-  // Keep the time if the schedules agree there. Converting by position would skip a running animation.
+  // Simulated time stands still while an event is animated, so the whole animation has one position, and
+  // `viewingTimeOf` returns its end. To avoid that jump, keep `ms` if both schedules show the same thing then.
   return dequal(target.positionAt(ms), position) ? ms : target.viewingTimeOf(position)
 }

@@ -1,9 +1,10 @@
-// Divides the events of a run into "parts", which playback shows one after another, each under a caption.
-// Most events have one part, or none if they are routine. An event of a command or a log repair (§5.3) can
-// have a part for each "stage", the share of one rule. Handling one AppendEntries can become `match`,
-// `delete`, `copy` and `apply`, for example.
+// Divides the events of a run into *parts*, which playback shows one after another, each under a caption.
 //
-// An event is known by its "facts", the records of what happened in it.
+// A routine event has no parts, and most other events have one. But an event that replicates a command or repairs a
+// log (§5.3) can be shown in *stages*, with a part for each. For example, when S2 handles one AppendEntries, the logs
+// `match`, S2 has to `delete` an entry, and then it can `copy` the leader's.
+//
+// The input is each event's *facts*: records of what happened in it, such as `EntriesErased`.
 
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -22,11 +23,17 @@ import { INNER_STAGES, type InnerStage, type Stage } from './stages.ts'
 
 /** What playback shows of an event under one caption. */
 export interface EventPart {
-  /** Decides which other parts can share the caption, and how long playback pauses. */
+  /**
+   * Decides which parts share a caption. This file sets these fields:
+   * - `topic`: the sort of event, which decides how long playback pauses. `'stage'` is the default for a stage.
+   * - `reason`: a key, such as a range of entries. Only parts with equal keys share a caption.
+   * - `joins`: which earlier caption the part may share. It can be none (`never`), only the one on screen (`latest`),
+   *   or one that no other topic has followed (`uninterrupted`).
+   */
   readonly category: KeyEventCategory
   /** The facts that the caption describes. Never empty. */
   readonly facts: readonly FactRecord[]
-  /** The stage after which playback stops inside the event. Absent if nothing of the event is left to show. */
+  /** The part's stage, if more of the event follows it. Absent if the part shows the event to its end. */
   readonly endsAfter?: InnerStage | undefined
 }
 
@@ -45,8 +52,8 @@ interface TrackedCommand {
   readonly index: number
   /** False if only `append` and `send` are shown as stages, so that the user can act between the two. */
   readonly hasAllStages: boolean
-  /** Whether the `send` stage has been shown, or is no longer needed. */
-  isSent: boolean
+  /** False once the `send` stage has been shown, the command is committed, or its leader has stepped down. */
+  needsSendStage: boolean
 }
 
 /** The facts that the caption of a commit describes. */
@@ -84,7 +91,7 @@ export class EventSplitter {
 
   /** The simulated time before which repairs are shown in stages, in µs. */
   get repairsStagedUntil(): number {
-    return { all: Infinity, first: this.repairs.firstEndsAt, none: 0 }[this.options.staged]
+    return { all: Infinity, first: this.repairs.firstRepairEndsAt, none: 0 }[this.options.staged]
   }
 
   /**
@@ -92,18 +99,18 @@ export class EventSplitter {
    * has none.
    */
   split(facts: readonly FactRecord[], messages: readonly MessageRecord[]): EventPart[] {
+    // A heartbeat has no facts, but it can be the first message to carry a command.
     if (facts.length === 0) return this.listSending(facts, messages)
     const category = findKeyEventCategory(facts)
     const repair = this.repairs.readEvent(facts)
     // If several followers are repaired at once, playback shows one, the "featured" follower, in detail. A
     // rejection by any other would interrupt that, so all that is shown of such an event is a change of role.
-    if (category?.topic === 'appendRefused' && repair?.isFeatured === false)
+    const isRejectionByOtherFollower = category?.topic === 'appendRefused' && repair?.isFeatured === false
+    if (isRejectionByOtherFollower)
       return listRoleChange(facts).map((part) => ({ ...part, endsAfter: undefined }))
     if (this.dropsUnsentEntry(facts)) return []
-    // If only the first command is shown in stages, a crash or another fault ends its stages.
-    if (category !== null && isFaultTopic(category.topic) && this.options.staged === 'first')
-      this.commands = []
-    for (const { fact } of facts) this.readLeadership(fact)
+
+    this.updateTracking(facts, category)
 
     const canHaveStages = this.options.staged !== 'none' && isDivisibleEvent(facts)
     const stages = canHaveStages ? this.listStages(facts, messages, repair) : []
@@ -111,12 +118,26 @@ export class EventSplitter {
     return this.coverWholeEvent([...listRoleChange(facts), ...stages], facts)
   }
 
+  /** Updates what is known about the leaders and the tracked commands after an event. */
+  private updateTracking(facts: readonly FactRecord[], category: KeyEventCategory | null): void {
+    // If only the first command is shown in stages, a crash or another fault ends its stages.
+    const isFault = category !== null && isFaultTopic(category.topic)
+    if (isFault && this.options.staged === 'first') this.commands = []
+    for (const { fact } of facts) {
+      this.noteStartOfOwnTerm(fact)
+      this.cancelObsoleteSendStages(fact)
+    }
+  }
+
   /** Extends the last of an event's parts to the end of the event, with all the facts that no other part has. */
   private coverWholeEvent(parts: readonly EventPart[], facts: readonly FactRecord[]): EventPart[] {
     const earlier = parts.slice(0, -1)
     const last = parts.at(-1) as EventPart
-    // If the leader crashes right after appending, the sending is never shown.
-    if (last.endsAfter === 'append' && this.appendBeforeCrash?.at === facts[0]?.at) return [last]
+    // If the leader crashes right after appending, show only the append. The remainder of the event is the sending,
+    // which must not appear to have happened.
+    const eventAt = facts[0]?.at
+    const crashesAfterThisAppend = last.endsAfter === 'append' && this.appendBeforeCrash?.at === eventAt
+    if (crashesAfterThisAppend) return [last]
     const remaining = facts.filter((record) => !earlier.some((part) => part.facts.includes(record)))
     return [...earlier, { category: last.category, facts: [...new Set([...last.facts, ...remaining])] }]
   }
@@ -129,7 +150,7 @@ export class EventSplitter {
   ): EventPart[] {
     if (repair !== null) {
       if ((facts[0] as FactRecord).at >= this.repairsStagedUntil) return []
-      const stages = repair.isFeatured ? listRepairStages(facts, repair) : sumUpRepair(facts)
+      const stages = repair.isFeatured ? listRepairStages(facts, repair) : summarizeOtherRepair(facts)
       if (stages.length > 0) {
         // A retry can be the first request with a command, which then needs no stage for its sending.
         this.noteFirstSending(messages)
@@ -153,7 +174,7 @@ export class EventSplitter {
       if (this.appendBeforeCrash?.at === append.at) return parts
     }
     const commit = findRecord(facts, 'Committed')
-    if (commit !== undefined && this.hasCommandIn(commit.fact, commit.fact.server))
+    if (commit !== undefined && this.includesTrackedCommand(commit.fact, commit.fact.server))
       parts.push({
         ...toPart('commit', commit, { topic: 'commit', reason: toEntriesKey(commit.fact) }),
         facts: facts.filter(({ fact }) => COMMIT_FACTS.includes(fact.kind)),
@@ -182,8 +203,8 @@ export class EventSplitter {
   private listFollowerStages(facts: readonly FactRecord[]): EventPart[] {
     return facts.flatMap((record) => {
       const { fact } = record
-      const isStore = fact.kind === 'EntriesAppended' && this.hasCommandIn(fact, fact.leader)
-      const isLearn = fact.kind === 'CommitLearned' && this.hasCommandIn(fact, fact.leader)
+      const isStore = fact.kind === 'EntriesAppended' && this.includesTrackedCommand(fact, fact.leader)
+      const isLearn = fact.kind === 'CommitLearned' && this.includesTrackedCommand(fact, fact.leader)
       if (!isStore && !isLearn) return []
       return toPart(isStore ? 'store' : 'learn', record, {
         reason: toEntriesKey({ ...fact, server: fact.leader }),
@@ -205,7 +226,7 @@ export class EventSplitter {
     // A command that the user sends while playback is paused is delivered to the leader at once.
     const wasSentInPause = isUsersCommand && findRecord(facts, 'MessageExpedited') !== undefined
     if (!hasAllStages && !wasSentInPause && this.appendBeforeCrash === null) return false
-    const tracked = { leader, index, hasAllStages, isSent: false }
+    const tracked = { leader, index, hasAllStages, needsSendStage: true }
     this.commands = [...this.commands, tracked].slice(-MAX_TRACKED_COMMANDS)
     return true
   }
@@ -224,19 +245,23 @@ export class EventSplitter {
     return crashes && recipients.length > 0 && recipients.every(isDropped)
   }
 
-  /** Notes where each leader's own entries begin, and which commands no longer need a `send` stage. */
-  private readLeadership(fact: Fact): void {
+  /** Keeps `firstIndexOfOwnTerm` up to date. */
+  private noteStartOfOwnTerm(fact: Fact): void {
     if (fact.kind === 'BecameLeader') this.firstIndexOfOwnTerm.delete(fact.server)
     const isAppend = fact.kind === 'NoOpAppended' || fact.kind === 'CommandAppended'
     if (isAppend && !this.firstIndexOfOwnTerm.has(fact.server))
       this.firstIndexOfOwnTerm.set(fact.server, fact.index)
+  }
+
+  /** Clears `needsSendStage` for the commands whose sending is no longer worth showing after `fact`. */
+  private cancelObsoleteSendStages(fact: Fact): void {
     // A leader that is the only voter commits a command without sending it.
     if (fact.kind === 'Committed')
       for (const command of this.commands)
-        command.isSent ||= command.leader === fact.server && command.index <= fact.last
+        if (command.leader === fact.server && command.index <= fact.last) command.needsSendStage = false
     // A slow disk can release a former leader's requests, but they no longer replicate anything.
     if (fact.kind === 'SteppedDown' || fact.kind === 'TermAdopted')
-      for (const command of this.commands) command.isSent ||= command.leader === fact.server
+      for (const command of this.commands) if (command.leader === fact.server) command.needsSendStage = false
   }
 
   /** Whether an event is one of the dropped messages that `crashesBeforeSending` describes. */
@@ -252,26 +277,27 @@ export class EventSplitter {
   /** Marks the commands that some messages carry as sent. Returns a message that is the first to carry one, if any. */
   private noteFirstSending(messages: readonly MessageRecord[]): MessageRecord | undefined {
     let first: MessageRecord | undefined
-    for (const command of this.commands.filter(({ isSent }) => !isSent)) {
+    for (const command of this.commands.filter(({ needsSendStage }) => needsSendStage)) {
       const request = messages.find(
         ({ from, entries }) =>
           from === command.leader && entries !== undefined && isInRange(command.index, entries),
       )
-      command.isSent = request !== undefined
+      command.needsSendStage = request === undefined
       first ??= request
     }
     return first
   }
 
   /**
-   * Whether some entries of `owner`'s log include a command that is shown in all its stages. Either `owner`
-   * appended the command, or it can have inherited the command from an earlier leader.
+   * Whether some entries in the log of `currentLeader` include a command that is shown in all its stages. That
+   * leader may have appended the command itself, or inherited it from an earlier leader.
    */
-  private hasCommandIn(entries: EntryRange, owner: number): boolean {
-    const inheritedBefore = this.firstIndexOfOwnTerm.get(owner) ?? Infinity
+  private includesTrackedCommand(entries: EntryRange, currentLeader: number): boolean {
+    const firstOwnIndex = this.firstIndexOfOwnTerm.get(currentLeader)
+    const isInherited = (index: number) => firstOwnIndex === undefined || index < firstOwnIndex
     return this.commands.some(
       ({ leader, index, hasAllStages }) =>
-        hasAllStages && isInRange(index, entries) && (leader === owner || index < inheritedBefore),
+        hasAllStages && isInRange(index, entries) && (leader === currentLeader || isInherited(index)),
     )
   }
 }
@@ -301,7 +327,10 @@ function listRepairStages(facts: readonly FactRecord[], { isFirstBatch }: Repair
   const erasure = findRecord(facts, 'EntriesErased')
   const copy = findRecord(facts, 'EntriesAppended')
   const losses = facts.filter(({ fact }) => fact.kind === 'CommandLost')
-  const batchTopic = copy?.fact.catchUp === 'partial' ? 'batch' : 'stage'
+  // A long log is copied in several batches. All but the last have the topic `batch`, of which playback shows
+  // only a few. The logs are compared (`match`) only for the first batch.
+  const hasMoreBatches = copy?.fact.catchUp === 'partial'
+  const copyTopic = hasMoreBatches ? 'batch' : 'stage'
   // If the new entries start the log, there is no entry before them to compare.
   const hasPrefix = copy !== undefined && copy.fact.first > 1
   return [
@@ -309,16 +338,16 @@ function listRepairStages(facts: readonly FactRecord[], { isFirstBatch }: Repair
     ...stage('backUp', findRecord(facts, 'NextBackedUp'), 'backUp'),
     ...stage('match', hasPrefix && isFirstBatch ? copy : undefined),
     ...stage('delete', erasure, 'erasure').map((part) => ({ ...part, facts: [...part.facts, ...losses] })),
-    ...stage('copy', copy, batchTopic),
-    ...stage('apply', findRecord(facts, 'CommitLearned'), batchTopic),
+    ...stage('copy', copy, copyTopic),
+    ...stage('apply', findRecord(facts, 'CommitLearned'), copyTopic),
   ]
 }
 
 /**
- * Returns the one part in which an event deletes or completes the log of a follower that is not featured, if
- * it does.
+ * Summarizes an event in the repair of a follower that is not featured. Returns one part if the follower deletes
+ * entries or finishes catching up, and otherwise none.
  */
-function sumUpRepair(facts: readonly FactRecord[]): EventPart[] {
+function summarizeOtherRepair(facts: readonly FactRecord[]): EventPart[] {
   const changes = facts.filter(({ fact }) => fact.kind === 'EntriesErased' || fact.kind === 'EntriesAppended')
   const category = findKeyEventCategory(changes)
   return category === null ? [] : [{ category: { ...category, stage: 'otherRepair' }, facts: changes }]
@@ -334,12 +363,12 @@ function listRoleChange(facts: readonly FactRecord[]): EventPart[] {
 }
 
 /**
- * Returns the part in which a server refuses or splits a vote after changing its role in the same event, if
- * it does. There are two cases:
- * - A leader steps down for a candidate's term (§5.1), and then refuses it (§5.4.1) or splits the vote
- *   (§5.2).
- * - A server splits the vote by becoming a candidate. If all stages are shown, it first appears along with
- *   the other candidates, and the split gets a caption of its own.
+ * Returns a separate part for a refused or split vote that follows a change of role in the same event:
+ * - S1 is the leader. It steps down for a candidate's term (§5.1), and then refuses its vote (§5.4.1), or its vote
+ *   leaves no candidate able to win (§5.2).
+ * - S1 becomes a candidate, and its vote for itself leaves no candidate able to win. This gets two parts only if all
+ *   stages are shown.
+ * Returns no part for any other event.
  */
 function listVoteAfterRoleChange(facts: readonly FactRecord[], staged: StagedEvents): EventPart[] {
   const outcome = findRecord(facts, 'VoteRefused') ?? findRecord(facts, 'VoteSplit')

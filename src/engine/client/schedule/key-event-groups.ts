@@ -1,9 +1,9 @@
-// Groups key events, the events that get a caption and a hold (a pause in playback). Four servers granting
-// their votes, for example, become one group with one caption. A topic that keeps coming up, such as endless
-// elections, reaches a repetition limit and then gets no more captions.
+// Groups *key events*, the events that get a caption and a pause in playback. Four servers granting their votes, for
+// example, become one group with one caption.
 //
-// "Viewing time" is the milliseconds that playback takes at Auto speed. "Travel" is viewing time without
-// holds.
+// An event's *topic* is its broad class, such as `voteRefused`. Its *category* adds the details that the events of a
+// group must share, such as the term and the reason for refusing. A topic that keeps coming up, as in endless
+// elections, reaches a repetition limit and gets no more captions.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import {
@@ -17,70 +17,75 @@ import {
 } from './key-event-topics.ts'
 import type { PlaybackPosition } from './playback-position.ts'
 
-/** Similar key events of one round, such as four voters granting their votes. They share a caption and a hold. */
+/** Similar key events that happen close together, such as four granted votes. They share a caption and a pause. */
 export interface KeyEventGroup extends KeyEventCategory {
   /** The index of the group's first event, which identifies it. */
   readonly event: number
   /** The simulated time of that event, in µs. */
   readonly at: number
-  /** The viewing time at which that event happens and its hold starts, in milliseconds. */
+  /** How many milliseconds into playback that event happens and its pause starts, at Auto speed (the default). */
   readonly viewingMs: number
   /** All recorded facts of the group's events, in order. It grows as the run is simulated further. */
   readonly facts: readonly FactRecord[]
   /** The first position that has the group's caption. */
   readonly start: PlaybackPosition
   /**
-   * Where stepping with the ‹ and › buttons stops to show the group. For the latest group, this can still
-   * move later.
+   * The position at which the ‹ and › (step back and forward) buttons stop to show the group. For the latest group, it
+   * can still move later.
    */
   readonly rest: PlaybackPosition
   /**
-   * The simulated time at which stepping checks whether the cluster is stuck, in µs: just after the messages
-   * in flight have arrived, not counting routine heartbeats. `null` if the next group comes first.
+   * When the network falls quiet after the group, in simulated µs: just after all messages but routine heartbeats have
+   * arrived. The ‹ and › buttons stop there too if the cluster is stuck. `null` if the next group comes first.
    */
   readonly quietAt: number | null
 }
 
-/** Events within this many milliseconds of travel are one "round". It is shorter than the fastest round trip. */
+/**
+ * How long a group accepts further events, in ms of playback, not counting pauses. Even the fastest request and reply
+ * take longer on screen, so a group covers a single round of messages.
+ */
 export const ROUND_MS = 1400
 
-/** The ways in which an election ends for a candidate. */
+/** The ways in which an election ends for a candidate. In a `concession`, it becomes a follower again. */
 const ELECTION_ENDINGS: readonly KeyEventTopic[] = ['newLeader', 'splitVote', 'concession']
 
 /** A group that further events can join. */
 interface OpenGroup {
   readonly category: KeyEventCategory
   readonly facts: FactRecord[]
-  /** The travel time at which the group started. */
-  readonly travelMs: number
+  /** When the group started, in ms of playback, not counting pauses. */
+  readonly runningMs: number
 }
 
 /** Sorts key events into groups as they happen, and tracks which topics have been repeated too often. */
 export class KeyEventGrouper {
   /** The latest group of each category, oldest first. The caption describes the last one. */
   private openGroups: OpenGroup[] = []
-  /** How many groups each topic has had, and the last term that was counted, if any. */
+  /** How many groups each topic has had, and the term of the last election that was counted, if any. */
   private readonly repetitions = new Map<KeyEventTopic, { count: number; term: number | null }>()
-  private readonly limitsRepetition: boolean
+  private readonly isStepping: boolean
 
   /**
-   * @param options.limitsRepetition Whether a topic that has been repeated too often starts no more groups.
+   * @param options.isStepping Whether the groups are for the ‹ and › buttons, as opposed to continuous playback. The
+   * buttons have no repetition limit, and make more stops within an election.
    */
-  constructor({ limitsRepetition }: { readonly limitsRepetition: boolean }) {
-    this.limitsRepetition = limitsRepetition
+  constructor({ isStepping }: { readonly isStepping: boolean }) {
+    this.isStepping = isStepping
   }
 
   /**
    * Adds a key event to the group of its round. Returns false if there is no such group.
-   * @param travelMs The viewing time so far, not counting holds.
+   * @param runningMs The milliseconds of playback so far, not counting pauses.
    */
-  join(category: KeyEventCategory, facts: readonly FactRecord[], travelMs: number): boolean {
+  join(category: KeyEventCategory, facts: readonly FactRecord[], runningMs: number): boolean {
     const group = this.listJoinable(category, facts).findLast((group) =>
-      this.belongsToRound(category, group, travelMs),
+      this.belongsToRound(category, group, runningMs),
     )
     if (group === undefined) return false
-    // A command counts toward the repetition limit even if it joins a group, unlike a vote.
-    if (category.topic === 'request') this.countRepetition(category)
+    // Each command counts toward the repetition limit, even if it joins a group.
+    const isClientCommand = category.topic === 'request'
+    if (isClientCommand) this.countRepetition(category)
     group.facts.push(...facts)
     return true
   }
@@ -89,7 +94,7 @@ export class KeyEventGrouper {
    * Starts a group. Returns false, and starts none, if the topic is over its repetition limit.
    * @param facts The first event's facts. `join` appends those of later events to this same array.
    */
-  start(category: KeyEventCategory, facts: FactRecord[], travelMs: number): boolean {
+  start(category: KeyEventCategory, facts: FactRecord[], runningMs: number): boolean {
     // After a crash, partition or other fault, everything is worth watching again.
     if (isFaultTopic(category.topic)) {
       this.repetitions.clear()
@@ -100,17 +105,17 @@ export class KeyEventGrouper {
       if (this.isOverLimit(category.topic) && !facts.some((record) => this.isExemptFromLimit(record)))
         return false
     }
-    // The groups of an election, which have a term, do not expire with time.
+    // The groups of an election do not expire with time.
     const hasExpired = (group: OpenGroup) =>
-      group.category.term === undefined && travelMs - group.travelMs > ROUND_MS
+      !isPartOfElection(group.category) && runningMs - group.runningMs > ROUND_MS
     this.openGroups = this.openGroups.filter(
       (group) => !isSimilar(group.category, category) && !hasExpired(group),
     )
-    this.openGroups.push({ category, facts, travelMs })
+    this.openGroups.push({ category, facts, runningMs })
     return true
   }
 
-  /** Resets the repetition count of each topic for which `idleMs` of idle viewing time is long enough. */
+  /** Resets the repetition count of each topic for which `idleMs` of playback with nothing to watch is long enough. */
   resetAfterIdle(idleMs: number): void {
     if (idleMs === 0) return
     for (const topic of this.repetitions.keys())
@@ -119,38 +124,46 @@ export class KeyEventGrouper {
 
   /** Whether an event is another candidacy or vote in an election that is being shown, and so no repetition. */
   private continuesElection(category: KeyEventCategory): boolean {
-    const { term } = category
-    if (term === undefined) return false
+    if (!isPartOfElection(category)) return false
     return this.openGroups.some(
-      (group) => isSimilar(group.category, category) && group.category.term === term,
+      (group) => isSimilar(group.category, category) && group.category.term === category.term,
     )
   }
 
   /** Lists the groups that an event may join, before checking that they are similar and recent. */
   private listJoinable(category: KeyEventCategory, facts: readonly FactRecord[]): readonly OpenGroup[] {
     const { openGroups } = this
-    if (category.joins === 'never') return []
-    // An event that must be mentioned can join only the group whose caption is showing.
-    if (category.joins === 'latest' || needsCaption(category, facts)) return openGroups.slice(-1)
-    if (category.joins === undefined) return openGroups
-    const lastInterruption = openGroups.findLastIndex((group) => group.category.topic !== category.topic)
-    return openGroups.slice(lastInterruption + 1)
+    const { joins = 'any' } = category
+    if (joins === 'never') return []
+    // An event that a caption must mention, such as a crash, can join only the group whose caption is showing.
+    if (needsCaption(category, facts)) return openGroups.slice(-1)
+    switch (joins) {
+      case 'any':
+        return openGroups
+      case 'latest':
+        return openGroups.slice(-1)
+      case 'uninterrupted': {
+        const lastOfOtherTopic = openGroups.findLastIndex((group) => group.category.topic !== category.topic)
+        return openGroups.slice(lastOfOtherTopic + 1)
+      }
+    }
   }
 
-  private belongsToRound(category: KeyEventCategory, group: OpenGroup, travelMs: number): boolean {
+  private belongsToRound(category: KeyEventCategory, group: OpenGroup, runningMs: number): boolean {
     if (category.term !== group.category.term) return false
     // Once a vote is split, the remaining refusals need no caption of their own.
     if (category.topic === 'voteRefused' && group.category.topic === 'splitVote') return true
-    // At Auto speed, which limits repetition, an election is one round however long it takes. Stepping stops
-    // separately for a late candidate or granted vote, but not for a late refusal.
-    const spansElection =
-      category.term !== undefined && (this.limitsRepetition || category.topic === 'voteRefused')
-    return isSimilar(group.category, category) && (spansElection || travelMs - group.travelMs <= ROUND_MS)
+    if (!isSimilar(group.category, category)) return false
+    if (runningMs - group.runningMs <= ROUND_MS) return true
+    // Only the events of an election can join late. In continuous playback, all of them do. The ‹ and › buttons
+    // make a separate stop for a late candidate or granted vote, but not for a late refusal.
+    return isPartOfElection(category) && (!this.isStepping || category.topic === 'voteRefused')
   }
 
   /**
-   * Counts one more group of a topic. An election timeout counts only if its term is higher than those
-   * counted so far, so that the elections of a minority do not use up the limit for those of the majority.
+   * Counts one more group of a topic. An election timeout counts only if its term is the highest so far.
+   * Suppose that a cut-off server has reached term 5 when the majority holds its own election, for term 3. That
+   * election does not count again, so the two sides do not use up the limit twice as fast.
    */
   private countRepetition({ topic, term }: KeyEventCategory): void {
     const previous = this.repetitions.get(topic) ?? { count: 0, term: null }
@@ -161,7 +174,7 @@ export class KeyEventGrouper {
 
   private isOverLimit(topic: KeyEventTopic): boolean {
     const count = this.repetitions.get(topic)?.count ?? 0
-    return this.limitsRepetition && count > getKeyEventTraits(topic).repetitionLimit
+    return !this.isStepping && count > getKeyEventTraits(topic).repetitionLimit
   }
 
   /** The user's commands are always shown, and an election whose start has been shown is shown to its end. */
@@ -172,5 +185,12 @@ export class KeyEventGrouper {
   }
 }
 
+/** Only the categories of candidacies and votes have a term. */
+const isPartOfElection = ({ term }: KeyEventCategory): boolean => term !== undefined
+
+/**
+ * Whether two events could share a caption. Besides the topic, they need the same kind of fact (`VoteRefused`, not
+ * `PreVoteRefused`), the same reason (why the vote was refused) and the same stage of replication (`store`), if any.
+ */
 const isSimilar = (a: KeyEventCategory, b: KeyEventCategory): boolean =>
   a.topic === b.topic && a.kind === b.kind && a.reason === b.reason && a.stage === b.stage

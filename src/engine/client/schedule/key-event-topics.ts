@@ -10,9 +10,9 @@ import type { Stage } from './stages.ts'
 
 /** How playback treats the key events of one topic. */
 interface KeyEventTraits {
-  /** After this many groups of the topic, Auto speed stops holding for it, until the count is reset. */
+  /** After this many groups of the topic, continuous playback stops pausing for it, until the count is reset. */
   readonly repetitionLimit: number
-  /** The count is reset once the cluster has been idle for this long, in milliseconds of playback at Auto speed. */
+  /** The count is reset once the cluster has been idle for this long, in ms of playback at the default speed. */
   readonly resetAfterIdleMs: number
   /** Whether every event of a group gets time to animate its change, and not only the first. */
   readonly showsEveryTransition?: true
@@ -23,17 +23,21 @@ interface KeyEventTraits {
   /** Whether a caption must mention the event even if something more important happens too. See `isEssentialFact`. */
   readonly isEssential?: true
   /**
-   * Where stepping with the ‹ and › buttons stops, if not right after the events: once their messages are
-   * well under way, or once all messages other than routine heartbeats have arrived.
+   * Where the ‹ and › (step back and forward) buttons stop for a group. By default, it is right after the events.
+   * - `underWay`: once the messages that the events sent are partway across the network.
+   * - `delivered`: once all messages other than routine heartbeats have arrived.
    */
-  readonly restsWhen?: 'underWay' | 'delivered'
+  readonly steppingStopsWhen?: 'underWay' | 'delivered'
 }
 
-/** The usual limit. A reset takes longer than the 2 s for which an isolated candidate can be idle between elections. */
+/**
+ * The usual limit. While the cluster is idle, the shortest election timeout takes 1 s on screen, so an isolated
+ * candidate can wait about 2 s between elections. A reset takes longer, or that wait would reset the count.
+ */
 const REPEATABLE = { repetitionLimit: 3, resetAfterIdleMs: 2500 } as const
 /**
- * Elections get a higher limit, because one that a fault interrupts counts too. Every election must be shown
- * until there have been enough for a caption to explain why they keep repeating.
+ * Elections get a higher limit. After several failed ones, a caption explains why they keep failing, and playback must
+ * still be pausing for them by then. An election that a fault interrupts also counts toward the limit.
  */
 const PER_ELECTION = { ...REPEATABLE, repetitionLimit: 4 } as const
 const PER_COMMAND = { repetitionLimit: 3, resetAfterIdleMs: 1000 } as const
@@ -51,12 +55,14 @@ const KEY_EVENT_TOPICS = {
   snapshotInstalled: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
   newLeader: { ...REPEATABLE, isEssential: true },
   // The vote is split once all votes are cast, but the tallies show that only when they have arrived.
-  splitVote: { ...REPEATABLE, isEssential: true, restsWhen: 'delivered' },
+  splitVote: { ...REPEATABLE, isEssential: true, steppingStopsWhen: 'delivered' },
   timeout: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   preVote: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   configuration: { ...REPEATABLE, repetitionLimit: 6 },
   transfer: REPEATABLE,
+  // A client gives up on a command, or loses its session.
   gaveUp: REPEATABLE,
+  // A write is committed again, because its request was repeated (§8).
   duplicate: { ...REPEATABLE, isEssential: true },
   commit: PER_COMMAND,
   catchUp: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
@@ -82,14 +88,15 @@ const KEY_EVENT_TOPICS = {
   messageFault: REPEATABLE,
   bug: REPEATABLE,
   request: { ...PER_COMMAND, isBrief: true },
-  // These are key events only in a command or a repair that is shown in stages, one rule at a time.
-  send: { ...ALWAYS, isBrief: true, restsWhen: 'underWay' },
+  // All the remaining topics occur only where playback shows a command, or the repair of a follower's log (§5.3), in
+  // detail. It then divides the events into *stages*, such as send, store and commit, each with a caption.
+  send: { ...ALWAYS, isBrief: true, steppingStopsWhen: 'underWay' },
   backUp: { ...REPEATABLE, repetitionLimit: 8 },
   // A follower that is being repaired receives some of the entries that it lacks, but not all.
   batch: { ...REPEATABLE, repetitionLimit: 4 },
   // Followers store a command, or learn that it is committed.
   followers: ALWAYS,
-  // A stage that has no topic of its own.
+  // Any other stage, such as the comparison of two logs.
   stage: ALWAYS,
 } as const satisfies Record<string, KeyEventTraits>
 
@@ -127,7 +134,7 @@ export interface KeyEventCategory {
   readonly stage?: Stage
   /**
    * Which similar groups the event may join. By default, it may join any recent one.
-   * - `uninterrupted`: only a group after which no other topic has come up.
+   * - `uninterrupted`: only a group that has been followed by nothing but groups of the same topic.
    * - `latest`: only the group whose caption is showing.
    * - `never`: none.
    */
@@ -136,6 +143,7 @@ export interface KeyEventCategory {
 
 /** The kinds of fact that always make a key event, and whose category needs no term or reason. */
 const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
+  // A server has reached a state that correct Raft rules out.
   Impossible: 'violation',
   ServerCrashed: 'serverFault',
   ServerRestarted: 'serverFault',
@@ -169,7 +177,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   SteppedDown: 'stepDown',
   SnapshotInstalled: 'snapshotInstalled',
   BecameLeader: 'newLeader',
-  // Pre-votes repeat within one term, so the term does not identify their round.
+  // Unlike a candidacy, this has no term in its category, because a server can start many pre-votes in one term.
   PreVoteStarted: 'preVote',
   ConfigurationAppended: 'configuration',
   CatchUpStarted: 'configuration',
@@ -238,6 +246,7 @@ function findConditionalTopic(fact: Fact): KeyEventTopic | null {
     case 'EntriesAppended':
       return fact.catchUp === 'complete' ? 'catchUp' : null
     case 'EntriesKnown':
+      // The follower already had these entries, but a deliberate bug can make it erase the ones after them.
       return fact.erasedRest ? 'erasure' : null
     case 'SnapshotSent':
       return fact.offset === 0 ? 'snapshotSent' : null

@@ -11,12 +11,15 @@ export type PaceSettings = Pick<Settings, 'latencyMin' | 'latencyMax' | 'electio
 /** The viewing time in which a significant message crosses a link of average latency. */
 const CROSSING_MS = 1200
 /** The viewing time in which the shortest election timeout passes while no significant message is in flight. */
-const IDLE_TIMEOUT_MS = 1000
-/** The same after a leader has crashed, when the race between the timers decides who takes over. */
-const RACE_TIMEOUT_MS = 2800
-/** The same at the start of a run, so that the opening caption can be read before the first election. */
-const OPENING_TIMEOUT_MS = 2300
-/** Latencies are rounded to the average times a power of this, so that ordinary jitter leaves the rate steady. */
+const IDLE_VIEWING_MS = 1000
+/** The viewing time for that timeout after a leader has crashed, when the race between the timers is worth watching. */
+const LEADERLESS_VIEWING_MS = 2800
+/** The viewing time for that timeout at the start of a run, long enough to read the opening caption. */
+const OPENING_VIEWING_MS = 2300
+/**
+ * Latencies are rounded to classes that lie this factor apart, so that ordinary jitter leaves the rate steady. With an
+ * average of 10 ms, the classes are 4 ms, 10 ms, 25 ms and so on.
+ */
 const LATENCY_CLASS_RATIO = 2.5
 /** The rate rises by `factor` every `intervalMs` of viewing time. When it has to fall, it falls at once. */
 const ACCELERATION = { factor: 1.25, intervalMs: 40 } as const
@@ -26,7 +29,7 @@ const ACCELERATION = { factor: 1.25, intervalMs: 40 } as const
  */
 const SPEEDUP_RANGE_MS = { from: 3500, to: 6500 } as const
 const MAX_SPEEDUP = 4
-/** The speedup rises in increments of 1 / `SPEEDUP_DIVISIONS`. */
+/** The speedup rises in quarters: 1, 1.25, 1.5 and so on. Few distinct rates keep `rateLimits` small. */
 const SPEEDUP_DIVISIONS = 4
 
 /** A stretch of simulated time that passes at a constant rate, from `at` until the next stretch. Times are in µs. */
@@ -38,8 +41,8 @@ export interface Stretch {
 }
 
 /**
- * Chooses the rate as it is moved through a run. It knows only the past, so simulating further never changes
- * its choices.
+ * Chooses the rate throughout a run. The caller alternates between `advanceTo` and reporting what happens at that
+ * time, such as a message being sent. Only the past counts, so simulating further never changes a choice.
  */
 export class Pace {
   private settings: PaceSettings
@@ -63,7 +66,7 @@ export class Pace {
   constructor(settings: PaceSettings) {
     this.settings = settings
     this.openingEndsAt = settings.electionTimeoutMin
-    this.rate = this.idleRate()
+    this.rate = this.rateForTimeout(IDLE_VIEWING_MS)
   }
 
   changeSettings(changes: Partial<PaceSettings>): void {
@@ -76,13 +79,13 @@ export class Pace {
     const latencyClass = Math.round(Math.log(transitTime / average) / Math.log(LATENCY_CLASS_RATIO))
     const normalRate = (average * LATENCY_CLASS_RATIO ** latencyClass) / CROSSING_MS
     // A message on a very slow link takes long enough to be seen even at the idle rate.
-    if (normalRate > this.idleRate()) return
+    if (normalRate > this.rateForTimeout(IDLE_VIEWING_MS)) return
     this.limitRate(normalRate * this.speedup(), transitTime)
   }
 
   /** Slows down for the shortest election timeout, so that the followers' timers are seen running out. */
-  addTimerRace(): void {
-    this.limitRate(this.idleRate(RACE_TIMEOUT_MS), this.settings.electionTimeoutMin)
+  slowDownForElectionTimers(): void {
+    this.limitRate(this.rateForTimeout(LEADERLESS_VIEWING_MS), this.settings.electionTimeoutMin)
   }
 
   /** Keeps the rate at or below `rate` for the next `duration` µs. */
@@ -129,7 +132,7 @@ export class Pace {
   /** Sets the rate for the current time, and returns the simulated time until which it applies. */
   private chooseRate(): number {
     const isOpening = this.at < this.openingEndsAt
-    let targetRate = this.idleRate(isOpening ? OPENING_TIMEOUT_MS : IDLE_TIMEOUT_MS)
+    let targetRate = this.rateForTimeout(isOpening ? OPENING_VIEWING_MS : IDLE_VIEWING_MS)
     let until = isOpening ? this.openingEndsAt : Infinity
     for (const [rate, expiresAt] of this.rateLimits) {
       if (expiresAt <= this.at) this.rateLimits.delete(rate)
@@ -141,7 +144,7 @@ export class Pace {
     const mustFall = targetRate < this.rate
     const mayRise = targetRate > this.rate && this.at >= this.nextRiseAt
     if (mustFall || mayRise) {
-      this.rate = Math.min(targetRate, this.rate * ACCELERATION.factor)
+      this.rate = mustFall ? targetRate : Math.min(targetRate, this.rate * ACCELERATION.factor)
       this.nextRiseAt = this.at + this.rate * ACCELERATION.intervalMs
     }
     return this.rate < targetRate ? Math.min(until, this.nextRiseAt) : until
@@ -152,16 +155,18 @@ export class Pace {
     const { from, to } = SPEEDUP_RANGE_MS
     if (this.trafficMs <= from) return 1
     const progress = Math.min(1, (this.trafficMs - from) / (to - from))
-    return 1 + Math.floor(SPEEDUP_DIVISIONS * (MAX_SPEEDUP - 1) * progress) / SPEEDUP_DIVISIONS
+    const maxIncrements = SPEEDUP_DIVISIONS * (MAX_SPEEDUP - 1)
+    const increments = Math.floor(maxIncrements * progress)
+    return 1 + increments / SPEEDUP_DIVISIONS
   }
 
   /**
-   * Returns the rate at which the shortest election timeout takes `timeoutMs` of viewing time, or the rate
+   * Returns the rate at which the shortest election timeout takes `viewingMs` of viewing time, or the rate
    * for an average message if that is higher.
    */
-  private idleRate(timeoutMs = IDLE_TIMEOUT_MS): number {
+  private rateForTimeout(viewingMs: number): number {
     const { settings } = this
-    return Math.max(settings.electionTimeoutMin / timeoutMs, getAverageLatency(settings) / CROSSING_MS)
+    return Math.max(settings.electionTimeoutMin / viewingMs, getAverageLatency(settings) / CROSSING_MS)
   }
 }
 

@@ -22,7 +22,8 @@ export interface PlaybackPosition {
 
 /** Orders two positions of one run. A position without an event count equals any other at its time. */
 export function comparePositions(a: PlaybackPosition, b: PlaybackPosition): number {
-  if (a.at !== b.at || a.eventCount === undefined || b.eventCount === undefined) return a.at - b.at
+  if (a.at !== b.at) return a.at - b.at
+  if (a.eventCount === undefined || b.eventCount === undefined) return 0
   return a.eventCount - b.eventCount || rankStage(a) - rankStage(b)
 }
 
@@ -43,11 +44,13 @@ export const isFrameAt = (frame: Frame, { at, eventCount }: PlaybackPosition): b
   eventCount === undefined ? frame.at <= at && at < frame.until : frame.eventCount === eventCount
 
 /**
- * Returns how many of the events at exactly `at` µs a displayed frame includes, as the `skip` of a
- * `StoredPosition`. It is 0 if playback is waiting just before those events, and `null` if no event has that
- * time.
+ * Several events can happen at the same instant. Returns how many of those at exactly `at` µs the displayed frame
+ * includes, or `null` if no event has that time.
  */
 export function countEventsShownAt(frame: Frame, at: number): number | null {
-  if (frame.at === at) return frame.eventCountNow
-  return frame.until <= at ? 0 : null
+  const { at: lastEventAt, until: nextEventAt, eventCountNow: eventCountAtLastInstant } = frame
+  if (lastEventAt === at) return eventCountAtLastInstant
+  // The next event is due but not shown yet. Playback waits there while a caption is being read.
+  const isJustBeforeNextEvent = nextEventAt <= at
+  return isJustBeforeNextEvent ? 0 : null
 }

@@ -21,8 +21,11 @@ interface Repair {
   readonly featured: number
   /** The index of the last entry that the featured follower has accepted, or 0 before the first. */
   copiedUpTo: number
-  isComplete: boolean
-  /** The simulated time at which the repair is over, in µs. Further progress postpones this time. */
+  isFeaturedCaughtUp: boolean
+  /**
+   * The simulated time from which events no longer belong to this repair, in µs. Each event of the repair postpones
+   * it. It can lie after the featured follower has caught up, so that learning of the commit still belongs here.
+   */
   endsAt: number
 }
 
@@ -49,36 +52,37 @@ export class RepairTracker {
     this.selected = selected
   }
 
-  /**
-   * The simulated time at which the run's first repair is over, in µs. It can still be postponed until that
-   * time has come, and is `Infinity` before any repair.
-   */
-  get firstEndsAt(): number {
+  /** The `endsAt` of the run's first repair, in µs, or `Infinity` if no repair has begun. */
+  get firstRepairEndsAt(): number {
     return this.firstRepair?.endsAt ?? Infinity
   }
 
   /** Notes how much repair the recipient of a message needs, if any. */
   readMessage({ to, repairSize, significantTransitTime }: MessageRecord): void {
-    // A request that cannot reach its recipient is recorded without a `significantTransitTime`.
-    if (repairSize !== undefined)
-      this.needsByFollower.set(to, { size: repairSize, isReachable: significantTransitTime !== undefined })
+    // Only an AppendEntries that repairs a log has a `repairSize`: the number of entries that its recipient lacks,
+    // plus twice the number that it must erase.
+    if (repairSize === undefined) return
+    // The simulation records this transit time for such a request only if it can be delivered.
+    const isReachable = significantTransitTime !== undefined
+    this.needsByFollower.set(to, { size: repairSize, isReachable })
   }
 
   /** Reads all the facts of one event. Returns `null` if it is no part of a repair. */
   readEvent(facts: readonly FactRecord[]): RepairEvent | null {
-    for (const record of facts) this.readChange(record)
+    for (const record of facts) this.updateForClusterChange(record)
     const { at } = facts[0] as FactRecord
-    const [servers] = facts.flatMap(({ fact }) => this.findServers(fact) ?? [])
+    const [servers] = facts.flatMap(({ fact }) => this.findLeaderAndFollower(fact) ?? [])
     if (servers === undefined) {
-      const appliesRepair = facts.some((record) => this.learnsRepairIsCommitted(record))
-      return appliesRepair ? { isFeatured: true, isFirstBatch: false } : null
+      // Nothing is repaired here, but the last stage of a repair is to learn that the copied entries are committed.
+      const learnsOfCommit = facts.some((record) => this.learnsRepairIsCommitted(record))
+      return learnsOfCommit ? { isFeatured: true, isFirstBatch: false } : null
     }
 
     // Once the featured follower is up to date, a fresh rejection by any follower starts a new repair.
     const isFirstRejection =
       !this.rejectingFollowers.has(servers.follower) &&
       facts.some(({ fact }) => fact.kind === 'AppendRefused')
-    if (isFirstRejection && this.current?.isComplete) this.endCurrentRepair(at)
+    if (isFirstRejection && this.current?.isFeaturedCaughtUp) this.endCurrentRepair(at)
     const repair = this.continueOrStart(servers, at)
     const isFirstBatch = repair.copiedUpTo === 0
     for (const { fact } of facts) this.readProgress(fact, repair)
@@ -86,7 +90,7 @@ export class RepairTracker {
   }
 
   /** Returns the leader and the follower, if a fact is part of a repair. */
-  private findServers(fact: Fact): { leader: number; follower: number } | null {
+  private findLeaderAndFollower(fact: Fact): { leader: number; follower: number } | null {
     if (fact.kind === 'NextBackedUp') return { leader: fact.server, follower: fact.follower }
     const isRepair =
       fact.kind === 'EntriesErased' ||
@@ -97,8 +101,10 @@ export class RepairTracker {
   }
 
   /**
-   * Whether a follower appends entries as part of a repair. A `partial` catch-up is not enough by itself,
-   * because an ordinary request is also marked that way if a later one is lost first.
+   * Whether a follower appends entries as part of a repair. `catchUp` is set if it had missed them, and is `partial`
+   * if it still lacks others.
+   * That can also happen without a repair: entry 5 is in flight to S2 when the request with entry 6 is lost. So
+   * `partial` counts only if the follower needed repair when a request was sent to it.
    */
   private isCatchingUp({ server, catchUp }: FactOfKind<'EntriesAppended'>): boolean {
     return (
@@ -118,15 +124,17 @@ export class RepairTracker {
   /** Returns the repair to which an event at time `at` belongs, which is the current one or a new one. */
   private continueOrStart({ leader, follower }: { leader: number; follower: number }, at: number): Repair {
     let repair = this.current
-    // A new repair starts if the featured follower falls behind again, or if the selected server needs one.
-    const needsOwnRepair = follower === repair?.featured ? repair.isComplete : follower === this.selected
+    const isFeatured = follower === repair?.featured
+    const hasFeaturedFallenBehindAgain = isFeatured && repair?.isFeaturedCaughtUp === true
+    const shouldFeatureSelected = !isFeatured && follower === this.selected
+    const needsOwnRepair = hasFeaturedFallenBehindAgain || shouldFeatureSelected
     if (repair === null || repair.leader !== leader || at >= repair.endsAt || needsOwnRepair) {
       this.endCurrentRepair(at)
       repair = {
         leader,
         featured: this.chooseFollower(follower),
         copiedUpTo: 0,
-        isComplete: false,
+        isFeaturedCaughtUp: false,
         endsAt: at,
       }
     }
@@ -154,11 +162,11 @@ export class RepairTracker {
     this.rejectingFollowers.delete(fact.server)
     if (fact.server !== repair.featured || fact.kind === 'SnapshotInstalled') return
     repair.copiedUpTo = fact.last
-    repair.isComplete = fact.catchUp !== 'partial'
+    repair.isFeaturedCaughtUp = fact.catchUp !== 'partial'
   }
 
   /** Notes changes in which followers need repair or can be reached, and ends a repair that a fact cuts off. */
-  private readChange({ fact, at }: FactRecord): void {
+  private updateForClusterChange({ fact, at }: FactRecord): void {
     switch (fact.kind) {
       case 'SettingsChanged':
         this.maxPauseMicros = fact.settings.electionTimeoutMin ?? this.maxPauseMicros
@@ -178,13 +186,15 @@ export class RepairTracker {
       case 'Healed':
       case 'Partitioned':
       case 'Isolated':
+        // After a partition, assume that no follower can be reached. The next request to each corrects this.
         for (const need of this.needsByFollower.values()) need.isReachable = fact.kind === 'Healed'
         this.endCurrentRepair(at)
         break
       case 'ServerRestarted':
       case 'CommandAppended':
-        // Once no follower needs repair, the replication that follows is no longer part of this repair.
-        if (this.current?.isComplete && this.needsByFollower.size === 0) this.endCurrentRepair(at)
+        // A restart or a new command leads to more replication. If every follower has caught up, end the repair now,
+        // so that this replication is not taken for more of it.
+        if (this.current?.isFeaturedCaughtUp && this.needsByFollower.size === 0) this.endCurrentRepair(at)
     }
   }
 

@@ -1,14 +1,14 @@
-// The timetable of playback. A vote or a crash takes no simulated time, but the viewer needs time to see it.
-// The schedule therefore maps "viewing time", the milliseconds that playback takes at Auto speed, to
-// positions in a run. It is a list of segments of three kinds:
-// - In "travel", simulated time passes: slowly while a significant message (anything but a routine
-//   heartbeat) is in flight, and quickly otherwise.
-// - In a "hold", simulated time stands still at a key event, which is an event that gets a caption. Similar
-//   key events, such as a round of votes, form a group with one caption.
-// - In a "wait", simulated time stands still just before a key event, until the last caption has been read.
+// The timetable of playback. A vote or a crash takes no simulated time, but the viewer needs time to see it. The
+// schedule therefore maps *viewing time*, the milliseconds that playback takes at Auto speed (the default), to
+// positions in a run. It is a list of segments. For example:
 //
-// Each group also has a "rest", the position at which stepping with the ‹ and › buttons stops to show it,
-// and a `quietAt`, the time at which its messages have arrived and stepping checks for a stuck cluster.
+// - Travel: simulated time passes, quickly while the cluster is idle and slowly while messages matter.
+// - Hold: S1 times out, and simulated time stands still to show that. Such a *key event* gets a caption.
+// - Travel: its RequestVotes cross the network.
+// - Wait: the first vote is next, but simulated time stands still until the previous caption has been read.
+// - Hold: S2 votes. The other votes join the same *group* of key events, and share its caption.
+//
+// The schedule also works out where *stepping*, with the ‹ and › buttons, stops for each group: `group.rest`.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -31,8 +31,10 @@ const MIN_RETAINED_SEGMENTS = 30_000
 /** Travel stops this many µs before the next segment, so that rounding cannot run that segment's events early. */
 const EPSILON_MICROS = 1e-3
 
-/** How many times faster than Auto speed stepping passes a hold after its transition, and (at least) idle time. */
-const STEPPING_SPEEDUP = { still: 30, idle: 2 } as const
+/** Once a hold's animation is over, stepping passes the remainder of the hold this many times faster. */
+const STEPPING_STILL_SPEEDUP = 30
+/** Stepping passes idle time at least this many times faster than Auto speed. */
+const MIN_STEPPING_IDLE_SPEEDUP = 2
 /** Stepping covers most of what is left of an idle stretch in this much real time, however long the stretch. */
 const IDLE_SKIP_MS = 200
 /** The end of the last segment, which never ends. It is finite because speedups are computed from it. */
@@ -44,9 +46,9 @@ const UNDER_WAY_FRACTION = 0.45
 const MIN_STEPPING_WAIT_MS = 1
 
 /**
- * How a schedule paces a run. A "stage" is one rule's share of a command or a log repair, such as the
- * deletion.
- * - `auto` hurries through repetition, and shows the first command and the first repair stage by stage.
+ * How a schedule paces a run. One event can be shown in several *stages*, each with a caption: a follower that handles
+ * an AppendEntries first deletes entries, then copies the leader's, then applies them.
+ * - `auto` hurries through repetition, and shows the first command and the first log repair in stages.
  * - `wholeEvents` is the same without stages. Lessons use it.
  * - `stepping` is for the ‹ and › buttons. It shows every stage, and has no limit on repetition.
  */
@@ -116,7 +118,7 @@ export class PlaybackSchedule {
     { pacing = 'auto', selected = null, hasStages = true }: ScheduleOptions = {},
   ) {
     this.pacing = pacing
-    this.grouper = new KeyEventGrouper({ limitsRepetition: pacing !== 'stepping' })
+    this.grouper = new KeyEventGrouper({ isStepping: pacing === 'stepping' })
     this.splitter = new EventSplitter(scenario, {
       staged: hasStages ? STAGED_EVENTS[pacing] : 'none',
       selected,
@@ -167,9 +169,9 @@ export class PlaybackSchedule {
       const hurriedMs = Math.min(remainingMs, elapsedMs * speedup)
       return Math.max(elapsedMs, hurriedMs)
     }
-    if (isIdle) return speedUpWithinSegment(Math.max(STEPPING_SPEEDUP.idle, remainingMs / IDLE_SKIP_MS))
+    if (isIdle) return speedUpWithinSegment(Math.max(MIN_STEPPING_IDLE_SPEEDUP, remainingMs / IDLE_SKIP_MS))
     const isPictureStill = rate === 0 && this.positionAt(fromMs).transition === 1
-    return isPictureStill ? speedUpWithinSegment(STEPPING_SPEEDUP.still) : elapsedMs
+    return isPictureStill ? speedUpWithinSegment(STEPPING_STILL_SPEEDUP) : elapsedMs
   }
 
   /** Returns the position at a viewing time, and how far the transition into it has run, from 0 to 1. */
@@ -198,7 +200,8 @@ export class PlaybackSchedule {
     readonly at: number
     readonly fact?: Fact
   }): number {
-    const firstPositionInEvent = { at, eventCount: event + 1, stage: INNER_STAGES[0] }
+    const [earliestStage] = INNER_STAGES
+    const firstPositionInEvent = { at, eventCount: event + 1, stage: earliestStage }
     return (fact && this.delayedFacts.get(fact)) ?? this.findArrivalMs(firstPositionInEvent)
   }
 
@@ -255,8 +258,8 @@ export class PlaybackSchedule {
   }
 
   /**
-   * Slows down for a significant message. If it is sent before the latest group's `quietAt`, postpones that
-   * time until it has arrived, and likewise the rest of a group that stops once its messages are delivered.
+   * Slows playback down for a *significant* message, which is anything but a routine heartbeat. Only such a message
+   * has a `significantTransitTime`.
    */
   private readMessage(message: MessageRecord): void {
     const { sentAt, significantTransitTime = 0 } = message
@@ -269,23 +272,33 @@ export class PlaybackSchedule {
       this.significantMessagesArriveAt,
       sentAt + significantTransitTime,
     )
+    this.postponeQuiet(sentAt)
+  }
 
+  /**
+   * A group's `quietAt` is the time at which the network falls quiet after it, or `null` if the next group comes
+   * first. If a significant message is sent before the latest group's `quietAt`, this postpones that time.
+   */
+  private postponeQuiet(sentAt: number): void {
     const group = this.groups.at(-1)
     if (group?.quietAt == null || sentAt >= group.quietAt) return
-    group.quietAt = Math.max(group.quietAt, this.significantMessagesArriveAt + 1)
-    if (getKeyEventTraits(group.topic).restsWhen === 'delivered')
+    group.quietAt = Math.max(group.quietAt, justAfter(this.significantMessagesArriveAt))
+    // For some groups, such as a split vote, stepping stops only once the messages have arrived.
+    if (getKeyEventTraits(group.topic).steppingStopsWhen === 'delivered')
       group.rest = { at: this.significantMessagesArriveAt }
   }
 
   /** If the latest group shows messages being sent, moves its rest to where the fastest of them is well under way. */
   private restWhileUnderWay({ event, sentAt, endsAt, significantTransitTime }: MessageRecord): void {
     const group = this.groups.at(-1)
-    if (group?.event !== event || getKeyEventTraits(group.topic).restsWhen !== 'underWay') return
+    if (group?.event !== event || getKeyEventTraits(group.topic).steppingStopsWhen !== 'underWay') return
     const transitTime = significantTransitTime ?? endsAt - sentAt
     const at = sentAt + Math.floor(UNDER_WAY_FRACTION * transitTime)
-    const isFastestSoFar = group.rest === group.start || at < group.rest.at
+    // `group.rest` is the very object `group.start` until something moves it.
+    const isRestUnmoved = group.rest === group.start
+    const isFastestSoFar = isRestUnmoved || at < group.rest.at
     if (at > sentAt && isFastestSoFar) group.rest = { at }
-    group.quietAt = Math.max(group.quietAt ?? 0, sentAt + transitTime + 1)
+    group.quietAt = Math.max(group.quietAt ?? 0, justAfter(sentAt + transitTime))
   }
 
   /** Reads all the facts of one event, given the messages that it sent. */
@@ -297,7 +310,7 @@ export class PlaybackSchedule {
     this.travelTo(at)
     for (const { fact } of facts) {
       if (fact.kind === 'SettingsChanged') this.pace.changeSettings(fact.settings)
-      if (fact.kind === 'ServerCrashed' && fact.wasLeader) this.pace.addTimerRace()
+      if (fact.kind === 'ServerCrashed' && fact.wasLeader) this.pace.slowDownForElectionTimers()
     }
     let before: PlaybackPosition = { at, eventCount: event }
     for (const part of parts) {
@@ -317,7 +330,7 @@ export class PlaybackSchedule {
     const hasJoined = this.grouper.join(category, facts, this.travelMs)
     if (hasJoined) {
       this.moveRest(part, after)
-      if (this.isFirstRival(category, facts[0]?.event ?? 0)) this.waitForReader(before)
+      if (this.isSecondCandidateInRepeatedElection(category, facts[0]?.event ?? 0)) this.waitForReader(before)
     } else if (!this.startGroup(part, before, after)) return
 
     const isLaterStage = before.stage !== undefined
@@ -343,7 +356,7 @@ export class PlaybackSchedule {
     // event's end.
     if (position.stage !== undefined && position === this.groups.at(-1)?.rest) return HOLD_MS
     const { showsEveryTransition, isBrief } = getKeyEventTraits(category.topic)
-    // The picture regroups the servers when a partition begins, changes or ends.
+    // A fact has `sidesBefore` if a partition begins, changes or ends. The picture then regroups the servers.
     const movesServers = facts.some(({ sidesBefore }) => sidesBefore !== undefined)
     if (hasJoined) return showsEveryTransition || movesServers ? TRANSITION_MS : 0
     return isBrief ? TRANSITION_MS : HOLD_MS
@@ -361,7 +374,7 @@ export class PlaybackSchedule {
     this.endLatestGroup(before)
     this.waitForReader(before)
     const { event, at } = facts[0] as FactRecord
-    const quietAt = Math.max(at, this.significantMessagesArriveAt) + 1
+    const quietAt = justAfter(Math.max(at, this.significantMessagesArriveAt))
     this.groups.push({ ...category, event, at, viewingMs: this.endMs, facts, start, rest: start, quietAt })
     this.groupTravelMs = this.travelMs
     return true
@@ -371,12 +384,14 @@ export class PlaybackSchedule {
   private endLatestGroup(end: PlaybackPosition): void {
     const group = this.groups.at(-1)
     if (group === undefined) return
-    if (group.rest.eventCount === undefined && group.rest.at >= end.at) group.rest = end
+    const restsDuringTravel = group.rest.eventCount === undefined
+    if (restsDuringTravel && group.rest.at >= end.at) group.rest = end
     if (group.quietAt === null || group.quietAt <= end.at) return
-    // On a slow network, elections can repeat without any quiet between them. Stepping then checks for a
-    // stuck cluster just after the rest at which an election starts.
+    // The next group starts before the network falls quiet, so this group normally gets no `quietAt`. But stepping
+    // looks for a stuck cluster only at those times, and on a slow network, endless elections never fall quiet. The
+    // start of an election therefore keeps a `quietAt`, right after its `rest`.
     const startsElection = group.topic === 'timeout' || group.topic === 'preVote'
-    group.quietAt = startsElection && group.rest.at < end.at ? group.rest.at + 1 : null
+    group.quietAt = startsElection && group.rest.at < end.at ? justAfter(group.rest.at) : null
   }
 
   /**
@@ -390,7 +405,7 @@ export class PlaybackSchedule {
     if (group === undefined || group.facts.at(-1) !== facts.at(-1)) return
     if (this.travelMs - this.groupTravelMs > ROUND_MS || position.at < group.rest.at) return
     group.rest = position
-    group.quietAt = Math.max(position.at, this.significantMessagesArriveAt) + 1
+    group.quietAt = justAfter(Math.max(position.at, this.significantMessagesArriveAt))
   }
 
   /** The viewing time so far, not counting holds and waits. */
@@ -399,15 +414,20 @@ export class PlaybackSchedule {
   }
 
   /**
-   * Whether an event adds a second candidate to a repeated election. That replaces both sentences of the
-   * caption, so the reader must finish them first. A first election needs no wait, because there a second
-   * candidate only makes a sentence plural.
+   * Whether `event`, which has just joined the latest group, adds the second candidate to a repeated election. That
+   * rewrites the whole caption, so the reader must get time to finish the old one. In a first election, the caption
+   * hardly changes.
    */
-  private isFirstRival({ topic }: KeyEventCategory, event: number): boolean {
+  private isSecondCandidateInRepeatedElection({ topic }: KeyEventCategory, event: number): boolean {
     const group = this.groups.at(-1)
     if (topic !== 'timeout' || group === undefined) return false
-    if (!group.facts.some(({ fact }) => fact.kind === 'BecameCandidate' && fact.again)) return false
-    return group.facts.every((record) => record.event === group.event || record.event === event)
+    const isRepeatedElection = group.facts.some(({ fact }) => fact.kind === 'BecameCandidate' && fact.again)
+    if (!isRepeatedElection) return false
+    const firstCandidacy = group.event
+    const hasThirdCandidate = group.facts.some(
+      (record) => record.event !== firstCandidacy && record.event !== event,
+    )
+    return !hasThirdCandidate
   }
 
   /**
@@ -469,6 +489,9 @@ export class PlaybackSchedule {
     groups.splice(0, oldGroupCount)
   }
 }
+
+/** Returns the next instant of simulated time, one µs later. */
+const justAfter = (at: number): number => at + 1
 
 /** Returns the viewing time at which a travel segment reaches the simulated time `at`, in µs. */
 const findViewingMsInTravel = (segment: Segment, at: number): number =>
