@@ -60,17 +60,22 @@ export function buildFrame(
   const { world } = history
   const inFlightMessages = world.network.inFlight.first(MAX_MESSAGES_PER_FRAME)
   const first = firstVisibleIndex(window, world)
-  const isEnd = history.end !== null && world.eventCount === history.end.event + 1
-  const violation = findViolationAtEvent(history, world.eventCount - 1)
-  const hasFailed = violation !== null || world.halted?.fact.kind === 'Impossible'
+  const lastEventIndex = world.eventCount - 1
+  const isEnd = history.end?.event === lastEventIndex
+  const violation = findViolationAtEvent(history, lastEventIndex)
+  const hasBrokenInvariant = world.halted?.fact.kind === 'Impossible'
+  const hasFailed = violation !== null || hasBrokenInvariant
   return {
     epoch,
     eventCount: world.eventCount,
     time,
     reached,
+    // The frame stays valid until the next event.
     until: history.nextEventTime(),
+    // How many of the processed events share the last event's timestamp.
     eventCountNow: world.eventCountNow,
     committed: world.committed,
+    // The time of the last event, which may be earlier than `time`.
     at: world.now,
     scriptDone: world.scriptDone,
     servers: world.hosts.map((host) =>
@@ -94,6 +99,7 @@ export function buildFrame(
     changes: history.listLastChanges(),
     end: isEnd ? history.end : null,
     violation,
+    // The bugs and faults without which the failure would still happen.
     ...(hasFailed && {
       harmlessFaults: findHarmlessFaults(world.setup, { at: world.now, event: world.event, violation }),
     }),
@@ -136,8 +142,8 @@ export function buildSimulatedServerViewModel(
     votedFor: server.votedFor,
     ...(server.role === 'candidate' && !server.hasOwnVote && { lacksOwnVote: true }),
     leaderId: server.leaderId,
-    // commitIndex is volatile, so a crashed server shows only what its snapshot covers. Its own field cannot
-    // be used, because a scenario may set it on a server that starts out crashed.
+    // commitIndex is volatile, so a crashed server shows only what its snapshot covers. `server.commitIndex`
+    // can be higher, if a scenario sets it on a server that starts out crashed.
     commitIndex: up ? server.commitIndex : lastSnapshotIndex(server),
     lastApplied: server.lastApplied,
     lastIndex: lastIndex(log),
@@ -150,6 +156,7 @@ export function buildSimulatedServerViewModel(
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
     tail: getTermsOfLastLogEntries(log),
     pendingTruncationIndex: up ? findPendingTruncation(server, flights) : null,
+    // The messages that queue up while the server is paused.
     waiting: host.inbox.slice(0, MAX_INBOX_MESSAGES),
     waitingCount: host.inbox.length,
     snapshot: buildSnapshot(server),
@@ -223,7 +230,8 @@ function buildPageCache({ writing: { cache }, server, disk }: Host): ServerViewM
 }
 
 function buildDiskWrite({ writing, server, disk, up, paused }: Host): DiskWriteViewModel | null {
-  if (writing.content === null) return null
+  const isDiskIdle = writing.content === null
+  if (isDiskIdle) return null
   const { durableIndex, durableTerm } = server
   const until = up && !paused ? writing.doneAt : NEVER
   return { until, durableIndex, durableTerm, durableVote: disk.votedFor, held: writing.heldMessages.length }
@@ -275,8 +283,9 @@ export function getTermsOfLastLogEntries(log: Log): Term[] {
 /** Returns the index of the first entry that an in-flight AppendEntries will overwrite, or `null` (§5.3). */
 function findPendingTruncation(server: Server, flights: readonly InFlightMessage[]): LogIndex | null {
   const { log } = server
-  for (const { message, lost } of flights) {
-    if (message.to !== server.id || message.kind !== 'AppendEntries' || lost !== null) continue
+  for (const { message, lost: lossReason } of flights) {
+    const willArrive = lossReason === null
+    if (message.to !== server.id || message.kind !== 'AppendEntries' || !willArrive) continue
     if (!wouldAccept(server, message)) continue
     for (const entry of message.entries) {
       if (entry.index <= log.base) continue

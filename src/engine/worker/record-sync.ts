@@ -19,7 +19,7 @@ type RecordBatch = Pick<
   'number' | 'from' | 'upTo' | 'messages' | 'changed' | 'facts' | 'statusChanges'
 >
 
-/** The messages, facts and server status changes that a worker has recorded and can send to the main thread. */
+/** The messages, facts and server status changes that a worker has recorded and can send to the page. */
 export interface RunRecordsSource
   extends Pick<RunRecords, 'messages' | 'facts' | 'statusChanges' | 'completeFromEvent' | 'message'> {
   /** The index of the next event to be recorded. */
@@ -28,10 +28,10 @@ export interface RunRecordsSource
   readonly changed: Set<number>
 }
 
-/** Splits the recorded messages, facts and status changes into batches to send to the main thread. */
+/** Splits the recorded messages, facts and status changes into batches to send to the page. */
 export class RunRecordsBatcher {
   private lastBatchNumber = 0
-  /** The index of the first event whose records have not been sent to the main thread. */
+  /** The index of the first event whose records have not been sent to the page. */
   private firstUnsentEvent = 0
   private lastRecording: RunRecordsSource | null = null
 
@@ -46,8 +46,9 @@ export class RunRecordsBatcher {
       recording === this.lastRecording &&
       this.firstUnsentEvent >= completeFromEvent
     const from = isContinuation ? this.firstUnsentEvent : BEFORE_ALL_EVENTS
-    // Whatever the size limit, a batch covers at least one event, and all events whose records are incomplete.
-    const minEnd = Math.max(completeFromEvent, from + 1)
+    // Two bounds override the size limit. The records before `completeFromEvent` have gaps, and a batch that ended
+    // among them would fail the test above and start over. A continuation also has to advance by at least one event.
+    const minEnd = isContinuation ? Math.max(completeFromEvent, from + 1) : completeFromEvent
     const upTo = Math.min(
       end,
       ...[messages, facts, statusChanges].map((list) => findBatchEnd(list, from, minEnd)),
@@ -76,7 +77,7 @@ export class RunRecordsBatcher {
   }
 }
 
-/** Removes up to one batch of messages from `recording.changed`, and returns those that are still recorded. */
+/** Removes up to one batch of serial numbers from `recording.changed`, and returns their messages unless evicted. */
 function drainChangedMessages(recording: RunRecordsSource): MessageRecord[] {
   const records: MessageRecord[] = []
   for (const serial of recording.changed) {

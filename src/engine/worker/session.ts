@@ -24,6 +24,7 @@ import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import { getInitialSettingsChanges } from '#core/simulation/model/script.ts'
 import type {
   Frame,
+  RunRecordsDelta,
   SimulationWorkerApi,
   WorkerRequestParams,
   WorkerResponseMap,
@@ -50,8 +51,9 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   private scenario: Scenario | null = null
   private history: SafetyCheckedSimulationHistory | null = null
   private diagnoser: ElectionDiagnoser | null = null
+  /** The page's revision number for the loaded scenario. Every frame carries it. */
   private epoch = 0
-  private readonly recordSync = new RunRecordsBatcher()
+  private readonly recordBatcher = new RunRecordsBatcher()
   /** Whether the page is still waiting for a position: the last frame fell short of it, or none has been sent. */
   private isSeeking = true
   /** The position of the last frame sent, as a number of processed events. */
@@ -70,13 +72,14 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   load({ scenario, epoch }: WorkerRequestParams['load']): WorkerResponseMap['load'] {
     if (this.history !== null && this.scenario !== null && hasSameStart(this.scenario, scenario)) {
       this.history.replaceScript(scenario)
-      this.recordSync.invalidateFrom(this.history.count)
+      const keptEventCount = this.history.count
+      this.recordBatcher.invalidateFrom(keptEventCount)
     } else {
       this.history = this.createHistory(scenario)
     }
-    // The diagnoser explains elections by replaying events, and assumes that the servers follow Raft. So there is
-    // none when they run a learner's program, which `history.raft` then holds.
-    this.diagnoser = this.history.raft === undefined ? new ElectionDiagnoser(this.history) : null
+    // The diagnoser explains elections by replaying events, and assumes that the servers follow Raft.
+    const runsLearnerProgram = this.history.raft !== undefined
+    this.diagnoser = runsLearnerProgram ? null : new ElectionDiagnoser(this.history)
     this.hashes.clear()
     this.scenario = scenario
     this.epoch = epoch
@@ -92,34 +95,65 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return this.history
   }
 
-  frame({ position, window, lastDelta, breakpoints }: WorkerRequestParams['frame']): Frame {
+  frame({
+    position,
+    window,
+    lastDelta: acknowledgedBatch,
+    breakpoints,
+  }: WorkerRequestParams['frame']): Frame {
     const history = this.requireHistory()
     const isOutOfTime = this.startTimer(this.isSeeking ? SEEK_TIME_SLICE_MS : TIME_SLICE_MS)
-    const hasArrived = history.goTo(position, isOutOfTime)
-    const breakpoint = breakpoints
-      ? history.rewindToFirstRuleEffect(breakpoints.rules, breakpoints.from)
-      : null
-    const reached = hasArrived || breakpoint !== null
+    const { reached, breakpoint } = this.seek({ position, breakpoints }, isOutOfTime)
     this.isSeeking = !reached
+
     const { eventCount } = history.world
-    const isRecordingPending = reached && !this.recordAround(eventCount, isOutOfTime)
+    const areRecordsMissing = reached && !this.recordAround(eventCount, isOutOfTime)
     this.lastEventCount = eventCount
     // Recording replays events, which moves the history away from the position.
     if (history.world.eventCount !== eventCount) history.seek(eventCount)
     const diagnosis = reached ? (this.diagnoser?.diagnose() ?? null) : null
-    const batch = this.recordSync.next(history.recording, lastDelta)
-    const { end, changed } = history.recording
-    const unfinished = isRecordingPending || batch.upTo < end || changed.size > 0
-    const recordDelta = { ...batch, knownTo: history.knownTo, unfinished }
+    const recordDelta = this.takeRecordBatch({ acknowledgedBatch, areRecordsMissing })
+
     // A frame shows the requested time if the run got there, and otherwise the time of its last event.
-    const isAtTime = hasArrived && breakpoint === null && position.kind === 'time' && !history.hasEnded()
-    const time = isAtTime ? position.at : history.world.now
+    const isAtRequestedPosition = reached && breakpoint === null && !history.hasEnded()
+    const time = isAtRequestedPosition && position.kind === 'time' ? position.at : history.world.now
     return { ...buildFrame(history, this.epoch, time, reached, window, recordDelta), breakpoint, diagnosis }
   }
 
   /**
-   * Rebuilds the records around a position if they are missing, and returns whether they are complete. After
-   * a jump, it leaves that to the next request, so that the jump is answered at once.
+   * Moves the history toward a position. A breakpoint is a Raft rule at which the user wants to pause. If such a rule
+   * took effect on the way, the history goes back to that event, and this counts as having `reached` the position.
+   */
+  private seek(
+    { position, breakpoints }: Pick<WorkerRequestParams['frame'], 'position' | 'breakpoints'>,
+    isOutOfTime: () => boolean,
+  ) {
+    const history = this.requireHistory()
+    const hasArrived = history.goTo(position, isOutOfTime)
+    const breakpoint = breakpoints
+      ? history.rewindToFirstRuleEffect(breakpoints.rules, breakpoints.from)
+      : null
+    return { reached: hasArrived || breakpoint !== null, breakpoint }
+  }
+
+  /** Returns the next records for the page. They are marked `unfinished` if the page should ask for more. */
+  private takeRecordBatch(request: {
+    acknowledgedBatch: number
+    areRecordsMissing: boolean
+  }): RunRecordsDelta {
+    const { recording, knownTo } = this.requireHistory()
+    const batch = this.recordBatcher.next(recording, request.acknowledgedBatch)
+    const hasUnsentEvents = batch.upTo < recording.end
+    const hasUnsentMessageUpdates = recording.changed.size > 0
+    const unfinished = request.areRecordsMissing || hasUnsentEvents || hasUnsentMessageUpdates
+    // `knownTo` is the time up to which the run has been simulated.
+    return { ...batch, knownTo, unfinished }
+  }
+
+  /**
+   * Records can be missing, because a long seek does not record and old records are evicted. This replays the events
+   * around a position to rebuild them, and returns whether they are complete. After a jump, it leaves the replay to
+   * the next request, so that the jump is answered at once.
    */
   private recordAround(eventCount: number, isOutOfTime: () => boolean): boolean {
     const history = this.requireHistory()
@@ -184,8 +218,11 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return previewForcedConfiguration(this.snapshotAt(position).state, survivors)
   }
 
-  differences({ from, until }: WorkerRequestParams['differences']): WorkerResponseMap['differences'] {
-    return findRunDifferences(from, this.requireHistory().world.setup, until)
+  differences({
+    from: otherSetup,
+    until,
+  }: WorkerRequestParams['differences']): WorkerResponseMap['differences'] {
+    return findRunDifferences(otherSetup, this.requireHistory().world.setup, until)
   }
 
   private snapshotAt(position: RunPosition) {
@@ -209,7 +246,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
         ? history.findPreviousEvent(what, from)
         : history.findNextEvent(what, from, this.startTimer(SEEK_TIME_SLICE_MS))
     const searchedTo = history.knownTo
-    if (event === 'later') return { eventCount: event, searchedTo }
+    if (event === 'later') return { eventCount: 'later', searchedTo }
     return { eventCount: event === NO_EVENT ? null : event + 1, searchedTo }
   }
 }

@@ -1,6 +1,7 @@
 // Plays one test against a learner's Raft program, and reduces a run that fails to a short scenario that the page can
 // open. A test applies interventions, such as crashes and partitions, and may then expect a goal, such as a new leader.
-// A run fails by an error in the program, a violated rule, or a stall, which means that it does not make progress.
+// A run fails by an `error` in the program, by a rule that one `handler` call or the whole `trace` violates, or by a
+// `stall`, which means that it does not make progress.
 
 import type { StartRun } from '#analysis/search/search.ts'
 import { shrinkStepwise } from '#analysis/search/shrink.ts'
@@ -8,7 +9,7 @@ import { micros, millis } from '#core/base/ids.ts'
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
-import { type ProgramFailure, ProgramRun, type RunProgress } from './program-run.ts'
+import { type ProgramFailure, ProgramRun, type TestRunPosition } from './program-run.ts'
 import { isRecoverableFault } from './sandbox/program-error.ts'
 import type { ProgramSandbox } from './sandbox/sandbox.ts'
 
@@ -33,10 +34,13 @@ export interface FailedRun {
   readonly test: StageTest
   readonly failure: ProgramFailure
   /** Where in the run the failure happened. */
-  readonly position: RunProgress
+  readonly position: TestRunPosition
   /** A simulation that leads to the failure. Its script ends there. */
   readonly replay: SimulationConfig
-  /** The part of `replay` that can be shrunk. For a stall, it lacks the interventions of the goal. */
+  /**
+   * The input to the shrinker. It equals `replay`, except after a stall. Then its script ends before `expectGoal`,
+   * which adds interventions of its own, such as healing the network, each time that it runs.
+   */
   readonly setup: SimulationConfig
 }
 
@@ -63,10 +67,11 @@ const RUN_OVERHEAD_EVENTS = 40
 const MIN_SERVERS = 3
 /** The longest election timeout of a shrunk run is at most this many times its shortest. */
 const MAX_TIMEOUT_RATIO = 10
+const NO_TIME_LIMIT = Infinity
 
-/** Searches for a simpler run that fails in the same way at the same line, and takes no more events to do so. */
+/** Searches for a simpler run that fails in the same way at the same program line, in no more events. */
 export function shrinkFailedRun(failed: FailedRun, sandbox: ProgramSandbox): FailedRun {
-  const { stage, test, failure, setup } = failed
+  const { test, failure, setup } = failed
   const isStall = failure.kind === 'stall'
   // A test without a separate goal expects progress only because of its own interventions, so none can be removed.
   if (isFatal(failure) || (isStall && test.expectGoal === undefined)) return failed
@@ -74,19 +79,8 @@ export function shrinkFailedRun(failed: FailedRun, sandbox: ProgramSandbox): Fai
   const reproduce = (candidate: SimulationConfig, best: FailedRun): FailedRun | null => {
     if (!isSensible(candidate)) return null
     const maxEvents = best.position.eventCount
-    let run: ProgramRun | undefined
-    const play: StageTest['play'] = (start) => {
-      run = start({ ...candidate, script: [...candidate.script] })
-      const isReadyForGoal = () => isStall && run?.world.scriptDone === candidate.script.length
-      run.advanceTo(Infinity, maxEvents, isReadyForGoal)
-      return run
-    }
-    const result = playStageTest(sandbox, stage, {
-      ...test,
-      play,
-      expectGoal: isStall ? test.expectGoal : undefined,
-    })
-    budgetEvents -= (run?.world.eventCount ?? 0) + RUN_OVERHEAD_EVENTS
+    const { result, eventCount } = playCandidate(sandbox, failed, candidate, maxEvents)
+    budgetEvents -= eventCount + RUN_OVERHEAD_EVENTS
     if (result === null) return null
     if (isFatal(result.failure)) budgetEvents = 0
     return result.position.eventCount <= maxEvents && isSameFailure(result.failure, failure) ? result : null
@@ -100,11 +94,37 @@ export function shrinkFailedRun(failed: FailedRun, sandbox: ProgramSandbox): Fai
   return bestSoFar.value
 }
 
+/**
+ * Plays a candidate from the shrinker in place of a failed test's own run. If the test stalled, its goal follows the
+ * candidate's script. Returns the result of `playStageTest`, and the number of events that were simulated.
+ */
+function playCandidate(
+  sandbox: ProgramSandbox,
+  { stage, test, failure }: FailedRun,
+  candidate: SimulationConfig,
+  maxEvents: number,
+): { readonly result: FailedRun | null; readonly eventCount: number } {
+  const isStall = failure.kind === 'stall'
+  let run: ProgramRun | undefined
+  const play: StageTest['play'] = (start) => {
+    run = start({ ...candidate, script: [...candidate.script] })
+    const isReadyForGoal = () => isStall && run?.world.scriptDone === candidate.script.length
+    run.advanceTo(NO_TIME_LIMIT, maxEvents, isReadyForGoal)
+    return run
+  }
+  const expectGoal = isStall ? test.expectGoal : undefined
+  const result = playStageTest(sandbox, stage, { ...test, play, expectGoal })
+  return { result, eventCount: run?.world.eventCount ?? 0 }
+}
+
 /** Whether a failure leaves the sandbox unable to run the program again. */
 const isFatal = (failure: ProgramFailure): boolean =>
   failure.kind === 'error' && !isRecoverableFault(failure.fault)
 
-/** Whether a candidate from the shrinker has enough servers, and timings that a real cluster might have. */
+/**
+ * Whether a candidate from the shrinker has enough servers, and timings that a real cluster might have. If `initial`
+ * gives the servers' starting states, there has to be a server for each.
+ */
 const isSensible = ({ servers, initial, settings }: SimulationConfig): boolean =>
   servers >= (initial?.length ?? MIN_SERVERS) &&
   settings.latencyMin <= settings.latencyMax &&

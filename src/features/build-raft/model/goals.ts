@@ -53,9 +53,10 @@ export function expectLeader(run: ProgramRun): Server | undefined {
 export function expectStableLeader(run: ProgramRun): Server | undefined {
   for (let i = 0; i < MAX_ELECTIONS; i++) {
     const leader = expectLeader(run)
+    if (leader === undefined) return undefined
     const isDeposed = run.wait(STABLE_LEADER_MS, () => findLeader(run) !== leader)
     if (!isDeposed) return leader
-    // If the run fails, it is shown shortly after the first leader was deposed.
+    // A stall opens for the learner shortly after the last `noteProgress`. Make that the first loss of a leader.
     if (i === 0) run.noteProgress()
   }
   run.fail({ stall: 'leaderDeposed' })
@@ -64,7 +65,10 @@ export function expectStableLeader(run: ProgramRun): Server | undefined {
 
 /** Has the client send a new command to a server, and returns the command. */
 export function sendCommand(run: ProgramRun, id: number): KeyValueCommand {
-  const command = { kind: 'Put', key: `k${run.world.scriptDone}`, value: '1' } as const
+  // Each command adds an intervention, so their count gives a key that has not been used.
+  const interventionCount = run.world.scriptDone
+  const command = { kind: 'Put', key: `k${interventionCount}`, value: '1' } as const
+  // `once` keeps the client from resending the command when no reply comes.
   run.intervene({ kind: 'Command', server: serverId(id), command, once: true })
   return command
 }
@@ -83,10 +87,14 @@ export function expectAgreement(run: ProgramRun, ids?: readonly number[], sent?:
     const command = i === 0 && sent !== undefined ? sent : sendCommand(run, leader.id)
     const isApplied = () => servers.every(({ store }) => store.has(command.key))
     let stall = locateStall(command, leader, servers)
-    run.wait(TIME_LIMIT_MS, () => {
-      const before = stall
+    const trackProgress = () => {
+      const previousStall = stall
       stall = locateStall(command, leader, servers)
-      if (!dequal(stall, before)) run.noteProgress()
+      if (!dequal(stall, previousStall)) run.noteProgress()
+    }
+    // `wait` calls this between events, so progress is noted as soon as it happens.
+    run.wait(TIME_LIMIT_MS, () => {
+      trackProgress()
       return isApplied() || findLeader(run) !== leader
     })
     if (isApplied()) return
@@ -103,6 +111,7 @@ export function expectRecovery(run: ProgramRun): void {
 
 /** Returns the first thing that has yet to happen to a command: being appended, replicated, committed or applied. */
 function locateStall(command: KeyValueCommand, leader: Server, servers: readonly Server[]): ProgramStall {
+  // Truncating a log only lowers its `length`, so `buffer` can still hold deleted entries.
   const findIndex = ({ log }: Server) =>
     log.buffer.findLast((entry) => entry.index <= log.length && isSamePayload(entry.command, command))?.index
   const index = findIndex(leader)

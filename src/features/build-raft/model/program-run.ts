@@ -7,7 +7,7 @@ import { millis } from '#core/base/ids.ts'
 import { DEFAULT_RUN_LIMITS } from '#core/simulation/cluster/world-state.ts'
 import { getWorldPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
-import { World } from '#core/simulation/world.ts'
+import { type RaftImplementation, World } from '#core/simulation/world.ts'
 import { TraceWriter } from '../../trace/model/index.ts'
 import { createHandlerChecker, type HandlerFinding } from './checks/handler-rules.ts'
 import { findViolatedTraceRule, type TracedFinding, type TracedLine } from './checks/trace-rules.ts'
@@ -45,16 +45,16 @@ export type ProgramFailure = { readonly line: number } & (
 )
 
 /** How far a run and its script had come just after an event. */
-export type RunProgress = Pick<World, 'eventCount' | 'now' | 'scriptDone'>
+export type TestRunPosition = Pick<World, 'eventCount' | 'now' | 'scriptDone'>
 
 /** The most events in a run of a program. A correct one needs a few thousand in the longest test. */
 export const MAX_RUN_EVENTS = 20_000
 
 /**
- * How long after the last progress a stall is shown to the learner. A test waits much longer to be sure of a stall,
- * but this is enough to see what keeps happening.
+ * The learner is shown a stalled run at most this far past its last progress. A test waits much longer to be sure of
+ * a stall, but this is enough to see what keeps happening.
  */
-const STALL_SHOWN = { time: millis(600), eventCount: 120 }
+const STALL_WINDOW = { time: millis(600), eventCount: 120 }
 
 /** A simulation of a learner's program. It stops at the first failure, after which its methods do nothing. */
 export class ProgramRun {
@@ -65,9 +65,9 @@ export class ProgramRun {
   private readonly writer: TraceWriter
   private readonly traceLines: TracedLine[] = []
   /** Every handler call so far, in order, with the position at which it was made. */
-  private readonly positionByCall = new Map<HandlerCallRecord, RunProgress>()
+  private readonly positionByCall = new Map<HandlerCallRecord, TestRunPosition>()
   private lastProgress = this.getPosition()
-  /** Where a stall would be shown: the latest position within `STALL_SHOWN` of `lastProgress`. */
+  /** Where a stall would be shown: the latest position within `STALL_WINDOW` of `lastProgress`. */
   private stallPosition = this.getPosition()
   private lastCall: HandlerCallRecord | null = null
   private failure: ProgramFailure | null = null
@@ -84,7 +84,8 @@ export class ProgramRun {
     const latestCallByServer = new Map<number, HandlerCallRecord>()
     const checkHandler = createHandlerChecker(stage)
     const cluster = new ProgramCluster(new CallJournal(sandbox), setup.seed)
-    this.world = new World(setup, DEFAULT_RUN_LIMITS, (_, input, context, host) => {
+    // This takes the place of the built-in Raft. It passes a server's input to the program, and checks that call.
+    const handleInput: RaftImplementation = (_server, input, context, host) => {
       try {
         const call = this.failure === null ? cluster.handleInput(host, input, context) : null
         if (call === null) return
@@ -97,7 +98,9 @@ export class ProgramRun {
         if (!(error instanceof ProgramError)) throw error
         this.failure = { kind: 'error', fault: error.fault, line: error.line }
       }
-    })
+    }
+    this.world = new World(setup, DEFAULT_RUN_LIMITS, handleInput)
+    // Keep each line of the trace with its server's latest call, so that a violation can be blamed on that call.
     this.writer = new TraceWriter(this.world, (output) => {
       const call = latestCallByServer.get(output.node)
       // Stop tracing after an error. A handler that throws leaves its message unhandled, which looks like a violation.
@@ -112,9 +115,10 @@ export class ProgramRun {
     for (let i = 0; i < eventCount && this.failure === null && world.advance(); i++) {
       if (world.scriptDone > this.lastProgress.scriptDone) this.noteProgress()
       const isSoonAfterProgress =
-        world.now - this.lastProgress.now <= STALL_SHOWN.time &&
-        world.eventCount - this.lastProgress.eventCount <= STALL_SHOWN.eventCount
+        world.now - this.lastProgress.now <= STALL_WINDOW.time &&
+        world.eventCount - this.lastProgress.eventCount <= STALL_WINDOW.eventCount
       if (isSoonAfterProgress) this.stallPosition = this.getPosition()
+      // The simulator halts a run that outgrows its own limits, such as the one on messages in flight.
       if (world.halted !== null || world.eventCount > MAX_RUN_EVENTS) this.fail({ stall: 'flood' })
     }
     return this.failure === null
@@ -131,7 +135,8 @@ export class ProgramRun {
 
   /** Runs for at most `ms` of simulated time, until a condition holds. Returns whether it does. */
   wait(ms: number, isDone = () => false): boolean {
-    return this.advanceTo(this.world.now + millis(ms), MAX_RUN_EVENTS + 1, isDone) && isDone()
+    const eventsToDetectFlood = MAX_RUN_EVENTS + 1
+    return this.advanceTo(this.world.now + millis(ms), eventsToDetectFlood, isDone) && isDone()
   }
 
   /** Executes interventions now. The script so far must have been played. */
@@ -155,9 +160,10 @@ export class ProgramRun {
   fail(stall: ProgramStall): void {
     const calls = [...this.positionByCall.keys()]
     const handler = HANDLER_BY_STALL[stall.stall]
-    const sends = stall.stall === 'flood' ? calls.flatMap((call) => call.sends) : []
-    const line = mode(sends, (sent) => sent.line) ?? this.sandbox.lineOf(handler)
-    const isMissing = sends.length === 0 && calls.some((call) => call.handler === handler && call.isMissing)
+    const floodLine = stall.stall === 'flood' ? findBusiestSendingLine(calls) : undefined
+    const line = floodLine ?? this.sandbox.lineOf(handler)
+    const blamesHandler = floodLine === undefined
+    const isMissing = blamesHandler && calls.some((call) => call.handler === handler && call.isMissing)
     this.failure ??= { kind: 'stall', ...stall, line, missingHandler: isMissing ? handler : null }
   }
 
@@ -174,15 +180,21 @@ export class ProgramRun {
   }
 
   /** Returns where the failure from `finish` happened. */
-  locate(failure: ProgramFailure): RunProgress {
+  locate(failure: ProgramFailure): TestRunPosition {
     if (failure.kind === 'stall' && failure.stall !== 'flood') return this.stallPosition
     if (failure.kind === 'trace') return this.positionByCall.get(failure.call) ?? this.getPosition()
     return this.getPosition()
   }
 
-  private getPosition(): RunProgress {
+  private getPosition(): TestRunPosition {
     // `this.world` is not yet assigned while the fields are initialized, or while its constructor starts the servers.
     const { eventCount = 0, now = millis(0), scriptDone = 0 }: Partial<World> = this.world ?? {}
     return { eventCount, now, scriptDone }
   }
+}
+
+/** Returns the line of the program that sent the most requests, or `undefined` if none were sent. */
+function findBusiestSendingLine(calls: readonly HandlerCallRecord[]): number | undefined {
+  const sends = calls.flatMap((call) => call.sends)
+  return mode(sends, (sent) => sent.line)
 }

@@ -54,9 +54,9 @@ export interface ProgramSessionState {
     | ({ readonly kind: 'running' } & StageTestId)
     | { readonly kind: 'shrinking'; readonly stage: number }
     | ({ readonly kind: 'done' } & ProgramCheck)
-  /** Whether the open scenario came from a failed check. It stays open after an edit, for trying a fix. */
+  /** Whether the open scenario came from a failed check. It stays open when the code changes, for trying a fix. */
   readonly isTestRun: boolean
-  /** The failure that the open scenario leads to. */
+  /** The failure that the test run leads to. It is cleared when the code is run again, though the test run stays. */
   readonly shownFailure: ProgramCounterexample | null
 }
 
@@ -77,7 +77,8 @@ export class ProgramSession {
   constructor(options: BuildRaftOptions) {
     const { id, initialSource, lastStage = BUILD_RAFT_STAGES.length, scenario } = options
     const source = loadProgram(id) ?? initialSource
-    const stage = Math.max(1, Math.min(options.stage ?? loadProgramStage(id, 'stage'), lastStage))
+    const wantedStage = options.stage ?? loadProgramStage(id, 'stage')
+    const stage = Math.max(1, Math.min(wantedStage, lastStage))
     this.options = options
     this.lastStage = lastStage
     this.state = createStore<ProgramSessionState>(() => ({
@@ -96,16 +97,20 @@ export class ProgramSession {
   start(): () => void {
     const { run, state } = this
     const stopSyncing = onProgramSavedElsewhere(this.options.id, (source) => state.setState({ source }))
-    const stopWatching = run.state.subscribe(({ status, scenario, edited, frame }, before) => {
-      // Terminate a worker that has failed, because a program that hangs would keep a processor busy.
-      if (status.kind === 'failed') this.port?.terminate()
-      // If the user changes the scenario before the failure, the run may no longer lead to that failure.
-      const isBeforeFailure =
-        frame !== null && frame.eventCount < (state.getState().shownFailure?.eventCount ?? 0)
-      if (edited && scenario !== before.scenario && isBeforeFailure) this.setShownFailure(null)
-    })
+    const stopWatching = run.state.subscribe(
+      ({ status, scenario, edited: hasUserEdits, frame }, previous) => {
+        // Terminate a worker that has failed, because a program that hangs would keep a processor busy.
+        if (status.kind === 'failed') this.port?.terminate()
+        // If the user changes the scenario before the failure, the run may no longer lead to that failure.
+        const isBeforeFailure =
+          frame !== null && frame.eventCount < (state.getState().shownFailure?.eventCount ?? 0)
+        const userChangedScenario = hasUserEdits && scenario !== previous.scenario
+        if (userChangedScenario && isBeforeFailure) this.setShownFailure(null)
+      },
+    )
     this.restartCluster(run.state.getState().scenario)
     const opensAtStart = run.state.getState().scenario.view.at === 0
+    // A scenario that opens at a later position stays paused there.
     autoplay(run, opensAtStart)
     run.player.start()
     return () => {
@@ -124,7 +129,10 @@ export class ProgramSession {
     pausePlayback(this.run)
   }
 
-  /** Replaces the whole program and runs it. Returns whether the browser has stored both the new and the old code. */
+  /**
+   * Replaces the whole program and runs it. The old code is saved as an earlier version.
+   * Returns whether the browser has stored both.
+   */
   replace(source: string): boolean {
     const isStored = replaceProgram(this.options.id, source)
     this.state.setState({ source })
@@ -200,6 +208,7 @@ export class ProgramSession {
     void this.run.request({
       kind: 'pauseAt',
       lines,
+      // The failing event is the last of `eventCount` events, and their indexes count from 0.
       events: shownFailure ? [shownFailure.eventCount - 1] : [],
     })
   }
@@ -210,11 +219,11 @@ export class ProgramSession {
     this.checking = new AbortController()
     const { state, options } = this
     const { signal } = this.checking
-    const { source, stage: lastStage } = state.getState()
+    const { source, stage: openStage } = state.getState()
     const onTestStarted = (test: StageTestId) => state.setState({ check: { kind: 'running', ...test } })
     onTestStarted({ stage: 1, index: 0 })
     const result = await checkProgramInWorker(source, {
-      lastStage,
+      lastStage: openStage,
       shrinks: true,
       signal,
       onTestStarted,

@@ -30,6 +30,7 @@ export interface ProgramCheck {
 }
 
 interface CheckOptions {
+  /** The exercise has numbered stages. The tests of stages 1 to `lastStage` are run. */
   readonly lastStage: number
   /** Whether to spend a few more seconds on shortening the counterexample. */
   readonly shrinks?: boolean
@@ -47,7 +48,18 @@ interface JobLimits {
 
 /** A checking worker is silent only while one handler call runs. A correct program takes about 10 s for all stages. */
 const CHECK_LIMITS: JobLimits = { silent: 15, total: 300 }
+/** A trace repeats a test that hung, and reports each line that it runs, to find out where the program hangs. */
 const TRACE_LIMITS: JobLimits = { silent: 3, total: 10 }
+
+/** What the workers have reported last. If a hang cannot be located, it is blamed on the first test and on line 1. */
+interface LatestReports {
+  test: StageTestId
+  line: number
+  verdict: ProgramVerdict | null
+  counterexample: ProgramCounterexample | null
+}
+
+const FIRST_TEST: StageTestId = { stage: 1, index: 0 }
 
 /**
  * Checks an untrusted program up to a stage. A program that hangs fails as too slow.
@@ -55,17 +67,19 @@ const TRACE_LIMITS: JobLimits = { silent: 3, total: 10 }
  */
 export async function checkProgramInWorker(source: string, options: CheckOptions): Promise<ProgramCheck> {
   const { lastStage, shrinks = false, signal, onTestStarted, onVerdict } = options
-  // The fields of every report are copied here, so this holds the latest value that was reported for each.
-  const latest = {
-    test: { stage: 1, index: 0 },
-    line: 1,
-    verdict: null as ProgramVerdict | null,
-    counterexample: null,
-  }
+  const latest: LatestReports = { test: FIRST_TEST, line: 1, verdict: null, counterexample: null }
   const onReport = (report: ProgramJobReport) => {
-    Object.assign(latest, report)
-    if (report.kind === 'testStarted') onTestStarted?.(report.test)
-    if (report.kind === 'verdict') onVerdict?.(report.verdict)
+    if (report.kind === 'testStarted') {
+      latest.test = report.test
+      onTestStarted?.(report.test)
+    } else if (report.kind === 'verdict') {
+      latest.verdict = report.verdict
+      onVerdict?.(report.verdict)
+    } else if (report.kind === 'counterexample') {
+      latest.counterexample = report.counterexample
+    } else if (report.kind === 'line') {
+      latest.line = report.line
+    }
   }
   await runJob({ kind: 'check', source, lastStage, shrinks }, CHECK_LIMITS, onReport, signal)
   const { verdict, counterexample, test } = latest
@@ -73,6 +87,7 @@ export async function checkProgramInWorker(source: string, options: CheckOptions
   // The program hung. A terminated worker cannot be asked where, so repeat the test in one that reports every line.
   await runJob({ kind: 'trace', source, test }, TRACE_LIMITS, onReport, signal)
   const sentence = describeProgramFault({ kind: 'tooSlow' })
+  // A hang cites no section of the paper. The verdict's `test` is the name of a test, and only the ID is known here.
   const finding = { sentence, section: null, line: latest.line, rule: 'tooSlow' }
   return { verdict: { passed: false, stage: test.stage, finding, test: null }, counterexample: null }
 }

@@ -68,18 +68,22 @@ function useLineMarks(view: EditorView | null, height: number): void {
   const showsRunningCode = useProgramState(({ source, runningSource }) => source === runningSource)
   const playing = useRunState((state) => state.playing)
   const event = useShownEvent()
+  // A line is at fault if the program hit an error there, or if a failed test blames it for the displayed event.
   const error = useProgramError()
-  const failure = useFailureHere()
-  const faultLine = failure?.finding.line ?? error?.line ?? null
+  const testFailure = useFailureHere()
+  const faultLine = testFailure?.finding.line ?? error?.line ?? null
   useEffect(() => {
     if (view === null || !showsRunningCode || height === 0) return
-    const ran = error?.inspection?.ran ?? event?.calls.flatMap((call) => call.ran) ?? []
-    view.dispatch({ effects: setLineMarks.of({ ran, fault: faultLine }) })
+    const rangesBeforeError = error?.inspection?.ran
+    const rangesThatRan = rangesBeforeError ?? event?.calls.flatMap((call) => call.ran) ?? []
+    view.dispatch({ effects: setLineMarks.of({ ran: rangesThatRan, fault: faultLine }) })
     // Do not scroll away from code that the user is reading or writing, except to show a fault.
     const isInUse = view.hasFocus || (playing && view.dom.matches(':hover'))
-    const lines = event?.calls[0]?.lines
+    // An event calls a handler, such as `onRequestVote`. These are the lines on which that handler began and ended.
+    const handlerLines = event?.calls[0]?.lines
     if (faultLine !== null) reveal(view, faultLine, faultLine)
-    else if (lines !== undefined && ran.length > 0 && !isInUse) reveal(view, lines.first, lines.last)
+    else if (handlerLines !== undefined && rangesThatRan.length > 0 && !isInUse)
+      reveal(view, handlerLines.first, handlerLines.last)
   }, [view, height, showsRunningCode, playing, event, error, faultLine])
 }
 

@@ -25,8 +25,11 @@ export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> 
   const session = useProgramSession()
   const stageHasLogs = useProgramState(({ stage }) => stage >= STAGE.replicate)
   const [showsVariables, setShowsVariables] = useState(false)
+  // When the log view is not next to the ring, the ring draws the end of each log beside its server.
+  const showsLogView = stageHasLogs && !showsVariables
   const status = useRunState((state) => state.status.kind)
-  // A test run is a failing run from the check, opened in place of the stage's own scenario.
+  // When the program fails one of the stage's tests, the learner can open that test's run here. The button that closes
+  // it takes the place of the ring's chip that counts the safety properties.
   const isTestRun = useProgramState((state) => state.isTestRun)
   const closeTestRunButton = (
     <Button small className="build-raft-leave" onClick={() => session.resetCluster()}>
@@ -46,12 +49,9 @@ export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> 
       ) : (
         <div className="build-raft-picture" aria-busy={status === 'starting'}>
           <div className="app-ring">
-            <RingPane
-              showsLogs={!stageHasLogs || showsVariables}
-              safetyChip={isTestRun && closeTestRunButton}
-            />
+            <RingPane showsLogs={!showsLogView} safetyChip={isTestRun && closeTestRunButton} />
           </div>
-          {showsVariables ? <Variables /> : stageHasLogs && <Logs />}
+          {showsVariables ? <Variables /> : showsLogView && <Logs />}
         </div>
       )}
       <ActionBar hasDetails={false} />
@@ -75,17 +75,20 @@ function Logs() {
   // Render again on a resize, because `presentationMinFontSize` depends on the size of the window.
   useElementSize(box, {})
   const minFontSize = useUiState(isPresenting) ? presentationMinFontSize() : undefined
-  const hasIndexes = useRunState(({ frame }) => getProgramView(frame)?.hasIndexes === true)
+  const leaderHasNextIndex = useRunState(({ frame }) => getProgramView(frame)?.hasIndexes === true)
   return (
     <div className="workbench-logs" ref={box}>
       <PanelErrorBoundary name={t('The log view')}>
-        <LogMatrix minFontSize={minFontSize} hasIndexMarkers={hasIndexes} />
+        <LogMatrix minFontSize={minFontSize} hasIndexMarkers={leaderHasNextIndex} />
       </PanelErrorBoundary>
     </div>
   )
 }
 
-/** The program's own fields on the selected server, or else on the one that the displayed event called. */
+/**
+ * The program's own fields on the selected server. Without a selection, it shows the server on which the program hit an
+ * error, or else the server that handled the displayed event, or else S1.
+ */
 function Variables() {
   const call = useShownEvent()?.calls[0]
   const id = useRunState(({ selection, frame }) => {

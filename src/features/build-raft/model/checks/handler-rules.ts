@@ -3,8 +3,8 @@
 // numbered stages, and a rule counts only from the stage that teaches it.
 //
 // Each rule is a function of one call's record. There, `before` and `state` hold the server's variables before and
-// after the call. `lines` holds line numbers of the program: the handler's `first`, the `last` that ran, and the last
-// that had each effect. For example, `lines.timer` is undefined unless the call reset the election timer.
+// after the call. `lines` says which line of the program did what. For example, `lines.votedFor` is the last line that
+// changed votedFor, and is undefined if none did. `lines.first` declares the handler, and `lines.last` ran last.
 
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { HandlerCallRecord } from '../cluster/program-cluster.ts'
@@ -31,6 +31,8 @@ interface HandlerRule {
   check(call: HandlerCallRecord, acknowledgedBy: AcknowledgedIndex): HandlerViolation | null
 }
 
+const resetsTimer = (lines: HandlerCallRecord['lines']): boolean => lines.timer !== undefined
+
 /** On election timeout: increment currentTerm. */
 function timeoutRaisesTerm({ handler, state, before, lines }: HandlerCallRecord) {
   if (handler !== 'onElectionTimeout' || state.currentTerm === before.currentTerm + 1) return null
@@ -56,15 +58,15 @@ function timeoutMakesCandidate({ handler, server, state, lines }: HandlerCallRec
 
 /** On election timeout: reset the election timer. */
 function timeoutResetsTimer({ handler, lines }: HandlerCallRecord) {
-  return handler === 'onElectionTimeout' && lines.timer === undefined ? { line: lines.first } : null
+  return handler === 'onElectionTimeout' && !resetsTimer(lines) ? { line: lines.first } : null
 }
 
 /** If a request or a reply has a higher term, adopt it. A reply that the server no longer waits for may be dropped. */
 function adoptsHigherTerm({ message, state, before, lines }: HandlerCallRecord) {
   if (message === null || !('term' in message) || message.term <= state.currentTerm) return null
   const waitingRole = message.kind === 'RequestVoteReply' ? 'candidate' : 'leader'
-  const isOutdatedReply =
-    'requestTerm' in message && (message.requestTerm < before.currentTerm || before.role !== waitingRole)
+  const isReply = 'requestTerm' in message
+  const isOutdatedReply = isReply && (message.requestTerm < before.currentTerm || before.role !== waitingRole)
   return isOutdatedReply ? null : { line: lines.first, peer: message.from }
 }
 
@@ -116,7 +118,7 @@ function onlyLeaderSends({ sends, state, before }: HandlerCallRecord) {
  * Returns the peer whose request should make a call reset the election timer: a candidate that gets the server's
  * vote, or the current term's leader. Returns `null` if the message is from neither.
  */
-function findPeerToWaitFor({ message, reply, state }: HandlerCallRecord): number | null {
+function findPeerThatResetsTimer({ message, reply, state }: HandlerCallRecord): number | null {
   if (message?.kind === 'RequestVote') return reply?.voteGranted ? message.from : null
   return message?.kind === 'AppendEntries' && message.term === state.currentTerm ? message.from : null
 }
@@ -127,34 +129,37 @@ function findPeerToWaitFor({ message, reply, state }: HandlerCallRecord): number
  */
 function voteResetsTimer(call: HandlerCallRecord) {
   const { handler, before, lines } = call
-  const peer = findPeerToWaitFor(call)
+  const peer = findPeerThatResetsTimer(call)
   if (handler !== 'onRequestVote' || peer === null || lines.votedFor === undefined) return null
-  return lines.timer === undefined && before.role !== 'leader' ? { line: lines.votedFor, peer } : null
+  return !resetsTimer(lines) && before.role !== 'leader' ? { line: lines.votedFor, peer } : null
 }
 
 /** AppendEntries from the current leader resets the election timer, whether or not the logs match. */
 function leaderResetsTimer(call: HandlerCallRecord) {
   const { handler, before, lines } = call
-  const peer = findPeerToWaitFor(call)
+  const peer = findPeerThatResetsTimer(call)
   if (handler !== 'onAppendEntries' || peer === null) return null
-  return lines.timer === undefined && before.role !== 'leader' ? { line: lines.last, peer } : null
+  return !resetsTimer(lines) && before.role !== 'leader' ? { line: lines.last, peer } : null
 }
 
 /** No other request resets the election timer. A reset on entering a new term is common, and is tolerated. */
 const keepsTimerIn = (name: HandlerCallRecord['handler']) => (call: HandlerCallRecord) => {
   const { handler, message, reply, state, before, lines } = call
   if (handler !== name || message === null || reply === null || lines.timer === undefined) return null
-  const hasReason = findPeerToWaitFor(call) !== null || state.currentTerm > before.currentTerm
+  const hasReason = findPeerThatResetsTimer(call) !== null || state.currentTerm > before.currentTerm
   return hasReason ? null : { line: lines.timer, peer: message.from }
 }
 
 /** `onCommand` may return true only on a leader. It must return true if it has changed the log. */
-function answersCommand({ handler, acceptsCommand, state, lines }: HandlerCallRecord) {
+function answersCommand({ handler, acceptsCommand: returnsTrue, state, lines }: HandlerCallRecord) {
   if (handler !== 'onCommand') return null
   const changesLog = lines.log !== undefined
-  const isWrong = acceptsCommand ? state.role !== 'leader' : changesLog
-  return isWrong ? { line: lines.last } : null
+  const acceptsAsNonLeader = returnsTrue && state.role !== 'leader'
+  const appendsWithoutAccepting = changesLog && !returnsTrue
+  return acceptsAsNonLeader || appendsWithoutAccepting ? { line: lines.last } : null
 }
+
+// Each of `applies` is one call of `apply`. It has a `line` and an `index`, so it can serve as the violation.
 
 /** Apply each entry once, in order. No-ops may be skipped. */
 function appliesNextEntry({ applies }: HandlerCallRecord) {
@@ -173,11 +178,12 @@ function appliesLoggedCommand({ applies }: HandlerCallRecord) {
 
 /**
  * matchIndex is the highest entry known to be replicated on a server, so it starts at 0 and does not exceed what that
- * server has acknowledged. The call that wins the election has to meet this exactly. In later calls, an unacknowledged
- * matchIndex is tolerated if it points at an entry from an earlier term, because such an entry cannot commit anything.
+ * server has acknowledged. Right after an election there is no exception. Later, an unacknowledged matchIndex is
+ * tolerated if it points at an entry from an earlier term, because such an entry cannot commit anything.
  */
 function matchIndexIsAcknowledged(call: HandlerCallRecord, acknowledgedBy: AcknowledgedIndex) {
   const { matchIndexes, peers, state, lines } = call
+  // A program's log has a placeholder at position 0, so its array positions are log indexes.
   const highestToleratedIndex = becomesLeader(call)
     ? 0
     : state.log.findLastIndex(({ term }) => term < state.currentTerm)
@@ -240,6 +246,7 @@ export const HANDLER_RULES = {
   WinnerSendsHeartbeats: { stage: heartbeats, section: '§5.2', check: winnerSendsHeartbeats },
   VoteResetsTimer: { stage: vote, section: '§5.2', check: voteResetsTimer },
   LeaderResetsTimer: { stage: heartbeats, section: '§5.2', check: leaderResetsTimer },
+  // A vote is refused, and AppendEntries is rejected.
   RefusalKeepsTimer: { stage: vote, section: '§5.2', check: keepsTimerIn('onRequestVote') },
   RejectionKeepsTimer: { stage: heartbeats, section: '§5.2', check: keepsTimerIn('onAppendEntries') },
   AnswersCommand: { stage: replicate, section: '§5.3', check: answersCommand },

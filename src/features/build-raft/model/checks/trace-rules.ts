@@ -22,7 +22,7 @@ const { vote, heartbeats, replicate, repair, keepCommitted, crash } = STAGE
  * Which line of a handler call to report: the last that had a certain effect, the one that sent the call's first
  * request, or the call's first or last line.
  */
-type BlamedLine = LineEffect | 'send' | 'first' | 'last'
+type Blame = LineEffect | 'send' | 'first' | 'last'
 
 /**
  * The stage from which each rule counts, and the line to report when it is violated. The trace checker's other rules
@@ -30,7 +30,7 @@ type BlamedLine = LineEffect | 'send' | 'first' | 'last'
  * `goals.ts` test those things exactly.
  */
 const STAGED_TRACE_RULES: {
-  readonly [Rule in TraceRuleId]?: readonly [firstStage: number, blamedLine: BlamedLine]
+  readonly [Rule in TraceRuleId]?: readonly [firstStage: number, blame: Blame]
 } = {
   TermIncreases: [vote, 'currentTerm'],
   VoteIsKept: [vote, 'votedFor'],
@@ -93,16 +93,16 @@ export function findViolatedTraceRule(
     const rule = STAGED_TRACE_RULES[finding.rule]
     const call = traceLines[finding.line - 1]?.call
     if (rule === undefined || call === undefined) continue
-    if (isTolerated(finding, call) && !misledLeader(finding, call, traceLines)) continue
-    const [firstStage, blamedLine] = rule
-    if (firstStage <= stage) return { finding, trace, call, line: findProgramLine(call, blamedLine) }
+    if (isTolerated(finding, call) && !didMisleadLeader(finding, call, traceLines)) continue
+    const [firstStage, blame] = rule
+    if (firstStage <= stage) return { finding, trace, call, line: findProgramLine(call, blame) }
   }
   return null
 }
 
 /** Falls back on the handler's first line if no line had the effect in question. */
-function findProgramLine({ sends, lines }: HandlerCallRecord, blamedLine: BlamedLine): number {
-  const line = blamedLine === 'send' ? sends[0]?.line : lines[blamedLine]
+function findProgramLine({ sends, lines }: HandlerCallRecord, blame: Blame): number {
+  const line = blame === 'send' ? sends[0]?.line : lines[blame]
   return line ?? lines.first
 }
 
@@ -110,20 +110,23 @@ function findProgramLine({ sends, lines }: HandlerCallRecord, blamedLine: Blamed
  * Whether a follower accepted AppendEntries that fails the consistency check, and its reply made the leader count the
  * follower's log as matching. That is reported even for a heartbeat that changed nothing on the follower.
  */
-function misledLeader(
+function didMisleadLeader(
   { rule }: TraceFinding,
   { message: request }: HandlerCallRecord,
   traceLines: readonly TracedLine[],
 ): boolean {
   if (rule !== 'ConsistencyCheck' || request?.kind !== 'AppendEntries') return false
-  return traceLines.some(
-    ({ call: { message, lines, matchIndexes, peers } }) =>
+  return traceLines.some(({ call: { message, lines, matchIndexes, peers } }) => {
+    const handlesReply =
       message?.kind === 'AppendEntriesReply' &&
       message.requestTerm === request.term &&
-      message.rpcId === request.rpcId &&
-      lines.matchIndex !== undefined &&
-      (matchIndexes[peers.indexOf(request.to)] ?? 0) >= request.prevLogIndex,
-  )
+      message.rpcId === request.rpcId
+    if (!handlesReply) return false
+    const changesMatchIndex = lines.matchIndex !== undefined
+    // `matchIndexes` is in the same order as `peers`.
+    const followerMatchIndex = matchIndexes[peers.indexOf(request.to)] ?? 0
+    return changesMatchIndex && followerMatchIndex >= request.prevLogIndex
+  })
 }
 
 /**
@@ -134,14 +137,15 @@ function isTolerated(
   { rule, severity, node, details }: TraceFinding,
   { state, message }: HandlerCallRecord,
 ): boolean {
-  // The trace checker excuses a candidate that understates its log. Here it fails, because it can prevent an election.
+  // A candidate that understates its log is safe, but can prevent an election. So this is always reported.
   if (rule === 'RequestVoteMatchesLog') return false
-  // The trace checker excuses clearing a vote once the term's leader is known, since the server can refuse a second
-  // vote because of that leader. Here it fails, because a restart makes the server forget the leader.
-  const clearsVoteForPeer = rule === 'VoteIsKept' && 'candidate' in details && details.candidate !== node
-  if (clearsVoteForPeer) return false
+  // A server that clears its vote can still refuse a second candidate, as long as it knows the term's leader. But it
+  // forgets that leader on a restart, so clearing a vote that went to another server is always reported.
+  const forgetsVoteForOther = rule === 'VoteIsKept' && 'candidate' in details && details.candidate !== node
+  if (forgetsVoteForOther) return false
   // The trace checker lowers the severity of a departure that a safe variant of Raft would make too.
   const isSafeVariant = severity !== TRACE_RULES[rule].severity
+  // The server has already voted for this candidate, and refuses only a repetition of the request.
   const refusesRepeatedRequest = rule === 'GrantsVote' && state.votedFor === message?.from
   // A reply with an old term is harmless if the request's sender already knows the current term.
   const senderKnowsTerm = 'isSenderBehind' in details && !details.isSenderBehind

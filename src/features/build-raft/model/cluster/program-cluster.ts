@@ -34,9 +34,9 @@ export interface HandlerCallRecord extends HandlerResult {
   readonly disk: SavedState
   /** What the handler passed to `apply`, and how that compares with the server's log. */
   readonly applies: readonly (HandlerResult['applies'][number] & {
-    /** Whether the command is the one in the log at that index. For an entry that no client sent, `null` counts too. */
+    /** Whether the command is the one in the log at that index. A no-op may also be applied as `null`. */
     readonly isLogged: boolean
-    /** Whether the entry is the next to apply, leaving aside those that no client sent. */
+    /** Whether the entry is the next to apply, leaving aside no-ops. */
     readonly isNext: boolean
   })[]
 }
@@ -46,8 +46,12 @@ type Invocation = Omit<HandlerCall, 'server'>
 
 const EMPTY_DISK: SavedState = { currentTerm: 0, votedFor: null, log: [{ term: 0 }] }
 
-/** Connects the servers of one run to a program. It holds no state that would have to be restored on rewinding. */
+/**
+ * Connects the servers of one run to a program. When the user rewinds the run, nothing here has to be restored,
+ * because `commands` and `deliveries` are lookup tables that hold for every position.
+ */
 export class ProgramCluster {
+  /** Runs each handler in the sandbox, or returns the recorded result if the run has made that call before. */
   private readonly journal: CallJournal
   private readonly seed: number
   private readonly commands = new CommandTable()
@@ -104,10 +108,15 @@ export class ProgramCluster {
       const loggedCommand = log[index]?.command
       return {
         ...applied,
-        isLogged: dequal(command, loggedCommand) || (command === null && !this.commands.has(loggedCommand)),
-        isNext: index > previousIndex && !skipped.some((entry) => this.commands.has(entry.command)),
+        isLogged: dequal(command, loggedCommand) || (command === null && this.isNoOp(loggedCommand)),
+        isNext: index > previousIndex && skipped.every((entry) => this.isNoOp(entry.command)),
       }
     })
+  }
+
+  /** Whether the program made up a logged command itself. `commands` holds every command that it was given. */
+  private isNoOp(command: unknown): boolean {
+    return !this.commands.has(command)
   }
 
   private chooseHandler(host: Host, input: ServerInput, { now }: RaftContext): Invocation | null {
@@ -119,6 +128,7 @@ export class ProgramCluster {
       // The server's timer has run out.
       case 'Tick':
         return { handler: isLeader ? 'onHeartbeatTimeout' : 'onElectionTimeout', args: [] }
+      // The user or a test forces a timeout.
       case 'ElectionTimeout':
         return isLeader ? null : { handler: 'onElectionTimeout', args: [] }
       case 'Heartbeat':
@@ -167,22 +177,23 @@ export class ProgramCluster {
     server.votedFor = state.votedFor === null ? null : serverId(state.votedFor)
     server.role = state.role
     server.commitIndex = logIndex(state.commitIndex)
-    this.copyLog(server.log, state)
+    this.overwriteLog(server.log, state)
   }
 
-  /** Copies what the program has saved to the simulator's disk, from which a crashed server is drawn. */
+  /** Copies what the program has saved to the simulator's disk, which is what the page shows for a crashed server. */
   private copyDisk({ disk, server }: Host, saved: SavedState): void {
     disk.currentTerm = term(saved.currentTerm)
     disk.votedFor = saved.votedFor === null ? null : serverId(saved.votedFor)
+    // Start from the server's log, so that the disk shares the entries that are the same.
     disk.log = copyLog(server.log)
-    this.copyLog(disk.log, saved)
+    this.overwriteLog(disk.log, saved)
   }
 
   /**
    * Overwrites `log` with the program's entries, skipping the placeholder at index 0. `appendToLog` reuses an entry
    * that is unchanged, so observers of the log see only real changes.
    */
-  private copyLog(log: Log, state: SavedState): void {
+  private overwriteLog(log: Log, state: SavedState): void {
     log.length = 0
     for (const [index, entry] of state.log.entries())
       if (index > 0) appendToLog(log, this.commands.decode(entry, index))
@@ -192,7 +203,7 @@ export class ProgramCluster {
   private sendMessages(
     server: Server,
     call: HandlerCallRecord,
-    { args }: Invocation,
+    { args: requestArgs }: Invocation,
     context: RaftContext,
   ): void {
     const send = (message: Message, invocation: Invocation) => {
@@ -210,7 +221,8 @@ export class ProgramCluster {
     if (reply !== null && (message?.kind === 'RequestVote' || message?.kind === 'AppendEntries'))
       send(toSimulatedReply(message, reply, server.leaderId), {
         handler: `on${message.kind}Reply`,
-        args: [server.id, ...args, reply],
+        // A reply handler takes `(peer, request, reply)`.
+        args: [server.id, ...requestArgs, reply],
       })
   }
 }

@@ -12,13 +12,14 @@ import type {
 } from '../sandbox/handler-call.ts'
 import { ProgramError } from '../sandbox/program-error.ts'
 
-/** What one call of a handler did, for the caption and the editor. */
+/** What one call of a handler did, for the caption and the editor. `ran` lists every range of lines that ran. */
 export interface CallSummary extends Omit<HandlerCall, 'start'>, Pick<CallInspection, 'ran' | 'output'> {
   /** The handler's first line, and the line that ran last. */
   readonly lines: Pick<HandlerResult['lines'], 'first' | 'last'>
   /** The fields that differ afterward, as text. */
   readonly changes: readonly { readonly name: string; readonly from: string; readonly to: string }[]
   readonly sends: readonly Pick<SentRequest, 'kind' | 'peer'>[]
+  /** The entries that the handler passed to `apply`. */
   readonly applies: HandlerResult['applies']
   /** Whether the class has no such handler. */
   readonly isMissing: boolean
@@ -42,12 +43,10 @@ export function summarizeCall(
   previous: JournalEntry | undefined,
 ): CallSummary | null {
   if (result instanceof ProgramError) return null
-  const { server, handler, args, start } = call
+  const { server, handler, args } = call
   const { inspection, sends, applies, reply, acceptsCommand, saved, lines } = result
-  // A server that has just started has no earlier state, so it is compared with itself and shows no changes.
-  const previousResult = start ? undefined : previous?.result
-  const before =
-    previousResult === undefined || previousResult instanceof ProgramError ? result : previousResult
+  // Without an earlier state, the result is compared with itself and shows no changes.
+  const before = findResultBefore(call, previous) ?? result
   const isUnchanged = dequal(
     [before.state, before.matchIndexes, before.inspection.nextIndexes],
     [result.state, result.matchIndexes, inspection.nextIndexes],
@@ -66,6 +65,7 @@ export function summarizeCall(
     returned: reply ?? acceptsCommand,
     persists: saved !== null,
     changedAfterSave: PERSISTENT_FIELDS.find((name) => saved && !dequal(saved[name], result.state[name])),
+    // `lines.timer` is the line that reset the election timer, if any did.
     resetsTimer: lines.timer !== undefined,
     isRoutine:
       HEARTBEAT_HANDLERS.includes(handler) &&
@@ -75,13 +75,20 @@ export function summarizeCall(
   }
 }
 
+/** Returns the state from which a call began, or `null` if the server is just starting or its last call failed. */
+function findResultBefore(call: HandlerCall, previous: JournalEntry | undefined): HandlerResult | null {
+  const isStarting = call.start !== undefined
+  if (isStarting || previous === undefined) return null
+  return previous.result instanceof ProgramError ? null : previous.result
+}
+
 type Changes = CallSummary['changes']
 type Fields = CallInspection['fields']
 
 function listChanges(server: number, before: HandlerResult, after: HandlerResult): Changes {
-  const listsIndexesByPeer = isLeaderWithAllIndexes(before) && isLeaderWithAllIndexes(after)
+  const canSplitIndexes = isLeaderWithAllIndexes(before) && isLeaderWithAllIndexes(after)
   const listFields = (result: HandlerResult) =>
-    listsIndexesByPeer ? splitIndexesByPeer(server, result) : result.inspection.fields
+    canSplitIndexes ? splitIndexesByPeer(server, result) : result.inspection.fields
   const oldFields = listFields(before)
   const fieldChanges = listFields(after)
     .map(({ name, value }) => ({

@@ -35,9 +35,9 @@ export interface ProgramView {
   readonly lastEvent: ProgramEvent
   /** The last event that was not routine. */
   readonly lastNotableEvent: ProgramEvent
-  /** The fields of each server, which has none while it is down. */
+  /** For each server, the variables of its instance of the learner's class. A crashed server has an empty list. */
   readonly fields: readonly CallInspection['fields'][]
-  /** Whether a leader has a nextIndex to draw. */
+  /** Whether some leader has set a nextIndex, so that the log view can draw its index markers. */
   readonly hasIndexes: boolean
   /** The error that has ended the run, and the call in which it happened. */
   readonly error: (Pick<ProgramError, 'fault' | 'line'> & Pick<JournalEntry, 'call' | 'inspection'>) | null
@@ -77,7 +77,9 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
         if (!(error instanceof ProgramError)) throw error
       }
     }
-    this.history = new SimulationHistory<never, never>(setup, () => this, undefined, raft)
+    const getChecker = () => this
+    const defaultMemoryLimits = undefined
+    this.history = new SimulationHistory<never, never>(setup, getChecker, defaultMemoryLimits, raft)
     this.boot = { calls: this.takeNewCalls(this.history.world.hosts), fact: null, isRoutine: false }
   }
 
@@ -86,21 +88,21 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
     const { hosts, event } = this.history.world
     const inspect = ({ id, up, programCallCount }: Host) =>
       up ? this.journal.get(id, programCallCount - 1)?.inspection : null
+    const hasNextIndex = (host: Host) =>
+      inspect(host)?.nextIndexes.some((index) => index !== null && index > 0)
     return {
       lastEvent: this.events[event] ?? this.boot,
       lastNotableEvent: this.events.findLast(({ isRoutine }, i) => i <= event && !isRoutine) ?? this.boot,
       fields: hosts.map((host) => inspect(host)?.fields ?? []),
-      hasIndexes: hosts.some(
-        (host) => host.server.role === 'leader' && inspect(host)?.nextIndexes.some(Boolean),
-      ),
+      hasIndexes: hosts.some((host) => host.server.role === 'leader' && hasNextIndex(host)),
       error: hosts.map((host) => this.findError(host)).find(Boolean) ?? null,
     }
   }
 
   /** Returns the indexes of the simulated events that ran any of the lines. */
   listEventsAtLines(lines: readonly number[]): number[] {
-    const ranLine = ({ ran }: CallSummary) =>
-      ran.some(({ first, last }) => lines.some((line) => first <= line && line <= last))
+    const ranLine = ({ ran: lineRanges }: CallSummary) =>
+      lineRanges.some(({ first, last }) => lines.some((line) => first <= line && line <= last))
     return lines.length === 0 ? [] : this.events.flatMap(({ calls }, i) => (calls.some(ranLine) ? [i] : []))
   }
 
@@ -127,13 +129,16 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
 
   /** Summarizes the calls that have been made since this method last ran, leaving out any that ended in an error. */
   private takeNewCalls(hosts: readonly Host[]): CallSummary[] {
-    const { journal, callCounts } = this
-    const calls = hosts.flatMap(({ id, programCallCount }, i) =>
-      range(callCounts[i] ?? 0, programCallCount).flatMap((index) => {
-        const entry = journal.get(id, index)
-        return (entry && summarizeCall(entry, journal.get(id, index - 1))) ?? []
-      }),
-    )
+    const calls: CallSummary[] = []
+    for (const [i, { id, programCallCount }] of hosts.entries()) {
+      for (const index of range(this.callCounts[i] ?? 0, programCallCount)) {
+        const entry = this.journal.get(id, index)
+        if (entry === undefined) continue
+        const summary = summarizeCall(entry, this.journal.get(id, index - 1))
+        const endedInError = summary === null
+        if (!endedInError) calls.push(summary)
+      }
+    }
     this.callCounts = hosts.map(({ programCallCount }) => programCallCount)
     return calls
   }

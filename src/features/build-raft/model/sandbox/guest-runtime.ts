@@ -4,7 +4,8 @@
 //
 // The parts share these variables:
 // - `instances` holds each server's object, peers and random seed by ID. `instance` is the one being called.
-// - `result` collects the effects of the current call.
+// - `result` collects what the current call does: the server's `state`, its `sends` and `applies`, what it `saved` and
+//   `returned`, its console `output`, and the `lines` responsible. It is read back as a `HandlerResult`.
 //
 // The program can tamper with all of this, so the code outside the sandbox trusts none of it.
 
@@ -29,22 +30,29 @@ const FORMATTING = `
   function show(value, depth = 2) {
     try { return describe(value, depth) } catch { return '…' }
   }
+  function joinItems(items, format) {
+    const ellipsis = items.length > ${MAX_ITEMS} ? ', …' : ''
+    return items.slice(0, ${MAX_ITEMS}).map(format).join(', ') + ellipsis
+  }
   function describe(value, depth) {
     if (typeof value === 'string') return "'" + value.slice(0, ${MAX_STRING_LENGTH}) + "'"
     if (typeof value === 'function') return 'function'
     if (typeof value !== 'object' || value === null) return String(value)
     if (depth === 0) return '…'
-    const inner = (item) => show(item, depth - 1)
-    const join = (items, format) => items.slice(0, ${MAX_ITEMS}).map(format).join(', ') + (items.length > ${MAX_ITEMS} ? ', …' : '')
+    const showItem = (item) => show(item, depth - 1)
+    const showPair = ([key, item]) => (typeof key === 'string' ? key : showItem(key)) + ': ' + showItem(item)
+    // One extra item lets joinItems see that there are more.
     const firstItems = () => [...value[Symbol.iterator]().take(${MAX_ITEMS + 1})]
-    if (Array.isArray(value) || ArrayBuffer.isView(value)) return '[' + join(firstItems(), inner) + ']'
-    if (value instanceof Set) return '{' + join(firstItems(), inner) + '}'
+    if (Array.isArray(value) || ArrayBuffer.isView(value)) return '[' + joinItems(firstItems(), showItem) + ']'
+    if (value instanceof Set) return '{' + joinItems(firstItems(), showItem) + '}'
     const pairs = value instanceof Map ? firstItems() : listFields(value)
-    return '{' + join(pairs, ([key, item]) => (typeof key === 'string' ? key : inner(key)) + ': ' + inner(item)) + '}'
+    return '{' + joinItems(pairs, showPair) + '}'
   }
   function print(...values) {
-    if (!(result.output?.length < ${MAX_OUTPUT_LINES})) return
-    result.output.push(values.map((value) => (typeof value === 'string' ? value : show(value, 3))).join(' ').slice(0, ${MAX_TEXT_LENGTH}))
+    const keepsOutput = result.output !== undefined
+    if (!keepsOutput || result.output.length >= ${MAX_OUTPUT_LINES}) return
+    const text = values.map((value) => (typeof value === 'string' ? value : show(value, 3))).join(' ')
+    result.output.push(text.slice(0, ${MAX_TEXT_LENGTH}))
   }
   function inspect(server) {
     result.ran = Object.entries(probe.ran).map(([first, last]) => ({ first: Number(first), last }))
@@ -62,33 +70,40 @@ const FORMATTING = `
  * `instrument.ts` has inserted. `probe.line` is the line that is running, and `probe.ran` maps the first line of each
  * range that has run to its last line.
  *
- * While `isWatching`, each statement that can assign is followed by `noteChanges`. It compares the variables with their
- * previous values in `seen`, and records the line of each change in `result.lines`. During a reply to AppendEntries, it
- * also watches the matchIndex of the replying peer, `seen.peer`.
+ * While `isWatching`, each statement that can assign is followed by `noteChanges`. It compares the variables with
+ * `previous`, and records the line of each change in `result.lines`. For example, `{ votedFor: 12 }` means that line 12
+ * was the last to change votedFor. Three more keys are not variables: `truncate` is the line that shortened the log,
+ * `timer` the line that reset the election timer, and `last` the last line that ran.
  */
 const LINE_TRACKING = `
   const note = (name, value, line) => {
-    if (Object.is(seen[name], value)) return
-    seen[name] = value
+    if (Object.is(previous[name], value)) return
+    previous[name] = value
     result.lines[name] = line
   }
   function noteChanges(line) {
     const { currentTerm, votedFor, role, commitIndex, log } = instance.server
-    if (currentTerm !== seen.currentTerm) note('currentTerm', currentTerm, line)
-    if (votedFor !== seen.votedFor) note('votedFor', votedFor, line)
-    if (role !== seen.role) note('role', role, line)
-    if (commitIndex !== seen.commitIndex) note('commitIndex', commitIndex, line)
-    if (log?.length < seen.log) result.lines.truncate = line
-    if (log?.length !== seen.log) note('log', log?.length, line)
-    if (seen.peer) note('matchIndex', indexFor(instance.server.matchIndex, seen.peer), line)
+    if (currentTerm !== previous.currentTerm) note('currentTerm', currentTerm, line)
+    if (votedFor !== previous.votedFor) note('votedFor', votedFor, line)
+    if (role !== previous.role) note('role', role, line)
+    if (commitIndex !== previous.commitIndex) note('commitIndex', commitIndex, line)
+    // Of the log, only the length is watched.
+    const previousLength = previous.log
+    if (log?.length < previousLength) result.lines.truncate = line
+    if (log?.length !== previousLength) note('log', log?.length, line)
+    if (replyingPeer) note('matchIndex', indexFor(instance.server.matchIndex, replyingPeer), line)
   }
   const probe = Object.seal({
     line: 1,
     ran: {},
-    at: (line, value) => ((probe.line = line), value),
+    // Wraps the last argument of a send or an apply, so that the call is attributed to its own line.
+    at(line, argument) {
+      probe.line = line
+      return argument
+    },
     after(line) {
       if (!isWatching) return
-      // A getter is instrumented too, and need not work in the middle of a handler.
+      // Reading a variable may run one of the program's getters. That getter may call the probe again, or throw.
       isWatching = false
       try { noteChanges(line) } catch {}
       probe.line = line
@@ -113,7 +128,9 @@ const SERVER_CLASS = `
 
 /**
  * The functions that the sandbox calls from outside:
- * - `call` takes the program and a `HandlerCall` as JSON, runs one handler, and returns its effects as JSON.
+ * - `call` takes the program and a `HandlerCall` as JSON, runs one handler, and returns its effects as JSON. If the
+ *   server is just starting, `start` holds its peers, seed and saved state. `isInteractive` means that a learner is
+ *   watching, so the result also gets the console output, the lines that ran and the server's fields.
  * - `inspectLastCall` returns a `CallInspection` as JSON, even if the last call failed.
  * - `traceLines` takes a function to call with each line that is about to run. It replaces `probe.ran` with `tracer`,
  *   a proxy that reports every write.
@@ -128,33 +145,44 @@ const ENTRY_POINTS = `
     const defaults = { currentTerm: 0, votedFor: null, log: [{ term: 0 }], role: 'follower', commitIndex: 0 }
     for (const name in defaults) if (!(name in server)) server[name] = defaults[name]
     Object.assign(server, saved)
+    // Discard a persist() by the constructor, which ran before the saved state was restored.
     result.saved = undefined
     return true
   }
 
   function call(program, json) {
-    const { server: id, handler, args, start, line, inspects } = parse(json)
+    const { server: id, handler, args, start, handlerLine, isInteractive } = parse(json)
     isWatching = false
-    result = { sends: [], applies: [], lines: {}, output: inspects ? [] : undefined }
+    result = { sends: [], applies: [], lines: {}, output: isInteractive ? [] : undefined }
     if (start && !boot(program, id, start)) return '{"fault":"noClass"}'
     instance = instances[id]
     const { server, peers } = instance
-    seen = { peer: handler === 'onAppendEntriesReply' && args[0] }
+
+    // Record the variables' values before the handler runs. They all count as changed, so discard those lines.
+    replyingPeer = null
+    if (handler === 'onAppendEntriesReply') replyingPeer = args[0]
+    previous = {}
     isWatching = true
-    probe.after(line)
+    probe.after(handlerLine)
     result.lines = {}
     probe.ran = tracer ?? {}
+
+    // Run the handler, if the class has one.
     if (server[handler] === undefined) result.isMissing = true
     result.returned = server[handler]?.(...args)
     isWatching = false
     result.lines.last = probe.line
     if (result.returned instanceof Promise) return '{"fault":"async"}'
-    if (!/^on(RequestVote|AppendEntries|Command)$/.test(handler)) result.returned = undefined
+    const returnsAnswer = /^on(RequestVote|AppendEntries|Command)$/.test(handler)
+    if (!returnsAnswer) result.returned = undefined
+
+    // Report the state that the handler left.
     const { currentTerm, votedFor, role, commitIndex, log } = server
     result.state = { currentTerm, votedFor, role, commitIndex, log }
+    // JSON cannot hold a BigInt, so report it as text, such as '1n'.
     for (const name in result.state) if (typeof result.state[name] === 'bigint') result.state[name] += 'n'
     if (role === 'leader') result.matchIndexes = peers.map((peer) => indexFor(server.matchIndex, peer))
-    if (inspects) inspect(server)
+    if (isInteractive) inspect(server)
     return stringify(result)
   }
 
@@ -166,7 +194,13 @@ const ENTRY_POINTS = `
   }
 
   const traceLines = (onLine) => {
-    tracer = probe.ran = new Proxy({}, { set: (_, line) => (onLine(Number(line)), true) })
+    tracer = new Proxy({}, {
+      set(_, line) {
+        onLine(Number(line))
+        return true
+      },
+    })
+    probe.ran = tracer
   }
 `
 
@@ -186,7 +220,7 @@ export const GUEST_RUNTIME = `(() => {
   'use strict'
   const { parse, stringify } = JSON
   const instances = []
-  let instance, result, seen, tracer, isWatching = false
+  let instance, result, previous, replyingPeer, tracer, isWatching = false
 
   const copy = (value) => parse(stringify(value) ?? 'null')
   const indexFor = (indexes, peer) => (indexes instanceof Map ? indexes.get(peer) : indexes?.[peer])

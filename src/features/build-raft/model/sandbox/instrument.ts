@@ -1,9 +1,11 @@
 // Rewrites a learner's program so that it reports which of its lines run. The page uses this to highlight lines, and to
 // name the line that is responsible for a failure. The sandbox's interpreter has no debugger that could do so.
 //
-// With `P` for the probe, which is the object that receives the reports, `x++` on line 7 becomes:
+// The reports go to an object called the probe, here `P`. A statement `send(…)` on lines 7 to 9 becomes:
 //
-//   {P.ran[P.line=7]=7;x++;P.after(7)}
+//   { P.ran[P.line = 7] = 9; send(…); P.after(7) }
+//
+// This records that line 7 is running and that lines 7 to 9 have run. Afterward, the probe looks for changed variables.
 
 import { type AnyNode, parse } from 'acorn'
 import { fullAncestor } from 'acorn-walk'
@@ -13,10 +15,12 @@ import { ProgramError } from './program-error.ts'
 export const PROBE = '$whitewater'
 
 /**
- * A program that reports to the probe in three ways:
+ * A program that reports to the probe in four ways:
  * - It sets `PROBE.line` before each statement.
  * - It calls `PROBE.after` after each expression statement, which may have assigned to a variable.
- * - It sets `PROBE.ran[firstLine] = lastLine` for each statement, function and optional operand that runs.
+ * - It sets `PROBE.ran[firstLine] = lastLine` for each statement and function that runs. It does the same for an
+ *   operand that may be skipped, such as the right side of `&&`.
+ * - It calls `PROBE.at` just before a send or an apply, to set `PROBE.line` to the line of that call.
  */
 export interface InstrumentedProgram {
   /** The rewritten source, which has the same line numbers as the original. */
@@ -50,19 +54,20 @@ class ProbeWriter {
   /** The text that goes before and after nodes, by offset in the source. */
   private readonly openings = new Map<number, string>()
   private readonly closings = new Map<number, string>()
-  /** The outermost nodes so far that report whether they run, in the order of the source. */
+  /** The nodes that report whether they run, in source order. A node replaces the ones inside it when it is added. */
   private readonly tracked: AnyNode[] = []
 
   trackFunctionBody(node: AnyNode): void {
     const line = startLine(node)
-    this.assignLines(node)
+    this.registerRange(node)
     const afterBrace = node.start + 1
     this.prepend(afterBrace, `${PROBE}.ran[${line}]=${line};`)
   }
 
   /** Turns `operand` into `(report, operand)`. */
   trackOperand(node: AnyNode): void {
-    this.surround(node, `(${PROBE}.ran[${startLine(node)}]=${this.assignLines(node)},`, ')')
+    const lastLine = this.registerRange(node)
+    this.surround(node, `(${PROBE}.ran[${startLine(node)}]=${lastLine},`, ')')
   }
 
   /**
@@ -77,9 +82,13 @@ class ProbeWriter {
   /** Tracks a variable declaration, an expression statement or a control statement. Ignores other nodes. */
   trackStatement(node: AnyNode, parentType: string): void {
     const line = startLine(node)
-    const reportLines = () => `${PROBE}.ran[${PROBE}.line=${line}]=${this.assignLines(node)};`
+    const reportLines = () => {
+      const lastLine = this.registerRange(node)
+      return `${PROBE}.ran[${PROBE}.line=${line}]=${lastLine};`
+    }
     // A statement and its report are wrapped in braces, so that they still form one statement. A declaration is not,
-    // because braces would end its scope. A labeled statement is skipped, because they would cut it off from its label.
+    // because braces would end its scope. A labeled control statement is skipped, because
+    // braces would separate it from its label.
     if (node.type === 'VariableDeclaration' && STATEMENT_LISTS.includes(parentType))
       this.surround(node, reportLines(), ';')
     else if (node.type === 'ExpressionStatement')
@@ -101,8 +110,9 @@ class ProbeWriter {
    * Marks a node as tracked, and returns the last line of the range that it reports when it runs. The range ends with
    * the node's condition, if it has one. It also ends before the first tracked node inside, which reports for itself.
    */
-  private assignLines(node: AnyNode): number {
+  private registerRange(node: AnyNode): number {
     const { tracked } = this
+    // Inner nodes are visited first, so they are the ones at the end of `tracked` that do not start before this node.
     const firstInnerIndex = tracked.findLastIndex(({ start }) => start < node.start) + 1
     const innerNodes = tracked.splice(firstInnerIndex)
     tracked.push(node)

@@ -59,11 +59,14 @@ export class ProgramSandbox {
   private readonly memory: WasmMemory
   private readonly isInteractive: boolean
   /** The object that `GUEST_RUNTIME` evaluates to. */
-  private readonly runtime: QuickJSHandle
+  private readonly guestRuntime: QuickJSHandle
   /** The object to which the instrumented program reports the line that it is running. */
   private readonly probe: QuickJSHandle
+  /** The guest's function that runs one handler. */
   private readonly guestCall: QuickJSHandle
+  /** The compiled program, as a function that returns the learner's class. */
   private readonly program: QuickJSHandle
+  /** The line on which each method or field of the program is declared. */
   private readonly memberLines: ReadonlyMap<string, number>
   /** The lines that the interpreter was given, to which its stack traces refer. */
   private readonly compiledLines: readonly string[] = []
@@ -73,7 +76,7 @@ export class ProgramSandbox {
   /**
    * Compiles a program in an interpreter of its own, whose memory is freed along with the sandbox.
    * @param options.isInteractive For a run that the learner watches. Each call then also reports its lines, fields and
-   * console output, and only single calls are limited in running time.
+   * console output, and the limit on the total running time is lifted. Each call still has its own limit.
    * @throws ProgramError if the source is too long or not valid JavaScript.
    */
   static async load(source: string, { isInteractive = false } = {}): Promise<ProgramSandbox> {
@@ -91,12 +94,14 @@ export class ProgramSandbox {
     this.context = context
     context.runtime.setMaxStackSize(MAX_STACK_BYTES)
     context.runtime.setInterruptHandler(() => ++this.polls > this.pollLimit)
-    const runtime = context.unwrapResult(context.evalCode(GUEST_RUNTIME))
-    this.runtime = runtime
-    this.probe = context.getProp(runtime, 'probe')
-    this.guestCall = context.getProp(runtime, 'call')
+    const guestRuntime = context.unwrapResult(context.evalCode(GUEST_RUNTIME))
+    this.guestRuntime = guestRuntime
+    this.probe = context.getProp(guestRuntime, 'probe')
+    this.guestCall = context.getProp(guestRuntime, 'call')
     const { source, memberLines } = this.guardStack(() => instrumentProgram(original))
     this.memberLines = memberLines
+    // The learner writes `class Raft extends Server`, so pass in `Server` and return `Raft`. The source starts on the
+    // first line, which keeps its line numbers. The line break after it ends any trailing `//` comment.
     const wrapped = `(function (Server, ${PROBE}) { 'use strict'; ${source}\n;return typeof Raft === 'function' ? Raft : null })`
     this.compiledLines = wrapped.split(/\r\n?|\n/)
     this.program = this.evaluate(() => context.evalCode(wrapped, FILE_NAME))
@@ -107,21 +112,32 @@ export class ProgramSandbox {
    * @throws ProgramError if it throws, exceeds a limit, or leaves a value that the API does not allow.
    */
   call(call: HandlerCall, peers: readonly number[]): HandlerResult {
-    const { context } = this
     this.onCall?.()
     const line = this.lineOf(call.handler)
-    if (this.isInteractive) this.polls = 0
-    this.pollLimit = Math.min(MAX_POLLS, this.polls + MAX_POLLS_PER_CALL)
-    const json = context
-      .newString(JSON.stringify({ ...call, line, inspects: this.isInteractive }))
-      .consume((input) =>
-        this.evaluate(() => context.callFunction(this.guestCall, context.undefined, this.program, input)),
-      )
-      .consume((output) => context.getString(output))
+    this.setPollLimitForCall()
+    const json = this.callGuest(
+      JSON.stringify({ ...call, handlerLine: line, isInteractive: this.isInteractive }),
+    )
     if (json.length > MAX_RESULT_LENGTH) throw new ProgramError({ kind: 'tooLarge' }, this.currentLine())
     return this.guardStack(() =>
       parseHandlerResult(json, { call, peers, line, memberLines: this.memberLines }),
     )
+  }
+
+  /** Gives the next call its own allowance of running time, within what is left of the total. */
+  private setPollLimitForCall(): void {
+    if (this.isInteractive) this.polls = 0
+    this.pollLimit = Math.min(MAX_POLLS, this.polls + MAX_POLLS_PER_CALL)
+  }
+
+  /** Passes a handler call to the guest as JSON, and returns the JSON of its result. */
+  private callGuest(json: string): string {
+    const { context } = this
+    const runHandler = (input: QuickJSHandle) =>
+      this.evaluate(() => context.callFunction(this.guestCall, context.undefined, this.program, input))
+    // `consume` passes a guest value to a function, and then frees that value.
+    const output = context.newString(json).consume(runHandler)
+    return output.consume((text) => context.getString(text))
   }
 
   /** Returns how far a call got before it failed, or `null` if the sandbox is not interactive or cannot tell. */
@@ -130,7 +146,7 @@ export class ProgramSandbox {
     const { context } = this
     try {
       const json = context
-        .callMethod(this.runtime, 'inspectLastCall')
+        .callMethod(this.guestRuntime, 'inspectLastCall')
         .unwrap()
         .consume((text) => context.getString(text))
       return json.length > MAX_RESULT_LENGTH ? null : parseCallInspection(json)
@@ -144,7 +160,7 @@ export class ProgramSandbox {
   traceLines(onLine: (line: number) => void): void {
     const { context } = this
     const listener = context.newFunction('onLine', (line) => onLine(context.getNumber(line)))
-    context.callMethod(this.runtime, 'traceLines', [listener])
+    context.callMethod(this.guestRuntime, 'traceLines', [listener])
   }
 
   /** Returns the line on which a handler is declared, even with the wrong capitals, or 1 if it is missing. */
@@ -164,7 +180,7 @@ export class ProgramSandbox {
       context.typeof(value) === 'number' ? context.getNumber(value) : 1
     const line = context.getProp(this.probe, 'line').consume(readNumber)
     // The program can overwrite the probe's value with any number.
-    const isExistingLine = line - 1 in this.compiledLines
+    const isExistingLine = this.compiledLines[line - 1] !== undefined
     return isExistingLine ? line : 1
   }
 

@@ -1,11 +1,13 @@
 // The tests that a learner's Raft program has to pass in each stage of Build Raft.
 //
 // A test only sets up a situation and waits for progress. Raft's rules are checked throughout the run and decide what
-// is wrong, so every legal way of handling the situation passes. No test needs what a later stage teaches. A stage's
-// tests exercise all that its task asks for, whatever the program chooses where Raft leaves a choice.
+// is wrong, so every legal way of handling the situation passes. No test needs what a later stage teaches.
 //
 // In a `directedTest`, no election timer expires by itself. Its second argument is the number of servers, or the terms
 // of the entries in each server's initial log. Servers are numbered from 1.
+//
+// `expectAgreement` sends the leader a command and waits until the servers apply it. `expectRecovery` first ends all
+// faults, and then does the same. `ROUND_MS` is enough time for one heartbeat and its reply.
 
 import { range } from 'd3-array'
 import { millis, serverId } from '#core/base/ids.ts'
@@ -60,17 +62,24 @@ const link = (kind: 'Cut' | 'Mend', from: number, to: number): Intervention => (
   to: serverId(to),
 })
 
-/** Executes interventions, such as partitions, and gives the cluster time to react. With none, it only waits. */
-function act(run: ProgramRun, ...interventions: readonly Intervention[]): void {
-  run.intervene(...interventions)
+/** Gives the cluster time to react to what has happened so far. */
+function settle(run: ProgramRun): void {
   run.wait(2 * ROUND_MS)
 }
+
+/** Executes interventions, such as partitions, and gives the cluster time to react. */
+function act(run: ProgramRun, ...interventions: readonly Intervention[]): void {
+  run.intervene(...interventions)
+  settle(run)
+}
+
+const COMMAND_INTERVAL_MS = ROUND_MS / 8
 
 /** Sends a server commands in quick succession, and gives the cluster time to react. */
 function write(run: ProgramRun, id: number, count: number): void {
   for (let i = 0; i < count; i++) {
     sendCommand(run, id)
-    run.wait(ROUND_MS / 8)
+    run.wait(COMMAND_INTERVAL_MS)
   }
   run.wait(3 * ROUND_MS)
 }
@@ -97,7 +106,7 @@ const VOTE = [
   directedTest(t('Each server runs in turn'), 3, (run) => {
     for (const id of [1, 2, 3]) {
       elect(run, id)
-      act(run)
+      settle(run)
     }
   }),
   directedTest(t('Two candidates run at once'), 5, (run) => act(run, timeOut(1), timeOut(2))),
@@ -110,8 +119,11 @@ const VOTE = [
     }),
   ),
   directedTest(t('A candidate is in an old term'), 5, (run) => {
+    // S2 and S3 reach term 3.
     act(run, separate(2, 3), timeOut(2), timeOut(2), timeOut(2))
+    // S4 learns of term 3 from S3's refusal, so it has not voted in that term.
     act(run, separate(3, 4), timeOut(4))
+    // S1 asks for S4's vote in term 1.
     act(run, separate(1, 4), timeOut(1))
   }),
   directedTest(t('A vote arrives after the candidate has stepped down'), 3, (run) => {
@@ -127,7 +139,7 @@ const HEARTBEATS = [
   directedTest(t('Two candidates run at once'), 3, (run) => act(run, timeOut(1), timeOut(2))),
   directedTest(t('A replaced leader returns'), 3, (run) => {
     elect(run, 1)
-    act(run)
+    settle(run)
     act(run, separate(1))
     elect(run, 2)
     act(run, link('Mend', 1, 3), link('Mend', 3, 1))
@@ -135,7 +147,7 @@ const HEARTBEATS = [
   directedTest(t('A server misses an election'), 3, (run) => {
     run.intervene(separate(1, 2))
     elect(run, 1)
-    act(run)
+    settle(run)
     act(run, HEAL)
   }),
   libraryTest('first-election', (run) => {
@@ -182,7 +194,7 @@ const REPLICATE = [
     expectAgreement(run)
     run.intervene(link('Cut', 1, 2), link('Cut', 3, 1))
     const command = sendCommand(run, 1)
-    act(run)
+    settle(run)
     run.intervene(HEAL)
     expectAgreement(run, [1, 2, 3], command)
   }),
@@ -204,6 +216,7 @@ const REPLICATE = [
   directedTest(t('A new leader has not heard of the last commit'), 3, (run) => {
     elect(run, 1)
     expectAgreement(run)
+    // Only S2 can acknowledge the next entry. Once S2 has the entry, it stops hearing from S1, which goes on to commit.
     const length = logLength(run, 1)
     sendCommand(run, 1)
     run.intervene(link('Cut', 3, 1))
@@ -217,7 +230,7 @@ const REPLICATE = [
   ...BACKLOGS.map((count) =>
     directedTest(t('A follower returns after missing {count} commands', { count }), 3, (run) => {
       elect(run, 1)
-      act(run)
+      settle(run)
       run.intervene(separate(1))
       for (let i = 0; i < count; i++) sendCommand(run, 1)
       run.wait(ROUND_MS)
@@ -227,13 +240,16 @@ const REPLICATE = [
   ),
 ]
 
+/** A leader's log, and two logs that have to be repaired to match it. */
 const LONG_LOG = [...repeat(34, 1), ...repeat(3, 3)]
+const LOG_WITH_MISSING_ENTRIES = repeat(24, 1)
+const LOG_WITH_CONFLICTING_ENTRIES = repeat(40, 1)
 
 const REPAIR = [
   libraryTest('figure-7'),
   directedTest(
     t('Followers with wrong logs return after a commit'),
-    [LONG_LOG, LONG_LOG, LONG_LOG, repeat(24, 1), repeat(40, 1)],
+    [LONG_LOG, LONG_LOG, LONG_LOG, LOG_WITH_MISSING_ENTRIES, LOG_WITH_CONFLICTING_ENTRIES],
     (run) => {
       run.intervene(separate(1, 2, 3))
       elect(run, 1)
@@ -242,7 +258,8 @@ const REPAIR = [
       expectAgreement(run)
     },
   ),
-  // A leader that backs up by a whole term resends what the logs share, so a request can end before the wrong entries.
+  // After a rejection, a leader may move nextIndex back by a whole term. Its next batch can then hold only entries that
+  // S3 already has. S3 accepts that batch while it still has wrong entries further on, and must not commit those.
   ...BACKLOGS.map((count) => {
     const log = [...repeat(count, 1), 2, 2]
     return directedTest(
@@ -253,11 +270,12 @@ const REPAIR = [
         elect(run, 1)
         write(run, 1, 1)
         act(run, HEAL)
-        act(run)
+        settle(run)
       },
     )
   }),
-  // A leader that backs up by one for every rejection also resends what the logs share, if many arrive at once.
+  // This sets up the same situation for a leader that moves nextIndex back by one per rejection. Many rejections arrive
+  // at once, which takes nextIndex far back into the entries that S3 already has.
   ...BACKLOGS.map((count) => {
     const log = [...repeat(count, 1), 2, 2]
     return directedTest(
@@ -278,7 +296,7 @@ const REPAIR = [
   }),
   directedTest(t('An old AppendEntries arrives after newer ones'), 3, (run) => {
     elect(run, 1)
-    act(run)
+    settle(run)
     sendCommand(run, 1)
     const lateRequests = holdBack(
       run,
@@ -312,7 +330,7 @@ const REPAIR = [
  * time is in ms after the commit. The rival needs two elections, because its first is in S1's term, in which the others
  * have already voted.
  */
-const overwriteBy = (rival: number) =>
+const overwriteCommitBy = (rival: number) =>
   [
     [2, { kind: 'Crash', server: serverId(1) }],
     [15, HEAL],
@@ -320,9 +338,13 @@ const overwriteBy = (rival: number) =>
     [55, timeOut(rival)],
   ] as const
 
+/** S3 either lacks the old entry from term 2, or has it already. */
+const FIGURE_8_LOGS_OF_S3 = [[1], [1, 2]]
+
 const KEEP_COMMITTED = [
-  // These come first, because their runs can go on to show the learner how a premature commit is lost.
-  ...[[1], [1, 2]].map(
+  // These come first, because they have `sequels`: interventions that are added to the run if it breaks the named rule.
+  // A learner who plays on then sees how the premature commit is lost.
+  ...FIGURE_8_LOGS_OF_S3.map(
     (logOfS3): StageTest => ({
       ...directedTest(
         t('An old entry reaches a majority, as in Figure 8'),
@@ -334,7 +356,7 @@ const KEEP_COMMITTED = [
           expectRecovery(run)
         },
       ),
-      sequels: { CommitsOwnTerm: overwriteBy(5) },
+      sequels: { CommitsOwnTerm: overwriteCommitBy(5) },
     }),
   ),
   ...[1, 2, 3, 4].map((id) =>
@@ -362,7 +384,8 @@ const KEEP_COMMITTED = [
         t('The first of {count} old entries reach a majority', { count }),
         [[1, ...repeat(count, 2)], [1], [1, 3]],
         (run) => {
-          // Each request can start a series of retries. The fast network and the lost requests keep those few.
+          // Every request that S2 rejects can start its own series of retries. To limit their number, the network is
+          // fast, and the link to S2 is cut while S1 takes the command.
           run.intervene(setLatency(0.1), separate(1, 2))
           elect(run, 1)
           run.intervene(link('Cut', 1, 2))
@@ -372,7 +395,7 @@ const KEEP_COMMITTED = [
           act(run, link('Cut', 1, 2))
         },
       ),
-      sequels: { CommitsOwnTerm: overwriteBy(3) },
+      sequels: { CommitsOwnTerm: overwriteCommitBy(3) },
     }),
   ),
 ]
@@ -410,18 +433,21 @@ const BAD_NETWORK = [
     run.intervene(link('Cut', 1, 3), timeOut(3))
     const lateRequests = holdBack(run, 3, ofKind('RequestVote'))
     elect(run, 1)
-    act(run)
+    settle(run)
     act(run, ...lateRequests)
   }),
   directedTest(t('An acknowledgment arrives after a reelection'), 5, (run) => {
     elect(run, 1)
-    act(run)
+    settle(run)
+    // Only S2 gets S1's next entries, and its acknowledgment is held back.
     act(run, separate(1, 2))
     write(run, 1, 4)
     const lateReplies = holdBack(run, 2, ofKind('AppendEntriesReply'))
+    // S3 takes over and overwrites those entries on S1.
     elect(run, 3)
     run.intervene(link('Cut', 1, 2), ...[3, 4].flatMap((id) => [link('Mend', 1, id), link('Mend', id, 1)]))
     expectAgreement(run, [1, 3, 4, 5])
+    // S1 leads again, but then reaches only S3. Counting S2's old acknowledgment would give it a false majority.
     elect(run, 1)
     run.intervene(link('Cut', 1, 4), ...lateReplies)
     write(run, 1, 3)
