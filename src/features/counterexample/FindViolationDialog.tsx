@@ -46,14 +46,16 @@ export function FindViolationDialog() {
   const [optionalFaults, setOptionalFaults] = useState<readonly OptionalFaultGroup[]>([])
   const activeBugNames = useThrottledRunState(useShallow(selectActiveBugLabels))
   // Results refer to the settings with which the search started, which may have changed since.
-  const input = useSearchState((state) => state.input)
-  const bugNames = input?.bugNames ?? activeBugNames
+  const startedSearch = useSearchState((state) => state.input)
+  const bugNames = startedSearch?.bugNames ?? activeBugNames
   const hasClientSessions = useThrottledRunState(
     ({ frame, scenario }) => (frame?.settings ?? scenario.settings).sessions,
   )
-  const kind = useSearchState((state) => state.kind)
-  const isBusy = kind === 'searching' || kind === 'shrinking'
-  const showsSessionsNote = !hasClientSessions && target !== 'recovery' && !dependsOnSessions(target)
+  const phase = useSearchState((state) => state.kind)
+  const isBusy = phase === 'searching' || phase === 'shrinking'
+  // Without sessions, clients can see anomalies. A note says whether those count, unless the target settles that.
+  const targetSettlesAnomalies = target === 'recovery' || dependsOnSessions(target)
+  const showsSessionsNote = !hasClientSessions && !targetSettlesAnomalies
   // Closing the dialog cancels the search.
   useEffect(() => () => resetViolationSearch(run), [run])
   const changeTarget = (next: ViolationSearchTarget) => {
@@ -71,10 +73,12 @@ export function FindViolationDialog() {
         'The search tries random faults, timings and commands under the current rules, on clusters of several sizes. It looks for a safety violation, or for a cluster that does not recover after the faults stop. The counterexample is minimized and then opened.',
       )}
       shape="side"
-      footer={<SearchButton kind={kind} onStart={() => startViolationSearch(run, target, optionalFaults)} />}
+      footer={
+        <SearchButton phase={phase} onStart={() => startViolationSearch(run, target, optionalFaults)} />
+      }
     >
       <div className="find">
-        {input !== null && !shallow(bugNames, activeBugNames) && (
+        {startedSearch !== null && !shallow(bugNames, activeBugNames) && (
           <p className="find-note">
             {t(
               'Your cluster has changed since the search began. These results are for the earlier settings.',
@@ -96,7 +100,7 @@ export function FindViolationDialog() {
           </p>
         )}
         <OptionalFaultPicker chosen={optionalFaults} disabled={isBusy} onChange={changeFaults} />
-        <SearchStatus hasBugs={bugNames.length > 0} showsTargets={target === 'best'} />
+        <SearchStatus hasBugs={bugNames.length > 0} listsProperties={target === 'best'} />
         <SearchMetrics />
         {showsSessionsNote && (
           <p className="find-note">
@@ -115,16 +119,16 @@ export function FindViolationDialog() {
 }
 
 /** Starts, resumes or stops the search. */
-function SearchButton({ kind, onStart }: { kind: ViolationSearchState['kind']; onStart: () => void }) {
+function SearchButton({ phase, onStart }: { phase: ViolationSearchState['kind']; onStart: () => void }) {
   const run = useRun()
-  return kind === 'searching' || kind === 'shrinking' ? (
+  return phase === 'searching' || phase === 'shrinking' ? (
     <Button onClick={() => stopViolationSearch(run)}>
-      <Square aria-hidden="true" /> {kind === 'shrinking' ? t('Open now') : t('Stop')}
+      <Square aria-hidden="true" /> {phase === 'shrinking' ? t('Open now') : t('Stop')}
     </Button>
   ) : (
     <Button variant="primary" onClick={onStart}>
-      {kind === 'idle' ? <Radar aria-hidden="true" /> : <Play aria-hidden="true" />}
-      {kind === 'idle' ? t('Start') : t('Keep searching')}
+      {phase === 'idle' ? <Radar aria-hidden="true" /> : <Play aria-hidden="true" />}
+      {phase === 'idle' ? t('Start') : t('Keep searching')}
     </Button>
   )
 }
@@ -133,15 +137,15 @@ function SearchButton({ kind, onStart }: { kind: ViolationSearchState['kind']; o
 const dependsOnSessions = (target: ViolationSearchTarget): boolean =>
   target === 'ExactlyOnce' || target === 'Linearizability'
 
-/** How many broken Raft rules a long list shows before "and N more". */
-const MAX_LISTED_RULES = 4
-/** How many of the remaining rules the "and N more" item names. Its tooltip names all of them. */
+/** How many bugs a long list shows before "and N more". */
+const MAX_LISTED_BUGS = 4
+/** How many of the remaining bugs the "and N more" item names. Its tooltip names all of them. */
 const MAX_NAMED_IN_OVERFLOW = 2
 
 function BugList({ names }: { names: readonly string[] }) {
   const heading = t('Bugs in this cluster')
-  // "And 1 more" would take as much space as the rule that it replaces.
-  const listedCount = names.length > MAX_LISTED_RULES + 1 ? MAX_LISTED_RULES : names.length
+  // "And 1 more" would take as much space as the bug that it replaces.
+  const listedCount = names.length > MAX_LISTED_BUGS + 1 ? MAX_LISTED_BUGS : names.length
   const listed = names.slice(0, listedCount)
   const overflow = names.slice(listedCount)
   const overflowSummary =
@@ -183,7 +187,10 @@ interface TargetSelectProps {
   readonly onChange: (target: ViolationSearchTarget) => void
 }
 
-/** The menu of what to look for. `best` stands for the kinds of violation that the enabled bugs are known to cause. */
+/**
+ * The menu of what to look for. `best` accepts only the harm that the bugs are known to cause, such as two leaders.
+ * `any` also accepts the bug itself, such as a second vote. Without bugs the two are the same, so only `best` is shown.
+ */
 function TargetSelect({ value, hasBugs, disabled, onChange }: TargetSelectProps) {
   const id = useId()
   const options = (ids: readonly SafetyPropertyId[]) =>
@@ -215,7 +222,7 @@ function TargetSelect({ value, hasBugs, disabled, onChange }: TargetSelectProps)
 }
 
 /** Describes the search's progress or result, and any worker failure. */
-function SearchStatus({ hasBugs, showsTargets }: { hasBugs: boolean; showsTargets: boolean }) {
+function SearchStatus({ hasBugs, listsProperties }: { hasBugs: boolean; listsProperties: boolean }) {
   const state = useSearchState((current) => current)
   return (
     <>
@@ -225,7 +232,7 @@ function SearchStatus({ hasBugs, showsTargets }: { hasBugs: boolean; showsTarget
           describeOptionalFaults(state.kind === 'stopped' ? (state.input?.optionalFaults ?? []) : []),
         )}
       </p>
-      {showsTargets && <TargetProperties {...state} />}
+      {listsProperties && <TargetProperties {...state} />}
       {state.workerError !== null && (
         <p className="notice">
           {state.workerError} {state.kind === 'searching' && t('The other workers are still searching.')}
@@ -236,10 +243,11 @@ function SearchStatus({ hasBugs, showsTargets }: { hasBugs: boolean; showsTarget
 }
 
 /** Shows which safety properties the search is trying to violate. */
-function TargetProperties({ kind, targets }: ViolationSearchState) {
-  if (kind === 'idle' || targets === null) return null
-  const names = targets.map((target) =>
-    target in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[target as SafetyPropertyId].name : target,
+function TargetProperties({ kind: phase, targets: violationKinds }: ViolationSearchState) {
+  if (phase === 'idle' || violationKinds === null) return null
+  // A kind is either a safety property or an invariant inside a server. An invariant is shown by its ID.
+  const names = violationKinds.map((id) =>
+    id in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[id as SafetyPropertyId].name : id,
   )
   return (
     <p className="find-description">

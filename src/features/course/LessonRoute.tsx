@@ -43,18 +43,19 @@ export function LessonRoute({ route }: { route: RouteOfKind<'lesson'> }) {
 }
 
 function LoadedLesson({ route }: { route: RouteOfKind<'lesson'> }) {
-  // The state is `undefined` while the lesson loads, and an error message if the lesson cannot be opened.
-  const [lesson, setLesson] = useState<Lesson | string | undefined>(() => {
+  // The state is `undefined` while the lesson loads.
+  const [lessonOrError, setLessonOrError] = useState<Lesson | string | undefined>(() => {
     const loaded = getLoadedLesson(route.id)
     return loaded && hasStep(loaded, route.stepId) ? loaded : undefined
   })
   useEffect(
-    () => void loadUpToDateLesson(route).then(setLesson, () => setLesson(CHUNK_LOAD_ERROR_MESSAGE)),
+    () =>
+      void loadUpToDateLesson(route).then(setLessonOrError, () => setLessonOrError(CHUNK_LOAD_ERROR_MESSAGE)),
     [route],
   )
-  if (lesson === undefined) return <div className="lesson" aria-busy="true" />
-  if (typeof lesson === 'string') return <LessonNotFound reason={lesson} />
-  return <ScoredLesson key={lesson.id} opened={lesson} route={route} />
+  if (lessonOrError === undefined) return <div className="lesson" aria-busy="true" />
+  if (typeof lessonOrError === 'string') return <LessonNotFound reason={lessonOrError} />
+  return <ScoredLesson key={lessonOrError.id} opened={lessonOrError} route={route} />
 }
 
 /**
@@ -83,9 +84,15 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
   // Follow the author's edits only if the address is the saved lesson's ID. A link that encodes the lesson keeps
   // showing the version that it encodes, even in the author's browser.
   const savedId = route.id === opened.savedId ? route.id : undefined
-  const revision = useSavedRevision(savedId)
-  const lesson = revision ?? opened
-  useEffect(() => (savedId === undefined ? undefined : returnToEditorAfterPresenting(savedId)), [savedId])
+  // The page starts with the opened lesson. If the author edits it, the edited version takes over at the current step.
+  const editedLesson = useSavedRevision(savedId)
+  const lesson = editedLesson ?? opened
+  useEffect(() => {
+    if (savedId === undefined) return undefined
+    // Watch for the end of a presentation that was started from the editor, and go back to the editor then.
+    const stopWatching = returnToEditorAfterPresenting(savedId)
+    return stopWatching
+  }, [savedId])
   const isInCourse = findLessonEntry(lesson.id)?.kind === 'course'
   const [answers, setAnswers] = useState(() => loadLessonAnswers(lesson.id))
   const [hasReachedEnd, setHasReachedEnd] = useState(false)
@@ -95,9 +102,9 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
   }, [isDone, isInCourse, lesson])
   const onStepChange = useCallback(
     (step: number, isLast: boolean, address: string | number | null) => {
-      // `address` names the step in a URL, and is `null` on the title slide. A URL without a step opens the title slide
-      // if the lesson has credits, such as an author, and otherwise step 1. Leave step 1 out of the URL in that case,
-      // unless the lesson is a saved one, to which its author may still add credits.
+      // `address` names the step in a URL, and is `null` on the title slide. The URL omits the lesson's first page.
+      // That is step 1 if the lesson has no credits, such as an author, to show on a title slide. A saved lesson may
+      // still get credits, so its URL always names step 1.
       const opensAtFirstStep = savedId === undefined && !hasCredits(opened)
       const isStart = address === null || (step === 1 && opensAtFirstStep)
       const fragment = lessonUrlFragment(savedId ?? opened.id, isStart ? undefined : address)
@@ -111,13 +118,15 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
     clearLessonAnswers(lesson.id)
     setAnswers({})
   }
+  // The link names a step by its ID, or ends in `/1`.
+  const skipsTitleSlide = route.stepId !== undefined || route.namesFirstStep === true
   return (
     <LessonPage
       lesson={numberedLesson}
       mode={{ kind: 'reading', onRetry }}
-      revision={revision}
+      revision={editedLesson}
       initialStep={stepNumber}
-      skipsTitleSlide={route.stepId !== undefined || route.namesFirstStep === true}
+      skipsTitleSlide={skipsTitleSlide}
       notice={notice}
       onStepChange={onStepChange}
       answers={answers}

@@ -24,7 +24,10 @@ export type PracticeTopic = (typeof PRACTICE_TOPICS)[number]
 export interface PracticeSession {
   readonly topic: PracticeTopic
   readonly seed: number
-  /** The first answer, or `null` while the question is open. It is empty if the user asked for the solution. */
+  /**
+   * The user's first answer, or `null` until there is one. Asking for the solution submits an empty answer, which
+   * closes the question without counting in the tally.
+   */
   readonly answer: readonly number[] | null
   /** How many questions the user has answered since the score was reset, and how many of them correctly. */
   readonly answered: number
@@ -77,6 +80,7 @@ export function withSubmittedAnswer(session: PracticeSession, answer: readonly n
 export function savePracticeSession(session: PracticeSession): void {
   safeLocalStorage.set(SESSION_KEY, JSON.stringify({ ...session, version: PRACTICE_GENERATOR_VERSION }))
   if (session.answer === null) return
+  // An object keeps its keys in insertion order, so the slice drops the oldest answers.
   const answers = Object.entries({ ...readAnswers(), [getQuestionId(session)]: session.answer })
   safeLocalStorage.set(ANSWERS_KEY, JSON.stringify(Object.fromEntries(answers.slice(-MAX_SAVED_ANSWERS))))
 }
@@ -109,8 +113,8 @@ function readTally(): Pick<PracticeSession, 'answered' | 'correct'> {
 }
 
 /**
- * Returns the saved session, moved to the question that the URL names if that is a different one. Invalid
- * parts of either are ignored.
+ * Returns the session with which the page opens. The question is the one that the URL names, or else the saved one.
+ * The tally always comes from storage. Invalid values in the URL or in storage are ignored.
  * @param newSeed The seed to use if neither the URL nor the saved session supplies one.
  */
 export function openPracticeSession(route: RouteOfKind<'practice'>, newSeed: number): PracticeSession {
@@ -121,6 +125,7 @@ export function openPracticeSession(route: RouteOfKind<'practice'>, newSeed: num
   const isSameQuestion = seed === savedSeed && saved.version === PRACTICE_GENERATOR_VERSION
   const session = { topic, seed, answer: findSavedAnswer({ topic, seed }), ...readTally() }
   if (!isSameQuestion) return session
+  // The saved session is about this question, so its answer takes precedence over the list of latest answers.
   if (isAnswer(saved.answer)) return { ...session, answer: saved.answer }
   // Convert an answer that was submitted in an earlier version's format.
   if (saved.isSubmitted !== true || !isAnswer(saved.draft)) return session

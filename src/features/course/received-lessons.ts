@@ -20,15 +20,23 @@ const STORAGE_KEY = 'whitewater.received-lessons'
 /** Kept low because each entry's fragment encodes a whole lesson, in up to 16 kB. */
 const MAX_STORED_LESSONS = 12
 
-/** The lesson of this saved web page. It is not stored, because other pages at the same host lack its images. */
+/**
+ * The lesson of this saved web page, kept only in memory. All pages at one host share localStorage, so a stored entry
+ * would be listed on other pages too, and they lack the lesson's images.
+ */
 let pageLesson: ReceivedLesson | null = null
 
 /** Remembers where the user is in a lesson, unless that is built in or their own. */
 export function rememberReceivedLesson(lesson: Lesson, fragment: string): void {
   const { id, savedId, title, author, course } = lesson
   const received = { title, credits: [author, course].filter(Boolean).join(' · '), fragment }
-  if (lessonUrlFragment(id) === getPageDocument()?.fragment) pageLesson = received
-  else if (savedId === undefined && isEncodedLesson(id) && hasLink(lesson)) storeAsLatest(received, id)
+  if (lessonUrlFragment(id) === getPageDocument()?.fragment) {
+    pageLesson = received
+    return
+  }
+  const isFromSomeoneElse = savedId === undefined && isEncodedLesson(id)
+  // `hasLink` is false if the encoded lesson is too long to work as a link.
+  if (isFromSomeoneElse && hasLink(lesson)) storeAsLatest(received, id)
 }
 
 /** The ID of a lesson from a link is the encoded lesson itself. Only such an ID contains a period. */
@@ -36,9 +44,10 @@ const isEncodedLesson = (lessonId: string): boolean => lessonId.includes('.')
 
 /** Puts a lesson at the top of the stored list, and removes its earlier entry. */
 function storeAsLatest(received: ReceivedLesson, lessonId: string): void {
-  // Compare addresses, ignoring the step. Titles would not do, because edited copies of one lecture share theirs.
+  // Compare fragments, because edited copies of a lesson can share a title. A fragment may end in `/<step>`.
+  const lessonFragment = lessonUrlFragment(lessonId)
   const isSameLesson = ({ fragment }: ReceivedLesson) =>
-    `${fragment}/`.startsWith(`${lessonUrlFragment(lessonId)}/`)
+    fragment === lessonFragment || fragment.startsWith(`${lessonFragment}/`)
   const others = loadStored().filter((other) => !isSameLesson(other))
   safeLocalStorage.set(STORAGE_KEY, JSON.stringify([received, ...others].slice(0, MAX_STORED_LESSONS)))
 }

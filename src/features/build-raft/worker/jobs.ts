@@ -25,10 +25,12 @@ export async function runProgramJob(
   report({ kind: 'done' })
 }
 
+/** Runs the tests. If asked to, it then *shrinks* a failing run: it searches for a shorter run that also fails. */
 async function check(
-  { source, lastStage, shrinks }: ProgramJob & { kind: 'check' },
+  { source, lastStage, shrinks: shouldShrink }: ProgramJob & { kind: 'check' },
   report: Report,
 ): Promise<void> {
+  // A watchdog normally stops a test that hangs. Here the page does that, so this one only says which test is running.
   const announceAndRun: Watchdog = (runTest, test) => {
     report({ kind: 'testStarted', test })
     return runTest()
@@ -43,10 +45,11 @@ async function check(
     })
   }
   let lastAliveReportMs = performance.now()
-  // Does nothing unless a run fails.
-  let shrink = () => {}
+  // Replaced when a run fails. Until then, there is nothing to shrink.
+  let reportShrunkRun = () => {}
   const verdict = await checkStages(source, announceAndRun, {
     lastStage,
+    // Runs before each call of one of the program's handlers.
     onCall() {
       if (performance.now() - lastAliveReportMs < ALIVE_INTERVAL_MS) return
       lastAliveReportMs = performance.now()
@@ -54,15 +57,16 @@ async function check(
     },
     onFailedRun(failed, sandbox) {
       reportCounterexample(failed)
-      shrink = () => reportCounterexample(shrinkFailedRun(failed, sandbox))
+      reportShrunkRun = () => reportCounterexample(shrinkFailedRun(failed, sandbox))
     },
   })
   // Report the verdict before shrinking the failed run, because the program may hang in one of the shrinker's runs.
   report({ kind: 'verdict', verdict })
-  if (shrinks) shrink()
+  if (shouldShrink) reportShrunkRun()
 }
 
 function findServerAtFault(failure: ProgramFailure): number | undefined {
+  // This `trace` is not the job. It means that a handler call broke a rule of the checker for recorded runs (traces).
   if (failure.kind === 'trace') return failure.call.server
   return 'server' in failure ? failure.server : undefined
 }

@@ -10,20 +10,27 @@ import type { ProgramFinding } from '../model/stages/findings.ts'
 export type ProgramJob = { readonly source: string } & ProgramTask
 
 type ProgramTask =
-  /** Simulate a cluster that runs the program, and answer the requests of a simulation worker from now on. */
+  /** Act as the page's simulation worker from now on, for a cluster that runs the program. */
   | { readonly kind: 'play' }
-  /** Run the tests of the stages up to `lastStage`. With `shrinks`, also search for a shorter failing run. */
-  | { readonly kind: 'check'; readonly lastStage: number; readonly shrinks: boolean }
-  /** Repeat a test that hung, and report each line. */
+  /** Run the tests of the exercise's stages, from the first through `lastStage`. */
+  | {
+      readonly kind: 'check'
+      readonly lastStage: number
+      /** Whether to *shrink* a failing run, which means to search for a shorter run that also fails. */
+      readonly shrinks: boolean
+    }
+  /** Repeat a test that hung, and report each line of the program as it runs, to find out where it hangs. */
   | { readonly kind: 'trace'; readonly test: StageTestId }
 
-/** A run that shows a failure after `eventCount` events. Shrinking can renumber servers, so it has its own finding. */
+/** A run that shows a failure after `eventCount` events. */
 export interface ProgramCounterexample {
   readonly setup: SimulationConfig
   readonly eventCount: number
+  /** Describes what went wrong in this run. Shrinking can renumber the servers, so a shrunk run is described anew. */
   readonly finding: ProgramFinding
   /** The server that the finding names, if there is one. */
   readonly server: number | undefined
+  /** Advice that helps the learner find the cause, or `null` if there is none. */
   readonly hint: string | null
 }
 

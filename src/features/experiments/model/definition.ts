@@ -20,6 +20,9 @@ export const MAX_RUNS = 100_000
 export const MAX_LIMIT_MS = 600_000
 /** The most simulated time, over all runs, that an experiment may need. */
 const MAX_TOTAL_SECONDS = 1_000_000
+// Simulated times, such as a run's time `limit` and a script item's `at`, are in µs.
+const MICROS_PER_MS = 1000
+const MICROS_PER_SECOND = 1_000_000
 
 /** An experiment as users write, save and share it: one scenario, and how each series differs from it. */
 export interface ExperimentDefinition extends Omit<Experiment, 'series' | 'original'> {
@@ -27,9 +30,9 @@ export interface ExperimentDefinition extends Omit<Experiment, 'series' | 'origi
   readonly title: string
   readonly scenario: Scenario
   /**
-   * The original values of any settings that were changed after the scenario's script was written. A run with these
-   * values shows which server was the leader at each scripted intervention, so that a crash of the leader, for example,
-   * can still be aimed at the leader under the new settings.
+   * The former values of any settings that were changed after the scenario's script was written. Suppose that the
+   * script crashes S3 because S3 was the leader. Under the new settings, another server may lead. A run with the former
+   * values reveals that the crash was meant for the leader.
    */
   readonly originalSettings?: Partial<Settings>
   /** One variation per series. */
@@ -56,17 +59,17 @@ export class InvalidExperimentError extends Error {}
  * @throws InvalidExperimentError if a series is not a valid scenario, cannot be measured, or is too large.
  */
 export function resolveExperiment(definition: ExperimentDefinition): Experiment {
-  const { metric, runs, limit, randomizeLastIntervention, scenario, vary } = definition
+  const { metric, runs, limit, randomizeLastIntervention, scenario, vary: variations } = definition
   assertNotTooLong(definition)
   assertScriptEndsInTime(definition)
-  const series = vary.map((variation) => buildSeries(scenario, variation))
+  const series = variations.map((variation) => buildSeries(scenario, variation))
   if (METRICS[metric].needsCommands) assertAllSendCommands(series)
   const original = { ...scenario, settings: { ...scenario.settings, ...definition.originalSettings } }
   return { metric, runs, limit, randomizeLastIntervention, series, original }
 }
 
-function assertNotTooLong({ vary, runs, limit }: ExperimentDefinition): void {
-  const seconds = Math.ceil((vary.length * runs * limit) / 1_000_000)
+function assertNotTooLong({ vary: variations, runs, limit }: ExperimentDefinition): void {
+  const seconds = Math.ceil((variations.length * runs * limit) / MICROS_PER_SECOND)
   if (seconds > MAX_TOTAL_SECONDS)
     throw new InvalidExperimentError(
       t(
@@ -83,7 +86,7 @@ function assertScriptEndsInTime({ scenario, limit }: ExperimentDefinition): void
       t(
         'The time limit is reached before the last intervention, which occurs at {lastAt} ms. Raise the limit.',
         {
-          lastAt: lastAt / 1000,
+          lastAt: lastAt / MICROS_PER_MS,
         },
       ),
     )
@@ -129,7 +132,8 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
     ...base,
     servers,
     initial: leader === undefined ? initial : withInitialLeader(initial, servers, leader),
-    script: servers < base.servers ? base.script.filter((item) => !isLinkBeyond(item, servers)) : base.script,
+    script:
+      servers < base.servers ? base.script.filter((item) => !isOnMissingLink(item, servers)) : base.script,
     settings: { ...base.settings, ...settings },
     // Drop the selection and the explanatory steps, which may refer to servers that a smaller cluster lacks.
     view: { ...base.view, selection: null },
@@ -139,8 +143,8 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
   return { label, scenario: validation.scenario }
 }
 
-/** Whether an intervention only changes a link that a cluster of this size does not have. */
-const isLinkBeyond = ({ act }: ScriptItem, servers: number): boolean =>
+/** Whether a script item changes the link `from` one server `to` another, and a cluster of this size lacks either. */
+const isOnMissingLink = ({ act }: ScriptItem, servers: number): boolean =>
   'from' in act && 'to' in act && Math.max(act.from, act.to) > servers
 
 /**
@@ -150,6 +154,7 @@ const isLinkBeyond = ({ act }: ScriptItem, servers: number): boolean =>
 function resizeInitialState(initial: Scenario['initial'], servers: number): Scenario['initial'] {
   const last = initial?.at(-1)
   if (initial === null || last === undefined) return null
+  // An added server copies neither the last server's display name nor whether that server starts out crashed.
   const { name: _name, isDown: _isDown, ...addedFollower } = asFollower(last)
   return Array.from({ length: servers }, (_, i) => initial[i] ?? addedFollower)
 }

@@ -1,6 +1,8 @@
 // An experiment runs one script of interventions (crashes, partitions and so on) with many seeds. The script names
 // servers by number, but its author means roles: "crash S3" was written because S3 was the leader. With another seed,
 // another server leads. This file rewrites a script so that it keeps its meaning.
+//
+// Below, a *name* is a server ID as the script has it, and a *server* is the ID that the name stands for in this run.
 
 import { findLeaderHost } from '#analysis/queries/world.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
@@ -21,12 +23,14 @@ export const EXPERIMENT_RUN_LIMITS: RunLimits = { ...DEFAULT_RUN_LIMITS, events:
  * Returns the script of `run`, adapted so that each intervention treats the leader as it did in `original`.
  *
  * - If S3 led in `original` and S1 leads here, the two swap names for the rest of the script, so "crash S3" and a later
- *   "restart S3" both reach S1. There is no swap between two changes to either server's links, site, disk or clock,
- *   because the second change may build on the first or undo it.
+ *   "restart S3" both reach S1. Suppose, though, that the script has cut a link of S3 and will restore it later. Both
+ *   changes must reach the same server, so S3 keeps its name until then. This also holds for a site, disk or clock.
  * - If the first fault struck a cluster with a leader, and this run has none yet, the rest of the script waits
  *   until one heartbeat interval after the election. It does not wait if there is no leader by `limit` (µs).
  *
  * Interventions at time 0 are part of the setup and stay as they are.
+ * @param original The simulation for which the script was written.
+ * @param run The simulation to adapt, with its own seed and settings.
  */
 export function followLeader(original: SimulationConfig, run: SimulationConfig, limit: Micros): ScriptItem[] {
   const originalLeaders = findLeadersAtInterventions(original)
@@ -43,10 +47,13 @@ export function followLeader(original: SimulationConfig, run: SimulationConfig, 
   for (const [i, item] of run.script.entries()) {
     const originalLeader = originalLeaders.get(item.at)
     if (originalLeader !== undefined && !hasGivenUp && item.at + delay <= limit) {
+      // Stop just before the item. `skip` is the number of events in the same microsecond that come first.
       advanceWorldTo(world, (item.at + delay) as Micros, item.skip)
-      if (i === firstFaultIndex && findLeaderHost(world.hosts) === null) {
-        if (advanceToLeader(world, limit)) delay = world.now + world.settings.heartbeatInterval - item.at
-        else hasGivenUp = true
+      const mustWaitForLeader = i === firstFaultIndex && findLeaderHost(world.hosts) === null
+      if (mustWaitForLeader) {
+        hasGivenUp = !advanceToLeader(world, limit)
+        const resumeAt = world.now + world.settings.heartbeatInterval
+        if (!hasGivenUp) delay = resumeAt - item.at
       }
       const leader = findLeaderHost(world.hosts)
       if (leader !== null) names.assign(originalLeader, leader.id, i)
@@ -105,7 +112,7 @@ class ServerNames {
 
   /**
    * Makes `name` refer to `server` from script item `index` on, by swapping it with the name that the server has now.
-   * Does nothing if either name is between two lasting changes.
+   * Does nothing if either name has had a lasting change before `index`, and has another still to come.
    */
   assign(name: ServerId, server: ServerId, index: number): void {
     const currentName = this.nameOf(server)
@@ -118,6 +125,7 @@ class ServerNames {
   /** Returns the intervention with each name replaced by the server that it refers to. */
   apply(intervention: Intervention): Intervention {
     if (this.serverByName.size === 0) return intervention
+    // `renameServers` returns `null` only if a server is removed, which this mapping never does.
     return renameServers(intervention, (name) => this.serverNamed(name)) ?? intervention
   }
 

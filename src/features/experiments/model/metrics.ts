@@ -22,8 +22,8 @@ export interface Measurement {
   /** False if the run reached the time limit, or halted, before the metric had a final value. */
   readonly isFinished: boolean
   /**
-   * The start of the stretch of the run that was measured. It is absent if the value covers the whole run. A time
-   * without a leader is less than `until - from` if the cluster had a leader in between.
+   * The start of the stretch of the run that was measured. It is absent if the value covers the whole run. If the value
+   * adds up several periods, the stretch runs from the start of the first to the end of the last.
    */
   readonly from?: Micros
   /** The end of that stretch. It is present whenever `from` is. */
@@ -57,8 +57,8 @@ const observedUntil = (world: World, limit: Micros): Micros => world.halted?.at 
 /**
  * Adds up the time without a leader that can exchange messages with a quorum.
  *
- * A cluster may start without a leader. That wait (startup) is not caused by a later fault, such as a crash.
- * So each fault discards the startup time that has been counted so far.
+ * The wait for the first leader (*startup*) counts only until a fault occurs. For example, if the first election takes
+ * 200 ms, and a later crash leaves the cluster without a leader for 300 ms, the result is 300 ms.
  *
  * If there is no leader when the script ends, the measurement ends as soon as one is elected, as in §9.3. Otherwise, it
  * continues until the limit, because an intervention can cost the leader its role much later.
@@ -68,14 +68,17 @@ function measureTimeWithoutLeader(world: World, limit: Micros): Measurement {
   const connectivity = new Connectivity(world)
   let gaps: LeaderlessGap[] = []
   let hasLeader = connectivity.findLeader() !== null
+  /** When the first leader appeared, or `null` during startup. */
   let startupEnd: Micros | null = null
+  /** Whether the script has ended without a leader, so that the next leader ends the measurement. */
   let endsWithNextLeader = !hasLeader && script.length === 0
   while (!(hasLeader && endsWithNextLeader)) {
     if (world.nextAt() > limit) {
       if (!hasLeader) addGap(gaps, world.now, observedUntil(world, limit))
       break
     }
-    const { now: previousTime, scriptDone: nextItemIndex } = world
+    const previousTime = world.now
+    const nextItemIndex = world.scriptDone
     world.advance()
 
     // Account for the time since the previous event. Startup ends with the first leader that lasts longer than an
@@ -210,25 +213,30 @@ function observeCommands(world: World, limit: Micros): CommandOutcomes {
       if (fact.client === WORKLOAD_CLIENT_ID) finishedWorkloadCount++
     },
     sent({ name, message: { from, to } }) {
+      // The original message is copy 0.
       const isDuplicate = name.copy > 0
       if (isServer(from) && isServer(to) && !isDuplicate) messageCount++
     },
   }
   advanceWorldTo(world, limit)
   const pending = world.clients
-    .flatMap(({ open }) => open)
+    .flatMap(({ open: unfinishedOperations }) => unfinishedOperations)
     .filter(({ command }) => command.kind !== 'OpenSession')
     .map(({ issuedAt }) => observedUntil(world, limit) - issuedAt)
   const overdue = pending.filter((wait) => wait > world.settings.clientTimeout)
-  const { tickCount: dueWorkloadCount, open } = world.client(WORKLOAD_CLIENT_ID)
-  const pendingWorkloadCount = open.filter(({ command }) => command.kind !== 'OpenSession').length
+  const { tickCount: dueWorkloadCount, open: unfinishedWorkload } = world.client(WORKLOAD_CLIENT_ID)
+  const pendingWorkloadCount = unfinishedWorkload.filter(
+    ({ command }) => command.kind !== 'OpenSession',
+  ).length
   const unsentCount = dueWorkloadCount - finishedWorkloadCount - pendingWorkloadCount
   return { answered, abandoned, overdue, pending, unsentCount, messageCount }
 }
 
 /** Returns how long ago a client issued the command that it finished last, in µs. */
-const waitOfLastFinishedCommand = (world: World, client: ClientId): number =>
-  world.now - (world.client(client).done.at(-1)?.issuedAt ?? world.now)
+function waitOfLastFinishedCommand(world: World, client: ClientId): number {
+  const lastFinished = world.client(client).done.at(-1)
+  return lastFinished === undefined ? 0 : world.now - lastFinished.issuedAt
+}
 
 /**
  * Measures the mean time from sending a command to its reply, as the client sees it, including retries. A command
@@ -242,14 +250,17 @@ function measureCommitLatency(world: World, limit: Micros): Measurement {
   const times = [...answered, ...abandoned, ...countedPending]
   // With no commands at all, the time limit stands in for the mean.
   const mean = times.length > 0 ? times.reduce((sum, time) => sum + time, 0) / times.length : limit
-  const isStuck = abandoned.length > 0 || overdue.some((wait) => answered.every((took) => took < wait))
+  const exceedsEveryAnswered = (wait: number) => answered.every((took) => took < wait)
+  const isStuck = abandoned.length > 0 || overdue.some(exceedsEveryAnswered)
   return { value: mean / 1000, isFinished: world.halted === null && answered.length > 0 && !isStuck }
 }
 
 /**
  * Measures the percentage of commands that are answered within the client timeout. Pending commands that are not
- * yet overdue when the run ends are left out. Commands that the workload client could not send, because it had too many
- * open, count as unanswered. Otherwise, a long outage would weigh no more than a short one.
+ * yet overdue when the run ends are left out.
+ *
+ * The workload client stops sending while too many of its commands are unanswered. The commands that it skips count as
+ * unanswered too, so that the percentage keeps falling for as long as an outage lasts.
  */
 function measureShareAnswered(world: World, limit: Micros): Measurement {
   const { answered, abandoned, overdue, unsentCount } = observeCommands(world, limit)

@@ -8,7 +8,7 @@ import type { TrialRequest, TrialResponse } from '../worker/session.ts'
 /** The page's connection to a trial worker. */
 type TrialPort = WorkerPort<TrialRequest, TrialResponse>
 
-/** How long a worker may spend on batches that are no longer wanted before it is terminated. */
+/** How long a worker may spend on requests that are no longer wanted before it is terminated. */
 const MAX_DRAIN_MS = 200
 /** How long an unused worker is kept. */
 const MAX_IDLE_MS = 30_000
@@ -19,12 +19,13 @@ const spares = new Set<ReusableWorker>()
 let isReserved = false
 
 /**
- * Returns a connection to a spare worker, or to a new one. Its `terminate` makes the worker a spare again. Unless
- * `reserveTrialWorker` is in effect, a worker that is still busy with the old requests after `MAX_DRAIN_MS` is really
- * terminated, and is replaced if it has been borrowed since.
+ * Returns a connection to a spare worker, or to a new one. The connection's `terminate` does not stop the worker, but
+ * gives it back as a spare. The worker then has `MAX_DRAIN_MS` to finish its unanswered requests before it is stopped.
+ * That limit does not apply while `reserveTrialWorker` is in effect.
  */
 export function borrowTrialWorker(): TrialPort {
-  const [worker = new ReusableWorker()] = spares
+  const [firstSpare] = spares
+  const worker = firstSpare ?? new ReusableWorker()
   return worker.lend()
 }
 
@@ -38,7 +39,7 @@ export function reserveTrialWorker(): () => void {
   borrowTrialWorker().terminate()
   return () => {
     isReserved = false
-    for (const worker of spares) worker.discard()
+    for (const worker of spares) worker.stopOrReplace()
   }
 }
 
@@ -91,7 +92,7 @@ class ReusableWorker {
     }
     port.onerror = (event) => {
       // A failure that the current borrower did not cause is not reported to it.
-      if (this.unwantedResponseCount > 0 || this.borrower === null) return this.discard()
+      if (this.unwantedResponseCount > 0 || this.borrower === null) return this.stopOrReplace()
       this.hasFailed = true
       this.borrower?.onerror?.(event)
     }
@@ -101,21 +102,23 @@ class ReusableWorker {
   /** Takes the worker back from its borrower, and makes it a spare unless it has failed. */
   private release(): void {
     this.borrower = null
-    if (this.hasFailed) return this.discard()
-    if (this.unwantedResponseCount === 0 && this.pendingRequests.length > 0)
-      this.drainTimer = setTimeout(() => this.discardUnlessReserved(), MAX_DRAIN_MS)
+    if (this.hasFailed) return this.stopOrReplace()
+    // If responses are still owed to an earlier borrower, the timer has been started already.
+    const isAlreadyDraining = this.unwantedResponseCount > 0
+    if (!isAlreadyDraining && this.pendingRequests.length > 0)
+      this.drainTimer = setTimeout(() => this.stopUnlessReserved(), MAX_DRAIN_MS)
     this.unwantedResponseCount += this.pendingRequests.length
     this.pendingRequests = []
-    this.idleTimer = setTimeout(() => this.discardUnlessReserved(), MAX_IDLE_MS)
+    this.idleTimer = setTimeout(() => this.stopUnlessReserved(), MAX_IDLE_MS)
     spares.add(this)
   }
 
-  private discardUnlessReserved(): void {
-    if (!isReserved) this.discard()
+  private stopUnlessReserved(): void {
+    if (!isReserved) this.stopOrReplace()
   }
 
   /** Terminates the worker. If it is borrowed, a new worker takes over the borrower's requests. */
-  discard(): void {
+  stopOrReplace(): void {
     clearTimeout(this.drainTimer)
     clearTimeout(this.idleTimer)
     spares.delete(this)

@@ -21,7 +21,7 @@ const MAX_ELECTION_EVENTS = 100_000
 
 const listQuestionIds = (lesson: Lesson) => listGradedQuestions(lesson).map(({ id }) => id)
 
-/** Returns a lesson of the course in which `countedIds` are worth a point. By default, these are its questions. */
+/** Prepares a lesson of the course for an assignment. By default, each of its graded questions is worth a point. */
 export const assignBuiltInLesson = (
   lesson: Lesson,
   countedIds: readonly string[] = listQuestionIds(lesson),
@@ -33,8 +33,8 @@ export const assignBuiltInLesson = (
 
 /**
  * Parses the Markdown of a teacher's lesson, and gives the lesson an ID. Returns `null` if the text has a mistake.
- * @param countedIds Older links have no such list. They count only the questions whose answers the text states, so the
- * default leaves out those whose answers have to be simulated.
+ * @param countedIds What is worth a point. An assignment from an older version of the app lacks this list. It counts
+ * only the questions whose answers the Markdown states.
  */
 export function assignOwnLesson(
   text: string,
@@ -44,8 +44,10 @@ export function assignOwnLesson(
   const parsed = parseLessonFile(text)
   if (!parsed.ok) return null
   const lesson = { ...parsed.lesson, id }
+  // The "who can win?" questions have no answers until the next line simulates them, so this list leaves them out.
+  const getDefaultIds = () => listQuestionIds(lesson)
   const steps = withEventBudget(MAX_ELECTION_EVENTS, () => lesson.steps.map(withWinners))
-  return { ...lesson, steps, source: text, countedIds: countedIds ?? listQuestionIds(lesson) }
+  return { ...lesson, steps, source: text, countedIds: countedIds ?? getDefaultIds() }
 }
 
 /**
@@ -53,19 +55,23 @@ export function assignOwnLesson(
  * winners as its correct answer. Returns any other step unchanged, and also one that exceeds the budget of events.
  */
 function withWinners(step: LessonStep): LessonStep {
-  const { scene, question, claims: assertions } = step
+  const { scene, question } = step
   if (scene === null || question?.kind !== 'winners') return step
   try {
     const stateAtStep = new WatchedRun(scene).advanceTo(step).world.snapshot()
     const forecasts = forecastElections(scene, stateAtStep)
     const winners = forecasts.filter(({ wins }) => wins).map(({ server }) => server)
-    return { ...step, claims: { ...assertions, winners } }
+    // `claims` holds what a step asserts about its run. Grading takes the correct answer from `claims.winners`.
+    return { ...step, claims: { ...step.claims, winners } }
   } catch (error) {
     if (error instanceof EventBudgetError) return step
     throw error
   }
 }
 
-/** Whether an app update has changed or removed a question that the teacher chose. No student is graded on it then. */
+/**
+ * Whether the lesson is worth fewer points than the teacher chose. That happens when an app update changes or removes a
+ * chosen question, which is then left out of every student's grade.
+ */
 export const hasLostPoints = (lesson: AssignedLesson): boolean =>
   listLessonPoints(lesson).length < lesson.countedIds.length

@@ -6,6 +6,8 @@
 // - Challenges, in which the student steers a cluster to a goal.
 // - Build Raft, in which the student programs Raft in numbered stages.
 //
+// In a lesson, the teacher chooses what *counts*, or earns one point: any graded question, and finishing the lesson.
+//
 // Links outlive updates of the app, so decoding accepts older layouts and notes what has changed since.
 
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
@@ -58,13 +60,24 @@ export interface AssignmentDefinition {
   readonly ownLessons?: readonly string[]
   /** Build Raft is assigned from stage 1 through this one. Defaults to 0, which leaves it out. */
   readonly lastStage?: number
-  /** The IDs of what is worth a point in each lesson. Older links and drafts lack this, and count every question. */
-  readonly counted?: readonly { readonly lesson: string; readonly ids: readonly string[] }[]
+  /** What counts in each lesson. Older links and drafts lack this list, so their lessons' questions count. */
+  readonly counted?: readonly CountedInLesson[]
 }
+
+/** The teacher's choice of what earns a point in one lesson. */
+interface CountedInLesson {
+  /** The lesson's ID. */
+  readonly lesson: string
+  /** The IDs of the chosen questions. Finishing the lesson has an ID too, like a question. */
+  readonly ids: readonly string[]
+}
+
+/** The fields with which every link starts, whatever its age. */
+type BaseFields = Pick<AssignmentDefinition, 'title' | 'lessons' | 'practice' | 'challenges'>
 
 /** An assignment with its lessons and challenges looked up. */
 export interface Assignment {
-  /** A checksum of the definition. The same title and items give the same ID, whichever points count. */
+  /** A checksum of the title and the items. Changing what counts in a lesson does not change it. */
   readonly id: string
   readonly title: string
   readonly lessons: readonly AssignedLesson[]
@@ -76,7 +89,10 @@ export interface Assignment {
   readonly removedChallengeIds: readonly string[]
   /** How many stages of Build Raft are assigned, starting at the first. May be 0. */
   readonly lastStage: number
-  /** Set if the link does not list its points, and the lessons' questions may have changed since it was made. */
+  /**
+   * Set for an older link, without a `counted` list, if an update may have changed its lessons' questions. The page
+   * then says that new and changed questions need a new answer.
+   */
   readonly isRevised?: boolean
   /**
    * Set if the link may be older than an update that made a challenge's goal stricter. Solutions are then checked
@@ -96,11 +112,11 @@ const LINK_PREFIX = 'h'
 const OWN_LESSON_PREFIX = 'own-'
 const MAX_ITEMS = 200
 /**
- * The revision of the challenges' goals. A link states it only if it assigns a challenge whose goal has changed, which
- * distinguishes the link from those made before the change.
+ * An update made the goals of some challenges stricter. A new link that assigns such a challenge includes this number.
+ * A link from before the update lacks it, and is graded by the former goals.
  */
 const GOALS_VERSION = 1
-/** The revision that is assumed for a link that states none. */
+/** The goals version of a link that includes none. */
 const UNSTATED_GOALS_VERSION = 0
 /** The version of the practice generator that is assumed for a link that states none. */
 const FIRST_PRACTICE_VERSION = 1
@@ -120,8 +136,7 @@ const countedCodec = arrayCodec(
   objectCodec({ lesson: shortTextCodec, ids: arrayCodec(shortTextCodec, MAX_POINTS_PER_LESSON) }),
   MAX_LESSONS,
 )
-/** The fields with which every link starts, whatever its age. */
-const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'ownLessons' | 'lastStage' | 'counted'>>({
+const baseFieldsCodec = objectCodec<BaseFields>({
   title: shortTextCodec,
   lessons: arrayCodec(shortTextCodec, MAX_ITEMS),
   practice: arrayCodec(
@@ -134,12 +149,12 @@ const choicesCodec = objectCodec<Omit<AssignmentDefinition, 'ownLessons' | 'last
 /** Whether untrusted data has the shape of an assignment definition. */
 export function isAssignmentDefinition(value: unknown): value is AssignmentDefinition {
   if (!isJsonObject(value)) return false
-  const { ownLessons = [], lastStage = 0, counted = [], ...choices } = value
+  const { ownLessons = [], lastStage = 0, counted = [], ...baseFields } = value
   return (
     ownLessonsCodec.validate(ownLessons) === null &&
     stageCodec.validate(lastStage) === null &&
     countedCodec.validate(counted) === null &&
-    choicesCodec.validate(choices) === null
+    baseFieldsCodec.validate(baseFields) === null
   )
 }
 
@@ -156,22 +171,25 @@ interface LinkOnlyFields {
  * that the IDs of existing assignments, which are checksums of these bytes, do not change.
  */
 function toBytes(
-  { ownLessons = [], lastStage = 0, counted = [], ...choices }: AssignmentDefinition,
+  { ownLessons = [], lastStage = 0, counted = [], ...baseFields }: AssignmentDefinition,
   { questionsChecksum, hasGoalsField = false }: LinkOnlyFields = {},
 ): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
-  choicesCodec.write(writer, { ...choices, title: sanitizeDisplayName(choices.title) })
-  // Fields are identified by their order, so an empty field must still be written if a later one is.
-  const hasCountedField = counted.length > 0 || hasGoalsField
-  const hasStageField = lastStage > 0 || hasCountedField
-  const hasQuestionsField = questionsChecksum !== undefined || hasStageField
-  const hasOwnLessonsField = ownLessons.length > 0 || hasQuestionsField
+  baseFieldsCodec.write(writer, { ...baseFields, title: sanitizeDisplayName(baseFields.title) })
   writer.varint(PRACTICE_GENERATOR_VERSION)
-  if (hasOwnLessonsField) ownLessonsCodec.write(writer, ownLessons)
-  if (hasQuestionsField) shortTextCodec.write(writer, questionsChecksum ?? '')
-  if (hasStageField) stageCodec.write(writer, lastStage)
-  if (hasCountedField) countedCodec.write(writer, counted)
-  if (hasGoalsField) writer.varint(GOALS_VERSION)
+  const optionalFields = [
+    { isSet: ownLessons.length > 0, write: () => ownLessonsCodec.write(writer, ownLessons) },
+    {
+      isSet: questionsChecksum !== undefined,
+      write: () => shortTextCodec.write(writer, questionsChecksum ?? ''),
+    },
+    { isSet: lastStage > 0, write: () => stageCodec.write(writer, lastStage) },
+    { isSet: counted.length > 0, write: () => countedCodec.write(writer, counted) },
+    { isSet: hasGoalsField, write: () => writer.varint(GOALS_VERSION) },
+  ]
+  // Fields are identified by their order, so write all of them up to the last one that is set.
+  const fieldCount = optionalFields.findLastIndex(({ isSet }) => isSet) + 1
+  for (const field of optionalFields.slice(0, fieldCount)) field.write()
   return writer.toBytes()
 }
 
@@ -184,6 +202,7 @@ export function resolveAssignment(definition: AssignmentDefinition): Assignment 
   const builtInLessons = COURSE_LESSONS.filter((lesson) =>
     definition.lessons.some((id) => findLesson(id) === lesson),
   )
+  // Parsing a lesson simulates its runs. The lessons share one limit on the number of simulated events.
   const parsedOwnLessons = withSharedLessonBudget(() =>
     ownLessons.map((text, i) => {
       const id = `${OWN_LESSON_PREFIX}${i + 1}`
@@ -216,11 +235,11 @@ export const hasAssignedItem = (
   [...lessons, ...challenges].some(({ id, formerIds }) => id === item || formerIds?.includes(item)) ||
   practice.some(({ kind }) => kind === item)
 
-/** Lists the IDs of what is worth a point in an assignment's lessons. */
+/** Lists the IDs of everything that counts in an assignment's lessons. */
 export const listLessonPointIds = ({ lessons }: Assignment): string[] =>
   lessons.flatMap(listLessonPoints).map(({ id }) => id)
 
-/** Returns a checksum of what is worth a point in the lessons. Rewording a question does not change it. */
+/** Returns a checksum of what counts in the lessons. Rewording a question does not change it. */
 const hashLessonQuestions = (assignment: Assignment): string =>
   new Hasher().string(listLessonPointIds(assignment).join()).value().toString(36)
 
@@ -258,8 +277,8 @@ export async function decodeAssignmentLink(encoded: string): Promise<Assignment 
 
 interface LinkContents {
   readonly definition: AssignmentDefinition
-  /** What `hashLessonQuestions` returned when the link was made. `null` or empty if the link does not say. */
-  readonly questionsChecksum: unknown
+  /** What `hashLessonQuestions` returned when the link was made. Empty if the link does not say. */
+  readonly questionsChecksum: string
   /** The link's `GOALS_VERSION`, or `UNSTATED_GOALS_VERSION`. */
   readonly goalsVersion: number
 }
@@ -270,18 +289,18 @@ interface LinkContents {
  */
 function fromBytes(payload: Uint8Array): LinkContents | AssignmentLinkProblem {
   const reader = new ByteReader(payload)
-  const choices = choicesCodec.read(reader) as object
+  const baseFields = baseFieldsCodec.read(reader) as object
   const practiceVersion = reader.atEnd ? FIRST_PRACTICE_VERSION : reader.varint()
   if (practiceVersion < PRACTICE_GENERATOR_VERSION) return 'retired'
   if (practiceVersion > PRACTICE_GENERATOR_VERSION) return 'otherVersion'
   const ownLessons = reader.atEnd ? [] : (ownLessonsCodec.read(reader) as string[])
-  const questionsChecksum = reader.atEnd ? null : shortTextCodec.read(reader)
+  const questionsChecksum = reader.atEnd ? '' : (shortTextCodec.read(reader) as string)
   const lastStage = reader.atEnd ? 0 : (stageCodec.read(reader) as number)
   if (lastStage > BUILD_RAFT_STAGES.length) return 'otherVersion'
   const counted = reader.atEnd ? [] : (countedCodec.read(reader) as unknown[])
   const goalsVersion = reader.atEnd ? UNSTATED_GOALS_VERSION : reader.varint()
   if (goalsVersion > GOALS_VERSION) return 'otherVersion'
-  const definition: unknown = { ...choices, ownLessons, lastStage, counted }
+  const definition: unknown = { ...baseFields, ownLessons, lastStage, counted }
   if (!isAssignmentDefinition(definition)) return 'damaged'
   return reader.atEnd ? { definition, questionsChecksum, goalsVersion } : 'otherVersion'
 }
@@ -297,7 +316,7 @@ function resolveLink({
   const knownChallengeCount = assignment.challenges.length + assignment.removedChallengeIds.length
   const hasUnknownItems = !lessons.every(findLesson) || knownChallengeCount !== challenges.length
   if (hasUnknownItems) return 'otherVersion'
-  // If the link does not list its points, only the checksum can reveal that the questions have changed. A link without
+  // If the link has no `counted` list, only the checksum can reveal that the questions have changed. A link without
   // a checksum is older than the current lessons, so it counts as revised too.
   const isRevised =
     counted.length === 0 &&

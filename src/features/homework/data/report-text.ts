@@ -65,7 +65,10 @@ export function describeIrregularities({
   return joinSentences(...notes)
 }
 
-/** Whether a file was saved by a version of the app in which the assignment's questions were different. */
+/**
+ * Whether a file was saved by a version of the app in which the assignment's questions were different. Only such a file
+ * has an `outdatedCount`, the number of its answers that no longer fit. That number can be 0.
+ */
 const isOutdated = ({ outdatedCount }: GradedFile): boolean => outdatedCount !== undefined
 
 /** Whether an app update could explain an item's missing points. */
@@ -112,19 +115,23 @@ export function describeOutdatedFile({ outdatedCount = 0 }: GradedFile): string[
 
 /** Says so if the score or the stage that a file states differs from what grading has found. */
 function describeScoreMismatch({ statedScore, grade, submission, check }: GradedFile): string[] {
-  // The programming exercise gives a point per stage of tests. Even an honest file's code can pass fewer stages than
-  // it states, on a slower computer, or more stages than the student ran. In the latter case, this count is negative.
-  const unconfirmedStages = (check?.statedStage ?? 0) - (submission.program?.passedStage ?? 0)
-  if (check?.verdict && unconfirmedStages > 0)
+  // The programming exercise gives a point per stage of tests. Even an honest file's code can pass fewer stages here
+  // than it states, on a slower computer. It can also pass stages that the student never ran.
+  const statedStagePoints = check?.statedStage ?? 0
+  const gradedStagePoints = submission.program?.passedStage ?? 0
+  const wasCodeChecked = Boolean(check?.verdict)
+  if (wasCodeChecked && statedStagePoints > gradedStagePoints)
     return [
       t(
         /* id: stageMismatch */ 'The file claims that its code passes stage {stage}, but it did not pass here.',
-        { stage: check.statedStage },
+        { stage: statedStagePoints },
       ),
     ]
-  const expectedScore = grade.score + unconfirmedStages
+  // An honest file's score is the graded one, but with the stages that the file states.
+  const expectedScore = grade.score - gradedStagePoints + statedStagePoints
   // The file may also have counted its solutions to challenges that have since been removed from the app.
-  const scoreWithRemovedChallenges = expectedScore + (submission.ungradedCount ?? 0)
+  const removedChallengePoints = submission.ungradedCount ?? 0
+  const scoreWithRemovedChallenges = expectedScore + removedChallengePoints
   if (statedScore === expectedScore || statedScore === scoreWithRemovedChallenges) return []
   return [
     statedScore === null

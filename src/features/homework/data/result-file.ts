@@ -30,8 +30,8 @@ export interface Submission {
   readonly scripts: Readonly<Record<string, readonly ScriptItem[]>>
   readonly program?: SubmittedProgram
   /**
-   * How many of a result file's scripts are for challenges that the app no longer has. They earn no points, but the
-   * file's stated score may include one for each.
+   * How many of a result file's scripts are for challenges that the app no longer has. They earn no points now. When
+   * the file was saved, each may have added a point to its stated score.
    */
   readonly ungradedCount?: number
 }
@@ -42,8 +42,8 @@ export interface ParsedResult {
   /** The score that the file claims, if it is a number. It is never used as a score. */
   readonly statedScore: number | null
   /**
-   * Set only if the file was saved for another version of the questions. It counts the answers and scripts that do not
-   * fit the current version, and may be 0.
+   * Absent if the file was saved for the current questions. If an update has changed the questions since, this is the
+   * number of answers and scripts that no longer fit them, even if that is 0.
    */
   readonly outdatedCount?: number
 }
@@ -65,13 +65,19 @@ export const isChallengeScript = (
   script: unknown,
 ): script is readonly ScriptItem[] => validateScenario({ ...scenario, script, steps: [] }).ok
 
-/** Lists the IDs of an assignment's lesson points and practice questions, which are the same for all students. */
+/**
+ * Lists the IDs under which answers are saved, which are the same for all students. There is one for each practice
+ * question, and one for each *lesson point*: something in a lesson that earns a point, such as a question.
+ */
 export const listQuestionIds = (assignment: Assignment): readonly string[] => [
   ...listLessonPointIds(assignment),
   ...listAnyStudentsPractice(assignment).map(({ id }) => id),
 ]
 
-/** Lists the practice questions for an arbitrary student. Their `id` and `name` are the same for all students. */
+/**
+ * Lists the practice questions for an arbitrary student. `name` identifies a question, and `id` is the key of its saved
+ * answer. The two differ only if an update has changed the form of the answer. Both are the same for all students.
+ */
 const listAnyStudentsPractice = (assignment: Assignment) => getAssignmentVariant(assignment, '').practice
 
 /**
@@ -136,40 +142,43 @@ export function parseResultFile(assignment: Assignment, text: string): ParsedRes
 
 /** Checks that a file is a result, in this version's format, for this assignment. */
 function findHeaderProblem(assignment: Assignment, json: Record<string, unknown>): ResultFileProblem | null {
-  const { whitewaterResult, assignment: id, questions } = json
-  if (whitewaterResult === undefined) return 'whitewater' in json ? 'scenario' : 'notResult'
+  const { whitewaterResult, assignment: id, questions: questionsVersion } = json
+  const isScenarioFile = 'whitewater' in json
+  if (whitewaterResult === undefined) return isScenarioFile ? 'scenario' : 'notResult'
   if (whitewaterResult !== FILE_VERSION) return 'otherVersion'
-  if (typeof id !== 'string' || typeof questions !== 'string') return 'damaged'
+  if (typeof id !== 'string' || typeof questionsVersion !== 'string') return 'damaged'
   return id === assignment.id ? null : 'otherAssignment'
 }
 
 function readResult(assignment: Assignment, json: Record<string, unknown>): ParsedResult | 'damaged' {
-  const { questions, student, score, answers, scripts, program } = json
+  const { questions: questionsVersion, student, score, answers, scripts, program } = json
   if (!isStudentName(student) || !isJsonObject(answers) || !isJsonObject(scripts)) return 'damaged'
   if (program !== undefined && !isSubmittedProgram(program)) return 'damaged'
 
   const assignedAnswers = readAnswers(assignment, student, (id) => answers[id])
   if (!assignedAnswers.every(isAnswerEntry)) return 'damaged'
-  const unassignedCount = Object.keys(answers).length - assignedAnswers.length
+  const extraAnswerCount = Object.keys(answers).length - assignedAnswers.length
 
   // A script that cannot run means that the file is damaged, unless the questions have changed since it was saved.
   const attempted = assignment.challenges.filter(({ id }) => Object.hasOwn(scripts, id))
-  const isOutdated = questions !== getQuestionsVersion(assignment)
+  const isOutdated = questionsVersion !== getQuestionsVersion(assignment)
   const playable = attempted.filter((challenge) => isChallengeScript(challenge, scripts[challenge.id]))
-  const unplayableCount = attempted.length - playable.length
-  if (unplayableCount > 0 && !isOutdated) return 'damaged'
+  const invalidScriptCount = attempted.length - playable.length
+  if (invalidScriptCount > 0 && !isOutdated) return 'damaged'
 
   const ungradedCount = assignment.removedChallengeIds.filter((id) => Object.hasOwn(scripts, id)).length
+  // The programming exercise is assigned up to a stage of its tests. 0 means not at all.
+  const isProgramAssigned = assignment.lastStage > 0
   return {
     submission: {
       student: sanitizeDisplayName(student),
       answers: Object.fromEntries(assignedAnswers),
       scripts: Object.fromEntries(playable.map(({ id }) => [id, scripts[id] as readonly ScriptItem[]])),
-      ...(assignment.lastStage > 0 && program && { program }),
+      ...(isProgramAssigned && program && { program }),
       ...(ungradedCount > 0 && { ungradedCount }),
     },
     statedScore: typeof score === 'number' ? score : null,
-    ...(isOutdated && { outdatedCount: unassignedCount + unplayableCount }),
+    ...(isOutdated && { outdatedCount: extraAnswerCount + invalidScriptCount }),
   }
 }
 

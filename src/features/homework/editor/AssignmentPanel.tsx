@@ -47,15 +47,15 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
   // Renders again when the address that `buildPublicUrl` uses changes.
   useLinkReach()
   const { lessons } = assignment
-  const points = countPoints(assignment)
+  const totalPoints = countPoints(assignment)
   const isTooLongForLink = encoded?.exceeds === 'link'
-  // A `problem` rules out both the link and the web page. A `linkNotice` says why the web page is better.
+  // A `problem` rules out both the link and the web page. Without one, a link may still be too long or lack images.
   const problem = describeProblem(draft, assignment, encoded)
-  const linkNotice = problem === null ? describeLinkLimit(assignment, isTooLongForLink) : null
-  const linkProblem = isTooLongForLink ? (problem ?? linkNotice) : problem
+  const webPageAdvice = problem === null ? describeLinkLimit(assignment, isTooLongForLink) : null
+  const whyCopyIsDisabled = problem ?? (isTooLongForLink ? webPageAdvice : null)
   // The field stays empty until the link of the latest draft is ready.
-  const hasUrl = linkProblem === null && encoded?.draft === draft
-  const url = hasUrl ? buildPublicUrl(assignmentUrlFragment(encoded.link)) : ''
+  const hasUrl = whyCopyIsDisabled === null && encoded?.draft === draft
+  const url = hasUrl ? buildPublicUrl(assignmentUrlFragment(encoded.payload)) : ''
   const setCounted = (changed: AssignedLesson, ids: readonly string[]) =>
     onChange({
       counted: lessons.map((lesson) => ({
@@ -66,7 +66,8 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
   return (
     <section className="card homework-panel" aria-label={t('Share the assignment')}>
       <div className="homework-row">
-        <p role="status">{problem ?? t('Total points: {points}', { points })}</p>
+        <p role="status">{problem ?? t('Total points: {points}', { points: totalPoints })}</p>
+        {/* `singleClick` ignores the second click of a double-click. */}
         <Button variant="quiet" singleClick onClick={onClear}>
           {t('Clear')}
         </Button>
@@ -77,9 +78,9 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
         onCopy={() => hasUrl && void rememberAssignment(draft, assignment)}
       >
         <Button
-          variant={linkNotice === null ? 'primary' : 'plain'}
+          variant={webPageAdvice === null ? 'primary' : 'plain'}
           autoFocus={takesFocus}
-          disabledReason={linkProblem}
+          disabledReason={whyCopyIsDisabled}
           onClick={() => void copyAssignmentLink(draft, assignment)}
         >
           {t('Copy link')}
@@ -91,12 +92,12 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
           {t('Grade results')}
         </Button>
       </LinkField>
-      {linkNotice !== null && <p className="notice">{linkNotice}</p>}
+      {webPageAdvice !== null && <p className="notice">{webPageAdvice}</p>}
       <WebPageSection
         // Reset the section when the draft changes, because a page that it has saved is then out of date.
-        key={encoded?.link}
+        key={encoded?.payload}
         getDocument={() => encodeAssignmentLink(draft).then(createAssignmentPage)}
-        isPreferred={linkNotice !== null}
+        isPreferred={webPageAdvice !== null}
         disabledReason={problem}
         onSaved={() => void rememberAssignment(draft, assignment)}
       />
@@ -122,7 +123,8 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
 
 interface EncodedDraft {
   readonly draft: AssignmentDefinition
-  readonly link: string
+  /** The assignment as URL-safe text. Both the link and the web page contain it. */
+  readonly payload: string
   /** The largest format that the draft is too long for, if any. A web page holds more than a link. */
   readonly exceeds: 'link' | 'webPage' | null
 }
@@ -132,9 +134,9 @@ function useEncodedDraft(draft: AssignmentDefinition): EncodedDraft | undefined 
   const [encoded, setEncoded] = useState<EncodedDraft>()
   useEffect(() => {
     let isCurrent = true
-    void encodeAssignmentLink(draft).then(async (link) => {
-      const exceeds = await findExceededFormat(link)
-      if (isCurrent) setEncoded({ draft, link, exceeds })
+    void encodeAssignmentLink(draft).then(async (payload) => {
+      const exceeds = await findExceededFormat(payload)
+      if (isCurrent) setEncoded({ draft, payload, exceeds })
     })
     return () => {
       isCurrent = false
@@ -143,10 +145,10 @@ function useEncodedDraft(draft: AssignmentDefinition): EncodedDraft | undefined 
   return encoded
 }
 
-async function findExceededFormat(link: string): Promise<EncodedDraft['exceeds']> {
+async function findExceededFormat(payload: string): Promise<EncodedDraft['exceeds']> {
   const [exceedsLink, exceedsWebPage] = await Promise.all([
-    isLinkTooLong(link),
-    isLinkTooLong(link, WEB_PAGE_LIMITS),
+    isLinkTooLong(payload),
+    isLinkTooLong(payload, WEB_PAGE_LIMITS),
   ])
   if (exceedsWebPage) return 'webPage'
   return exceedsLink ? 'link' : null
@@ -178,11 +180,13 @@ function LessonPoints({
   lesson: AssignedLesson
   onChange: (ids: readonly string[]) => void
 }) {
-  const points = listAssignablePoints(lesson)
+  // The options are all that could earn a point. `listLessonPoints` returns only those that the teacher has checked.
+  const options = listAssignablePoints(lesson)
+  const pointCount = listLessonPoints(lesson).length
   const { title, notice, countedIds } = lesson
   const toggle = (toggledId: string) => {
     const willCount = (id: string) => (id === toggledId ? !countedIds.includes(id) : countedIds.includes(id))
-    onChange(points.map(({ id }) => id).filter(willCount))
+    onChange(options.map(({ id }) => id).filter(willCount))
   }
   return (
     <details className="homework-points">
@@ -190,11 +194,9 @@ function LessonPoints({
         <span>
           {title} {notice && <small>{notice}</small>}
         </span>
-        <small>
-          {t('{points, plural, one {# point} other {# points}}', { points: listLessonPoints(lesson).length })}
-        </small>
+        <small>{t('{points, plural, one {# point} other {# points}}', { points: pointCount })}</small>
       </summary>
-      {points.map(({ id, text, stepIndex }) => (
+      {options.map(({ id, text, stepIndex }) => (
         <label key={id} className="homework-choice">
           <input type="checkbox" checked={countedIds.includes(id)} onChange={() => toggle(id)} />
           <span>

@@ -15,36 +15,6 @@ import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
 import { decodeAssignmentLink, isLinkTooLong } from '../data/assignment.ts'
 import { createAssignmentPage, describeLinkLimit } from './assignment-page.ts'
 
-/**
- * The dialog in which a teacher hands out a saved homework assignment again, as a link or as a web page.
- * @param props.link The encoded assignment, which becomes part of the URL.
- */
-export function ShareAssignmentDialog({ link }: { readonly link: string }) {
-  // Close on navigation. The next page does not render this dialog, so it would remain open in the store, unseen.
-  useEffect(() => onNavigation(closeDialog), [])
-  // Renders again when the address that `buildPublicUrl` uses changes.
-  useLinkReach()
-  const [limits, setLimits] = useState<LinkLimits>()
-  useEffect(() => void trackWork(checkLink(link)).then(setLimits), [link])
-  const url = buildPublicUrl(assignmentUrlFragment(link))
-  return (
-    <DialogFrame
-      title={t('Share the assignment')}
-      description={limits?.notice ?? t('The link opens the assignment, and asks for the student’s name.')}
-      shape="small"
-    >
-      {limits?.isTooLong !== true && (
-        <LinkField url={limits === undefined ? undefined : url}>
-          <Button variant={limits?.notice ? 'plain' : 'primary'} onClick={() => void copyLink(url)}>
-            <Link aria-hidden="true" /> {t('Copy link')}
-          </Button>
-        </LinkField>
-      )}
-      <WebPageSection getDocument={() => createAssignmentPage(link)} isPreferred={Boolean(limits?.notice)} />
-    </DialogFrame>
-  )
-}
-
 /** Whether a link can hold the assignment. The dialog shows the URL only once this is known. */
 interface LinkLimits {
   readonly isTooLong: boolean
@@ -52,10 +22,48 @@ interface LinkLimits {
   readonly notice: string | null
 }
 
-async function checkLink(link: string): Promise<LinkLimits> {
-  const [assignment, isTooLong] = await Promise.all([decodeAssignmentLink(link), isLinkTooLong(link)])
-  return {
-    isTooLong,
-    notice: typeof assignment === 'string' ? null : describeLinkLimit(assignment, isTooLong),
-  }
+/**
+ * The dialog in which a teacher hands out a saved homework assignment again, as a link or as a web page.
+ * @param props.link The encoded assignment, which becomes part of the URL.
+ */
+export function ShareAssignmentDialog({ link: encodedAssignment }: { readonly link: string }) {
+  // Close on navigation. The next page does not render this dialog, so it would remain open in the store, unseen.
+  useEffect(() => onNavigation(closeDialog), [])
+  // Renders again when the address that `buildPublicUrl` uses changes.
+  useLinkReach()
+  const [limits, setLimits] = useState<LinkLimits>()
+  // `trackWork` counts the check as pending work, so that the page does not report itself as settled meanwhile.
+  useEffect(() => void trackWork(checkLink(encodedAssignment)).then(setLimits), [encodedAssignment])
+  const isChecking = limits === undefined
+  const isTooLong = limits?.isTooLong ?? false
+  const prefersWebPage = Boolean(limits?.notice)
+  const url = buildPublicUrl(assignmentUrlFragment(encodedAssignment))
+  return (
+    <DialogFrame
+      title={t('Share the assignment')}
+      description={limits?.notice ?? t('The link opens the assignment, and asks for the student’s name.')}
+      shape="small"
+    >
+      {!isTooLong && (
+        <LinkField url={isChecking ? undefined : url}>
+          <Button variant={prefersWebPage ? 'plain' : 'primary'} onClick={() => void copyLink(url)}>
+            <Link aria-hidden="true" /> {t('Copy link')}
+          </Button>
+        </LinkField>
+      )}
+      <WebPageSection
+        getDocument={() => createAssignmentPage(encodedAssignment)}
+        isPreferred={prefersWebPage}
+      />
+    </DialogFrame>
+  )
+}
+
+async function checkLink(encodedAssignment: string): Promise<LinkLimits> {
+  const [assignmentOrError, isTooLong] = await Promise.all([
+    decodeAssignmentLink(encodedAssignment),
+    isLinkTooLong(encodedAssignment),
+  ])
+  if (typeof assignmentOrError === 'string') return { isTooLong, notice: null }
+  return { isTooLong, notice: describeLinkLimit(assignmentOrError, isTooLong) }
 }

@@ -46,7 +46,9 @@ export const EMPTY_DRAFT: AssignmentDefinition = {
   practice: [],
   challenges: [],
   ownLessons: [],
+  // No stage of Build Raft is assigned.
   lastStage: 0,
+  // The teacher's choice of what earns a point in each lesson.
   counted: [],
 }
 
@@ -54,11 +56,11 @@ export const EMPTY_DRAFT: AssignmentDefinition = {
 export function loadDraft(): AssignmentDefinition {
   const draft = upgradeAssignmentDraft(safeLocalStorage.getJson(DRAFT_KEY))
   if (!isAssignmentDefinition(draft)) return EMPTY_DRAFT
-  // The teacher's own lessons are left out of the lookup, so that only built-in lessons come back.
-  const { lessons } = resolveAssignment({ ...draft, ownLessons: [] })
+  // `lessons` lists only built-in lessons, so look up only those. The teacher's own stay in `draft.ownLessons`.
+  const { lessons: builtInLessons } = resolveAssignment({ ...draft, ownLessons: [] })
   return {
     ...draft,
-    lessons: lessons.map(({ id }) => id),
+    lessons: builtInLessons.map(({ id }) => id),
   }
 }
 
@@ -93,7 +95,8 @@ export function listSavedStudents(assignment: Assignment): string[] {
 
 /**
  * Returns the localStorage key of a student's answer to a question or challenge. Each answer has its own key, so
- * that neither students nor tabs can overwrite each other's work.
+ * that neither students nor tabs can overwrite each other's work. The student's name, progress in a lesson and
+ * program are stored under such keys too, each with its own `id`.
  */
 export const getAnswerKey = (assignment: Assignment, student: string, id: string): string =>
   `whitewater.homework.${assignment.id}.${id}.${normalizeStudentName(student)}`
@@ -199,6 +202,7 @@ function loadSubmittedProgram(id: string): SubmittedProgram | undefined {
   const editorText = loadProgram(id)?.slice(0, MAX_PROGRAM_LENGTH + 1)
   if (!isSubmittedProgram(best) || best.passedStage === 0)
     return editorText === undefined ? undefined : { source: editorText, passedStage: 0 }
+  // A program's `draft` is the editor's text. It has nothing to do with the teacher's draft.
   return editorText === undefined || editorText === best.source ? best : { ...best, draft: editorText }
 }
 
@@ -211,10 +215,11 @@ function importProgram(
   { source, passedStage, draft: editorText = source }: SubmittedProgram,
   losingProgram?: SubmittedProgram,
 ): void {
-  // Each replacement moves the text before it to the earlier versions, so the last one remains in the editor.
+  // `replaceProgram` keeps the text that it replaces as an earlier version. `editorText` goes last, so it stays open.
   for (const version of [losingProgram?.source, losingProgram?.draft, editorText])
     if (version !== undefined) replaceProgram(id, version)
   saveHomeworkAnswer(id, { source, passedStage })
+  // The editor stores the last stage that the code has passed (`passed`), and the stage that is open (`stage`).
   saveProgramStage(id, 'passed', passedStage)
   saveProgramStage(id, 'stage', passedStage + 1)
 }

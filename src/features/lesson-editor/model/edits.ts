@@ -3,6 +3,10 @@
 // A lesson is a list of *steps*, or slides. Most steps show one moment of a simulated run, whose scenario is the step's
 // `scene`. A step is either the lesson's *own*, or *included*: a reference to a step of a built-in lesson (its
 // `origin`), with some fields overridden. Several steps can be *selected*, but the editor *shows* only one of them.
+//
+// A lesson is saved as Markdown, in which `#` headings divide the steps into sections. `getWrittenSection` returns a
+// step's heading, or '' if it has none. `step.section` is the same, except that an included step without a heading has
+// its origin's title there.
 
 import { range } from 'd3-array'
 import { dequal } from 'dequal'
@@ -53,9 +57,11 @@ export function selectsWholeSections(draft: Draft): boolean {
   const selectedSteps = listSelectedSteps(draft)
   const otherSteps = draft.lesson.steps.filter((step) => !selectedSteps.includes(step))
   const isSectionFullySelected = (step: LessonStep) =>
-    getWrittenSection(step) !== '' && otherSteps.every(({ section }) => section !== step.section)
+    isUnderHeading(step) && otherSteps.every(({ section }) => section !== step.section)
   return selectedSteps.length > 1 && selectedSteps.every(isSectionFullySelected)
 }
+
+const isUnderHeading = (step: LessonStep): boolean => getWrittenSection(step) !== ''
 
 /** Selects the steps at `indexes` and shows the one at `index`, or the first of them if that is not among them. */
 export function selectSteps({ lesson }: Draft, indexes: readonly number[], index = TITLE_INDEX): Draft {
@@ -94,7 +100,7 @@ export const updateTitleSlide = (draft: Draft, change: Partial<TitleSlideFields>
   lesson: { ...draft.lesson, ...change },
 })
 
-/** Sets or removes the image of the shown slide. A step keeps its words, but loses its run and any question on it. */
+/** Sets or removes the image of the shown slide. A step keeps its text, but loses its run and any question on it. */
 export function setImage(draft: Draft, image: LessonImage | undefined): Draft {
   if (draft.index === TITLE_INDEX) {
     const { image: _, ...lesson } = draft.lesson
@@ -102,21 +108,21 @@ export function setImage(draft: Draft, image: LessonImage | undefined): Draft {
   }
   return replaceStep(draft, (step) => {
     const { id, title, section, text, notes, teaches, isPrediction, question } = toOwnStep(step)
-    const words = { id, title, section, text, notes, teaches, isPrediction }
+    const keptFields = { id, title, section, text, notes, teaches, isPrediction }
     return {
       ...BLANK_STEP,
-      ...words,
+      ...keptFields,
       question: needsRun(question) ? null : question,
       ...(image && { image }),
     }
   })
 }
 
-/** Whether a question is about a cluster, so that a step without one cannot ask it. */
+/** Whether a step needs a run to ask a question. Only multiple-choice and numeric questions work without a run. */
 export const needsRun = (question: ScenarioStep['question']): boolean =>
   question !== null && question.kind !== 'choice' && question.kind !== 'number'
 
-/** Puts an image on the shown slide. If that would replace a step's picture, adds a step for the image instead. */
+/** Puts an image on the shown slide. If that is a step with more than text, adds a step for the image instead. */
 export function placeImage(draft: Draft, image: LessonImage): Draft {
   const step = getShownStep(draft)
   const canTakeImage = step === undefined || (isTextStep(step) && step.image === undefined)
@@ -146,19 +152,25 @@ export function insertSteps(draft: Draft, added: readonly LessonStep[], index = 
  * and otherwise join the section into which they are pasted.
  */
 export function pasteSteps(draft: Draft, pasted: readonly LessonStep[]): Draft {
-  const start = Math.max(TITLE_INDEX, ...listSelectedIndexes(draft)) + 1
-  const keepsSections = pasted.every((step) => getWrittenSection(step) !== '')
-  const steps = insertSteps(draft, pasted, start).lesson.steps.map((step, i) => {
-    // `insertSteps` has put the pasted steps into their neighbor's section. For any other step, `source` is undefined.
-    const source = pasted[i - start]
-    return source && keepsSections ? moveToSection(step, source.section) : step
+  const selected = listSelectedIndexes(draft)
+  const start = selected.length === 0 ? 0 : Math.max(...selected) + 1
+  const pastedIndexes = range(start, start + pasted.length)
+  const inserted = insertSteps(draft, pasted, start)
+  if (!pasted.every(isUnderHeading)) return selectSteps(inserted, pastedIndexes)
+
+  // `insertSteps` has moved the pasted steps into their neighbor's section. Give them their own sections back.
+  const sectionByIndex = new Map(pasted.map(({ section }, i) => [start + i, section] as const))
+  const steps = inserted.lesson.steps.map((step, i) => {
+    const section = sectionByIndex.get(i)
+    return section === undefined ? step : moveToSection(step, section)
   })
-  return selectSteps(withSteps(draft, steps, start), range(start, start + pasted.length))
+  return selectSteps(withSteps(draft, steps, start), pastedIndexes)
 }
 
 /**
  * Gives a new ID to each step that was added since `before` and has one of `reservedIds`. Included steps keep their
  * IDs. Returns `draft` itself if no ID changes.
+ * @param reservedIds The IDs of published steps. A link to a step that was deleted must not open a new one.
  */
 export function avoidStepIds(draft: Draft, before: Draft, reservedIds: readonly string[]): Draft {
   const taken = [...draft.lesson.steps, ...reservedIds.map((id) => ({ id }))]
@@ -248,7 +260,7 @@ function covers(existing: HighlightTarget, target: HighlightTarget): boolean {
  * own steps of the same run. Steps after the edit are marked for review. If such a step asks about a server's
  * *decision* (a vote, an append or a commit) that no longer happens, it keeps the former run instead.
  * @param scene The edited scenario.
- * @param edit Where the run was changed: at the time `at`, after `skip` of the events at that time.
+ * @param edit The position in the run at which it was changed.
  */
 export function changeRun(draft: Draft, scene: Scenario, edit: StoredPosition): Draft {
   const formerScene = getShownStep(draft)?.scene ?? null
@@ -256,10 +268,11 @@ export function changeRun(draft: Draft, scene: Scenario, edit: StoredPosition): 
     const isOtherIncludedStep = step.origin !== undefined && i !== draft.index
     if (!isSameRun(step.scene, formerScene) || isOtherIncludedStep) return step
     const changed = { ...toOwnStep(step), scene }
-    // A question about a decision depends on the run up to that decision.
-    const { at, skip } = step.question?.kind === 'decide' ? step.question.until : step
-    const isAfterEdit = at > edit.at || (at === edit.at && (skip ?? 0) > (edit.skip ?? 0))
-    if (isAfterEdit) return findDecisionAgain({ ...changed, needsReview: true }, scene) ?? step
+    if (isAfterEdit(getLastNeededPosition(step), edit)) {
+      const updated = updateDecisionQuestion({ ...changed, needsReview: true }, scene)
+      const isDecisionGone = updated === null
+      return isDecisionGone ? step : updated
+    }
     // A step that shows all the events at the edit's time would now show the edit too. Stop it just before the edit.
     const wouldShowEdit = step.at === edit.at && step.skip === null
     return wouldShowEdit ? { ...changed, skip: edit.skip } : changed
@@ -267,10 +280,23 @@ export function changeRun(draft: Draft, scene: Scenario, edit: StoredPosition): 
   return withSteps(draft, steps, draft.index)
 }
 
+/** Returns how far a step depends on its run: up to the decision that it asks about, or else up to its own moment. */
+const getLastNeededPosition = (step: LessonStep): StoredPosition =>
+  step.question?.kind === 'decide' ? step.question.until : step
+
+/** Compares positions by their time `at`, and then by `skip`, the number of events at that time that have run. */
+function isAfterEdit({ at, skip }: StoredPosition, edit: StoredPosition): boolean {
+  if (at !== edit.at) return at > edit.at
+  // `null` means all the events at that time. `changeRun` moves such a step to just before the edit.
+  if (skip === null) return false
+  return skip > (edit.skip ?? 0)
+}
+
 /**
- * Whether two steps' scenes are one run. They usually share the object, but a run that another one interrupts is
- * written twice in the Markdown, and read back as two equal objects. Equal scenes with an empty script do not count,
- * because any two new clusters of one size are equal.
+ * Whether two steps' scenes are one run. Such steps usually share one object. But if a lesson shows run A, then B, then
+ * A again, the Markdown states A twice, and parsing gives two equal objects.
+ *
+ * Equal scenes without any scripted action do not count, because any two new clusters of one size are equal.
  */
 const isSameRun = (a: Scenario | null, b: Scenario | null): boolean =>
   a === b || (a !== null && a.script.length > 0 && isSameScene(a, b))
@@ -279,11 +305,10 @@ const isSameRun = (a: Scenario | null, b: Scenario | null): boolean =>
  * If a step asks about a decision, finds that decision in the edited run, and updates the step's question and moment.
  * Returns `null` if the question can no longer be asked.
  */
-function findDecisionAgain(step: LessonStep, scene: Scenario): LessonStep | null {
+function updateDecisionQuestion(step: LessonStep, scene: Scenario): LessonStep | null {
   if (step.question?.kind !== 'decide') return step
-  const { until: _, ...query } = step.question
-  const question = buildDecisionQuestion(scene, step, query)
-  return typeof question === 'string'
-    ? null
-    : { ...step, ...moveStepToDecision(scene, { ...step, question }) }
+  const { until: _formerDecisionPosition, ...query } = step.question
+  const questionOrError = buildDecisionQuestion(scene, step, query)
+  if (typeof questionOrError === 'string') return null
+  return { ...step, ...moveStepToDecision(scene, { ...step, question: questionOrError }) }
 }

@@ -3,7 +3,7 @@
 
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { isBuiltInExperimentId } from '#content/experiments/experiment-summaries.ts'
-import { FULL_LECTURE } from '#content/lessons/lesson.ts'
+import { FULL_LECTURE, type Lesson } from '#content/lessons/lesson.ts'
 import type { LessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -21,40 +21,65 @@ export const listBrokenLinks = (text: string): LessonMistake[] =>
     [...line.matchAll(PAGE_LINK)].flatMap(([, address]) => {
       // An address with a period holds a whole lesson or scenario, so it is not looked up.
       if (address === undefined || address.includes('.')) return []
-      const sentence =
-        findLinkNotice(address) ??
-        t('There is no page at “{address}”. Open the page that you mean, and copy its address.', {
-          address: ellipsize(address),
-        })
-      return sentence === '' ? [] : [{ line: i + 1, sentence }]
+      const sentence = describeBrokenLink(address)
+      return sentence === null ? [] : [{ line: i + 1, sentence }]
     }),
   )
 
-/**
- * Returns the notice that a reader would get on opening an address, such as that its step is missing. Returns an empty
- * string if the page opens normally, and `null` if there is no such page.
- */
-function findLinkNotice(address: string): string | null {
-  const route = parseRoute(address)
-  if (route.kind === 'print') return findLinkNotice(route.source)
-  if (route.kind === 'lesson') return findLessonLinkNotice(route)
-  const source = getScenarioLink(route)?.source
-  if (source !== undefined) {
-    if (source.kind !== 'library') return null
-    const steps = findLibraryEntry(source.id)?.scenario.steps
-    return steps === undefined ? null : describeMissingStep(source.stepNumber, steps.length)
-  }
-  if (route.kind === 'experiments' && route.source !== null)
-    return isBuiltInExperimentId(route.source) ? '' : null
-  return route.kind === 'unknown' ? null : ''
+/** Says what is wrong with a link, or returns `null` if it works. */
+function describeBrokenLink(address: string): string | null {
+  const outcome = followLink(address)
+  if (outcome.kind === 'opens') return null
+  if (outcome.kind === 'opensWithNotice') return outcome.notice
+  return t('There is no page at “{address}”. Open the page that you mean, and copy its address.', {
+    address: ellipsize(address),
+  })
 }
 
-function findLessonLinkNotice(route: RouteOfKind<'lesson'>): string | null {
+/** What a reader gets on following a link. A notice says, for example, that the linked step is missing. */
+type LinkOutcome =
+  | { readonly kind: 'opens' }
+  | { readonly kind: 'opensWithNotice'; readonly notice: string }
+  | { readonly kind: 'noSuchPage' }
+
+const OPENS: LinkOutcome = { kind: 'opens' }
+const NO_SUCH_PAGE: LinkOutcome = { kind: 'noSuchPage' }
+
+/** Returns the outcome for a page that exists. `notice` is empty if the page shows none. */
+const opensWith = (notice: string): LinkOutcome =>
+  notice === '' ? OPENS : { kind: 'opensWithNotice', notice }
+
+function followLink(address: string): LinkOutcome {
+  const route = parseRoute(address)
+  if (route.kind === 'print') return followLink(route.source)
+  if (route.kind === 'lesson') return followLessonLink(route)
+  const source = getScenarioLink(route)?.source
+  if (source !== undefined) {
+    if (source.kind !== 'library') return NO_SUCH_PAGE
+    const steps = findLibraryEntry(source.id)?.scenario.steps
+    return steps === undefined
+      ? NO_SUCH_PAGE
+      : opensWith(describeMissingStep(source.stepNumber, steps.length))
+  }
+  if (route.kind === 'experiments' && route.source !== null)
+    return isBuiltInExperimentId(route.source) ? OPENS : NO_SUCH_PAGE
+  return route.kind === 'unknown' ? NO_SUCH_PAGE : OPENS
+}
+
+function followLessonLink(route: RouteOfKind<'lesson'>): LinkOutcome {
   const lesson = findLesson(route.id)
-  if (lesson === undefined) return null
-  // The shorter lectures (slide decks) are excerpts of the full one, which opens instead if only it has the step.
-  const lectures = lesson.isDeck ? [lesson, findLesson(FULL_LECTURE.id) ?? lesson] : []
-  const opened = lectures.find((lecture) => hasStep(lecture, route.stepId)) ?? lesson
-  const { stepNumber, notice } = resolveLessonStep(opened, route)
-  return notice || describeMissingStep(stepNumber, lesson.steps.length)
+  if (lesson === undefined) return NO_SUCH_PAGE
+  const { stepNumber, notice } = resolveLessonStep(findOpenedLesson(lesson, route), route)
+  // A step ID that is missing, or has moved to the full lecture, gets a notice. A step number still has to be checked.
+  return opensWith(notice || describeMissingStep(stepNumber, lesson.steps.length))
+}
+
+/**
+ * Returns the lesson that a link to `lesson` opens. The short lectures (slide decks) are excerpts of the full lecture.
+ * If a short one lacks the linked step and the full one has it, the full one opens.
+ */
+function findOpenedLesson(lesson: Lesson, { stepId }: RouteOfKind<'lesson'>): Lesson {
+  if (!lesson.isDeck || hasStep(lesson, stepId)) return lesson
+  const fullLecture = findLesson(FULL_LECTURE.id)
+  return fullLecture !== undefined && hasStep(fullLecture, stepId) ? fullLecture : lesson
 }

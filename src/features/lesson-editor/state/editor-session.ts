@@ -49,7 +49,7 @@ export interface EditorState {
   readonly view: 'slides' | 'markdown'
   /** The lesson in `text`, or the last one that could be parsed. Typing in the Markdown view does not update it. */
   readonly draft: Draft | null
-  /** Why `text` cannot be parsed. The slides cannot be edited meanwhile. */
+  /** The parse error in `text`, if any. The slides cannot be edited meanwhile. */
   readonly mistake: LessonMistake | null
   /** Counts the calls of `select`, so that listeners notice one even if it selects the step that is already shown. */
   readonly selectCallCount: number
@@ -61,7 +61,7 @@ export interface EditorState {
 export class EditorSession {
   readonly state
   /** How each part of the lesson was written, so that the parts that an edit leaves alone keep their formatting. */
-  private original = NO_ORIGINAL
+  private originalFormatting = NO_ORIGINAL
   /** The text that `draft` and `mistake` describe. */
   private parsedText: string | null = null
   /** The steps that the last `cut` removed. */
@@ -128,8 +128,9 @@ export class EditorSession {
     const changed = change(before)
     const draft = avoidStepIds(changed, before, this.listReservedIds(changed))
     if (draft === before) return false
-    const text = formatLesson(draft.lesson, this.original)
-    const refusal = findRefusal(draft.lesson, text, { isTyped: field !== undefined })
+    const text = formatLesson(draft.lesson, this.originalFormatting)
+    const isTyped = field !== undefined
+    const refusal = findRefusal(draft.lesson, text, { isTyped })
     if (refusal !== null) {
       showToast(refusal, 'bad')
       return false
@@ -137,15 +138,16 @@ export class EditorSession {
     const id = this.save()
     this.parsedText = text
     this.state.setState({ text, draft })
-    updateLesson(id, text, {
-      // Selecting a step changes this key, so typing before and after that is undone separately.
-      field: field && `${selectCallCount} ${draft.index} ${field}`,
-      included: hashIncludedSteps(draft.lesson),
-    })
+    // Successive edits with the same key are undone together. Selecting a step changes the key.
+    const undoGroupKey = field && `${selectCallCount} ${draft.index} ${field}`
+    updateLesson(id, text, { field: undoGroupKey, included: hashIncludedSteps(draft.lesson) })
     return true
   }
 
-  /** Deletes the selected steps, as `edit` does. If they are pasted back, their published links still open them. */
+  /**
+   * Deletes the selected steps, and remembers them. An added step normally cannot take the ID of a published one. A cut
+   * step that is pasted back may keep its ID, so that links to it still work.
+   */
   cut(): boolean {
     const { draft } = this.state.getState()
     this.cutSteps = draft === null ? [] : listSelectedSteps(draft)
@@ -156,16 +158,17 @@ export class EditorSession {
    * Replaces the text in the Markdown view. It need not be valid. Embedded images are moved to the image store.
    * @param cursorMoveCount How often the user has moved the cursor. Edits with the same count are undone together.
    */
-  write(written: string, cursorMoveCount = 0): void {
-    const text = takeImages(written)
-    if (written === this.state.getState().text) return
+  write(textWithImages: string, cursorMoveCount = 0): void {
+    const text = takeImages(textWithImages)
+    if (textWithImages === this.state.getState().text) return
     const id = this.save()
     this.state.setState({ text })
     updateLesson(id, text, { field: `markdown ${this.state.getState().selectCallCount} ${cursorMoveCount}` })
   }
 
   /**
-   * Shows a step or the title slide. If the author has played the step's simulation, it goes back to the step.
+   * Shows a step or the title slide. Each call raises `selectCallCount`, which makes the editor's cluster seek back to
+   * the step's moment (live-cluster.ts).
    * @param selection The steps to select. If `index` is not among them, the first is shown.
    */
   select(index: number, selection: readonly number[] = [index]): void {
@@ -213,7 +216,7 @@ export class EditorSession {
       return parsed
     }
     const { lesson } = parsed
-    this.original = readOriginalText(parsed)
+    this.originalFormatting = readOriginalText(parsed)
     // Find the shown step by its ID. If it is gone, stay at the same index, or as near to it as possible.
     const indexById = lesson.steps.findIndex(({ id }) => draft !== null && id === getShownStep(draft)?.id)
     const index = indexById === -1 ? Math.min(draft?.index ?? 0, lesson.steps.length - 1) : indexById

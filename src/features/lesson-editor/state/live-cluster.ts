@@ -28,12 +28,17 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
   let openScene: Scenario | null = null
   /** Set while the user's action is being written to the lesson. That change must not move the playhead. */
   let isRecordingAction = false
-  /** What was shown last. The run seeks to the step again whenever any part of this changes. */
+  /**
+   * What was shown last. The run seeks to the step again whenever any part of this changes. The step's position is the
+   * time `at`, after `skip` of the events at that time. `selectCallCount` rises each time that a step is selected, so
+   * selecting the shown step again rewinds the run to it.
+   */
   let lastShown: (Pick<LessonStep, 'id' | 'at' | 'skip'> & Pick<EditorState, 'selectCallCount'>) | null = null
 
   function goTo(step: LessonStep): void {
     const { scene, at, skip } = step
     pausePlayback(run)
+    // Go back from a tool such as Crash to plain selecting.
     resetRingTool(run)
     setSelection(run, null)
     if (scene === null) return
@@ -48,7 +53,9 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
       session.state.getState().draft?.lesson.steps.filter(({ scene }) => scene === openScene) ?? []
     const times = [...steps, ...(openScene?.script ?? [])].map(({ at }) => at)
     const at = micros(Math.max(0, ...times))
-    if (at > run.records.knownTo) void run.frameAt({ kind: 'time', at }, FROZEN_LOG_WINDOW)
+    const simulatedTo = run.records.knownTo
+    // Asking for the cluster's state at `at` simulates up to there. The state is unused, so any log window will do.
+    if (at > simulatedTo) void run.frameAt({ kind: 'time', at }, FROZEN_LOG_WINDOW)
   }
 
   function show({ draft, selectCallCount }: EditorState): void {
@@ -58,6 +65,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     const hasOtherScene = step.scene !== null && step.scene !== openScene
     if (hasOtherScene || (!isRecordingAction && !dequal(nowShown, lastShown))) goTo(step)
     lastShown = nowShown
+    // Make this the run's current step, without seeking.
     // Clear the lesson's ID, so that the slide shows a question's options in written order instead of shuffling them.
     attachStep(run, { lesson: { ...draft.lesson, id: '' }, index: draft.index })
   }
@@ -71,19 +79,22 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     session.edit((draft) => changeRun(draft, scene, position))
     if (countStepsToReview(session) > reviewCountBefore) warnAboutLaterSteps(session)
     isRecordingAction = false
-    // If the edit was refused, this brings back the former run.
+    // The session refuses an edit that makes the lesson too long or unreadable. The step then still has its former
+    // scene, which `show` opens again.
     show(session.state.getState())
     run.withSettledFrame(simulateAhead)
   }
 
   show(session.state.getState())
-  const stopShowing = session.state.subscribe((state, before) => {
-    if (state.draft !== before.draft) show(state)
+  const stopShowing = session.state.subscribe((state, previous) => {
+    if (state.draft !== previous.draft) show(state)
   })
-  const stopRecording = run.state.subscribe(({ operations, scenario }, before) => {
+  const stopRecording = run.state.subscribe(({ operations, scenario }, previous) => {
     // An operation is either an object that describes a change, or the string 'undo' or 'redo'.
     const latest = operations.at(-1)
-    if (operations !== before.operations && typeof latest === 'object') recordAction(scenario, latest.before)
+    if (operations === previous.operations || typeof latest !== 'object') return
+    const positionBeforeAction = latest.before
+    recordAction(scenario, positionBeforeAction)
   })
   return () => {
     stopShowing()

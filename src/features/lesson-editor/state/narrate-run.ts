@@ -49,7 +49,7 @@ const SETTLING_TIMEOUTS = 10
 const EVENTS_PER_BATCH = 500
 
 /**
- * Returns a step for each of a run's key events, and then one for the state in which it settles. `omittedCount` is the
+ * Returns steps for a run's key events, and then one for the state in which it settles. `omittedCount` is the
  * number of steps that were left out before that last one because the run is too long.
  * @param scene The scenario that `simulation` runs.
  * @param watchedTo How far the user has played the run, in µs. The whole script is covered in any case.
@@ -62,9 +62,10 @@ export async function narrateRun(
   from?: StoredPosition,
 ): Promise<{ readonly steps: readonly NarratedStep[]; readonly omittedCount: number }> {
   const scriptEnd = scene.script.at(-1)?.at ?? 0
-  const { settings } = await simulation.frameAt(toPosition(scriptEnd))
+  const { settings } = await simulation.frameAt(positionAtTime(scriptEnd))
   const until = Math.max(watchedTo, scriptEnd + SETTLING_TIMEOUTS * settings.electionTimeoutMax)
   const firstEvent = from === undefined ? 0 : (await simulation.frameAt(toRunPosition(from))).eventCount
+  // The outline has a list of key events for each step. Some simultaneous events, such as cut links, share a step.
   const outline = outlineRun(await collectFacts(simulation, until)).filter((items) =>
     items.some(({ record }) => record.event >= firstEvent),
   )
@@ -79,11 +80,11 @@ export async function narrateRun(
   // Replies and commit indexes are still in flight after the last key event, so wait one more election timeout.
   const lastKeyEventAt = outline.flat().at(-1)?.record.at ?? 0
   const settledAt = Math.max(scriptEnd, lastKeyEventAt) + settings.electionTimeoutMax
-  const lastFrame = await simulation.frameAt(toPosition(Math.min(settledAt, until)))
+  const lastFrame = await simulation.frameAt(positionAtTime(Math.min(settledAt, until)))
   return { steps: [...steps, narrateOutcome(scene, lastFrame)], omittedCount: outline.length - steps.length }
 }
 
-const toPosition = (at: number): RunPosition => ({ kind: 'time', at: micros(Math.floor(at)) })
+const positionAtTime = (at: number): RunPosition => ({ kind: 'time', at: micros(Math.floor(at)) })
 
 /** Simulates from the start to a time (µs) or the end of the run, and returns the facts that an outline needs. */
 async function collectFacts(simulation: Simulation, until: number): Promise<FactRecord[]> {
@@ -103,6 +104,7 @@ const createStep = (scene: Scenario, frame: Frame): LessonStep => ({
   ...BLANK_STEP,
   scene,
   at: frame.at,
+  // Several events can share the time `at`. This is how many of those have run.
   skip: frame.eventCountNow,
   shows: choosePanes(frame),
 })
@@ -114,9 +116,11 @@ const createStep = (scene: Scenario, frame: Frame): LessonStep => ({
 const toMoment = (frame: Frame, records: RunRecordsCache): PlaybackMoment => ({
   frame,
   position: { at: frame.at, eventCount: frame.eventCount },
+  // No command or log repair is being shown stage by stage.
   stages: [],
   repairsStagedUntil: 0,
   now: frame.at,
+  // The last event's animation, which runs from 0 to 1, has finished.
   transition: 1,
   facts: records.facts,
   factCount: records.factsUpTo(frame.eventCount),
@@ -132,23 +136,25 @@ const toMoment = (frame: Frame, records: RunRecordsCache): PlaybackMoment => ({
 function narrateItems(scene: Scenario, items: readonly OutlineItem[], moment: PlaybackMoment): NarratedStep {
   const subjects = items.map((item) => findSubject(item, moment))
   const claims = subjects.flatMap((subject) => chooseCaption(subject, moment).claims)
+  const { event: technicalDescription } = buildCaptionText(subjects.at(-1) as CaptionSubject, moment)
   const step = {
     ...createStep(scene, moment.frame),
     ...toTitleAndText(claims.map(formatClaim)),
-    notes: buildCaptionText(subjects.at(-1) as CaptionSubject, moment).event,
+    notes: technicalDescription,
     targets: listTargets(items),
   }
   return { step, claims }
 }
 
-/** Returns what the caption of a key event describes, in the form that `chooseCaption` takes. */
+/** Returns the *subject* of an item's caption: the events to describe, in the form that `chooseCaption` takes. */
 function findSubject(item: OutlineItem, moment: PlaybackMoment): CaptionSubject {
-  // Replace each record with its equal in the cache. Captions compare records by identity, and a long run creates
-  // new ones when it seeks.
+  // Captions compare records by identity. After a seek in a long run, the cache may hold new objects for the same
+  // facts, so replace each record with its equal in the cache.
   const facts = item.facts.map(
     (record) => moment.facts.find((other) => other.event === record.event && dequal(other, record)) ?? record,
   )
   const subject = findSubjectOfGroup({ ...item, facts, event: item.record.event }, moment) as CaptionSubject
+  // `isPausedHere` keeps the caption on these events, in place of a summary of the cluster's state.
   return { ...subject, isPausedHere: true }
 }
 

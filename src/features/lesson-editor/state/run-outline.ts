@@ -19,9 +19,12 @@ import {
 import { combineSimultaneousFacts } from '#ui/cluster/caption/combine-facts.ts'
 import { canShareSentence } from '#ui/cluster/caption/similar-facts.ts'
 
-/** One key event, or several in a row that share a sentence. */
+/**
+ * One key event, or several in a row that share a sentence. It inherits `topic`, `kind` (the kind of its main fact) and
+ * `reason` (for example, why a server refused its vote).
+ */
 export interface OutlineItem extends KeyEventCategory {
-  /** The fact that makes the last of them a key event. */
+  /** The main fact, such as `BecameLeader`. If the item has several events, it comes from the last one. */
   readonly record: FactRecord
   /** The facts that the step describes, in order. */
   readonly facts: readonly FactRecord[]
@@ -30,7 +33,7 @@ export interface OutlineItem extends KeyEventCategory {
 /** Topics that get no step. Their events only lead up to more important ones, and are seen when the lesson plays. */
 const OMITTED_TOPICS: readonly KeyEventTopic[] = [
   'voteGranted',
-  'concession',
+  'concession', // A candidate becomes a follower.
   'preVoteAbandoned',
   'appendRefused',
   'staleTerm',
@@ -47,7 +50,7 @@ const REPETITIVE_TOPICS: readonly KeyEventTopic[] = [
   'voteRefused',
   'splitVote',
   'commit',
-  'commitHeld',
+  'commitHeld', // A majority stores an entry of an earlier term, which the leader cannot commit yet (§5.4.2).
   'catchUp',
   'retry',
   'snapshotTaken',
@@ -115,22 +118,25 @@ function isRedundant({ record: { fact, event, at }, reason }: OutlineItem, runHa
       // The step in which a leader appends the command covers its sending.
       return runHas('CommandAppended', (other, record) => record.event > event && isSameCommand(other))
     case 'ClientAnswered':
+      // These results only report success. Any other result, such as a value that was read, gets a step.
       return fact.result.kind === 'Done' || fact.result.kind === 'SessionOpened'
     case 'ClientGaveUp':
       // An earlier step has already said that the command is lost.
       return runHas('CommandLost', (other, record) => record.event < event && isSameCommand(other))
     case 'Committed': {
+      // `commands` is set only if the commit includes commands that the user sent.
       const hasUserCommand = fact.commands !== undefined
       if (hasUserCommand) return false
       // Any other commit needs no step if its entries were committed before, or if it only commits a leader's no-op.
       if (!isNewCommit(fact)) return true
-      const hasEntriesOfEarlierTerms = fact.earlier !== 0
+      const { earlier: earlierTermEntryCount } = fact
       return (
-        !hasEntriesOfEarlierTerms &&
+        earlierTermEntryCount === 0 &&
         runHas('NoOpAppended', ({ server, index }) => server === fact.server && index === fact.last)
       )
     }
     case 'CommitHeld':
+      // The leader has to wait before it commits an entry. That does not matter if the entry is committed already.
       return fact.alreadyCommitted === true
     case 'CommandRedirected':
       // A redirection is routine if the server can name a leader.
@@ -156,9 +162,15 @@ function joinSimilar(items: readonly OutlineItem[]): OutlineItem[] {
 }
 
 function sharesCaption({ record: earlier }: OutlineItem, { record: later }: OutlineItem): boolean {
-  // `combineSimultaneousFacts` returns a new record only if the two are parts of one action.
-  const isOneAction = earlier.at === later.at && combineSimultaneousFacts(later, [earlier, later]) !== later
-  return isOneAction || canShareSentence(earlier, later)
+  return areOneAction(earlier, later) || canShareSentence(earlier, later)
+}
+
+/** Whether two facts are simultaneous parts of one action, which captions combine into one fact. */
+function areOneAction(earlier: FactRecord, later: FactRecord): boolean {
+  if (earlier.at !== later.at) return false
+  // If there is nothing to combine, this returns its first argument.
+  const combined = combineSimultaneousFacts(later, [earlier, later])
+  return combined !== later
 }
 
 /** Drops the repeated events of `REPETITIVE_TOPICS`, except those about a command that the user sent. */

@@ -37,13 +37,12 @@ export function AddRunDialog() {
   const isLoading = ownLessons === undefined
   const choices = isLoading ? [] : [...ownLessons, ...LECTURE_COPIES]
   const choice = choices.find(({ id }) => id === pickedId) ?? choices[0]
-  const text = choice?.text
-  // A string is the message to show in place of the lesson. It is empty while the list of lessons loads.
-  const lesson = useMemo(() => (text === undefined ? '' : readChosenLesson(text)), [text])
-  const stepCount = typeof lesson === 'string' ? 0 : lesson.steps.length
+  const { lesson, errorMessage } = useParsedLesson(choice?.text)
+  const stepCount = lesson?.steps.length ?? 0
   // The run goes at the end, unless the user has picked a place in this lesson.
-  const index = place && place.lessonId === choice?.id ? Math.min(place.index, stepCount) : stepCount
-  const isReady = runSteps !== undefined && choice !== undefined && typeof lesson !== 'string'
+  const isPlaceInChosenLesson = place !== undefined && place.lessonId === choice?.id
+  const insertionIndex = isPlaceInChosenLesson ? Math.min(place.index, stepCount) : stepCount
+  const isReady = runSteps !== undefined && choice !== undefined && lesson !== null
   return (
     <DialogFrame
       title={t('Add this run to a lesson or lecture')}
@@ -54,23 +53,24 @@ export function AddRunDialog() {
           variant="primary"
           singleClick
           disabled={!isReady}
-          onClick={() => isReady && addRunToLesson(runSteps, choice, index)}
+          onClick={() => isReady && addRunToLesson(runSteps, choice, insertionIndex)}
         >
-          {isReady ? describeAddition(runSteps.steps.length, index) : t('Add steps')}
+          {isReady ? describeAddition(runSteps.steps.length, insertionIndex) : t('Add steps')}
         </Button>
       }
     >
       <ThumbnailProvider>
         <div className="include-dialog add-run-dialog" aria-busy={isLoading}>
           <LessonChoices choices={choices} picked={choice} onPick={setPickedId} />
-          {choice === undefined || typeof lesson === 'string' ? (
-            <p role="status">{typeof lesson === 'string' && lesson}</p>
+          {choice === undefined || lesson === null ? (
+            <p role="status">{errorMessage}</p>
           ) : (
             <PlacePicker
               key={choice.id}
               lesson={lesson}
-              index={index}
+              index={insertionIndex}
               onChange={(index) => {
+                // The lesson may be chosen only by default, as the first in the list. Make the choice explicit.
                 setPickedId(choice.id)
                 setPlace({ lessonId: choice.id, index })
               }}
@@ -82,11 +82,23 @@ export function AddRunDialog() {
   )
 }
 
+/** Parses the chosen lesson's Markdown. `lesson` is `null` if that fails, or if there is no text yet. */
+function useParsedLesson(text: string | undefined): { lesson: Lesson | null; errorMessage: string } {
+  return useMemo(() => {
+    if (text === undefined) return { lesson: null, errorMessage: '' }
+    const lessonOrError = readChosenLesson(text)
+    return typeof lessonOrError === 'string'
+      ? { lesson: null, errorMessage: lessonOrError }
+      : { lesson: lessonOrError, errorMessage: '' }
+  }, [text])
+}
+
 /** Returns the simulator's run as steps, or `undefined` until they are ready. A failure closes the dialog. */
 function useRunSteps(): RunSteps | undefined {
   const run = useRun()
   const [steps, setSteps] = useState<RunSteps>()
   useEffect(() => {
+    // `trackWork` counts the conversion as pending work, so that the page does not report itself as settled meanwhile.
     void trackWork(convertRunToSteps(run)).then(setSteps, () => {
       closeDialog()
       showToast(t('This run could not be turned into steps. Reload the page and try again.'), 'bad')
