@@ -1,7 +1,7 @@
 // The grid of the log board, the page on which users enter Raft logs: a row per server and a cell per entry.
 //
-// The drawing uses the indexes that the user sees. A `LogBoardCell` counts from 1, and includes the `hidden` entries
-// that fill the start of each log if the user's logs begin at a later index. Adding `shift` gives the user's index.
+// The board's own indexes, as in a `LogBoardCell`, count from 1. If the user's logs start at index 205, each log begins
+// with 4 filler entries that are not shown. The user's entry 205 is then the board's entry 5, and `shift` is 200.
 
 import { useEffect, useRef } from 'react'
 import {
@@ -39,11 +39,11 @@ interface Props {
   readonly maxHeight?: number | undefined
 }
 
-/**
- * The smallest sizes, in CSS pixels. A cell's button extends past the cell, which makes a touch target of 44 pixels.
- * Present mode zooms the page, which brings the text to 20 pixels.
- */
+/** The smallest sizes, in CSS pixels. A cell's button extends past the cell, to make a larger touch target. */
 const SIZES = { minCellSize: 38, minFontSize: 14 } as const
+
+/** The "+" cell after a log. The look `expected` draws an empty, dotted cell, so the term is never shown. */
+const APPEND_CELL = { term: 0, look: 'expected', label: '+' } as const
 
 /** The board's logs and their legend. Each entry is a button, as are each name and the "+" after each log. */
 export function EditableLogGrid(props: Props) {
@@ -65,6 +65,7 @@ export function EditableLogGrid(props: Props) {
         getEntryButton={(entry, row) => getEntryButton(entry, row, props)}
         getNameButton={(row) => getNameButton(row, props)}
       />
+      {/* `data-off` makes the legend invisible, but keeps its space. */}
       <p className="board-legend" data-off={!hasStatuses || undefined}>
         {COMMIT_STATUSES.map((status) => (
           <span key={status}>
@@ -87,11 +88,7 @@ function withControls(log: StaticLog, row: number, { board, selected }: Props): 
   return {
     ...log,
     notes: [log.isDown ? t('down') : t('up')],
-    entries: [
-      ...log.entries,
-      // The look `expected` is an empty, dotted cell. It shows no term.
-      { index, term: 0, look: 'expected', label: '+', outline: isSelected ? 'highlighted' : null },
-    ],
+    entries: [...log.entries, { ...APPEND_CELL, index, outline: isSelected ? 'highlighted' : null }],
   }
 }
 
@@ -113,12 +110,13 @@ function getNameButton(row: number, { board, onChange }: Props): LogButtonProps 
 function getEntryButton(entry: StaticEntry, row: number, props: Props): LogButtonProps | null {
   const { board, selected, onSelect, onChange } = props
   if (onSelect === undefined) return null
-  const { hidden, shift } = getLogBoardNumbering(board)
+  const { hidden: fillerCount, shift } = getLogBoardNumbering(board)
   const cell = { server: serverId(row + 1), index: entry.index - shift }
   const exists = ({ server, index }: LogBoardCell) => board[server - 1]?.log[index - 1] !== undefined
   // The grid is one tab stop: the selected cell, or else the first cell. Arrow keys move between cells.
-  const firstRow = board.findIndex(({ log }) => onChange !== undefined || log.length > hidden)
-  const firstCell = { server: serverId(firstRow + 1), index: hidden + 1 }
+  const hasAppendCells = onChange !== undefined
+  const firstRow = board.findIndex(({ log }) => hasAppendCells || log.length > fillerCount)
+  const firstCell = { server: serverId(firstRow + 1), index: fillerCount + 1 }
   return {
     'aria-label': describeCell(entry, cell, props),
     'aria-pressed': isSameCell(cell, selected),
@@ -129,7 +127,7 @@ function getEntryButton(entry: StaticEntry, row: number, props: Props): LogButto
         : onChange?.(withLogBoardEntryTerm(board, cell, defaultNewEntryTerm(board, cell.server)), cell),
     onKeyDown: (event) => {
       if (event.altKey || event.ctrlKey || event.metaKey) return
-      const next = applyLogGridKeyPress(event.key, board, cell, { canAppend: onChange !== undefined })
+      const next = applyLogGridKeyPress(event.key, board, cell, { canAppend: hasAppendCells })
       if (next === null) return
       event.preventDefault()
       if (next.board === board) onSelect(next.cell)
@@ -144,7 +142,7 @@ function describeCell(
   { board, analysis }: Props,
 ): string {
   const server = getServerLabel(board, cell.server)
-  if (look === 'expected') return t('Add an entry to {server}', { server })
+  if (look === APPEND_CELL.look) return t('Add an entry to {server}', { server })
   const status = findCommitStatus(analysis, cell, term)
   const entry = { server, index, term }
   const description =
@@ -154,5 +152,5 @@ function describeCell(
           ...entry,
           status: COMMIT_STATUS_LABELS[status],
         })
-  return joinPhrases(description, label ?? false)
+  return joinPhrases(description, label ?? '')
 }

@@ -24,15 +24,15 @@ import type { AnalyzedLogs } from './worker/protocol.ts'
  * the last entry on a majority, or `null` if there is none.
  */
 export function pickLogEntryToExplain({ board, losses }: AnalyzedLogs): LogBoardCell | null {
-  // Skip the hidden entries, which fill the start of each log if the user's logs begin at a later index.
+  // If the user's logs start at a later index, such as 5, filler entries take the place of entries 1 to 4. Skip them.
+  const fillerCount = getLogBoardNumbering(board).hidden
   const cells = board.flatMap(({ log }, s) =>
-    log
-      .map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell)
-      .slice(getLogBoardNumbering(board).hidden),
+    log.map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell).slice(fillerCount),
   )
   const onMajority = cells
     .filter((cell) => findServersWithEntry(board, cell).length * 2 > board.length)
     .sort((a, b) => b.index - a.index)
+  // For each server and entry, `losses` has an election that would overwrite the entry, or `null` if it is safe.
   const canBeLost = ({ server, index }: LogBoardCell) => (losses[server - 1]?.[index - 1] ?? null) !== null
   return onMajority.find(canBeLost) ?? onMajority[0] ?? null
 }
@@ -43,13 +43,17 @@ const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' 
 /**
  * Builds the scenario that "Watch how" opens at time 0: an introduction, a step for each leader and a conclusion.
  * A step is a page of text at one position of the run, and `replay` is the run from empty logs to the board's.
- * @param enteredCount How many of the board's servers the user entered. The search added the rest.
+ * @param enteredCount How many of the board's servers the user entered. Any others were added because the logs
+ *   are only possible in a larger cluster.
  */
 export function buildWatchHowScenario(
   { board, replay }: { readonly board: LogBoardState; readonly replay: LeaderHistoryReplay },
   enteredCount = board.length,
 ): Scenario {
   const scenario = buildScenarioProducingLogs(board, replay)
+  // That scenario opens at the end of its run.
+  const endOfRun = { at: scenario.view.at, skip: scenario.view.skip }
+  // `withSimulatorNames` makes a sentence call the servers by the short names that they have in the simulator.
   const introduction: ScenarioStep = {
     ...START,
     ...STEP_DEFAULTS,
@@ -62,11 +66,11 @@ export function buildWatchHowScenario(
     ),
   }
   const conclusion: ScenarioStep = {
-    at: scenario.view.at,
-    skip: scenario.view.skip,
+    ...endOfRun,
     ...STEP_DEFAULTS,
     text: joinSentences(
       t(/* id: boardStepsEnd */ '**These are your logs.**'),
+      // Say so if the run ends with a commit index other than the one that the user entered.
       replay.matchesCommitIndex ? '' : withSimulatorNames(board, () => describeMissedCommitIndex(board)),
     ),
   }

@@ -16,11 +16,14 @@ import type { EntryLook } from '#ui/cluster/scene/EntryGlyph.tsx'
 import type { CommitStatus } from './model/analyze.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 
-/** Logs and what was found out about them. */
+/** An analysis: the board that was analyzed, and the result. */
 export type BoardAnswers = Pick<AnalyzedLogs, 'board' | 'result'>
 
 /** The index with which a conflict points at a server itself, rather than at one of its entries. */
 const SERVER_NAME_INDEX = 0
+
+/** The `leaderTerm` of a row whose leader's term is not known. */
+const UNKNOWN_TERM = 0
 
 /** How an entry is drawn for each commit status. */
 export const COMMIT_STATUS_LOOKS: Readonly<Record<CommitStatus, EntryLook>> = {
@@ -32,21 +35,21 @@ export const COMMIT_STATUS_LOOKS: Readonly<Record<CommitStatus, EntryLook>> = {
 /**
  * Converts a board to the logs to draw, numbered as the user knows them.
  *
- * @param answers The analysis, from which committed entries are filled and conflicting entries are outlined. It may
+ * @param analysis The analysis, from which committed entries are filled and conflicting entries are outlined. It may
  *   predate the last edit, in which case no conflicts are shown.
  */
 export function listBoardLogs(
   board: LogBoardState,
-  answers: BoardAnswers | null,
+  analysis: BoardAnswers | null,
   selected: LogBoardCell | null = null,
 ): StaticLog[] {
-  // If the user's logs start at a later index, `hidden` entries replace the earlier ones. They are not drawn.
-  const { firstIndex, hidden } = getLogBoardNumbering(board)
-  const result = answers?.board === board ? answers.result : null
-  const conflicts = result?.kind === 'impossible' && !result.largerCluster ? result.why.cells : []
-  // The look of an entry without a commit status. Once statuses are shown, the tinted `stored` means "not committed",
-  // so such an entry is drawn hollow instead.
-  const plainLook = answers === null || answers.result.kind === 'impossible' ? 'stored' : 'unknown'
+  // Each stored log counts from 1. If the user's logs start at index 5, four filler entries come first, undrawn.
+  const { firstIndex, hidden: fillerCount } = getLogBoardNumbering(board)
+  const conflicts = listConflicts(board, analysis)
+  // Entries are normally tinted (`stored`). Where commit statuses are shown, a tint means "not committed", so an entry
+  // without a status is hollow (`unknown`) instead.
+  const showsStatuses = analysis !== null && analysis.result.kind !== 'impossible'
+  const lookWithoutStatus = showsStatuses ? 'unknown' : 'stored'
   return board.map(({ log, up, isLeader, currentTerm }, row) => {
     const server = serverId(row + 1)
     const isConflicting = (index: number) => conflicts.some((cell) => isSameCell(cell, { server, index }))
@@ -56,24 +59,34 @@ export function listBoardLogs(
     }
     return {
       name: getServerLabel(board, server),
-      leaderTerm: isLeader ? (currentTerm ?? 0) : undefined,
+      leaderTerm: isLeader ? (currentTerm ?? UNKNOWN_TERM) : undefined,
       isDown: !up,
       notes: up ? [] : [t('down')],
       isInViolation: isConflicting(SERVER_NAME_INDEX),
-      entries: log.slice(hidden).map((term, i) => {
-        const cell = { server, index: hidden + i + 1 }
-        const status = findCommitStatus(answers, cell, term)
+      entries: log.slice(fillerCount).map((term, i) => {
+        const cell = { server, index: fillerCount + i + 1 }
+        const status = findCommitStatus(analysis, cell, term)
         const command = findEntryCommand(board, cell.index, term)
         return {
           index: firstIndex + i,
           term,
           label: command && formatEntryPayload(command),
-          look: status === null ? plainLook : COMMIT_STATUS_LOOKS[status],
+          look: status === null ? lookWithoutStatus : COMMIT_STATUS_LOOKS[status],
           outline: getOutline(cell),
         }
       }),
     }
   })
+}
+
+/** Returns the cells that show why Raft cannot produce the logs, if the analysis says so. */
+function listConflicts(board: LogBoardState, analysis: BoardAnswers | null): readonly LogBoardCell[] {
+  // Ignore an analysis from before the last edit.
+  if (analysis === null || analysis.board !== board) return []
+  const { result } = analysis
+  // With `largerCluster`, the logs are possible after all, in a cluster with more servers than the user entered.
+  if (result.kind !== 'impossible' || result.largerCluster) return []
+  return result.why.cells
 }
 
 /** Whether two cells are the same entry of the same server. */
@@ -82,11 +95,11 @@ export const isSameCell = (a: LogBoardCell, b: LogBoardCell | null): boolean =>
 
 /** Returns an entry's commit status, or `null` if it is unknown or the entry has changed since the analysis. */
 export function findCommitStatus(
-  answers: BoardAnswers | null,
+  analysis: BoardAnswers | null,
   { server, index }: LogBoardCell,
   term: number,
 ): CommitStatus | null {
-  if (answers === null || answers.result.kind === 'impossible') return null
-  if (answers.board[server - 1]?.log[index - 1] !== term) return null
-  return answers.result.commitStatuses[server - 1]?.[index - 1] ?? null
+  if (analysis === null || analysis.result.kind === 'impossible') return null
+  if (analysis.board[server - 1]?.log[index - 1] !== term) return null
+  return analysis.result.commitStatuses[server - 1]?.[index - 1] ?? null
 }

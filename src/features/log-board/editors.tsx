@@ -1,8 +1,8 @@
 // The controls below the log board's grid. They edit the *board*: each server's log, label, term and vote, as well as
 // the leader and the commit index.
 //
-// The board's indexes count from 1, and include the `hidden` entries that fill the start of each log if the user's logs
-// begin at a later index. Adding `shift` gives the index that the user sees.
+// The board's own indexes, as in a `LogBoardCell`, count from 1. If the user's logs start at index 205, each log begins
+// with 4 filler entries that are not shown. The user's entry 205 is then the board's entry 5, and `shift` is 200.
 
 import { Trash2 } from 'lucide-react'
 import { type CSSProperties, useState } from 'react'
@@ -51,21 +51,22 @@ const EXTRA_CURRENT_TERMS = 3
 /** Buttons that change the selected entry's term or remove the entry. */
 export function LogEntryToolbar({ board, cell, onChange }: Props) {
   if (cell === null) return <p className="board-bar">{t('Select a cell to change it.')}</p>
-  const term = board[cell.server - 1]?.log[cell.index - 1]
-  const { hidden, shift } = getLogBoardNumbering(board)
+  const entryTerm = board[cell.server - 1]?.log[cell.index - 1]
+  const { hidden: fillerCount, shift } = getLogBoardNumbering(board)
   const entry = { server: getServerLabel(board, cell.server), index: cell.index + shift }
-  const cellAfterRemoval = { ...cell, index: Math.max(hidden + 1, cell.index - 1) }
+  const firstVisibleIndex = fillerCount + 1
+  const cellAfterRemoval = { ...cell, index: Math.max(firstVisibleIndex, cell.index - 1) }
   return (
     <fieldset className="board-bar" aria-label={t('{server}’s entry at index {index}', entry)}>
       <span>{t('Term of {server}’s entry {index}', entry)}</span>
       <span className="board-terms">
-        {termChoices(board, term ?? 1).map((choice) => (
+        {termChoices(board, entryTerm ?? 1).map((choice) => (
           <button
             key={choice}
             type="button"
             style={{ '--term': termColor(choice) } as CSSProperties}
             aria-label={t('Term {term}', { term: choice })}
-            aria-pressed={choice === term}
+            aria-pressed={choice === entryTerm}
             onClick={() => onChange(withLogBoardEntryTerm(board, cell, choice), cell)}
           >
             {choice}
@@ -73,9 +74,10 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
         ))}
         <Button
           variant="quiet"
+          // A double-click must not remove two entries.
           singleClick
           label={t('Remove this entry')}
-          disabled={term === undefined}
+          disabled={entryTerm === undefined}
           onClick={() => onChange(withoutLogBoardEntry(board, cell), cellAfterRemoval)}
         >
           <Trash2 aria-hidden="true" />
@@ -85,13 +87,13 @@ export function LogEntryToolbar({ board, cell, onChange }: Props) {
   )
 }
 
-/** Returns the terms that the user can pick for an entry: at most `MAX_TERM_CHOICES` values around `term`. */
-function termChoices(board: LogBoardState, term: number): readonly number[] {
+/** Returns the terms that the user can pick for an entry: at most `MAX_TERM_CHOICES` values around `center`. */
+function termChoices(board: LogBoardState, center: number): readonly number[] {
   const nextUnusedTerm = Math.max(0, ...board.flatMap(({ log }) => log)) + 1
   const highestAllowed = clamp(nextUnusedTerm, MIN_TERM_CHOICES, MAX_LOG_BOARD_TERM)
   const count = Math.min(highestAllowed, MAX_TERM_CHOICES)
-  // Center the choices on `term`, but keep them all between 1 and `highestAllowed`.
-  const last = clamp(term + Math.floor(count / 2), count, highestAllowed)
+  // Keep all of the choices between 1 and `highestAllowed`.
+  const last = clamp(center + Math.floor(count / 2), count, highestAllowed)
   const first = last - count + 1
   return Array.from({ length: count }, (_, i) => first + i)
 }
@@ -102,10 +104,11 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
   // In the menu, a commit index of 0 means "unspecified".
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
   const longest = Math.max(commitIndex, ...board.map(({ log }) => log.length))
-  const { hidden, shift } = getLogBoardNumbering(board)
-  // Of the hidden entries, offer only the last, which means that no visible entry is committed, and the current choice.
+  const { hidden: fillerCount, shift } = getLogBoardNumbering(board)
+  // Offer the visible entries and the current choice. Also offer the last filler entry, so that the user can say that
+  // no visible entry is committed.
   const commitChoices = Array.from({ length: longest }, (_, i) => i + 1).filter(
-    (index) => index >= hidden || index === commitIndex,
+    (index) => index >= fillerCount || index === commitIndex,
   )
   return (
     <div className="board-tools board-claims">
@@ -119,9 +122,9 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
           }
         >
           <option value="">{t('unspecified')}</option>
-          {board.map((_, s) => (
-            <option key={s} value={s + 1}>
-              {getServerLabel(board, s + 1)}
+          {board.map((_, position) => (
+            <option key={position} value={position + 1}>
+              {getServerLabel(board, position + 1)}
             </option>
           ))}
         </select>
@@ -177,11 +180,11 @@ export function TermAndVoteEditor({ board, onChange }: Omit<Props, 'cell'>) {
     <details className="board-votes" open={isOpen}>
       <summary>{t('Labels, current terms and votes')}</summary>
       <p>{t('Set only the values that your question specifies.')}</p>
-      {board.map(({ currentTerm, votedFor }, s) => {
-        const server = serverId(s + 1)
+      {board.map(({ currentTerm, votedFor }, position) => {
+        const server = serverId(position + 1)
         const name = getServerLabel(board, server)
         return (
-          <div key={s}>
+          <div key={position}>
             <LabelField board={board} server={server} onChange={onChange} />
             <select
               className="field"

@@ -1,5 +1,6 @@
 // The lesson editor's dialog "Add steps from the course". The user picks a source on the left, and checks which of its
-// steps (slides) to add on the right. Steps of built-in lessons are included by reference, and the user's are copied.
+// steps (slides) to add on the right. Steps of the user's own lessons are copied. For a built-in step, the lesson
+// stores a reference to the original, so that the step stays up to date and translated.
 
 import { difference } from 'd3-array'
 import { matchSorter } from 'match-sorter'
@@ -33,11 +34,14 @@ interface SourceSteps {
   readonly sections: readonly string[]
 }
 
+/** A source's steps, or the message to show in their place. */
+type SourceContent = SourceSteps | { readonly message: string }
+
 /** A lesson, scenario or experiment whose steps can be added. */
 interface Source extends LessonChoice {
   readonly keywords?: readonly string[]
   /** Returns the steps, or why they cannot be read. Reading the user's lesson can mean simulating it. */
-  readonly read: () => SourceSteps | string
+  readonly read: () => SourceContent
 }
 
 const toSource = (lesson: Lesson, kind: BuiltInId['kind'], group: string): Source => ({
@@ -49,10 +53,11 @@ const toSource = (lesson: Lesson, kind: BuiltInId['kind'], group: string): Sourc
   read: () => ({ steps: includeSteps(lesson, kind), sections: lesson.steps.map(({ section }) => section) }),
 })
 
-function readOwnSteps(text: string): SourceSteps | string {
-  const lesson = readChosenLesson(text)
+/** Parses the Markdown source of one of the user's lessons. */
+function readOwnSteps(markdown: string): SourceContent {
+  const lesson = readChosenLesson(markdown)
   return typeof lesson === 'string'
-    ? lesson
+    ? { message: lesson }
     : { steps: lesson.steps, sections: lesson.steps.map(({ section }) => section) }
 }
 
@@ -79,7 +84,7 @@ export function IncludeDialog() {
   const search = useRef<HTMLInputElement>(null)
   const [query, setQuery] = useState('')
   const [pickedId, setPickedId] = useState<string>()
-  const [skippedKeys, setSkippedKeys] = useState<readonly string[]>([])
+  const [uncheckedKeys, setUncheckedKeys] = useState<readonly string[]>([])
   const editedId = useEditorState(({ id }) => id)
   const ownLessons = useOwnLessonChoices()
   const sources = useMemo(() => {
@@ -91,16 +96,18 @@ export function IncludeDialog() {
   }, [ownLessons, editedId])
   const matchingSources = searchSources(sources, query)
   const source = matchingSources.find(({ id }) => id === pickedId) ?? matchingSources[0]
-  // A string is the message to show in place of the steps.
-  const content = useMemo(() => source?.read() ?? t('Nothing in the course matches your search.'), [source])
+  const content = useMemo<SourceContent>(
+    () => source?.read() ?? { message: t('Nothing in the course matches your search.') },
+    [source],
+  )
   // Unchecked steps are remembered by source and ID, because picking a source again creates new step objects.
   const toKey = ({ id }: LessonStep) => `${source?.id} ${id}`
-  const offered = typeof content === 'string' ? [] : content.steps
-  const skipped = offered.filter((step) => skippedKeys.includes(toKey(step)))
-  const checkedSteps = offered.filter((step) => !skipped.includes(step))
-  const setSkipped = (unchecked: readonly LessonStep[]) => {
-    const keysOfOtherSources = difference(skippedKeys, offered.map(toKey))
-    setSkippedKeys([...keysOfOtherSources, ...unchecked.map(toKey)])
+  const sourceSteps = 'message' in content ? [] : content.steps
+  const uncheckedSteps = sourceSteps.filter((step) => uncheckedKeys.includes(toKey(step)))
+  const checkedSteps = sourceSteps.filter((step) => !uncheckedSteps.includes(step))
+  const setUncheckedSteps = (steps: readonly LessonStep[]) => {
+    const keysOfOtherSources = difference(uncheckedKeys, sourceSteps.map(toKey))
+    setUncheckedKeys([...keysOfOtherSources, ...steps.map(toKey)])
   }
   const add = () => {
     session.edit((draft) => insertSteps(draft, checkedSteps))
@@ -129,15 +136,15 @@ export function IncludeDialog() {
             onChange={({ target }) => setQuery(target.value)}
           />
           <LessonChoices choices={matchingSources} picked={source} onPick={setPickedId} />
-          {typeof content === 'string' ? (
-            <p role="status">{content}</p>
+          {'message' in content ? (
+            <p role="status">{content.message}</p>
           ) : (
             <StepChecklist
               key={source?.id}
               title={source?.title ?? ''}
               {...content}
-              skipped={skipped}
-              onChange={setSkipped}
+              uncheckedSteps={uncheckedSteps}
+              onChange={setUncheckedSteps}
             />
           )}
         </div>
@@ -156,19 +163,18 @@ const searchSources = (sources: readonly Source[], query: string): Source[] =>
 
 interface StepChecklistProps extends SourceSteps {
   readonly title: string
-  /** The steps that are unchecked. */
-  readonly skipped: readonly LessonStep[]
-  readonly onChange: (skipped: readonly LessonStep[]) => void
+  readonly uncheckedSteps: readonly LessonStep[]
+  readonly onChange: (uncheckedSteps: readonly LessonStep[]) => void
 }
 
 /** A checkbox for each step, for each section and for all of them. */
-function StepChecklist({ title, steps, sections, skipped, onChange }: StepChecklistProps) {
+function StepChecklist({ title, steps, sections, uncheckedSteps, onChange }: StepChecklistProps) {
   const previewed = useMemo(() => ({ ...BLANK_LESSON, steps }), [steps])
   const checkbox = (label: string, group: readonly LessonStep[], preview?: ReactNode) => {
-    const isChecked = group.every((step) => !skipped.includes(step))
+    const isChecked = group.every((step) => !uncheckedSteps.includes(step))
     const toggle = () => {
-      const skippedOutsideGroup = skipped.filter((step) => !group.includes(step))
-      onChange(isChecked ? [...skippedOutsideGroup, ...group] : skippedOutsideGroup)
+      const uncheckedOutsideGroup = uncheckedSteps.filter((step) => !group.includes(step))
+      onChange(isChecked ? [...uncheckedOutsideGroup, ...group] : uncheckedOutsideGroup)
     }
     // A label belongs to its first control, so the preview, which can contain buttons, comes last.
     return (

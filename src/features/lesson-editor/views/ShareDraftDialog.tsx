@@ -13,6 +13,8 @@ import { useEditor, useEditorState } from './editor-context.ts'
 /** The lesson editor's Share dialog. It offers the lesson as it is now, as a link that encodes the whole text. */
 export function ShareDraftDialog() {
   const session = useEditor()
+  // `text` is the lesson's Markdown. `draft` is the parsed lesson and the index of the selected slide, and `mistake` is
+  // the parse error, if any.
   const text = useEditorState((state) => state.text)
   const savedId = useEditorState((state) => state.id) ?? undefined
   const mistake = useEditorState((state) => state.mistake)
@@ -20,26 +22,32 @@ export function ShareDraftDialog() {
   // The link is `undefined` until it has been encoded, and `null` if the lesson is too long for a link.
   const [link, setLink] = useState<string | null>()
   useEffect(() => {
-    // The Markdown view does not parse as the author types, so bring `draft` and `mistake` up to date.
+    // The Markdown view does not parse as the author types, so parse now to update `draft` and `mistake`.
     session.read()
     void trackWork(encodeLessonLink(text)).then(setLink)
   }, [session, text])
-  const saveWithPosition = () => {
+  // Called when the dialog needs an ID that opens the lesson, as for printing. A new lesson gets one by being saved.
+  const saveAndGetId = () => {
     const id = session.save()
-    // Put the selected slide in the editor's address, so that going back from the print page returns to it.
+    // Put the selected slide in the editor's address, so that the browser's Back button returns to that slide.
     const stepNumber = (session.state.getState().draft?.index ?? 0) + 1
     replaceUrlFragment(lessonEditorUrlFragment(id, stepNumber))
     return id
   }
   const isPastFirstStep = draft !== null && draft.index > 0
+  // The link can start at the selected slide.
+  const startPosition = isPastFirstStep ? { lesson: draft.lesson, index: draft.index } : undefined
+  // The dialog looks up the lesson's hosted page by these IDs. `id` is the part of a URL that names the lesson, which
+  // here is the encoded text.
+  const ids = { id: link ?? '', savedId }
   return (
     <ShareLessonDialog
       title={peekLessonTitle(text)}
       link={link}
-      getLocalId={saveWithPosition}
+      getLocalId={saveAndGetId}
       isOwn
-      ids={{ id: link ?? '', savedId }}
-      position={isPastFirstStep ? draft : undefined}
+      ids={ids}
+      position={startPosition}
       text={text}
       mistake={
         mistake === null

@@ -1,6 +1,6 @@
 // The form on the right of the lesson editor, with the fields of the selected step (a slide). A step shows a simulated
 // cluster, an experiment, or only text and perhaps an image. A step with an `origin` is included from a built-in
-// lesson.
+// lesson. The lesson is stored as Markdown, which can express more than this form offers.
 
 import { dequal } from 'dequal'
 import { X } from 'lucide-react'
@@ -42,7 +42,8 @@ const MAX_TITLE_LENGTH = 200
 export function StepForm() {
   const draft = useEditorState((state) => state.draft)
   if (draft === null) return null
-  if (draft.selection !== undefined) return <SelectionForm draft={draft} />
+  const hasSeveralSelected = draft.selection !== undefined
+  if (hasSeveralSelected) return <SelectionForm draft={draft} />
   const step = getShownStep(draft)
   return step === undefined ? <TitleForm lesson={draft.lesson} /> : <StepFields key={step.id} step={step} />
 }
@@ -69,20 +70,23 @@ function SelectionForm({ draft }: { readonly draft: Draft }) {
 /** The fields of a step. Whatever else the Markdown says about it is kept. */
 function StepFields({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
+  // Passing the field's name to `edit` makes successive keystrokes in that field a single undo.
   const createChangeHandler = (name: 'title' | 'text' | 'notes') => (value: string) =>
     session.edit((draft) => updateStep(draft, { [name]: value }), name)
   const isText = isTextStep(step)
+  // Without a title, the first sentence of the text heads the slide, except on a text slide or one with a question.
+  const defaultTitle = isText || step.question !== null ? undefined : splitOffTitle(step.text)[0]
   return (
     <section className="editor-form" aria-label={t('Selected step')}>
       <Warnings step={step} />
       <TextField
         label={t('Title')}
         name="step-title"
+        // The title is one line of text, which may wrap.
         isLine
         rows={2}
         maxLength={MAX_TITLE_LENGTH}
-        // Without a title, the slide is headed by the first sentence of its text.
-        placeholder={isText || step.question !== null ? undefined : splitOffTitle(step.text)[0]}
+        placeholder={defaultTitle}
         value={step.title}
         onChange={createChangeHandler('title')}
       />
@@ -138,7 +142,10 @@ function StepFields({ step }: { readonly step: LessonStep }) {
   )
 }
 
-/** Warns if the step's run has been edited at an earlier moment, and lists the problems that simulating it finds. */
+/**
+ * Asks the author to check the step if an edit has changed what its cluster does before the moment that the step shows.
+ * Also lists the problems that simulating the step finds.
+ */
 function Warnings({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
   return (
@@ -206,6 +213,8 @@ function PictureField({ step: { shows, omits = [], question } }: { readonly step
       }),
     )
   }
+  // An image replaces the cluster, so it is not offered if the step's question is about the cluster.
+  const canUseImage = !needsRun(question)
   // A "Be the server" question determines its own picture, so there is nothing to choose.
   if (question?.kind === 'decide') return null
   return (
@@ -224,7 +233,7 @@ function PictureField({ step: { shows, omits = [], question } }: { readonly step
           </option>
         ))}
       </select>
-      {!needsRun(question) && (
+      {canUseImage && (
         <Button
           small
           variant="quiet"
@@ -243,7 +252,8 @@ function SubjectField({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
   // Leave out the targets that have a name, such as a server's variable. They can only be edited in the Markdown.
   const targets = step.targets.filter((target) => !('name' in target))
-  // A close-up is a picture that replaces the ring of servers. Of those, only the paper's figures respond to clicks.
+  // A close-up is a picture that replaces the ring of servers. The ring and the paper's figures respond to clicks, but
+  // other close-ups do not.
   const isClickable = findCloseUp(step) === undefined || step.shows.some(isFigureId)
   return (
     <fieldset className="editor-field">
@@ -256,6 +266,7 @@ function SubjectField({ step }: { readonly step: LessonStep }) {
           <Button
             key={JSON.stringify(target)}
             small
+            // A double-click must not remove two targets.
             singleClick
             aria-label={t('Remove “{title}”', { title: describeTarget(target) })}
             onClick={() => session.edit((draft) => toggleHighlight(draft, target))}

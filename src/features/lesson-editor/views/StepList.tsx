@@ -39,18 +39,21 @@ const toStepIndex = (row: number): number => row - 1
 export function StepList() {
   const session = useEditor()
   const draft = useEditorState((state) => state.draft as Draft)
-  const { lesson, index: shownIndex, selection } = draft
+  const { lesson, index: shownIndex } = draft
+  // A draft has a `selection` only while more than one step is selected.
+  const hasSeveralSelected = draft.selection !== undefined
   const selected = listSelectedIndexes(draft)
   const list = useRef<HTMLOListElement>(null)
-  // Set when the shown step changes while a thumbnail has the focus, so that the focus moves to the new thumbnail.
+  // Set when a key press, cut or paste on a thumbnail changes the shown step. The new thumbnail may not exist until the
+  // next render, so the effect below focuses it and clears the flag.
   const shouldMoveFocus = useRef(false)
   const [dropIndex, setDropIndex] = useState<number | null>(null)
   const shownId = lesson.steps[shownIndex]?.id
   // When another step is shown or the shown step is moved, scroll to its thumbnail.
   useEffect(() => {
     const button = list.current?.querySelectorAll<HTMLElement>('.step-thumbnail')[toRow(shownIndex)]
-    if (shownId !== undefined || shownIndex === TITLE_INDEX)
-      button?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+    const isStepOrTitleShown = shownId !== undefined || shownIndex === TITLE_INDEX
+    if (isStepOrTitleShown) button?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
     if (shouldMoveFocus.current) button?.focus()
     shouldMoveFocus.current = false
   }, [shownIndex, shownId])
@@ -81,14 +84,16 @@ export function StepList() {
   }
   const getDropSide = (index: number): StepItemProps['drop'] => {
     if (index !== dropIndex || selected.includes(index)) return undefined
-    return index < shownIndex ? 'before' : 'after'
+    // The shown step is among the dragged ones. They land before the target when moving up, and after it otherwise.
+    const isMovingUp = index < shownIndex
+    return isMovingUp ? 'before' : 'after'
   }
   return (
     <nav className="editor-steps" aria-label={t('Steps')}>
       <ThumbnailProvider>
         <ol
           ref={list}
-          data-multiple={selection !== undefined || undefined}
+          data-multiple={hasSeveralSelected || undefined}
           onKeyDown={onKeyDown}
           onDragOver={onDragOver}
           onDrop={() => dropIndex !== null && session.edit((draft) => moveSteps(draft, dropIndex))}
@@ -118,6 +123,7 @@ export function StepList() {
         </ol>
       </ThumbnailProvider>
       <div className="editor-add">
+        {/* `singleClick` ignores the second click of a double-click. */}
         <CommandButton command="editor.addText" singleClick>
           <Plus aria-hidden="true" /> {t('Text step')}
         </CommandButton>

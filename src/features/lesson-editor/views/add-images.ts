@@ -1,4 +1,5 @@
-// The three ways to get an image into a lesson: pasting, dropping and choosing a file.
+// Adds images to the lesson in the editor. A lesson's slides are its title slide and its *steps*. Pasting and choosing
+// a file are handled here, and `LessonEditor` passes dropped files to `addImageFiles`.
 
 import { useEffect } from 'react'
 import { createImageId } from '#content/lessons/image-text.ts'
@@ -12,7 +13,12 @@ import type { EditorSession } from '../state/editor-session.ts'
 import { importImage, isPictureFile } from '../state/import-image.ts'
 import { focusStepField } from './TextField.tsx'
 
-/** An edit that puts an image into the lesson, either on the selected slide or as a new step (slide). */
+/**
+ * An edit that puts an image into the lesson:
+ * - `setImage` replaces the picture of the selected slide.
+ * - `insertImageStep` adds a step for the image.
+ * - `placeImage` uses the selected slide if it is the title slide or has no picture, and otherwise adds a step.
+ */
 type Placement = (draft: Draft, image: LessonImage) => Draft
 
 /** Adds the first file where `place` puts it, and the others as new steps. Each problem is shown in a toast. */
@@ -21,8 +27,9 @@ export async function addImageFiles(
   files: readonly File[],
   place: Placement = placeImage,
 ): Promise<void> {
-  const { view, mistake, selectCallCount } = session.state.getState()
-  if (view === 'markdown' || mistake !== null)
+  const { view, mistake: parseError, selectCallCount: selectionCountAtStart } = session.state.getState()
+  // The slides cannot be edited while the lesson's Markdown is open or cannot be parsed.
+  if (view === 'markdown' || parseError !== null)
     return showToast(t('Images are added in the slides view. Close the Markdown first.'))
   for (const [i, file] of files.entries()) {
     const imported = await trackWork(importImage(file))
@@ -30,7 +37,7 @@ export async function addImageFiles(
     const image = { id: createImageId(imported.url), alt: '' }
     addImage(image.id, imported.url)
     // If the user has selected another slide while a large image was being read, add a step and leave that slide alone.
-    const isSameSelection = session.state.getState().selectCallCount === selectCallCount
+    const isSameSelection = session.state.getState().selectCallCount === selectionCountAtStart
     const placeThisImage = i === 0 && isSameSelection ? place : insertImageStep
     session.edit((draft) => placeThisImage(draft, image))
     if (imported.notice !== '') showToast(imported.notice)

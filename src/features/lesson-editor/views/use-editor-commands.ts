@@ -21,7 +21,10 @@ import { focusStepField } from './TextField.tsx'
 /** The commands that need the simulator's debugger, which the editor does not have. */
 const DEBUGGER_COMMANDS = ['time.why', 'time.goTo', 'time.clearBreakpoints']
 
-/** The simulator's commands for playback and for acting on the cluster. They work while the slide shows a cluster. */
+/**
+ * The simulator's commands that work while the slide shows a cluster: playback (`time.*`), acting on the cluster
+ * (`tool.*`, `cluster.*`), and `page.cancel`, which exits a tool or clears the selection.
+ */
 const CLUSTER_COMMANDS = BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter(
   (id) => /^(time|tool|cluster)\.|^page\.cancel/.test(id) && !DEBUGGER_COMMANDS.includes(id),
 )
@@ -46,11 +49,13 @@ export function useEditorCommands(cursorLine: RefObject<number | undefined>): vo
   const hasCluster =
     useEditorState(({ draft }) => draft !== null && getShownStep(draft)?.scene != null) && isEditable
   const ifValid = (action: () => void) => () => {
+    // `read` parses the lesson's Markdown, and returns the error if there is one.
     const mistake = session.read()
     if (mistake === null) action()
     else showToast(joinSentences(t('Correct the mistake first.'), describeLessonMistake(mistake)), 'bad')
   }
   useKeyboardCommands({
+    // The simulator's default shortcuts that stay on. The `bindings` below work regardless.
     only: hasCluster ? CLUSTER_COMMANDS : [],
     focusOwnsKey,
     bindings: [
@@ -91,12 +96,13 @@ function addText(session: EditorSession): void {
   focusStepField('title')
 }
 
-/** Presents the lesson from the selected step. If step 1 is selected, it starts at the title slide before it. */
+/** Presents the lesson from the selected step. */
 function present(session: EditorSession): void {
   const id = session.save()
   setToast(null)
   notePresentedFromEditor(id)
   startPresenting()
+  // The title slide has the index −1 and no address of its own. It covers step 1 when a presentation opens there.
   const stepIndex = Math.max(0, session.state.getState().draft?.index ?? 0)
   navigate(lessonUrlFragment(id, stepIndex + 1))
 }

@@ -3,8 +3,8 @@
 //    by replaying it in the simulator. If there is no history, look for the rule that the logs break.
 // 2. Who can win an election now?
 // 3. Which entries are committed? Search again for each entry: for a history that commits it, and for one that does
-//    not. With the logs `1`, `1` and `1`, the entry is only possibly committed, because a later leader may have copied
-//    it to the majority (§5.4.2).
+//    not. Say that all three servers have one entry, from term 1. The leader of term 1 may have replicated it, which
+//    commits it. Or a later leader may have, which does not (§5.4.2). So the entry is only possibly committed.
 // 4. If these servers cannot reach the state on their own, could they as part of a larger cluster?
 
 import {
@@ -77,6 +77,7 @@ function analyzeAsWholeCluster(board: LogBoardState): WholeClusterAnalysis {
   const run = history && buildExampleRun(board, history)
   if (run !== null)
     return { kind: 'possible', ...run, candidates, commitStatuses: computeCommitStatuses(board) }
+  // If there is a history but no run reproduces it, the logs may still be possible, so the answer is `undecided`.
   const why = history === null ? findUnreachableLogsReason(board) : null
   if (why !== null) return { kind: 'impossible', why }
   // Without a run, the only entries with a known status are those up to the commit index that the user entered.
@@ -113,21 +114,25 @@ export function computeCommitStatuses(board: LogBoardState): readonly (readonly 
 function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix): StatusOrUnknown[] {
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
   const statuses = new Array<StatusOrUnknown>(commitIndex).fill('yes')
-  // If the user's logs start at a later index, hidden entries replace the earlier ones. They are not searched.
-  const unsearchedLength = Math.max(commitIndex, getLogBoardNumbering(board).hidden)
+  // If the user's logs start at a later index, such as 5, filler entries take the place of entries 1 to 4. Skip them.
+  const fillerCount = getLogBoardNumbering(board).hidden
+  const unsearchedLength = Math.max(commitIndex, fillerCount)
   while (statuses.length < unsearchedLength) statuses.push(null)
   const isExact = board.length <= MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS
   // Go backward: committing an entry commits all earlier ones, so `mayBeCommitted` stays true once it is set.
   let mayBeCommitted = false
-  for (let length = log.length; length > unsearchedLength; length--) {
-    const entry = { server, length }
+  for (let index = log.length; index > unsearchedLength; index--) {
+    // The search identifies an entry by the length of the log that ends with it.
+    const entry = { server, length: index }
+    // Committing this entry also commits those up to the entered commit index. The second search leaves the entry
+    // uncommitted, so it has to ask for that commit index explicitly.
     mayBeCommitted ||= findLeaderHistoryProducingLogs(board, { committed: entry }) !== null
     const mustBeCommitted =
       mayBeCommitted && findHistoryReachingCommitIndex(board, { uncommitted: entry }) === null
-    if (mayBeCommitted && !mustBeCommitted) statuses[length - 1] = 'maybe'
+    if (mayBeCommitted && !mustBeCommitted) statuses[index - 1] = 'maybe'
     // The other answers rest on a search that failed, which proves nothing in a large cluster.
-    else if (!isExact) statuses[length - 1] = null
-    else statuses[length - 1] = mustBeCommitted ? 'yes' : 'no'
+    else if (!isExact) statuses[index - 1] = null
+    else statuses[index - 1] = mustBeCommitted ? 'yes' : 'no'
   }
   return statuses
 }

@@ -5,9 +5,13 @@
 // 3. It can win after all crashed servers restart.
 // 4. It can win after other leaders have changed the voters' logs.
 //
-// An example of case 4, with each entry written as its term: S1 `1 2 4`, S2 empty, S3 `1 5`, S4 `3`, S5 `1 2 4 4`.
-// Every server that can win now has the entry from term 1. But S1 can win, change S3's log to `1 2` and crash. S2 and
-// S3 then vote for S4, which overwrites that entry.
+// An example of case 4, with each entry written as its term:
+//
+//   S1: 1 2 4    S2: empty    S3: 1 5    S4: 3    S5: 1 2 4 4
+//
+// Only S4 and the empty S2 lack the entry from term 1. S4 cannot win now, because only S2 would vote for it. But S1 can
+// win, with the votes of S2 and S4. As the leader, it replaces S3's conflicting entry 5 with its own entry 2, and then
+// crashes. S3's log, now `1 2`, is older than S4's. So S2 and S3 elect S4, which overwrites the entry from term 1.
 
 import { dequal } from 'dequal'
 import {
@@ -31,7 +35,7 @@ export interface LogEntryOverwritePlan {
   readonly winnerMustRestart: boolean
   /** Whether the election needs all crashed servers to restart first. */
   readonly votersMustRestart: boolean
-  /** Set if the winner has no `voters` yet: other leaders must first replace later entries with older ones. */
+  /** Set if the loss takes several elections (case 4). `voters` is then empty, because they are not worked out. */
   readonly needsOtherLeaders?: true
 }
 
@@ -52,11 +56,7 @@ export function findLogEntryOverwritePlan(
     winnerMustRestart: board[server - 1]?.up === false,
     votersMustRestart,
   })
-  const afterOwnRestart = board.flatMap((state, s) => {
-    if (state.up) return []
-    const restarted = board.with(s, { ...state, up: true })
-    return predictElectionsFromLogs(restarted)[s] ?? []
-  })
+  const afterOwnRestart = predictElectionsAfterOwnRestart(board)
   const winner =
     predictElectionsFromLogs(board).find(winsWithoutEntry) ?? afterOwnRestart.find(winsWithoutEntry)
   if (winner !== undefined) return toPlan(winner)
@@ -64,6 +64,15 @@ export function findLogEntryOverwritePlan(
   const winnerIfAllUp = predictElectionsFromLogs(allUp).find(winsWithoutEntry)
   if (winnerIfAllUp !== undefined) return toPlan(winnerIfAllUp, { votersMustRestart: true })
   return findLaterOverwritePlan(allUp, cell)
+}
+
+/** Returns how each crashed server would fare in an election if it alone restarted. */
+function predictElectionsAfterOwnRestart(board: LogBoardState): LogBasedElectionResult[] {
+  return board.flatMap((state, position) => {
+    if (state.up) return []
+    const restarted = board.with(position, { ...state, up: true })
+    return predictElectionsFromLogs(restarted).filter(({ server }) => server === serverId(position + 1))
+  })
 }
 
 /**
@@ -74,11 +83,18 @@ export function findLogEntryOverwritePlan(
  * The set of possible leaders starts with the servers that can win now. It grows by one server at a time, until a
  * server without the entry joins it or no more can join.
  *
- * To test a candidate, cut every possible leader's log back until it is no more up-to-date than the candidate's.
- * - If two of the results differ, the candidate can win. Both of those leaders append an entry, which keeps them
- *   electable. One copies its log to the other servers, and the other overwrites the copies with a single old entry.
- * - If the results are all the same, no leader can make another leader's log old enough to vote for the candidate,
- *   and the remaining servers are not a majority.
+ * To test a candidate, cut every possible leader's log back until it is no more up-to-date than the candidate's. A
+ * server that held such a cut log would vote for the candidate. But a leader can shorten a follower's log only where
+ * the two logs conflict, so the test is whether two of the cut logs differ.
+ *
+ * If the cut logs of leaders A and B differ, the candidate can win:
+ * 1. A and B each append an entry, which keeps them electable.
+ * 2. A copies its log to the other servers.
+ * 3. B overwrites the copies from the point of conflict with a single old entry. Those servers can now vote for the
+ *    candidate.
+ *
+ * If the cut logs are all the same, no possible leader can make another's log old enough to vote for the candidate.
+ * That leaves the servers that are not possible leaders, and they are not a majority.
  *
  * In the example above, testing S4 cuts S1's log back to `1 2` and S3's to `1`. These differ, so S4 can win.
  */
@@ -138,9 +154,10 @@ export function simulateEntryLoss(
   const latestTerm = Math.max(...cluster.ids.map((id) => cluster.server(id).currentTerm))
   cluster.startElection(winner, (latestTerm + 1) as Term, cluster.ids)
   cluster.runUntil(() => cluster.server(winner).role === 'leader')
-  // The winner appends one entry, and replicates its log to every server.
-  const length = cluster.server(winner).log.length + 1
-  cluster.write(winner, length, board)
-  cluster.runUntil(() => cluster.ids.every((id) => cluster.isEqualUpTo(length, id, winner)))
+  // The winner appends one entry, and replicates its log to every server. `write` sends it client commands until its
+  // log has the given length, and uses any commands that the user entered on the board.
+  const newLength = cluster.server(winner).log.length + 1
+  cluster.write(winner, newLength, board)
+  cluster.runUntil(() => cluster.ids.every((id) => cluster.isEqualUpTo(newLength, id, winner)))
   return { setup: cluster.setup, end: cluster.now }
 }

@@ -60,8 +60,9 @@ export interface HistoryConstraints {
   /** An entry that must never be committed. */
   readonly uncommitted?: EntryLocation
   /**
-   * A server that must not restart once `committed` is committed. A leader steps down only on seeing a later term
-   * (§5.1), so from then on this server cannot be a candidate in the term right after one that it led.
+   * A server that must not restart once `committed` is committed. This rules out that it leads term T and is a
+   * candidate in term T + 1: without a restart, it steps down only on seeing a later term (§5.1), so its next
+   * election is for T + 2 or later.
    */
   readonly keepsRunning?: ServerId
 }
@@ -80,21 +81,14 @@ export interface UnwinnableElection {
 
 /**
  * Finds a history that produces the logs in `board`, or returns `null`. If the board names a current leader, that
- * leader's term is the last one. Going term by term loses no history, because an event never affects an earlier term.
+ * leader's term is the last one.
  *
- * For boards without votes, the search is proven complete for up to five servers, and `history-models.test.ts`
- * compares it with an exhaustive search. The proof shows that emptying a follower's log (step 2 above) is harmless.
- * Lemma: if a board is reachable by some term, so is any board D obtained by truncating its logs, provided that a
- * server able to vote in that term has an empty log in D. By induction, consider the last leader, elected with log B,
- * and the followers that received entries from it.
- * - If one of these servers still has all of B, make it the leader. The others may have been empty before.
- * - If at most one of them has entries, the previous term has a board like D with longer logs.
- * - Otherwise, the one with the most entries leads that term and appends nothing. It gets its own vote, that
- *   of another of these servers, and that of the server with the empty log. Three votes are a majority of five.
+ * Without votes, the search finds a history whenever one exists, for up to five servers. The proof is in
+ * `../README.md`, and `history-models.test.ts` compares the search with an exhaustive one.
  *
- * A vote specified on the board may require a nonempty log, because the candidate's log had to be as
- * up-to-date as the voter's. With votes, followers may therefore also have had prefixes of other logs
- * (`listPriorLogs`). Random walks check that this suffices (`testing/random-walk.ts`).
+ * An entered vote can require that a follower once had entries, because a candidate's log must be as up-to-date as
+ * its voter's. With votes, a failed search is therefore repeated with more choices for the followers' earlier logs.
+ * Random walks check that these choices suffice (`testing/random-walk.ts`).
  */
 export function findLeaderHistoryProducingLogs(
   board: LogBoardState,
@@ -165,12 +159,13 @@ function extendPath(earlier: Path, leaderTerm: ReconstructedLeaderTerm): Path {
 interface State {
   readonly logs: readonly LogPrefix[]
   /**
-   * The servers that must have a request in flight at this point. The user entered that they have not voted in some
-   * later term, and the only way for them to reach that term without voting is to see it in a reply.
+   * The servers whose request must still be unanswered at this point. Say the user entered that S2 is in term 5 and
+   * has not voted. If no leader or candidate can have brought S2 to term 5, it saw that term in a reply. The search
+   * then has to find an earlier term in which S2 sent the request.
    */
   readonly awaitingReply: readonly ServerId[]
-  /** Whether the server of `HistoryConstraints.keepsRunning` leads the very next term. */
-  readonly leadsNextTerm?: boolean
+  /** Whether the server that must keep running leads the very next term, which the search has already undone. */
+  readonly runningServerLeadsNext?: boolean
 }
 
 /** The cluster before a term, and what the leader of that term then did. */
@@ -194,7 +189,7 @@ class HistorySearch {
   /** The terms that may have had a leader, in ascending order. */
   private readonly terms: readonly number[]
   /** The board's current leader, which must lead the last term. */
-  private readonly leader: { readonly server: ServerId; readonly term: Term } | null
+  private readonly currentLeader: { readonly server: ServerId; readonly term: Term } | null
   private readonly memo = new Map<string, Path | null>()
   private readonly priorLogs: PriorLogs
   private attemptCount = 0
@@ -211,8 +206,8 @@ class HistorySearch {
     this.finalLogs = board.map(({ log }) => log.reduce((start, term) => start.append(term), empty))
     this.committed = committed ? this.finalLogs[committed.server]!.upTo(committed.length) : null
     this.uncommitted = uncommitted ? this.finalLogs[uncommitted.server]!.upTo(uncommitted.length) : null
-    this.leader = findLogBoardLeader(board)
-    this.maxTerms = board.map(({ currentTerm }) => currentTerm ?? this.leader?.term ?? Infinity)
+    this.currentLeader = findLogBoardLeader(board)
+    this.maxTerms = board.map(({ currentTerm }) => currentTerm ?? this.currentLeader?.term ?? Infinity)
     this.terms = relevantTerms(
       board.map(({ log }) => log),
       this.maxTerms,
@@ -233,7 +228,7 @@ class HistorySearch {
    * @param termPosition The position in `this.terms` of the last term to use. It is negative once all are undone.
    */
   private findPath(state: State, termPosition: number): Path | null {
-    const { logs, leadsNextTerm = false } = state
+    const { logs, runningServerLeadsNext = false } = state
     const term = this.terms[termPosition] ?? 0
     const previousTerm = this.terms[termPosition - 1] ?? 0
     // A term that `this.terms` skips had no leader. Any server may have been a candidate in that term and sent its
@@ -242,13 +237,13 @@ class HistorySearch {
     const awaitingReply = followsSkippedTerm ? [] : state.awaitingReply
     const isInitialState = logs.every((log) => log.index === 0) && awaitingReply.length === 0
     const mustStillCommit = this.committed !== null && term >= this.committed.term
-    const needsLeader = mustStillCommit || term === this.leader?.term
+    const needsLeader = mustStillCommit || term === this.currentLeader?.term
     if (isInitialState && !needsLeader && !this.hasVotesUpTo(term)) return EMPTY_PATH
     if (termPosition < 0) return null
-    const key = `${termPosition} ${logs.map(({ id }) => id)} ${awaitingReply} ${leadsNextTerm}`
+    const key = `${termPosition} ${logs.map(({ id }) => id)} ${awaitingReply} ${runningServerLeadsNext}`
     const memoized = this.memo.get(key)
     if (memoized !== undefined) return memoized
-    const path = this.tryEachLeader({ logs, awaitingReply, leadsNextTerm }, termPosition)
+    const path = this.tryEachLeader({ logs, awaitingReply, runningServerLeadsNext }, termPosition)
     this.memo.set(key, path)
     return path
   }
@@ -263,9 +258,10 @@ class HistorySearch {
     const term = this.terms[termPosition] as Term
     if (!this.canEndTermWith(state.logs, term)) return null
     let cheapest = this.findPathWithoutLeader(state, termPosition)
-    const leaders = term === this.leader?.term ? [this.leader.server - 1] : state.logs.keys()
-    for (const leader of leaders)
-      for (const undone of this.undo(state, term, leader)) {
+    const leaderPositions =
+      term === this.currentLeader?.term ? [this.currentLeader.server - 1] : state.logs.keys()
+    for (const s of leaderPositions)
+      for (const undone of this.undo(state, term, serverId(s + 1))) {
         const earlier = this.findPath(undone, termPosition - 1)
         const path = earlier && extendPath(earlier, undone.leaderTerm)
         if (path !== null && path.cost < (cheapest?.cost ?? Infinity)) cheapest = path
@@ -284,25 +280,24 @@ class HistorySearch {
   /** Like `findPath`, assuming that nobody won the term, so that the logs did not change in it. */
   private findPathWithoutLeader({ logs }: State, termPosition: number): Path | null {
     const term = this.terms[termPosition] as Term
-    if (term === this.leader?.term || logs.some((log) => log.term === term)) return null
+    if (term === this.currentLeader?.term || logs.some((log) => log.term === term)) return null
     const awaitingReply = findServersLearningTermFromReply(this.board, term, logs, null)
-    return awaitingReply && this.findPath({ logs, awaitingReply }, termPosition - 1)
+    const areVotesPossible = awaitingReply !== null
+    if (!areVotesPossible) return null
+    return this.findPath({ logs, awaitingReply }, termPosition - 1)
   }
 
-  /**
-   * Undoes one term: yields each state that the cluster could have been in before it.
-   * @param leader The term's leader, numbered from 0.
-   */
+  /** Undoes one term: yields each state that the cluster could have been in before `leader` won it. */
   private *undo(
-    { logs, awaitingReply, leadsNextTerm = false }: State,
+    { logs, awaitingReply, runningServerLeadsNext = false }: State,
     term: Term,
-    leader: number,
+    leader: ServerId,
   ): Generator<UndoneTerm> {
-    const id = serverId(leader + 1)
-    if (!couldHaveBeenCandidate(this.board, id, term) || this.forcesRestart(id, term, leadsNextTerm)) return
-    const leaderLog = logs[leader] as LogPrefix
+    if (!couldHaveBeenCandidate(this.board, leader, term)) return
+    if (this.forcesRestart(leader, term, runningServerLeadsNext)) return
+    const leaderLog = getLog(logs, leader)
     const priorLogsByServer = logs.map((serverLog, s) => {
-      if (s === leader) return [leaderLog.before(term)]
+      if (s === leader - 1) return [leaderLog.before(term)]
       const isRecipient =
         serverLog.index > 0 && serverLog.isPrefixOf(leaderLog) && (this.maxTerms[s] as number) >= term
       return isRecipient ? this.listPriorLogs(s, serverLog, term, awaitingReply) : [serverLog]
@@ -310,16 +305,18 @@ class HistorySearch {
     for (const logsBefore of combinations(priorLogsByServer)) {
       const isSearchLimited = this.board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS
       if (isSearchLimited && this.attemptCount++ > MAX_ATTEMPTS) return
-      const undone = this.reconstructTerm(logsBefore, { logs, awaitingReply }, term, id)
+      const undone = this.reconstructTerm(logsBefore, { logs, awaitingReply }, term, leader)
       if (undone !== null) yield undone
     }
   }
 
   /** Whether `leader` would have to restart after leading `term`, against `HistoryConstraints.keepsRunning`. */
-  private forcesRestart(leader: ServerId, term: Term, leadsNextTerm: boolean): boolean {
+  private forcesRestart(leader: ServerId, term: Term, runningServerLeadsNext: boolean): boolean {
     if (leader !== this.keepsRunning || term < (this.committed?.term ?? 0)) return false
     const nextVotes = listLogBoardVotesInTerm(this.board, (term + 1) as Term)
-    return leadsNextTerm || nextVotes.some(({ votedFor }) => votedFor === leader)
+    const isCandidateInNextTerm =
+      runningServerLeadsNext || nextVotes.some(({ votedFor }) => votedFor === leader)
+    return isCandidateInNextTerm
   }
 
   /**
@@ -333,31 +330,38 @@ class HistorySearch {
     leader: ServerId,
   ): UndoneTerm | null {
     const explainsSomething =
-      term === this.leader?.term ||
+      term === this.currentLeader?.term ||
       logsBefore.some((prior, s) => prior !== logsAfter[s]) ||
       awaitingReply.length > 0 ||
       listLogBoardVotesInTerm(this.board, term).length > 0
     if (!explainsSomething || !this.allowsEnteredVotes(logsBefore, logsAfter, term, leader)) return null
-    const from = getLog(logsBefore, leader).index
-    const to = getLog(logsAfter, leader).index
+    const lengthAtElection = getLog(logsBefore, leader).index
+    const lengthAtEnd = getLog(logsAfter, leader).index
     const { voters, newer, spareVotes } = this.countVotes(logsBefore, term, leader)
     if (spareVotes < 0) {
       // If the server has entries from this term, its election is one that the user can see must have happened.
-      if (to > from)
-        this.recordUnwinnableElection({ term, leader, from, newer, absent: this.listAbsentServers(term) })
+      if (lengthAtEnd > lengthAtElection)
+        this.recordUnwinnableElection({
+          term,
+          leader,
+          from: lengthAtElection,
+          newer,
+          absent: this.listAbsentServers(term),
+        })
       return null
     }
     const recipients = logsAfter.flatMap((log, s) =>
       s === leader - 1 || log === logsBefore[s] ? [] : [{ server: serverId(s + 1), length: log.index }],
     )
-    // A server whose vote was not needed may have been a candidate, and so have sent its request in this term.
-    // The servers whose votes were needed must have sent their requests earlier.
-    const stillAwaitingReply = awaitingReply.filter((server) => voters.includes(server)).slice(spareVotes)
+    // A server that does not vote for the leader can send its request in this term, as a rival candidate. The leader
+    // can do without `spareVotes` of its voters. The remaining voters must have sent their requests in earlier terms.
+    const votersAwaitingReply = awaitingReply.filter((server) => voters.includes(server))
+    const stillAwaitingReply = votersAwaitingReply.slice(spareVotes)
     return {
       logs: logsBefore,
       awaitingReply: stillAwaitingReply,
-      leadsNextTerm: leader === this.keepsRunning && this.terms.includes(term - 1),
-      leaderTerm: { term, leader, from, to, voters, recipients },
+      runningServerLeadsNext: leader === this.keepsRunning && this.terms.includes(term - 1),
+      leaderTerm: { term, leader, from: lengthAtElection, to: lengthAtEnd, voters, recipients },
     }
   }
 
@@ -368,11 +372,14 @@ class HistorySearch {
     term: Term,
     leader: ServerId,
   ): boolean {
+    // A follower may vote while its log is being overwritten, so take the least up-to-date log that it passes through.
+    // On the way from `1 3` to `1 2 4`, that is `1 2`.
     const leastUpToDate = logsBefore.map((prior, s) =>
       prior === logsAfter[s] || s === leader - 1
         ? prior
         : prior.leastUpToDateUntil(logsAfter[s] as LogPrefix),
     )
+    // This call also checks the votes, and returns `null` if they are impossible.
     return findServersLearningTermFromReply(this.board, term, logsBefore, leader, leastUpToDate) !== null
   }
 
@@ -397,34 +404,44 @@ class HistorySearch {
   /**
    * Returns the logs that a follower may have had before it received `log`. An empty log usually suffices,
    * but the user-entered votes may require the follower to have been a candidate with a nonempty log.
-   * @param server The follower, numbered from 0.
    */
   private listPriorLogs(
-    server: number,
+    s: number,
     log: LogPrefix,
     term: Term,
     awaitingReply: readonly ServerId[],
   ): readonly LogPrefix[] {
-    const { committed, uncommitted } = this
+    const { committed } = this
+    const emptyLog = log.upTo(0)
     // If `log` contains the entry that an earlier term must commit, assume that the follower already had that entry.
-    // With votes, the empty log is tried as well, because the follower may have received the entry only now.
-    const keepsCommitted = committed !== null && committed.term < term && committed.isPrefixOf(log)
-    const shortest = keepsCommitted ? committed : log.upTo(0)
+    const hasCommittedEntry = committed !== null && committed.term < term && committed.isPrefixOf(log)
+    const shortest = hasCommittedEntry ? committed : emptyLog
     // If a server has to keep running, also try leaving the follower all of its older entries. The follower can then
     // have led an earlier term in place of that server.
-    const ownPrefixes =
-      keepsCommitted && this.keepsRunning !== undefined
+    const basicChoices =
+      hasCommittedEntry && this.keepsRunning !== undefined
         ? [...new Set([shortest, log.before(term)])]
         : [shortest]
-    if (this.priorLogs === 'nothing') return ownPrefixes
+    if (this.priorLogs === 'nothing') return basicChoices
 
     // Other logs are worth trying only if the entered votes may depend on them.
     const mayNeedCandidacy =
       awaitingReply.length > 0 ||
-      listLogBoardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === server + 1)
-    const lastTermWithRelevantVotes = keepsCommitted ? term : term - 1
-    if (!mayNeedCandidacy && !this.hasVotesUpTo(lastTermWithRelevantVotes)) return ownPrefixes
+      listLogBoardVotesInTerm(this.board, term).some(({ votedFor }) => votedFor === s + 1)
+    // A vote in this very term counts only if the follower was given entries above.
+    const hasRelevantVotes = this.hasVotesUpTo(hasCommittedEntry ? term : term - 1)
+    if (!mayNeedCandidacy && !hasRelevantVotes) return basicChoices
 
+    // Try the empty log in any case, because the follower may have received the committed entry only in this term.
+    return [...new Set([...basicChoices, emptyLog, ...this.listFurtherPriorLogs(log, shortest, term)])]
+  }
+
+  /**
+   * Returns the other logs that the leader of `term` may have overwritten with `log`, as far as `priorLogs` allows.
+   * @param shortest The log that the follower is assumed to have had by default.
+   */
+  private listFurtherPriorLogs(log: LogPrefix, shortest: LogPrefix, term: Term): readonly LogPrefix[] {
+    const { uncommitted } = this
     // A leader never erases entries that match its own, so the follower cannot have had `log` plus more entries.
     const canBecomeLog = (prefix: LogPrefix) => prefix === log || !log.isPrefixOf(prefix)
     const choices = this.finalLogs.map((final) => final.upToTerm(term - 1)).filter(canBecomeLog)
@@ -434,7 +451,7 @@ class HistorySearch {
       choices.push(
         ...this.lostEntries([shortest, log.upTo(log.index - 1), ...choices], term).filter(canBecomeLog),
       )
-    return [...new Set([...ownPrefixes, log.upTo(0), ...choices])]
+    return choices
   }
 
   /** Returns variants of the given logs that end in an entry that is later overwritten on every server. */
@@ -481,8 +498,10 @@ function* combinations<T>(choices: readonly (readonly T[])[]): Generator<readonl
 
 /**
  * Returns the terms in which the search considers a leader. For N servers, these are the first N terms, the terms on
- * the board, and the N terms after each of those, as far as any server may have reached. More are not needed: a leader
- * that appends nothing matters only if it supplies some follower's entire log.
+ * the board, and the N terms after each of those, as far as any server may have reached.
+ *
+ * A leader of a term that is not on the board leaves no entries of its own. It matters only if it supplies some
+ * follower's entire log.
  */
 function relevantTerms(logs: readonly (readonly Term[])[], maxTerms: readonly number[]): number[] {
   const boardTerms = [0, ...logs.flat(), ...maxTerms.filter((term) => term < Infinity)]

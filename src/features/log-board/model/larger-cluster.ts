@@ -1,5 +1,6 @@
-// On the log board, people often enter only the logs that matter to them, such as a leader's and one follower's. Those
-// servers may be unable to reach that state on their own, so this file looks for the rest of the cluster.
+// The log board is a page on which users enter Raft logs (the *board*) to see whether Raft can produce them. People
+// often enter only the logs that matter to them, such as a leader's and one follower's. Those servers may be unable to
+// reach that state on their own, so this file looks for the rest of the cluster.
 //
 // For example, two servers cannot have the logs `1` and `2` (one entry each, from terms 1 and 2): the first would have
 // refused to vote for the second. A third server with an empty log can have elected both.
@@ -27,11 +28,11 @@ type Log = readonly Term[]
  * Adds servers to `board` until a correct cluster can reach it. Tries the odd sizes up to `MAX_SERVERS`, smallest
  * first, with a few choices of logs for each. `null` therefore proves nothing.
  *
- * N logs without votes or a commit index need at most 2N − 1 servers, unless they break a rule that holds in every
- * cluster. The server with the most entries from a term can have led it, with the votes of the N − 1 added servers.
+ * Without votes or a commit index, N logs that some cluster can produce need at most N − 1 added servers. Together with
+ * any one of the user's servers, those are a majority, so they can elect whichever leader a term needs.
  */
 export function findLargerCluster(board: LogBoardState): LargerCluster | null {
-  const nextOddSize = board.length + 1 + (board.length % 2)
+  const nextOddSize = board.length % 2 === 0 ? board.length + 1 : board.length + 2
   for (let size = nextOddSize; size <= MAX_SERVERS; size += 2)
     for (const logs of listLogsToAdd(board, size - board.length)) {
       const larger = withAddedServers(board, logs)
@@ -52,8 +53,9 @@ const mayBeReachable = (board: LogBoardState): boolean =>
 
 /**
  * Returns the alternatives to try for the logs of `count` added servers. In the first, all of them are short, because
- * a server with a short log can vote for every leader. But an entered vote or commit index can rule out that a server
- * led a term. The other alternatives therefore copy the logs of such servers, so that an added server can lead instead.
+ * a server with a short log can vote for every leader. But a server for which the user entered a vote or a commit
+ * index may be unable to have led some term. The other alternatives give an added server a copy of that server's log,
+ * so that the added server can lead instead.
  */
 function listLogsToAdd(board: LogBoardState, count: number): Log[][] {
   const shortLog = findShortLog(board)
@@ -87,9 +89,9 @@ export function withAddedServers(board: LogBoardState, logs: readonly Log[]): Lo
   const servers = [...board]
   const isFree = (name: string) => !servers.some((_, s) => isSameLabel(getServerLabel(servers, s + 1), name))
   for (const log of logs) {
-    const label = isFree(`S${servers.length + 1}`)
-      ? undefined
-      : servers.map((_, s) => `S${s + 1}`).find(isFree)
+    // A server needs a label only if its default name is taken.
+    const needsLabel = !isFree(`S${servers.length + 1}`)
+    const label = needsLabel ? servers.map((_, s) => `S${s + 1}`).find(isFree) : undefined
     servers.push({
       log,
       currentTerm: null,

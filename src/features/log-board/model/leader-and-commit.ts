@@ -1,5 +1,6 @@
 // Besides each server's log, a user of the log board may enter the current leader and a commit index. This file checks
-// both against the logs, and picks defaults for what the user leaves out.
+// both against the logs, and picks defaults for what the user leaves out. Simple contradictions are found directly.
+// The others take *the search* in `history.ts`, which looks for a sequence of leaders that produces the logs.
 //
 // For example, take the logs S1 `1 2`, S2 `1` and S3 `1`, with each entry written as its term. S2 cannot be the leader
 // of term 2, because it lacks an entry from that term. The commit index cannot be 2, because only S1 has that entry.
@@ -85,7 +86,8 @@ function checkFollowers(board: LogBoardState, leader: BoardLeader): LeaderOrComm
 function checkElection(board: LogBoardState, leader: BoardLeader): LeaderOrCommitContradiction | null {
   const { term } = leader
   const logEndAtElection = getLogEnd(leader.log.filter((entryTerm) => entryTerm < term))
-  // A log that does not match the leader's has not changed in this term, so it was the same at the election.
+  // Only this leader changes logs in its term, and it leaves them as prefixes of its own. Any other log is therefore
+  // still what it was at the election.
   const wasMoreUpToDate = (log: readonly Term[]) =>
     !isPrefix(log, leader.log) && !isLogEndUpToDate(logEndAtElection, getLogEnd(log))
   const refusing = listFollowers(board, leader)
@@ -139,19 +141,24 @@ export function findHistoryReachingCommitIndex(
   const cell = findLogBoardCommit(board)
   if (cell === null) return findLeaderHistoryProducingLogs(board, constraints)
   const { server, log } = findMajorityPrefix(board)
+  // A constraint identifies an entry by the `length` of the log that ends with it, which is the entry's index.
   // Committing an entry commits all earlier ones, so stop before an entry that has to remain uncommitted.
   const { uncommitted } = constraints
   const lastCommittable =
     uncommitted === undefined ? log.length : Math.min(log.length, uncommitted.length - 1)
-  for (let length = cell.index; length <= lastCommittable; length++) {
-    const history = findLeaderHistoryProducingLogs(board, { ...constraints, committed: { server, length } })
+  for (let index = cell.index; index <= lastCommittable; index++) {
+    const history = findLeaderHistoryProducingLogs(board, {
+      ...constraints,
+      committed: { server, length: index },
+    })
     if (history !== null) return history
   }
   return null
 }
 
-/** The longest log prefix stored on a majority, and the 0-based index of a server that has it. */
+/** The longest log prefix stored on a majority. */
 export interface MajorityPrefix {
+  /** The 0-based position on the board of a server that has the prefix. Its `ServerId` is one more. */
   readonly server: number
   readonly log: LogBoardState[number]['log']
 }
@@ -159,11 +166,11 @@ export interface MajorityPrefix {
 /** Finds the longest log prefix that a majority stores. No entry outside it can be committed. */
 export function findMajorityPrefix(board: LogBoardState): MajorityPrefix {
   let best: MajorityPrefix = { server: 0, log: [] }
-  for (const [server, { log }] of board.entries()) {
+  for (const [position, { log }] of board.entries()) {
     const matchingLengths = board.map((other) => commonPrefixLength(log, other.log)).sort((a, b) => b - a)
     // In descending order, the middle value is the highest that a majority reaches.
     const length = matchingLengths[Math.floor(board.length / 2)] as number
-    if (length > best.log.length) best = { server, log: log.slice(0, length) }
+    if (length > best.log.length) best = { server: position, log: log.slice(0, length) }
   }
   return best
 }
@@ -178,8 +185,8 @@ export function suggestLeaderTerm(board: LogBoardState, server: ServerId): Term 
     s + 1 === server ? { ...state, up: true, currentTerm: latest, isLeader: true as const } : state,
   )
   const contradiction = checkLeader(boardWithLeader)
-  // Too few votes do not rule the server out if its last entry is from the latest term. That term did have a leader,
-  // which faced the same logs, so the missing votes must have come from servers that the user left out.
+  // If the server has an entry from the latest term, some server won that term. So if the board has too few voters,
+  // assume that the user left servers out, and keep the term. This applies only if no vote was entered for that term.
   const needsMoreServers =
     contradiction?.kind === 'LeaderLacksVotes' &&
     board[server - 1]?.log.at(-1) === latest &&

@@ -1,6 +1,6 @@
-// Shortens the script of a *replay*: a simulated run that ends in the logs that a user entered on the log board. The
-// script's *interventions* (timeouts, partitions, commands and so on) were generated without looking ahead, so some
-// are needless, and the user would have to watch them.
+// On the log board, a user enters each server's log, and optionally terms, votes, a leader and a commit index (together
+// the *board*). A *replay* is a simulated run that ends in that state. This file shortens its script of *interventions*
+// (timeouts, partitions, commands and so on). They were generated without looking ahead, so some are needless.
 //
 // Going from the last intervention to the first, try to drop it, or to merge it with the next partition. For example,
 // "split off S1, S2 and S3" followed by "split off S1 and S2" may work as well with the second alone, done earlier.
@@ -48,7 +48,8 @@ export function minimizeReplayScript(board: LogBoardState, replay: LeaderHistory
 
 /**
  * Runs `script`, and yields the state at each checkpoint as JSON: at the end of each term, at the end of the run, and
- * after the network settles. The commit index, and the final roles, terms and votes, count only if they were entered.
+ * after the network settles. The commit index and the final roles, terms and votes are left out if the user left
+ * them unspecified on the board.
  */
 function* checkpointStates(
   { setup, end, termEnds }: LeaderHistoryReplay,
@@ -59,21 +60,25 @@ function* checkpointStates(
   const logs = () =>
     world.hosts.map(({ disk: { log } }) => log.buffer.slice(0, log.length).map(({ term }) => term))
   const commit = findLogBoardCommit(board)
+  // The highest commit index that any server has reached, and that of the server for which the user entered one.
   const commitIndexes = () =>
     commit === null ? null : [world.committed, world.hostOf(commit.server)?.server.commitIndex]
   const leaders = () =>
     findLogBoardLeader(board) === null ? null : world.hosts.map(({ server }) => server.role === 'leader')
-  for (const { at, leaderTerm } of termEnds) {
+  for (const {
+    at,
+    leaderTerm: { leader },
+  } of termEnds) {
     advanceWorldTo(world, at)
-    const { role, currentTerm } = (world.hostOf(leaderTerm.leader) as Host).server
+    const { role, currentTerm } = (world.hostOf(leader) as Host).server
     yield JSON.stringify([role, currentTerm, logs(), commitIndexes()])
   }
   for (const at of [end, (end + SETTLE_MICROS) as Micros]) {
     advanceWorldTo(world, at)
-    const servers = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, s) => ({
+    const servers = world.hosts.map(({ up, disk: { currentTerm, votedFor } }, position) => ({
       up,
-      currentTerm: board[s]?.currentTerm === null ? 'any' : currentTerm,
-      votedFor: board[s]?.votedFor === null ? 'any' : votedFor,
+      currentTerm: board[position]?.currentTerm === null ? 'any' : currentTerm,
+      votedFor: board[position]?.votedFor === null ? 'any' : votedFor,
     }))
     yield JSON.stringify([servers, logs(), commitIndexes(), leaders()])
   }
@@ -81,13 +86,20 @@ function* checkpointStates(
 
 /**
  * Yields the script without item `i`. If that item is a partition or heal, also yields two ways to merge the next
- * partition or heal into it: with the later item's groups, and with only the links that both items leave intact.
+ * partition or heal into it:
+ * 1. Make the later item's split right away.
+ * 2. Make both splits at once, so that two servers stay connected only if both items keep them together.
  */
-function* shorterScripts(script: readonly ScriptItem[], i: number, servers: number): Generator<ScriptItem[]> {
+function* shorterScripts(
+  script: readonly ScriptItem[],
+  i: number,
+  serverCount: number,
+): Generator<ScriptItem[]> {
   yield script.toSpliced(i, 1)
-  const currentGroups = groupsAfter((script[i] as ScriptItem).act, servers)
-  const nextPosition = script.findIndex(({ act }, j) => j > i && groupsAfter(act, servers) !== null)
-  const nextGroups = nextPosition < 0 ? null : groupsAfter((script[nextPosition] as ScriptItem).act, servers)
+  const currentGroups = groupsAfter((script[i] as ScriptItem).act, serverCount)
+  const nextPosition = script.findIndex(({ act }, j) => j > i && groupsAfter(act, serverCount) !== null)
+  const nextGroups =
+    nextPosition < 0 ? null : groupsAfter((script[nextPosition] as ScriptItem).act, serverCount)
   if (currentGroups === null || nextGroups === null) return
   const intersections = currentGroups.flatMap((group) =>
     nextGroups.map((nextGroup) => group.filter((id) => nextGroup.includes(id))),
@@ -101,8 +113,11 @@ function* shorterScripts(script: readonly ScriptItem[], i: number, servers: numb
 }
 
 /** Returns the connected groups after a partition or heal, or `null` for any other intervention. */
-function groupsAfter(intervention: Intervention, servers: number): readonly (readonly ServerId[])[] | null {
-  const all = Array.from({ length: servers }, (_, s) => serverId(s + 1))
+function groupsAfter(
+  intervention: Intervention,
+  serverCount: number,
+): readonly (readonly ServerId[])[] | null {
+  const all = Array.from({ length: serverCount }, (_, s) => serverId(s + 1))
   if (intervention.kind === 'Heal') return [all]
   if (intervention.kind !== 'Partition') return null
   const unlisted = all.filter((id) => !intervention.groups.some((group) => group.includes(id)))

@@ -4,6 +4,9 @@
 //   B: add
 //
 // If such logs agree at every index, one leader can have created all of their entries, so they are read as term 1.
+//
+// Each position of a log is a token. Its kind is `entry` if it has a term, `command` if it has only a command, `blank`
+// for a placeholder such as `-`, and `omitted` for `…`.
 
 import { t } from '#core/i18n/translate.ts'
 import { type BoardTextContext, fail } from './board-error.ts'
@@ -11,6 +14,9 @@ import type { BoardLine } from './board-line.ts'
 import { normalizeEntryCommand } from './commands.ts'
 import { type EntryToken, toPlainCommand } from './entry-tokens.ts'
 import type { IndexRow } from './index-row.ts'
+
+/** The fields of a token that was typed as `1`. `isOrdered` applies only to an entry that also gives its index. */
+const ENTRY_OF_TERM_1 = { kind: 'entry', numbers: ['1'], isOrdered: false } as const
 
 /**
  * Gives term 1 to every entry of logs that have only commands, such as `x=0 x=3` or `add mov`, and adds a note
@@ -30,9 +36,7 @@ export function assumeOneTerm(
   const tokens = lines.flatMap(({ entries }) => entries)
   if (tokens.some(({ kind }) => kind === 'entry') || !tokens.some(isCommand)) return lines
   const toEntry = (token: EntryToken): EntryToken =>
-    isCommand(token)
-      ? { ...token, kind: 'entry', numbers: ['1'], isOrdered: false, command: toPlainCommand(token.text) }
-      : token
+    isCommand(token) ? { ...token, ...ENTRY_OF_TERM_1, command: toPlainCommand(token.text) } : token
   const withTerms = lines.map((line) => ({ ...line, entries: line.entries.map(toEntry) }))
   rejectConflicts(withTerms, names, indexRow?.first ?? 1)
   notes.add(t('No terms are given, so all entries are assumed to be from term 1.'))
@@ -45,9 +49,9 @@ function isListOfWords({ hasColon, entries, text: lineText }: BoardLine): boolea
   if (!hasColon) return false
   if (!entries.every(({ kind, text }) => kind === 'blank' || WORD.test(text))) return false
   // In `push a, push b`, the commas separate the commands, and each command has two words.
-  const hasMultiwordCommands =
-    lineText.includes(',') &&
-    entries.some((word, i) => lineText.includes(`${word.text} ${entries[i + 1]?.text}`))
+  const isJoinedToNextBySpace = (word: EntryToken, i: number) =>
+    lineText.includes(`${word.text} ${entries[i + 1]?.text}`)
+  const hasMultiwordCommands = lineText.includes(',') && entries.some(isJoinedToNextBySpace)
   return !hasMultiwordCommands
 }
 
@@ -60,14 +64,18 @@ function rejectConflicts(lines: readonly BoardLine[], names: readonly string[], 
       .filter(({ kind }) => kind !== 'omitted')
       .map((token) => (token.kind === 'entry' ? normalizeEntryCommand(token.command ?? '') : undefined)),
   )
-  for (const [s, log] of logs.entries())
-    for (const [i, command] of log.entries()) {
-      const first = logs.findIndex((other) => other[i] !== undefined)
-      if (command !== undefined && logs[first]?.[i] !== command)
+  for (const [server, log] of logs.entries())
+    for (const [position, command] of log.entries()) {
+      const referenceServer = logs.findIndex((other) => other[position] !== undefined)
+      if (command !== undefined && logs[referenceServer]?.[position] !== command)
         fail(
           t(
             '{server} and {other} have different commands at index {index}, so those entries are from different terms. Give each entry its term, as in 1:x=3.',
-            { server: names[first] as string, other: names[s] as string, index: firstIndex + i },
+            {
+              server: names[referenceServer] as string,
+              other: names[server] as string,
+              index: firstIndex + position,
+            },
           ),
         )
     }

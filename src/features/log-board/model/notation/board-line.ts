@@ -6,7 +6,7 @@
 //   S1 ░░░░░░░░░░░░░░░░: 1 2 4      without its keywords
 //   ░░░░░░░░░░░░░░░░░░░░ 1 2 4      without its label. What remains is the log.
 
-import { type EntryToken, TAKEN, tokenizeLog, VERB_COMMAND } from './entry-tokens.ts'
+import { anyOf, type EntryToken, TAKEN, tokenizeLog, VERB_COMMAND } from './entry-tokens.ts'
 
 /** The parts of a line, still as text. A part that the line does not have is `null`. */
 export interface BoardLine {
@@ -50,48 +50,91 @@ const LEADER = new RegExp(
   String.raw`\b(?:is\s+)?(?:the\s+)?(?:current\s+|new\s+)?(?<!${NOT_CURRENT})leader\b(?:\s+is\b)?`,
   'i',
 )
-/** A star that marks the leader: `*S1`, `S1*`, or alone at the line's end. A star inside the log does not match. */
-const LEADER_STAR = /(?<=^\s*|^[\s|]*\p{L}[\p{L}\d]*\s*)\*|\*(?=\s*:)|(?<=\s)\*\s*$/u
+/** A star that marks the leader. A star inside the log does not match. */
+const LEADER_STAR = anyOf(
+  [
+    /(?<=^\s*|^[\s|]*\p{L}[\p{L}\d]*\s*)\*/u, // before or after the first word: `*S1`, `S1*`
+    /\*(?=\s*:)/, // before a colon: `Node 1*:`
+    /(?<=\s)\*\s*$/, // alone at the end of the line
+  ],
+  'u',
+)
 const DOWN = /\b(?:is\s+)?(?:down|crashed|dead|failed|offline)\b/i
 const UP = /\bup\b/i
 /** The role "follower", which is ignored. If it is numbered, as in `Follower 1:`, it is a label and does not match. */
 const FOLLOWER = /\b(?:possible\s+)?followers?\b(?!\s*\d+\s*:)/i
-/** The punctuation that keywords leave behind, as in `(leader, term 4)` and `← leader`. */
-const KEYWORD_PUNCTUATION = new RegExp(
-  String.raw`[([][\s,]*${TAKEN}[\s,${TAKEN}]*[)\]]|[←<–—-]\s*${TAKEN}+(?<=\d\s.*)`,
-  'g',
+/** Brackets that hold only erased keywords, as `(leader, term 4)` leaves behind. */
+const EMPTIED_BRACKETS = String.raw`[([][\s,]*${TAKEN}[\s,${TAKEN}]*[)\]]`
+/** An arrow or dash before an erased keyword, as in `1 2 ← leader`. A number and a space must come earlier. */
+const ARROW_TO_KEYWORD = String.raw`[←<–—-]\s*${TAKEN}+(?<=\d\s.*)`
+const KEYWORD_PUNCTUATION = new RegExp(`${EMPTIED_BRACKETS}|${ARROW_TO_KEYWORD}`, 'g')
+/** What starts a row of indexes. */
+const INDEX_ROW = anyOf(
+  [
+    /\b(?:log[ _]?)?(?:index(?:es)?|indices|idx|slots?|positions?)\b/,
+    /^\s*#(?!\d)/, // a leading `#`, but not `#1`
+    /^[\s|]*(?:server|node)s?(?=\s*[|\t,])/, // a table's corner cell: `Server |`
+    /索引/, // Chinese for "index"
+  ],
+  'i',
 )
-/** What starts a row of indexes: `index`, `slot`, `#`, the Chinese for "index", or a table's corner cell `Server |`. */
-const INDEX_ROW =
-  /\b(?:log[ _]?)?(?:index(?:es)?|indices|idx|slots?|positions?)\b|^\s*#(?!\d)|^[\s|]*(?:server|node)s?(?=\s*[|\t,])|索引/i
-/** A word that only announces the log, as in `S1 log: 1 1 2` or the table row `term | 1 | 1 | 2`. */
-const HEADING =
-  /\b(?:logs?|entries|terms)\b(?!\s*\d+\s*:)|(?<!current[ _]?)\bterm(?=\s*[:|\t]\s*(?:\[|\d+[\s,|]+\d))/i
+/** A word that only announces the log. */
+const HEADING = anyOf(
+  [
+    /\b(?:logs?|entries|terms)\b(?!\s*\d+\s*:)/, // `S1 log: 1 1 2`, but not the label `Log 1:`
+    /(?<!current[ _]?)\bterm(?=\s*[:|\t]\s*(?:\[|\d+[\s,|]+\d))/, // "term" before a list: `term | 1 | 1 | 2`
+  ],
+  'i',
+)
 
 const LABEL_WORD = String.raw`[\p{L}\d_#().-]*`
-/** Words with at most one number at their end, as in `Node 0:`, or a number or address, as in `10.0.0.1:`. */
-const LABEL_WITH_COLON = String.raw`([\p{L}(]${LABEL_WORD}\s*(?:(?<=\s)[\p{L}(#]${LABEL_WORD}\s*)*(?:(?<=\s)\d+)?|\d[\d.]*)[\s${TAKEN}]*[:=]`
+const FIRST_WORD = String.raw`[\p{L}(]${LABEL_WORD}\s*`
+const FURTHER_WORD = String.raw`(?<=\s)[\p{L}(#]${LABEL_WORD}\s*`
+const FINAL_NUMBER = String.raw`(?<=\s)\d+`
+const NUMBER_OR_ADDRESS = String.raw`\d[\d.]*`
+/** `Node 0:`, `my server =`, `10.0.0.1:` */
+const LABEL_WITH_COLON = String.raw`(${FIRST_WORD}(?:${FURTHER_WORD})*(?:${FINAL_NUMBER})?|${NUMBER_OR_ADDRESS})[\s${TAKEN}]*[:=]`
 /** The number of a list item, as in `1.` or `1)`. */
 const LIST_NUMBER = String.raw`(\d+)[.)](?=\s)`
-/** A whole word that is not an entry such as `T1` or a placeholder such as `null`. */
-const BARE_LABEL = String.raw`(?!(?:[ti]\d+)+\b|(?:null|nil|none|empty)\b)(${NUMBERED_NAME}|\(\p{L}[\p{L}\d]*\)|\p{L}[\p{L}\d_-]*)(?:\)|\.(?!\.)|(?<=\))|(?=[\s,|→([{⟨${TAKEN}]|$))`
+/** A word that belongs to the log: an entry such as `T1` or `t2i3`, or a placeholder such as `null`. */
+const LOG_WORD = String.raw`(?:[ti]\d+)+\b|(?:null|nil|none|empty)\b`
+const NAME_IN_PARENTHESES = String.raw`\(\p{L}[\p{L}\d]*\)`
+const PLAIN_NAME = String.raw`\p{L}[\p{L}\d_-]*`
+/** The punctuation that closes a name: `a)`, `a.` (but not `a...`), or the name's own parenthesis in `(a)`. */
+const CLOSING_MARK = String.raw`\)|\.(?!\.)|(?<=\))`
+/** Looks ahead for a separator, an opening bracket, an erased keyword or the end of the line. */
+const BEFORE_SEPARATOR = String.raw`(?=[\s,|→([{⟨${TAKEN}]|$)`
+/** A label without a colon: `S1`, `node 2`, `(a)`, `a.` */
+const BARE_LABEL = `(?!${LOG_WORD})(${NUMBERED_NAME}|${NAME_IN_PARENTHESES}|${PLAIN_NAME})(?:${CLOSING_MARK}|${BEFORE_SEPARATOR})`
 /** A label in any of the three forms above, each of which has one capture group. */
 const LABEL = new RegExp(`^(?:${LABEL_WITH_COLON}|${LIST_NUMBER}|${BARE_LABEL})`, 'iu')
-/**
- * A command that could be mistaken for a label. `A=1` is the log of server A, but `x=1` and `a=1 b=2` are commands.
- * No term may follow the assignment, and unless its key is x, y or z, a second assignment must.
- */
+
+/** `put x 3`, unless a colon follows and makes the words a label. */
+const VERB_WITHOUT_COLON = `${VERB_COMMAND}(?![^:]*:(?!=))`
+/** `x=1`, `y := 2` */
+const ASSIGNMENT_TO_XYZ = String.raw`[x-z] *:?= *[\w-]+`
+/** `a=1 b=2` */
+const TWO_ASSIGNMENTS = String.raw`[a-z]=\w+[ ,]+[a-z]=\w+`
+/** A later number that is not the value of an assignment, such as the 2 in `x = 1 2`. */
+const LATER_TERM = String.raw`.*(?<![=←] *)[\s,]\d`
+/** A command that could be mistaken for a label. `x=1` and `a=1 b=2` are commands, but `A=1` and `x = 1 2` are logs. */
 const LEADING_COMMAND = new RegExp(
-  String.raw`${VERB_COMMAND}(?![^:]*:(?!=))|(?<=^|\s)(?:[x-z] *:?= *[\w-]+|[a-z]=\w+[ ,]+[a-z]=\w+)(?!\w|.*(?<![=←] *)[\s,]\d)`,
+  String.raw`${VERB_WITHOUT_COLON}|(?<=^|\s)(?:${ASSIGNMENT_TO_XYZ}|${TWO_ASSIGNMENTS})(?!\w|${LATER_TERM})`,
 )
+
+/** The colon in `T1:add` or `1:"add"`, between a term and its command. */
+const COLON_BEFORE_COMMAND = /(?<=(?:^|\s)t?\d+):(?=[\p{L}"'])/giu
+/** The colon between a number and anything but a space, which includes the pair `1:2`. */
+const COLON_BEFORE_ANY_TEXT = /(?<=(?:^|\s)t?\d+):(?=\S)/gi
 
 /**
  * Splits a line such as `(a) 1 1 2`, `S1 (leader, term 4): 1 2 4` or `commit index: 2` into its parts.
  * Whatever is neither a keyword nor the label is returned in `entries`.
- * @param hasPairs Whether the logs are written as pairs, so that `1:2` is an entry and not a label and a term.
+ * @param hasPairs Whether entries are written as pairs of an index and a term. If so, `1:2` is one entry. If not, it
+ *   is the label `1` and the term 2.
  */
 export function splitBoardLine(text: string, hasPairs: boolean): BoardLine {
-  const line = normalizeNotation(text)
+  const line = abbreviateFieldNames(normalizeSymbols(text))
   const { remainder, keywords } = takeKeywords(line)
   const hasColon = /[:=]/.test(remainder)
   const { label, log } = takeLabel(remainder, hasPairs)
@@ -125,43 +168,49 @@ function takeKeywords(line: string) {
   return { remainder, keywords: { term, vote, commitIndex, isLeader, isDown, isIndexRow } }
 }
 
-/** Reads and erases the label of a line whose keywords are erased. Also erases a `:` or `=` after an erased part. */
+/** Reads and erases the label of a line whose keywords are erased: `S1 ░░░: 1 2` leaves the log `░░░░░░░ 1 2`. */
 function takeLabel(line: string, hasPairs: boolean): { label: string | null; log: string } {
+  // Skip any leading separators and erased keywords.
   const labelStart = line.search(new RegExp(`[^\\s|,:=${TAKEN}]|$`))
   const { label, length } = matchLabel(line.slice(labelStart), hasPairs)
-  const head = line.slice(0, labelStart + length)
-  // Without a label, leading separators stay, because they may enclose empty cells.
-  const erasedHead = label === null ? head.replace(/[:=]/g, TAKEN) : erase(head)
-  const log = erasedHead + line.slice(head.length)
-  return { label, log: log.replace(new RegExp(`(?<=${TAKEN}\\s*)[:=]`, 'g'), TAKEN) }
+  const logStart = labelStart + length
+  const beforeLog = line.slice(0, logStart)
+  // Without a label, erase only `:` and `=`. The other separators may enclose empty cells, as in `| | 1 |`.
+  const erased = label === null ? beforeLog.replace(/[:=]/g, TAKEN) : erase(beforeLog)
+  const colonAfterErasedText = new RegExp(`(?<=${TAKEN}\\s*)[:=]`, 'g')
+  return { label, log: (erased + line.slice(logStart)).replace(colonAfterErasedText, TAKEN) }
 }
 
 /** Returns the label that starts `text`, if any, and the number of characters that it and its punctuation take up. */
 function matchLabel(text: string, hasPairs: boolean): { label: string | null; length: number } {
   // Hide the colon of an entry such as `1:2` or `T1:add`, which would otherwise end a label.
-  const entryColon = hasPairs ? /(?<=(?:^|\s)t?\d+):(?=\S)/gi : /(?<=(?:^|\s)t?\d+):(?=[\p{L}"'])/giu
+  const entryColon = hasPairs ? COLON_BEFORE_ANY_TEXT : COLON_BEFORE_COMMAND
   const [head = ''] = text.replace(entryColon, '/').split(LEADING_COMMAND)
   const [whole = '', ...names] = LABEL.exec(head) ?? []
   const label = names.find((name) => name !== undefined)
   return { label: label?.replace(/\s+/g, ' ').trim() ?? null, length: whole.length }
 }
 
-/** Gives arrows and angle brackets one spelling each, and rewrites `{term: 1, index: 2}` as `{t1, i2}`. */
-function normalizeNotation(line: string): string {
+/** Gives arrows and angle brackets one spelling each. */
+const normalizeSymbols = (line: string): string =>
+  line
+    .replace(/<-+/g, '←') // `<-`, `<--`
+    .replace(/[-=]+>/g, '→') // `->`, `=>`
+    .replace(/(?<=\b\p{L}\d?)\s*←\s*(?=\d)/gu, '←') // `x ← 3` becomes `x←3`
+    .replace(/<<?(?=.*>)/g, '⟨') // `<` or `<<`, if it is closed later
+    .replace(/>>?/g, '⟩') // `>` or `>>`
+
+/** Rewrites entries with named fields, such as `{term: 1, index: 2}`, in the short form `{t1, i2}`. */
+function abbreviateFieldNames(line: string): string {
+  // A group is the text in one pair of brackets of any kind.
   const groups = /[([{⟨][^()[\]{}⟨⟩]*[)\]}⟩]/g
-  const plain = line
-    .replace(/<-+/g, '←')
-    .replace(/[-=]+>/g, '→')
-    .replace(/(?<=\b\p{L}\d?)\s*←\s*(?=\d)/gu, '←')
-    .replace(/<<?(?=.*>)/g, '⟨')
-    .replace(/>>?/g, '⟩')
   const hasTerm = (group: string) => /\bterm\b/i.test(group) && !/leader|follower|vote|commit/i.test(group)
-  const isRepeated = (plain.match(groups) ?? []).filter(hasTerm).length > 1
+  const isRepeated = (line.match(groups) ?? []).filter(hasTerm).length > 1
   // A lone `(term 4)` is the server's current term. Such a group is an entry only if the line has several, or if it is
   // in braces or has another field of an entry.
   const isEntry = (group: string) =>
     hasTerm(group) && (isRepeated || /^\{|\b(?:index|idx|cmd|command)\b/i.test(group))
-  return plain.replace(groups, (group) =>
+  return line.replace(groups, (group) =>
     isEntry(group)
       ? group.replace(/"?\b(term|index|idx)\b"?\s*[:=]?\s*/gi, (_, name: string) => name.charAt(0))
       : group,

@@ -5,6 +5,9 @@
 //   S2: 1 1 down
 //   leader: S1                  a *remark*: a line without a log that gives the leader, its term or the commit index
 //
+// The board's own indexes always count from 1. If the user's logs start at index 205, each log gets 4 *hidden* filler
+// entries in front. The user's entry 205 is then the board's entry 5, and the difference of 200 is the *shift*.
+//
 // `parseBoard` lists the phases of parsing. Each may reject the text with `fail`, or add a note on what it assumed.
 // In this file, `s` is a server's 0-based position.
 
@@ -31,6 +34,7 @@ import {
 } from './board-error.ts'
 import { type BoardLine, splitBoardLine } from './board-line.ts'
 import { listShownEntries } from './commands.ts'
+import { anyOf } from './entry-tokens.ts'
 import { extractIndexRow } from './index-row.ts'
 import { findPairNotation, PAIR_ORDER_LINE } from './pairs.ts'
 import {
@@ -109,9 +113,22 @@ const toHalfWidth = (text: string): string =>
     .replaceAll('【', '[')
     .replaceAll('】', ']')
 
-/** A line to skip: a table's border, a Markdown code fence, or a heading such as "possible followers" in Figure 7. */
-const DECORATION =
-  /^[\s|+:]*[-=─_]{3,}[-=─_\s|+:]*$|^\s*\|(?::?-+:?\|)+\s*$|^\s*(?:(?:possible\s+)?followers|logs):?\s*$|^\s*```\w*\s*$/i
+/** A line to skip. */
+const DECORATION = anyOf(
+  [
+    /^[\s|+:]*[-=─_]{3,}[-=─_\s|+:]*$/, // a table's border: `+---+---+`
+    /^\s*\|(?::?-+:?\|)+\s*$/, // the rule under a Markdown table's header: `|-|:-:|`
+    /^\s*(?:(?:possible\s+)?followers|logs):?\s*$/, // a heading, such as "possible followers" in Figure 7
+    /^\s*```\w*\s*$/, // a Markdown code fence
+  ],
+  'i',
+)
+
+/** Whether a semicolon has more text after it on its line, and another line follows. */
+function mixesSemicolonsAndLineBreaks(text: string): boolean {
+  const withoutTrailingSemicolons = text.replace(/;\s*$/gm, '')
+  return /;\s*\S.*[\r\n]+\s*\S/.test(withoutTrailingSemicolons)
+}
 
 /** Checks the size of the text, and splits it into lines and each line into its parts. A semicolon also ends a line. */
 function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
@@ -129,8 +146,10 @@ function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
         limit: MAX_LOG_BOARD_ENTRIES,
       }),
     )
-  const mixesSemicolonsAndLineBreaks = /;\s*\S.*[\r\n]+\s*\S/.test(text.replace(/;\s*$/gm, ''))
-  if (mixesSemicolonsAndLineBreaks) notes.add(t('Each semicolon was read as the end of a server’s log.'))
+  if (mixesSemicolonsAndLineBreaks(text))
+    notes.add(t('Each semicolon was read as the end of a server’s log.'))
+  // Entries may be pairs of an index and a term, such as `(3,2)`. A `PAIR_ORDER_LINE`, such as `(index, term)`, only
+  // says which comes first.
   const hasPairs = findPairNotation(text) !== null
   return texts
     .filter((line) => !DECORATION.test(line) && !PAIR_ORDER_LINE.test(line))
@@ -151,7 +170,7 @@ function parseBoard(context: BoardTextContext): LogBoardState {
   checkServerCount(lines)
   const names = nameServers(lines)
 
-  // 2. Read the entries. If the logs start at a later index, hidden entries of term 1 replace the earlier ones.
+  // 2. Read the entries. If they are all commands without terms, `assumeOneTerm` gives them term 1.
   const { logs, firstIndex } = readLogs(
     assumeOneTerm(lines, names, indexRow, context),
     names,
@@ -188,7 +207,7 @@ function nameServers(lines: readonly BoardLine[]): string[] {
   // Among labeled logs, the word "leader" serves as the label of its line.
   const hasLabels = lines.some(({ label }) => label !== null)
   const names = lines.map(
-    ({ label, isLeader }, s) => label ?? (isLeader && hasLabels ? 'leader' : `S${s + 1}`),
+    ({ label, isLeader }, s) => label ?? (isLeader && hasLabels ? 'leader' : getDefaultName(s)),
   )
   const repeated = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
   if (repeated !== undefined) fail(t('There are two logs for {server}.', { server: repeated }))
@@ -206,9 +225,9 @@ const getLabelNumber = (label: string | null): string | undefined => /^\D*(\d+)$
 
 /** Reads `leader: 2` as naming the server labeled `2`, `S2` or `Node 2`, if there is one, and not as a log. */
 function resolveNumberedLeader(line: BoardLine, _index: number, all: readonly BoardLine[]): BoardLine {
-  const [number, ...others] = line.entries
-  if (!line.isLeader || line.label !== null || number === undefined || others.length > 0) return line
-  const named = all.find(({ label }) => getLabelNumber(label) === number.text)
+  const [token, ...otherTokens] = line.entries
+  if (!line.isLeader || line.label !== null || token === undefined || otherTokens.length > 0) return line
+  const named = all.find(({ label }) => getLabelNumber(label) === token.text)
   return named === undefined ? line : { ...line, label: named.label, entries: [] }
 }
 
@@ -224,56 +243,62 @@ function isRemark(line: BoardLine, all: readonly BoardLine[]): boolean {
   return label !== null && (all.some(namesOtherLine) || /^\W*(?:current\s+)?leader|\bis\b/i.test(text))
 }
 
-/**
- * Corrects the labels in ways that need all of the lines. If every label is followed by a dash, as in `A - 1 1 2`, the
- * dash is a separator and not a missing entry. And a word that looked like a label may turn out to be part of a log.
- */
+/** Checks and corrects the labels in ways that need all of the lines. */
 function resolveLabels(lines: readonly BoardLine[]): readonly BoardLine[] {
-  const isDashSeparator =
-    lines.length > 1 &&
-    lines.every(
-      ({ label, hasColon, entries }) => label !== null && !hasColon && /^[-–—]$/.test(entries[0]?.text ?? ''),
-    )
+  // If every line is like `A - 1 1 2`, the dash is a separator and not a missing entry.
+  const isDashSeparator = lines.length > 1 && lines.every(hasDashAfterLabel)
   if (isDashSeparator) return lines.map((line) => ({ ...line, entries: line.entries.slice(1) }))
-  const startsWithX = ({ label, hasColon }: BoardLine) => !hasColon && label?.toLowerCase() === 'x'
-  return lines.map((line, s) => {
-    const { label, hasColon, entries, isLeader, text } = line
-    const next = lines[s + 1]
-    if (label === null) {
-      if (entries.length === 0 && !isLeader && !hasColon)
-        fail(t('The line “{line}” has no log. For an empty log, enter a dash.', { line: text.trim() }))
-      return line
-    }
-    const isNextLineUnlabeledLog = next?.label === null && !next.isLeader && next.entries[0]?.kind === 'entry'
-    if (entries.length === 0 && isNextLineUnlabeledLog)
-      fail(
-        t('Put the log of {server} on the same line as its label. For an empty log, enter a dash.', {
-          server: label,
-        }),
-      )
-    // Among unlabeled logs, a lone word is more likely a typo than a label, and an x more likely an unknown entry.
-    // Move such a word into the log, where it will be reported as an error.
-    const isLoneWord = entries.length === 0 && !hasColon && !isLeader && !/^S\d$/i.test(label)
-    if (!isLoneWord && !startsWithX(line)) return line
-    const hasOtherLabels = lines.some(
-      (other) => other !== line && other.label !== null && !startsWithX(other),
-    )
-    if (hasOtherLabels) return line
-    return {
-      ...line,
-      label: null,
-      entries: [{ kind: startsWithX(line) ? 'unknown' : 'invalid', text: label, column: 0 }, ...entries],
-    }
-  })
+  for (const [s, line] of lines.entries()) rejectMissingLog(line, lines[s + 1])
+  return lines.map((line) => moveFalseLabelIntoLog(line, lines))
 }
 
-/** Sorts the lines if their labels are S1 to Sn in some order. */
+const hasDashAfterLabel = ({ label, hasColon, entries }: BoardLine): boolean =>
+  label !== null && !hasColon && /^[-–—]$/.test(entries[0]?.text ?? '')
+
+/** Fails if a line has neither a label nor a log, or if its log seems to be on the next line. */
+function rejectMissingLog(line: BoardLine, next: BoardLine | undefined): void {
+  const { label, hasColon, entries, isLeader, text } = line
+  if (entries.length > 0) return
+  if (label === null && !isLeader && !hasColon)
+    fail(t('The line “{line}” has no log. For an empty log, enter a dash.', { line: text.trim() }))
+  const isNextLineUnlabeledLog = next?.label === null && !next.isLeader && next.entries[0]?.kind === 'entry'
+  if (label !== null && isNextLineUnlabeledLog)
+    fail(
+      t('Put the log of {server} on the same line as its label. For an empty log, enter a dash.', {
+        server: label,
+      }),
+    )
+}
+
+/**
+ * Among unlabeled logs, a lone word is more likely a typo than a label, and an x more likely an unknown entry.
+ * Moves such a word into the log, where it will be reported as an error.
+ */
+function moveFalseLabelIntoLog(line: BoardLine, all: readonly BoardLine[]): BoardLine {
+  const { label, hasColon, entries, isLeader } = line
+  if (label === null) return line
+  const isLoneWord = entries.length === 0 && !hasColon && !isLeader && !/^S\d$/i.test(label)
+  if (!isLoneWord && !startsWithX(line)) return line
+  const hasOtherLabels = all.some((other) => other !== line && other.label !== null && !startsWithX(other))
+  if (hasOtherLabels) return line
+  return {
+    ...line,
+    label: null,
+    entries: [{ kind: startsWithX(line) ? 'unknown' : 'invalid', text: label, column: 0 }, ...entries],
+  }
+}
+
+const startsWithX = ({ label, hasColon }: BoardLine): boolean => !hasColon && label?.toLowerCase() === 'x'
+
+const getDefaultName = (s: number): string => `S${s + 1}`
+
+/** Sorts the lines if their labels are S1 to Sn in some order. An unlabeled line is named after its position. */
 function orderByLabel(lines: readonly BoardLine[]): readonly BoardLine[] {
-  const sorted = lines.map((_, s) =>
-    lines.find(({ label }, i) => (label?.toUpperCase() ?? `S${i + 1}`) === `S${s + 1}`),
-  )
+  const names = lines.map(({ label }, s) => label?.toUpperCase() ?? getDefaultName(s))
+  const findLineNamed = (name: string) => lines.find((_, s) => names[s] === name)
+  const sorted = lines.map((_, s) => findLineNamed(getDefaultName(s)))
   return sorted.every((line) => line !== undefined)
-    ? sorted.map((line, s) => ({ ...line, label: line.label === null ? null : `S${s + 1}` }))
+    ? sorted.map((line, s) => ({ ...line, label: line.label === null ? null : getDefaultName(s) }))
     : lines
 }
 
@@ -339,30 +364,39 @@ function withCommitIndex(
 ): LogBoardState {
   const { firstIndex, shift } = getLogBoardNumbering(board)
   const limit = firstIndex - 1 + MAX_LOG_BOARD_ENTRIES
-  const given = lines.map(({ commitIndex }) => {
+  const indexByLine = lines.map(({ commitIndex }) => {
     if (commitIndex === null) return null
     if (!/^\d+$/.test(commitIndex) || Number(commitIndex) > limit)
       fail(t('The commit index must be a number from 0 to {limit}, such as “commit 2”.', { limit }))
     return Number(commitIndex)
   })
-  const givenIndexes = given.filter((value) => value !== null)
+  const givenIndexes = indexByLine.filter((value) => value !== null)
   if (givenIndexes.length === 0) return board
-  // `index` is in the user's numbering, and `commitIndex` in the board's, which counts from 1.
-  const index = Math.max(...givenIndexes)
-  const commitIndex = index - shift
-  if (index > 0 && commitIndex <= 0)
+  const userIndex = Math.max(...givenIndexes)
+  const boardIndex = userIndex - shift
+  const isBeforeFirstEntry = boardIndex <= 0
+  if (isBeforeFirstEntry) {
     notes.add(
-      t('The commit index, {index}, is not used, because it is far below the indexes shown.', { index }),
+      userIndex === 0
+        ? t('A commit index of 0 is read as unspecified.')
+        : t('The commit index, {index}, is not used, because it is far below the indexes shown.', {
+            index: userIndex,
+          }),
     )
-  if (index === 0 && commitIndex <= 0) notes.add(t('A commit index of 0 is read as unspecified.'))
-  if (commitIndex <= 0) return board
+    return board
+  }
   if (givenIndexes.length > 1)
-    notes.add(t('Only the highest commit index, {index}, is used. The others are not checked.', { index }))
-  const linePosition = given.indexOf(index)
+    notes.add(
+      t('Only the highest commit index, {index}, is used. The others are not checked.', { index: userIndex }),
+    )
+  const linePosition = indexByLine.indexOf(userIndex)
   const isOnServerLine = linePosition < board.length
   const owner = isOnServerLine ? linePosition : chooseCommitIndexOwner(board) - 1
-  return board.map((server, s) => (s === owner ? { ...server, commitIndex } : server))
+  return board.map((server, s) => (s === owner ? { ...server, commitIndex: boardIndex } : server))
 }
+
+/** "term" before several numbers, as in `term 1 1 2`. Wordings such as `current term` and `in term` do not match. */
+const AMBIGUOUS_TERM = /(?<!(?:current|of|in|for)[ _]?)\bterm\s+\d+\s+\d/i
 
 /** Parses one server's label, term, vote and status. `s` is its position in `names`. */
 function parseServerState(line: BoardLine, s: number, names: readonly string[]): Omit<LogBoardServer, 'log'> {
@@ -372,27 +406,29 @@ function parseServerState(line: BoardLine, s: number, names: readonly string[]):
     fail(
       joinSentences(t('The label “{label}” is not valid.', { label: name.slice(0, 40) }), SERVER_LABEL_RULE),
     )
-  const hasNumbersAfterTerm = /(?<!(?:current|of|in|for)[ _]?)\bterm\s+\d+\s+\d/i.test(line.text)
-  if (!line.isLeader && hasNumbersAfterTerm)
+  // On the leader's line, the number after "term" is always read as its current term.
+  if (!line.isLeader && AMBIGUOUS_TERM.test(line.text))
     failWith(
       t(
         'The number after “term” could be the current term or the first entry. Put the current term after the log, or write “terms”.',
       ),
     )
   const currentTerm = line.term === null ? null : parseTerm(line.term, 0, name)
-  const vote =
-    line.vote === null
-      ? null
-      : (parseVote(line.vote, names) ?? failWith(t('After “vote”, enter a server such as S2, or “none”.')))
+  const vote = line.vote === null ? null : parseVote(line.vote, name, names)
   if (vote !== null && currentTerm === null)
     failWith(t('Each vote is cast in a term. Add the term too, such as “term 4”.'))
   if (currentTerm === 0 && vote !== null && vote !== 'nobody') failWith(t('There are no votes in term 0.'))
   const votedFor = currentTerm === 0 ? null : vote
-  return { currentTerm, votedFor, up: !line.isDown, ...(name !== `S${s + 1}` && { label: name }) }
+  return { currentTerm, votedFor, up: !line.isDown, ...(name !== getDefaultName(s) && { label: name }) }
 }
 
-function parseVote(token: string, names: readonly string[]): ServerId | 'nobody' | null {
-  return /^(?:none|nobody|null|nil)$/i.test(token) ? 'nobody' : findServerByName(token, names)
+/** Reads whom the server named `voter` voted for. Fails if `text` names no server. */
+function parseVote(text: string, voter: string, names: readonly string[]): ServerId | 'nobody' {
+  if (/^(?:none|nobody|null|nil)$/i.test(text)) return 'nobody'
+  return (
+    findServerByName(text, names) ??
+    failAtServer(voter, t('After “vote”, enter a server such as S2, or “none”.'))
+  )
 }
 
 /**

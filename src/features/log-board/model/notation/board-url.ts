@@ -35,7 +35,8 @@ import { listShownEntries, readEntryCommand } from './commands.ts'
  * In commands and labels, anything but an ASCII letter or digit is written as its hexadecimal code between underscores.
  */
 export function encodeClusterLogsForUrl(board: LogBoardState): string {
-  // The first `hidden` entries replace those before `firstIndex`. Adding `shift` gives the user's index.
+  // The board's logs count from 1, but the link has the user's indexes. Logs that start at index 205 are stored after
+  // 4 filler entries, so `hidden` is 4 and `shift` is 200.
   const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
   const servers = board.map(
     ({ log: wholeLog, currentTerm, votedFor, up, isLeader, commitIndex, label }, s) => {
@@ -57,17 +58,41 @@ export function encodeClusterLogsForUrl(board: LogBoardState): string {
   return [...(firstIndex === 1 ? [] : [`i${firstIndex}`]), ...servers].join('.')
 }
 
+/** The terms of a log: digits (`112`), numbers with dashes (`-9-10`), or a lone dash, which reads as an empty log. */
+const TERMS_PATTERN = String.raw`(?<terms>-?\d+(?:-\d+)*|-)`
+/** The fields that `encodeClusterLogsForUrl` lists. */
+const FIELD_PATTERNS = [
+  String.raw`t(?<currentTerm>\d+)`,
+  String.raw`v(?<vote>\d)`,
+  '(?<down>d)',
+  '(?<leader>L)',
+  String.raw`c(?<commit>\d+)`,
+  String.raw`C(?<commands>[\w-]+)`,
+  String.raw`~(?<escapedLabel>\w+)`,
+]
+const OPTIONAL_FIELDS = FIELD_PATTERNS.map((field) => `(?:${field})?`).join('')
+const SERVER_PATTERN = new RegExp(`^${TERMS_PATTERN}${OPTIONAL_FIELDS}$`)
+
 /** Parses server logs from their URL form, such as `1124.112.0`. Returns a user-facing error message if invalid. */
 export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResult {
   if (encoded.length > MAX_BOARD_TEXT_LENGTH)
     return { ok: false, sentence: t('The link to these logs is too long.') }
   const [prefix = '', firstIndex = '1'] = /^i(\d+)\./.exec(encoded) ?? []
+  // The text starts with a row of indexes, in which `…` means "and so on".
   const lines = [`index ${firstIndex} …`]
   // Labels and commands bypass the text, and are added to the parsed board afterward.
   const extras: LabelAndCommands[] = []
   for (const [s, part] of encoded.slice(prefix.length).split('.').entries()) {
-    const [, terms, currentTerm, vote, down, leader, commit, commands = '', escapedLabel] =
-      SERVER_PATTERN.exec(part) ?? []
+    const {
+      terms,
+      currentTerm,
+      vote,
+      down,
+      leader,
+      commit,
+      commands = '',
+      escapedLabel,
+    } = SERVER_PATTERN.exec(part)?.groups ?? {}
     const label = escapedLabel && unescapeText(escapedLabel)
     if (terms === undefined || (label !== undefined && !isValidServerLabel(label)))
       return {
@@ -90,8 +115,9 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
   if (!parsed.ok) return parsed
   const board = withLabelsAndCommands(parsed.board, extras)
   const names = board.map((_, s) => getServerLabel(board, s + 1))
-  const server = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
-  if (server !== undefined) return { ok: false, sentence: t('There are two logs for {server}.', { server }) }
+  const repeatedName = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
+  if (repeatedName !== undefined)
+    return { ok: false, sentence: t('There are two logs for {server}.', { server: repeatedName }) }
   return { ...parsed, board }
 }
 
@@ -105,16 +131,15 @@ function withLabelsAndCommands(board: LogBoardState, extras: readonly LabelAndCo
   const { hidden } = getLogBoardNumbering(board)
   return board.map((server, s) => {
     const { label, commands = [] } = extras[s] ?? {}
+    // The filler entries at the start of the log have no commands.
+    const commandByEntry = [...Array<string>(hidden).fill(''), ...commands]
     const entries = server.log.map((term, i) => ({
       term,
-      command: readEntryCommand(commands[i - hidden] ?? '')?.command,
+      command: readEntryCommand(commandByEntry[i] ?? '')?.command,
     }))
     return { ...server, ...toBoardLog(entries), ...(label !== undefined && { label }) }
   })
 }
-
-/** One server. Captures its log, and then each field in the order that `encodeClusterLogsForUrl` lists. */
-const SERVER_PATTERN = /^(-?\d+(?:-\d+)*|-)(?:t(\d+))?(?:v(\d))?(d)?(L)?(?:c(\d+))?(?:C([\w-]+))?(?:~(\w+))?$/
 
 const escapeText = (text: string): string =>
   text.replace(/[^a-zA-Z\d]/gu, (char) => `_${char.codePointAt(0)?.toString(16)}_`)

@@ -7,8 +7,15 @@
 
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
 
-/** A private-use character that overwrites a keyword or label once it has been read, which keeps the columns intact. */
+/**
+ * A private-use character, shown in comments as ░. `board-line.ts` writes it over the parts of a line that are not the
+ * log, so that the log keeps its columns: `S1: 1 2 leader` becomes `░░░ 1 2 ░░░░░░`.
+ */
 export const TAKEN = '\ue000'
+
+/** Joins patterns into one that matches any of them. Their own flags are replaced by `flags`. */
+export const anyOf = (patterns: readonly RegExp[], flags: string): RegExp =>
+  new RegExp(patterns.map(({ source }) => source).join('|'), flags)
 
 /** What is written in one position of a log. */
 export type EntryToken = {
@@ -45,8 +52,14 @@ const GROUP = String.raw`[([{⟨][^()[\]{}⟨⟩]*[)\]}⟩]`
 const WORD = String.raw`[^\s,|${TAKEN}([{⟨]+`
 /** A command such as `x = 3`, which is one token despite its spaces. */
 const SPACED_ASSIGNMENT = String.raw`[a-z]\w* +(?::?=|←) +${WORD}`
-/** The source of a pattern for a command that starts with a verb, such as `put x 3` or `set x=3`. */
-export const VERB_COMMAND = String.raw`\b(?:(?:put|set) +\w+(?: *[=←] *| +)${WORD}|(?:get|del|delete|increment) +\w+|cas(?: +\w+){3})`
+/** `put x 3`, `set x=3` */
+const WRITE_COMMAND = String.raw`(?:put|set) +\w+(?: *[=←] *| +)${WORD}`
+/** `get x`, `delete x` */
+const KEY_COMMAND = String.raw`(?:get|del|delete|increment) +\w+`
+/** `cas x 1 2` */
+const CAS_COMMAND = String.raw`cas(?: +\w+){3}`
+/** The source of a pattern for a command that starts with a verb. */
+export const VERB_COMMAND = String.raw`\b(?:${WRITE_COMMAND}|${KEY_COMMAND}|${CAS_COMMAND})`
 /** The next piece of a log: a cell separator, an erased keyword, an entry or command, or any stray character. */
 const TOKEN = new RegExp(
   String.raw`[,|\t]|${TAKEN}+|${GROUP}|${VERB_COMMAND}|${SPACED_ASSIGNMENT}|${WORD}(?:${GROUP})?|\S`,
@@ -61,18 +74,19 @@ const COMMAND_AFTER_TERM = new RegExp(String.raw`^(?:\p{L}\d? *(?:←|:?=) *\w+|
 /**
  * Splits a log such as `1 1 2`, `[1, null, 2]`, `(1,1) (2,1)` or `T1:x←3` into tokens. A keyword or a divider
  * between two entries becomes an `invalid` token, because the entries around it may not belong together.
- * @param line The line as typed, from which the text of such a keyword is taken.
- * @param log The line, with everything but the log replaced by `TAKEN`.
+ * @param line The whole line, such as `S1: 1 2 leader`. It supplies the text of such a keyword.
+ * @param maskedLine The same line with only the log left, such as `░░░ 1 2 ░░░░░░`.
  * @param hasPairs Whether other logs are written as pairs, so that a lone `(1,2)` is a pair and not a list.
  */
-export function tokenizeLog(line: string, log: string, hasPairs: boolean): EntryToken[] {
-  const list = normalizeSeparators(unwrapList(log, hasPairs), hasPairs)
-  const groupDividers = findGroupDividers(list)
+export function tokenizeLog(line: string, maskedLine: string, hasPairs: boolean): EntryToken[] {
+  const log = normalizeSeparators(unwrapList(maskedLine, hasPairs), hasPairs)
+  const groupDividers = findGroupDividers(log)
   const tokens: EntryToken[] = []
   let previousText = ''
-  // The first keyword or group divider after an entry. It is an error only if another entry follows.
+  // The first keyword or group divider after an entry. It is harmless at the end of the log. Otherwise, it is
+  // emitted as an `invalid` token before each entry that follows.
   let divider: EntryToken | null = null
-  for (const { 0: text, index } of list.matchAll(TOKEN)) {
+  for (const { 0: text, index } of log.matchAll(TOKEN)) {
     const column = index + text.length
     const lastToken = tokens.at(-1)
     if (text.startsWith(TAKEN) || groupDividers.includes(text)) {
@@ -104,27 +118,34 @@ function normalizeSeparators(log: string, hasPairs: boolean): string {
   return list
 }
 
-/** Returns the characters that divide this log into groups of entries, rather than into single ones. */
+/** Returns the characters that divide this log into groups of entries. `tokenizeLog` rejects those as ambiguous. */
 function findGroupDividers(list: string): string[] {
   // A bar divides groups if spaces or commas already separate entries, as in `1 1 | 2 2`.
   const dividers = /\d[ ,]+\d/.test(list) ? ['|'] : []
-  // Commas between runs of numbers, as in `1 1, 2 1`, may separate pairs or whole logs.
+  // Commas between runs of numbers, as in `1 1, 2 1`, could separate either two pairs or two whole logs.
   const runs = list.replace(new RegExp(GROUP, 'g'), '').split(',')
   if (runs.filter((run) => /\d +\d/.test(run)).length > 1) dividers.push(',')
   return dividers
 }
 
+/** Separators and erased text. */
+const PADDING = String.raw`[\s|,${TAKEN}]*`
+/** Text that, apart from padding, starts and ends with a bracket. */
+const BRACKETED = new RegExp(
+  String.raw`^(?<before>${PADDING})(?<open>[([{⟨])(?<inner>.+)[)\]}⟩](?<after>${PADDING})$`,
+)
+
 /** Removes the brackets around a whole log, as in `[1, 1, 2]` or `[(1,1), (2,1)]`, but not those of its only entry. */
 function unwrapList(log: string, hasPairs: boolean): string {
-  const [, before = '', open = '', inner = '', after = ''] =
-    new RegExp(String.raw`^([\s|,${TAKEN}]*)([([{⟨])(.+)[)\]}⟩]([\s|,${TAKEN}]*)$`).exec(log) ?? []
+  const { before = '', open = '', inner = '', after = '' } = BRACKETED.exec(log)?.groups ?? {}
   // In `(1,1) (2,1)`, the first and last brackets do not belong together.
   const hasUnmatchedBrackets = /[()[\]{}⟨⟩]/.test(inner.replace(new RegExp(GROUP, 'g'), ''))
   if (inner.trim() === '' || hasUnmatchedBrackets) return log
   const entry = parseEntry(`(${inner})`)
   const isPair = hasPairs && /^\s*\d+\s*,\s*\d+\s*$/.test(inner)
-  const hasFields = open !== '[' && entry !== null && (entry.isOrdered || entry.command !== null)
-  const isSingleEntry = isPair || hasFields
+  // `(t2, i3)` and `(2, add)` are one entry each. The same text in square brackets is read as a list.
+  const isDetailedEntry = open !== '[' && entry !== null && (entry.isOrdered || entry.command !== null)
+  const isSingleEntry = isPair || isDetailedEntry
   return isSingleEntry ? log : `${before} ${inner} ${after}`
 }
 
@@ -142,15 +163,19 @@ export const toPlainCommand = (text: string): string =>
     .trim()
     .replace(/^(?:put|set) +(?=\w+ *[=←])/i, '')
 
-/** A number, which `T` marks as a term or `I` as an index, and what separates it from the next field. */
-const FIELD = /^([ti]?)(\d+)(?:\s*[:./@-]\s*(?=\S)|\s+|$|(?=[ti]\d))/i
+/** What may end a field: a separator with more text after it, spaces, the end, or the next field as in `t2i3`. */
+const FIELD_END = String.raw`\s*[:./@-]\s*(?=\S)|\s+|$|(?=[ti]\d)`
+/** A *field* is one number of an entry. A `T` in front marks it as the term, and an `I` as the index. */
+const FIELD = new RegExp(String.raw`^([ti]?)(\d+)(?:${FIELD_END})`, 'i')
+/** Text that ends in brackets. In `2(add)`, `outside` is `2` and `inside` is `add`. */
+const ENDS_IN_BRACKETS = /^(?<outside>[^([{⟨]*)[([{⟨](?<inside>[^()[\]{}⟨⟩]*)[)\]}⟩]$/
 
 /** Parses `2`, `T2`, `(3,2)`, `2.3`, `t2i3`, `2:x←1`, `2(add)` and the like. Returns `null` if `text` is no entry. */
 function parseEntry(text: string): WrittenEntry | null {
-  // Each part, before the brackets or between their commas, is any number of fields and then an optional command.
-  const [, outside = text, inside = ''] = /^([^([{⟨]*)[([{⟨]([^()[\]{}⟨⟩]*)[)\]}⟩]$/.exec(text) ?? []
+  const { outside = text, inside = '' } = ENDS_IN_BRACKETS.exec(text)?.groups ?? {}
   const fields: { mark: string; digits: string }[] = []
   const commands: string[] = []
+  // Read the fields at the start of each part. Any text after them is a command, such as the `x←1` in `2:x←1`.
   for (const part of [outside, ...inside.split(',')]) {
     let unread = part.trim()
     for (let field = FIELD.exec(unread); field !== null; field = FIELD.exec(unread)) {
@@ -158,6 +183,7 @@ function parseEntry(text: string): WrittenEntry | null {
       unread = unread.slice(field[0].length)
     }
     if (unread === '') continue
+    // The x in `(2, x)` counts as an unknown value, but the x in `2:x` as a command.
     const isPlaceholder = BLANK.test(unread) || (UNKNOWN.test(unread) && inside !== '')
     const startsLikeCommand = /^[\p{L}"']/u.test(unread)
     if (isPlaceholder || !startsLikeCommand) return null
