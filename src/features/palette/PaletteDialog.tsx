@@ -21,21 +21,21 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { useCourseLessons } from '#ui/hooks/use-course-lessons.ts'
 import { useQueryLanguage } from '#ui/hooks/use-query-language.ts'
 import { openPastedLink } from '#ui/sharing/open-pasted-link.ts'
-import { listPaletteItems, type PaletteItem, searchPaletteItems } from './palette-items.ts'
+import { listPaletteItems, type PaletteItem, searchPaletteItems as searchLiterally } from './palette-items.ts'
 import { keepResultsInPresentation, listOutlineItems } from './presentation-items.ts'
 import './palette.css'
 
 /** The open command palette: a search field and its results. */
 export function PaletteDialog() {
   const [query, setQuery] = useState('')
-  const { results, link, languageNotice, findInLessons } = usePaletteSearch(query)
+  const { results, link, languageNotice, findBestLessonMatch } = usePaletteSearch(query)
   const choose = (item: PaletteItem) => {
-    // A glossary term has no action if no lesson teaches it by name. Open the best match in the lessons instead. If
-    // there is none, make the term the query.
-    const run = item.run ?? findInLessons(item.label)?.run
-    if (run === undefined) return setQuery(item.label)
+    // Glossary terms are results too, and some have no action because no lesson teaches them by name. For those, open
+    // the best match in the lessons. If there is none, make the term the query.
+    const action = item.run ?? findBestLessonMatch(item.label)?.run
+    if (action === undefined) return setQuery(item.label)
     closeDialog()
-    run()
+    action()
   }
   return (
     <Dialog.Root open onOpenChange={(open) => !open && closeDialog()}>
@@ -116,8 +116,8 @@ const Result = ({ item, onChoose }: { item: PaletteItem; onChoose: (item: Palett
 )
 
 /**
- * Returns the `results` for a query, and its `link` if it is a pasted one. `findInLessons` gives the best match in the
- * lessons for any other text. `languageNotice` says why the lessons cannot be searched yet, if they cannot.
+ * Returns the `results` for a query, and its `link` if it is a pasted one. `findBestLessonMatch` searches the lessons
+ * for any other text. `languageNotice` says why the lessons cannot be searched yet, if they cannot.
  */
 function usePaletteSearch(typed: string) {
   const query = limitQuery(typed)
@@ -140,10 +140,12 @@ function usePaletteSearch(typed: string) {
   const link = useMemo(() => parsePastedLink(typed), [typed])
   const results = useMemo(() => {
     const matches = link === null ? searchPalette(items, query, findLessonItems(query)) : listLinkItems(link)
+    // During a presentation, rewrite and reorder the results so that they lead to its slides where possible.
     return keepResultsInPresentation(matches, presented, query)
   }, [items, query, link, searchPalette, findLessonItems, presented])
-  const findInLessons = (text: string) => keepResultsInPresentation(findLessonItems(text), presented, text)[0]
-  return { results, link, languageNotice, findInLessons }
+  const findBestLessonMatch = (text: string) =>
+    keepResultsInPresentation(findLessonItems(text), presented, text)[0]
+  return { results, link, languageNotice, findBestLessonMatch }
 }
 
 const listLinkItems = (link: PastedLink): PaletteItem[] =>
@@ -152,9 +154,9 @@ const listLinkItems = (link: PastedLink): PaletteItem[] =>
 type PaletteSearch = typeof import('./palette-search.ts')
 
 /** The fallback search. It matches the typed words literally, and does not look inside the lessons. */
-const LITERAL_SEARCH: PaletteSearch = { searchPalette: searchPaletteItems, findLessonItems: () => [] }
+const LITERAL_SEARCH: PaletteSearch = { searchPalette: searchLiterally, findLessonItems: () => [] }
 
-const NO_COURSE = { lessons: [], findLessonItems: LITERAL_SEARCH.findLessonItems }
+const NO_LESSONS: readonly never[] = []
 
 /**
  * Returns the lessons and the search functions. During a homework assignment, no lessons are offered, because they hold
@@ -162,10 +164,20 @@ const NO_COURSE = { lessons: [], findLessonItems: LITERAL_SEARCH.findLessonItems
  */
 function useSearchableCourse(query: string) {
   const isAssignment = currentRoute().kind === 'assignment'
+  // This downloads the course in the query's language, and returns a notice until that is done. An assignment does not
+  // search the course, so it passes an empty query.
   const languageNotice = useQueryLanguage(isAssignment ? '' : query)
-  const course = { lessons: useCourseLessons(), ...useLoadedSearch(), languageNotice }
-  if (isAssignment) return { ...course, ...NO_COURSE }
-  return languageNotice === null ? course : { ...course, ...LITERAL_SEARCH }
+  const lessons = useCourseLessons()
+  const { searchPalette, findLessonItems } = useLoadedSearch()
+  if (isAssignment)
+    return {
+      lessons: NO_LESSONS,
+      searchPalette,
+      findLessonItems: LITERAL_SEARCH.findLessonItems,
+      languageNotice,
+    }
+  if (languageNotice !== null) return { lessons, ...LITERAL_SEARCH, languageNotice }
+  return { lessons, searchPalette, findLessonItems, languageNotice }
 }
 
 /** Returns the full search once it has loaded, and until then one that finds only literal matches. */

@@ -101,15 +101,20 @@ const BUILD_PAGE = {
   keywords: [t('write code'), 'JavaScript'],
 }
 
-/** Lists everything that the palette offers in the current view, in the order shown for an empty search. */
-export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteItem[] {
-  const actions = listUiCommandStates(run).filter(({ id, isEnabled }) => isEnabled && id !== 'dialog.palette')
+/**
+ * Lists everything that the palette offers in the current view, in the order shown for an empty search.
+ * @param simulation The simulation that the actions apply to.
+ */
+export function listPaletteItems(simulation: Run, lessons: readonly Lesson[]): PaletteItem[] {
+  const actions = listUiCommandStates(simulation).filter(
+    ({ id, isEnabled }) => isEnabled && id !== 'dialog.palette',
+  )
   const offers = (command: UiCommandId) => actions.some(({ id }) => id === command)
-  // The commands that are enabled show what the view has. The workbench is the simulator's layout of panels.
+  // The workbench is the simulator's layout of panels. Only it has the command "Reset the layout".
   const hasWorkbench = offers('pane.reset')
   const canActOnServers = offers('tool.crash')
-  // Servers that run a learner's own program (in Build Raft) offer no settings, sites or client places.
-  const isBuiltInRaft = !run.hasProgram
+  // Servers that run a learner's own program (in Build Raft) get no items for settings, sites or clients.
+  const isBuiltInRaft = !simulation.hasProgram
   const items = [
     ...actions.map(
       ({ id, label, keywords, shortcut }): PaletteItem => ({
@@ -117,17 +122,17 @@ export function listPaletteItems(run: Run, lessons: readonly Lesson[]): PaletteI
         label,
         keywords,
         shortcut,
-        run: () => executeUiCommand(run, id),
+        run: () => executeUiCommand(simulation, id),
       }),
     ),
-    ...(hasWorkbench && canEditRun(run) ? listWorkbenchItems(run) : []),
+    ...(hasWorkbench && canEditRun(simulation) ? listWorkbenchItems(simulation) : []),
     ...listPageItems(),
     ...(isBuiltInRaft ? listSettingItems({ viewHasSettings: offers('dialog.settings') }) : []),
     ...listScenarioItems(),
     ...listLessonItems(lessons),
     ...listGlossaryItems(lessons),
-    ...(canActOnServers ? listServerItems(run) : []),
-    ...(canActOnServers && isBuiltInRaft ? listPlaceItems(run) : []),
+    ...(canActOnServers ? listServerItems(simulation) : []),
+    ...(canActOnServers && isBuiltInRaft ? listPlaceItems(simulation) : []),
   ]
   return withEnglishKeywords(items)
 }
@@ -170,35 +175,40 @@ const formatTargetedAction = (target: string, action: string): string =>
   t('{target}: {action}', { target, action })
 
 /** Lists the enabled actions of every server, such as "S2: Crash". */
-function listServerItems(run: Run): PaletteItem[] {
-  const { frame } = run.state.getState()
+function listServerItems(simulation: Run): PaletteItem[] {
+  const { frame } = simulation.state.getState()
   if (frame === null) return []
   return frame.servers.flatMap((server) =>
-    listServerActions(run, frame, server).flatMap(({ label, disabledReason, onSelect }): PaletteItem[] => {
-      if (disabledReason !== null) return []
-      const action = formatTargetedAction(formatNodeName(server.id), label)
-      if (typeof onSelect === 'function') return [{ category: 'Server', label: action, run: onSelect }]
-      // The action has a submenu. List each of its choices under the action's label, such as the servers to transfer
-      // leadership to. Choices that can be checked are settings, and are left out.
-      return onSelect
-        .filter(({ checked }) => checked === null)
-        .map((choice) => ({
-          category: 'Server',
-          label: `${action} ${choice.label}`,
-          run: choice.onSelect,
-        }))
-    }),
+    listServerActions(simulation, frame, server).flatMap(
+      ({ label, disabledReason, onSelect }): PaletteItem[] => {
+        if (disabledReason !== null) return []
+        const action = formatTargetedAction(formatNodeName(server.id), label)
+        if (typeof onSelect === 'function') return [{ category: 'Server', label: action, run: onSelect }]
+        // The action has a submenu. List each of its choices under the action's label, such as the servers to transfer
+        // leadership to. Leave out the choices that are on/off settings, whose `checked` is true or false.
+        return onSelect
+          .filter(({ checked }) => checked === null)
+          .map((choice) => ({
+            category: 'Server',
+            label: `${action} ${choice.label}`,
+            run: choice.onSelect,
+          }))
+      },
+    ),
   )
 }
 
-/** Lists the actions of every site (data center), such as "West: Crash", and the places each client can move to. */
-function listPlaceItems(run: Run): PaletteItem[] {
-  const { frame } = run.state.getState()
+/**
+ * Lists the actions of every site (data center), such as "West: Crash", and those that move a client to another place
+ * in the network, such as "in West" or "next to S4".
+ */
+function listPlaceItems(simulation: Run): PaletteItem[] {
+  const { frame } = simulation.state.getState()
   if (frame === null || frame.end !== null) return []
   const toItem = (category: 'Site' | 'Client', label: string, intervention: Intervention): PaletteItem => ({
     category,
     label,
-    run: () => addIntervention(run, intervention),
+    run: () => addIntervention(simulation, intervention),
   })
   return [
     ...frame.topology.sites.flatMap((site) =>
@@ -219,7 +229,7 @@ function listPlaceItems(run: Run): PaletteItem[] {
 }
 
 /** Lists the tabs of the simulator's workbench, and the sizes that its cluster can have. */
-function listWorkbenchItems(run: Run): PaletteItem[] {
+function listWorkbenchItems(simulation: Run): PaletteItem[] {
   return [
     ...SIDE_PANELS.map(
       ({ id, label, keywords = [] }): PaletteItem => ({
@@ -242,7 +252,7 @@ function listWorkbenchItems(run: Run): PaletteItem[] {
         category: 'Action',
         label: t('Start a new cluster with {size, plural, one {# server} other {# servers}}', { size }),
         keywords: [t('cluster size')],
-        run: () => startClusterOfSize(run, size),
+        run: () => startClusterOfSize(simulation, size),
       }),
     ),
   ]
@@ -286,16 +296,20 @@ function listSettingItems({ viewHasSettings }: { viewHasSettings: boolean }): Pa
   return [...settings, ...rules]
 }
 
-/** Returns the fields that make an item open a lesson at its start, or at a step (a 1-based page number). */
-export const openLesson = (
+/** Returns the fields that make an item open a lesson at its start, or at a step (a page, numbered from 1). */
+export function linkToLesson(
   lesson: Lesson,
-  step: number | null = null,
-): Pick<PaletteItem, 'opens' | 'run'> => ({
-  opens: { kind: 'lesson', id: lesson.id, step: step ?? 1 },
-  run: () => goTo(lessonUrlFragment(lesson.id, step === null ? undefined : getStepAddress(lesson, step - 1))),
-})
+  stepNumber: number | null = null,
+): Pick<PaletteItem, 'opens' | 'run'> {
+  const stepIndex = stepNumber === null ? null : stepNumber - 1
+  return {
+    opens: { kind: 'lesson', id: lesson.id, step: stepNumber ?? 1 },
+    run: () =>
+      goTo(lessonUrlFragment(lesson.id, stepIndex === null ? undefined : getStepAddress(lesson, stepIndex))),
+  }
+}
 
-/** Lists the lessons and the frequently asked questions by title. The course's search covers keywords and text. */
+/** Lists the lessons and the frequently asked questions by title. `palette-search.ts` searches the lessons' text. */
 function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
   return lessons.flatMap((lesson): PaletteItem[] => {
     const { id, title, description, chapter } = lesson
@@ -303,7 +317,7 @@ function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
       {
         category: 'Lesson',
         label: title,
-        ...openLesson(lesson),
+        ...linkToLesson(lesson),
         ...(chapter === 'Outages' && { category: 'Outage', detail: description }),
       },
       ...RAFT_FAQ.filter((entry) => entry.lesson === id && entry.text !== title).map(
@@ -312,7 +326,7 @@ function listLessonItems(lessons: readonly Lesson[]): PaletteItem[] {
           label: text,
           needsQuery: true,
           detail: t('Step {step} of “{title}”', { step, title }),
-          ...openLesson(lesson, step),
+          ...linkToLesson(lesson, step),
         }),
       ),
     ]
@@ -331,7 +345,7 @@ function listGlossaryItems(lessons: readonly Lesson[]): PaletteItem[] {
       label: word,
       detail: definition,
       keywords: forms,
-      ...(lesson && openLesson(lesson, taught?.step)),
+      ...(lesson && linkToLesson(lesson, taught?.step)),
     }
   })
 }

@@ -1,13 +1,14 @@
 // Ranks the command palette's results. It combines three sources: items that contain the typed words literally, lessons
-// that the course's full-text search finds, and commands that share *terms* with the query. Terms are the normalized
-// words that the course's search uses. This module is downloaded with the course, after the palette has opened.
+// that the course's full-text search finds, and *commands* (such as actions, settings and pages) that share *terms*
+// with the query. Terms are the normalized words that the course's search uses. This module is downloaded with the
+// course, after the palette has opened.
 
 import { sort } from 'd3-array'
 import { dequal } from 'dequal'
 import { isHowToQuestion, isQuestion, listQueryTerms } from '#content/search/query.ts'
 import { type CourseSearchResult, dropUnfinishedWord, searchCourse } from '#content/search/search.ts'
 import { isCitation } from '#content/search/tokenize.ts'
-import { openLesson, type PaletteItem, searchPaletteItems } from './palette-items.ts'
+import { linkToLesson, type PaletteItem, searchPaletteItems } from './palette-items.ts'
 
 /** The most commands that are offered because they share terms with the query. */
 const MAX_SUGGESTED_COMMANDS = 3
@@ -15,9 +16,8 @@ const MAX_SUGGESTED_COMMANDS = 3
 const MIN_COVERAGE = { howTo: 0.5, other: 1 } as const
 
 /**
- * Returns the palette's results for a name, keywords or a question, best first. Items with that name come first. For
- * a question, the lessons follow, except that a "how do I…" question puts the matching actions before them. If nothing
- * matches, an unfinished last word is ignored.
+ * Returns the palette's results for a name, keywords or a question, best first. If nothing matches, an unfinished last
+ * word is ignored.
  * @param lessons The matching lessons, from `findLessonItems`.
  */
 export function searchPalette(
@@ -47,11 +47,11 @@ function rankResults(
   // matches are accidents. Keep only those that match by name, or that have every term.
   const phrase = query.trim().toLowerCase()
   const hasAllTermsInName = (item: PaletteItem) => measureCoverage(item, terms) === 1
-  const isAskedAbout = (word: string) =>
-    phrase.includes(word.toLowerCase()) && dequal(listQueryTerms(word), terms)
-  const byName = literal.filter((item) =>
-    hasCitation ? hasAllTermsInName(item) : item.label.toLowerCase().includes(phrase),
-  )
+  // A keyword is asked about if the query spells it out, and has no terms besides the keyword's.
+  const isAskedAbout = (keyword: string) =>
+    phrase.includes(keyword.toLowerCase()) && dequal(listQueryTerms(keyword), terms)
+  const hasQueryInLabel = (item: PaletteItem) => item.label.toLowerCase().includes(phrase)
+  const byName = literal.filter(hasCitation ? hasAllTermsInName : hasQueryInLabel)
   const definitions = items.filter(
     ({ category, keywords = [] }) => category === 'Glossary' && keywords.some(isAskedAbout),
   )
@@ -82,11 +82,11 @@ const toLessonItem = ({ lesson, step, excerpt }: CourseSearchResult): PaletteIte
   category: lesson.chapter === 'Outages' ? 'Outage' : 'Lesson',
   label: lesson.title,
   excerpt,
-  ...openLesson(lesson, step),
+  ...linkToLesson(lesson, step),
 })
 
 /**
- * Lists the commands, settings and pages whose names have at least `minCoverage` of the terms, best first. Among
+ * Lists the commands whose names have at least `minCoverage` of the terms, best first. Among
  * equals, actions and short labels come first.
  */
 function suggestCommands(
@@ -95,16 +95,16 @@ function suggestCommands(
   minCoverage: number,
 ): PaletteItem[] {
   return sort(
-    items.filter(
-      (item) =>
-        item.opens === undefined &&
-        item.category !== 'Glossary' &&
-        measureCoverage(item, terms) >= minCoverage,
-    ),
+    items.filter((item) => isCommand(item) && measureCoverage(item, terms) >= minCoverage),
     (item) => -measureCoverage(item, terms),
-    ({ category }) => category !== 'Action',
+    ({ category }) => (category === 'Action' ? 0 : 1),
     ({ label }) => listQueryTerms(label).length,
   ).slice(0, MAX_SUGGESTED_COMMANDS)
+}
+
+function isCommand({ opens, category }: PaletteItem): boolean {
+  const opensLessonOrScenario = opens !== undefined
+  return !opensLessonOrScenario && category !== 'Glossary'
 }
 
 /** Caches the terms of each item's label and keywords. */

@@ -45,17 +45,19 @@ export function keepResultsInPresentation(
 const withoutNavigation = (items: readonly PaletteItem[]): PaletteItem[] =>
   items
     .map((item) => (item.category === 'Glossary' ? withoutAction(item) : item))
-    .filter((item) => item.opens === undefined && item.category !== 'Page')
+    .filter((item) => !opensLessonOrScenario(item) && item.category !== 'Page')
 
-/** Keeps only the first of identical results within the presentation. */
+/** Keeps only the first of identical results within the presentation. `redirect` can make two results identical. */
 const withoutRepeatedSteps = (items: readonly PaletteItem[]): PaletteItem[] =>
   items.filter((item, i) => !isInPresentation(item) || items.findIndex((other) => isSame(item, other)) === i)
 
-/** Moves the presentation's steps ahead of the first other lesson or scenario whose name is not exactly `query`. */
+/**
+ * Ranks the presentation's steps above the results that open another lesson or scenario. The exception is a result
+ * whose exact name the presenter has typed: steps are not moved up merely to pass it.
+ */
 function promotePresentedSteps(items: readonly PaletteItem[], query: string): readonly PaletteItem[] {
-  const firstOutside = items.findIndex(
-    ({ opens, label }) => opens !== undefined && label.toLowerCase() !== query.trim().toLowerCase(),
-  )
+  const isExactMatch = ({ label }: PaletteItem) => label.toLowerCase() === query.trim().toLowerCase()
+  const firstOutside = items.findIndex((item) => opensLessonOrScenario(item) && !isExactMatch(item))
   if (firstOutside === -1) return items
   const later = items.slice(firstOutside)
   return [
@@ -68,7 +70,10 @@ function promotePresentedSteps(items: readonly PaletteItem[], query: string): re
 /** Hides a result's excerpt, which may be the answer to a question that the audience has yet to be asked. */
 const withoutExcerpt = ({ excerpt: _, ...item }: PaletteItem): PaletteItem => item
 
-const withoutAction = ({ opens: _, run: __, ...item }: PaletteItem): PaletteItem => item
+const withoutAction = ({ opens: _opens, run: _run, ...item }: PaletteItem): PaletteItem => item
+
+/** False for a step of the presentation, because `redirect` removes `opens` from such an item. */
+const opensLessonOrScenario = ({ opens }: PaletteItem): boolean => opens !== undefined
 
 const isInPresentation = ({ category }: PaletteItem): boolean => category === 'In this presentation'
 
@@ -88,8 +93,8 @@ function redirect(item: PaletteItem, { sections, goToStep, showDetour }: Present
   if (showDetour === undefined) return item
   const run = () =>
     void import('#content/built-in/find-includable.ts')
-      .then(({ findIncludable }) => {
-        const lesson = findIncludable({ kind, id })
+      .then(({ findIncludable: findBuiltInLessonOrScenario }) => {
+        const lesson = findBuiltInLessonOrScenario({ kind, id })
         if (lesson !== undefined) showDetour(lesson, step)
         else item.run?.()
       })

@@ -23,7 +23,7 @@ import { usePresentationZoom, usePresenterActivity } from '#ui/presentation/hook
 import { PresentationBlackout } from '#ui/presentation/PresentationBlackout.tsx'
 import { preloadSlideParts } from '#ui/slide/preload-slide-parts.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
-import { returnToSlide } from './control/navigation.ts'
+import { getMainLesson, returnToSlide } from './control/navigation.ts'
 import { getShownAnswers } from './control/shown-answers.ts'
 import { useIdling } from './control/use-idling.ts'
 import { PresentationFooter } from './PresentationFooter.tsx'
@@ -38,10 +38,11 @@ import './presentation.css'
 export function PresentationView({ endAction }: { endAction: LessonEndAction | null }) {
   usePresentationZoom()
   const run = useRun()
-  // These getters are called for their side effect, which is to start watching the lesson. One controls playback on
-  // slides with a goal to steer the cluster to, and the other records the answers that Back shows again.
+  // Each getter creates its object on first use, and that object then watches the lesson.
   useEffect(() => {
+    // Controls playback on slides that set a goal, such as "Get another server elected".
     getGoalPlayer(run)
+    // Records the revealed answers, so that Back can show them again.
     getShownAnswers(run)
   }, [run])
   const step = useCurrentStep()
@@ -50,6 +51,7 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
   const hasSpeakerWindow = useSpeakerWindowConnection()
   const activity = usePresenterActivity()
   const isBlank = useUiState(isScreenBlank)
+  // Keep playing while the cluster only exchanges heartbeats, so that the slide does not look frozen.
   useIdling(hasCluster)
   const isTitleOrEnd = useLessonState(isOutsideSteps)
   // An experiment renders its own <main> landmark, and a page must have only one.
@@ -74,9 +76,9 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
 /** Loads what later steps need, so that the lecture can finish without a connection or a service worker. */
 function LessonPreloader() {
   useEffect(() => void preloadSlideParts(), [])
-  // During a detour to another scenario, `detourFrom` holds the lesson that is being presented.
+  // The main lesson is the one being presented, even during a detour to another scenario.
   const hasExperiment = useLessonState((state) =>
-    (state.detourFrom ?? state).lesson.steps.some(({ experiment }) => experiment !== undefined),
+    getMainLesson(state).lesson.steps.some(({ experiment }) => experiment !== undefined),
   )
   return hasExperiment && <FeatureSlot name="experimentPreloader" />
 }
@@ -84,13 +86,15 @@ function LessonPreloader() {
 /** The slide, with the parts that the speaker window lacks: live experiments, the debugger and the timeline. */
 function LiveSlide() {
   const step = useCurrentStep()
+  // A step's `scene` is the scenario that it shows. A run without any steps still has a simulation.
+  const hasSimulation = step === undefined || step.scene !== null
   return (
     <PresentedSlide
       minFontSize={MIN_PRESENTATION_FONT_SIZE_PX}
       eventText={<EventText />}
       picture={step?.experiment === undefined ? undefined : <ExperimentStep source={step.experiment} />}
     >
-      {step?.scene !== null && (
+      {hasSimulation && (
         <div className="presentation-pane" data-side-dialog-container>
           <DebuggerPane />
         </div>
@@ -113,13 +117,14 @@ function LiveSlide() {
 function EventText() {
   const run = useRun()
   const isSuspended = useIsLessonSuspended()
-  const hasEnded = useRunState(
-    ({ frame, replayMismatchWarning }) => (frame?.end ?? frame?.violation ?? replayMismatchWarning) !== null,
-  )
+  const needsBanner = useRunState(({ frame, replayMismatchWarning }) => {
+    const reasonForStop = frame?.end ?? frame?.violation ?? null
+    return reasonForStop !== null || replayMismatchWarning !== null
+  })
   return (
     <>
       <DebuggerCaption hasHeadline={false} />
-      {hasEnded && (
+      {needsBanner && (
         <ToastErrorBoundary>
           <ViolationBanner />
         </ToastErrorBoundary>

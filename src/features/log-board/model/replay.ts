@@ -10,6 +10,8 @@
 //
 // For example, S1 has two entries from term 1, S2 has one, and S3 has none. The script partitions S1 and S2 from S3,
 // times out S1, writes one entry, isolates S1, and writes another.
+//
+// On the board, `null` means that the user left a value open. A votedFor of `'nobody'` means that no vote was cast.
 
 import {
   findLogBoardCommit,
@@ -64,7 +66,8 @@ export function replayLeaderHistory(
   board: LogBoardState,
   history: LeaderTermHistory,
 ): LeaderHistoryReplay | null {
-  // The need for an early request shows only partway through a replay, which then starts over with that request.
+  // An attempt may find that a server should have sent a request in an earlier term (see `EarlyRequest`). It then
+  // throws `MissingRequestError`. Add that request to the plan, and start over from empty logs.
   const earlyRequests: EarlyRequest[] = []
   for (;;)
     try {
@@ -79,24 +82,29 @@ export function replayLeaderHistory(
 }
 
 /**
- * A request that `server` sends in `term`, and that the replay holds in the network. When it is finally delivered, the
- * reply carries a later term. This brings a server to a term in which, according to the user, it has not voted.
+ * A request that is sent early and delivered late, so that its sender learns of a term without voting in it.
+ *
+ * For example, the user says that S1 is in term 3 and has not voted. S1 sends a request to S2 in term 1, and the replay
+ * keeps it in flight until S2 is in term 3. The reply then brings S1 to term 3.
  */
 interface EarlyRequest {
+  /** The sender. */
   readonly server: ServerId
-  readonly to: ServerId
+  /** The recipient. */
+  readonly peer: ServerId
+  /** The term in which the request is sent. */
   readonly term: Term
 }
 
-/** Thrown when `server` has to learn `term` from a reply by the server `to`, but has no request in flight. */
+/** Thrown when `server` has to learn `term` from a reply by `peer`, but has no request in flight. */
 class MissingRequestError extends ScriptDivergedError {
   readonly server: ServerId
-  readonly to: ServerId
+  readonly peer: ServerId
   readonly term: Term
-  constructor(server: ServerId, to: ServerId, term: Term) {
+  constructor(server: ServerId, peer: ServerId, term: Term) {
     super()
     this.server = server
-    this.to = to
+    this.peer = peer
     this.term = term
   }
 }
@@ -110,25 +118,29 @@ function planEarlyRequest(
   board: LogBoardState,
   history: LeaderTermHistory,
   earlyRequests: readonly EarlyRequest[],
-  { server, to, term }: MissingRequestError,
+  { server, peer, term }: MissingRequestError,
 ): EarlyRequest | null {
   if (earlyRequests.some((request) => request.server === server)) return null
   for (let earlierTerm = term - 1; earlierTerm > 0; earlierTerm--) {
     const leaderTerm = history.find((candidate) => candidate.term === earlierTerm)
-    // A server that sends its request as a candidate votes for itself, so the leader has to win without it.
-    const sendsRequest = (id: ServerId) =>
-      id === server || earlyRequests.some((request) => request.server === id && request.term === earlierTerm)
-    const votes = leaderTerm?.voters.filter((id) => !sendsRequest(id)) ?? []
-    if (leaderTerm === undefined || leaderTerm.leader === server || winsElection(votes, board))
-      return { server, to, term: earlierTerm as Term }
+    const request = { server, peer, term: earlierTerm as Term }
+    if (leaderTerm === undefined || leaderTerm.leader === server) return request
+    // A follower has to become a candidate to send a request. It then votes for itself, and not for the leader.
+    const votesForItself = (id: ServerId) =>
+      id === server || earlyRequests.some((planned) => planned.server === id && planned.term === earlierTerm)
+    const remainingVoters = leaderTerm.voters.filter((id) => !votesForItself(id))
+    if (winsElection(remainingVoters, board)) return request
   }
   return null
 }
 
 /** Whether entries must be sent one at a time, so that a follower can stop partway through catching up. */
 const needsOneEntryPerRequest = (history: LeaderTermHistory): boolean =>
-  history.some(({ from, recipients }) => recipients.some(({ length }) => length < from))
+  history.some(({ from: leaderLengthAtElection, recipients }) =>
+    recipients.some(({ length }) => length < leaderLengthAtElection),
+  )
 
+/** A follower that receives entries in a term. Its `length` is its *target*: the length that its log must end with. */
 type Recipient = ReconstructedLeaderTerm['recipients'][number]
 
 /** One attempt at a replay. Its methods throw `ScriptDivergedError` if the simulation does not go as planned. */
@@ -136,6 +148,11 @@ class ReplayBuilder {
   private readonly board: LogBoardState
   private readonly history: LeaderTermHistory
   private readonly earlyRequests: readonly EarlyRequest[]
+  /**
+   * The simulation. `connect` partitions the given servers from the rest. Before it restores a link, it waits for the
+   * messages in flight, which `connectNow` does not. `delay` keeps a message in flight until `release`. So does `hold`,
+   * which then waits for all other messages.
+   */
   private readonly cluster: ScriptedCluster
   /** The server and commit index that the user entered, if any. */
   private readonly commit: LogBoardCell | null
@@ -194,7 +211,8 @@ class ReplayBuilder {
   private reachFinalTerms(): void {
     const leader = findLogBoardLeader(this.board)
     const servers = this.board.map((state, s) => ({ ...state, id: serverId(s + 1) }))
-    // Lower terms go first. Deposing a leader takes a second server that has not yet passed the leader's final term.
+    // Lower terms go first. A deposed leader adopts the term of the peer that deposes it. If all peers were already in
+    // high terms, none could depose it without pushing it past the term that the user entered.
     servers.sort((a, b) => (a.currentTerm ?? 0) - (b.currentTerm ?? 0))
     for (const { id, currentTerm, up } of servers) {
       if (currentTerm !== null) this.raiseTerm(id, currentTerm)
@@ -214,7 +232,7 @@ class ReplayBuilder {
     const { cluster } = this
     const { term, leader } = leaderTerm
     // According to the user, these servers voted for the leader, but their logs would make them reject it now.
-    // Their vote requests are held back until the leader's older log has replaced theirs.
+    // Delay the RequestVote to each of them. Once the leader has overwritten a server's log, that server can vote.
     const lateVoters = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader && server !== leader && !leaderTerm.voters.includes(server) ? [server] : [],
     )
@@ -239,6 +257,9 @@ class ReplayBuilder {
   /**
    * Appends the leader's entries, and disconnects each follower as soon as its log reaches its target length. Each
    * round of the loop lets the followers catch up, and then either disconnects some of them or appends more entries.
+   *
+   * For example, the leader needs 3 entries, and the targets of S2 and S3 are 1 and 3. The rounds append entry 1,
+   * disconnect S2, append entries 2 and 3, and wait for S3 to have them.
    */
   private replicate(
     { leader, to: finalLength, recipients }: ReconstructedLeaderTerm,
@@ -263,14 +284,20 @@ class ReplayBuilder {
       for (const voter of readyToVote) cluster.release(leader, voter)
       yetToVote = yetToVote.filter((id) => !readyToVote.includes(id))
 
-      const mustMissNextEntry = ({ length }: Recipient) => length === leaderLength && length < finalLength
-      const mustLeave = connected.some(hasFinalLog) ? hasFinalLog : mustMissNextEntry
-      if (connected.some(mustLeave)) connected = connected.filter((recipient) => !mustLeave(recipient))
-      else if (leaderLength === finalLength) return
-      else {
-        const nextTargetLength = Math.min(finalLength, ...connected.map(({ length }) => length))
-        this.append(leader, nextTargetLength, commitPlan)
+      const finished = connected.filter(hasFinalLog)
+      // A follower whose target is the leader's present length must be cut off before the leader appends more.
+      const mustMissNextEntry = connected.filter(
+        ({ length }) => length === leaderLength && length < finalLength,
+      )
+      const toDisconnect = finished.length > 0 ? finished : mustMissNextEntry
+      if (toDisconnect.length > 0) {
+        connected = connected.filter((recipient) => !toDisconnect.includes(recipient))
+        continue
       }
+
+      if (leaderLength === finalLength) return
+      const nextTargetLength = Math.min(finalLength, ...connected.map(({ length }) => length))
+      this.append(leader, nextTargetLength, commitPlan)
     }
   }
 
@@ -284,9 +311,10 @@ class ReplayBuilder {
       // The followers learn of the commit from the next AppendEntries.
       cluster.intervene({ kind: 'Heartbeat', server: leader })
       cluster.drain()
-    } else if (loseRepliesAfter !== null && last >= loseRepliesAfter)
+    } else if (loseRepliesAfter !== null && last >= loseRepliesAfter) {
+      // If the leader got replies for these entries, it would commit past the commit index that the user entered.
       cluster.writeWithoutReplies(leader, length, board)
-    else cluster.write(leader, length, board)
+    } else cluster.write(leader, length, board)
   }
 
   // These two wrap the methods of `ScriptedCluster`, to avoid restarting a server that must keep running.
@@ -345,7 +373,7 @@ class ReplayBuilder {
       (id) => id === leader || (couldHaveVotedFor(this.board, id, leader, term) && !sendsEarlyRequest(id)),
     )
     const receiving = eligible.filter((id) => id === leader || recipients.some(({ server }) => server === id))
-    // The smaller group must also include the entered voters and the next leader.
+    // Ask only `receiving` if it includes the next leader, and every server that the user says voted for this one.
     const nextLeader = this.history.find((later) => later.term > term)?.leader
     const mustBeAsked = listLogBoardVotesInTerm(this.board, term).flatMap(({ server, votedFor }) =>
       votedFor === leader ? [server] : [],
@@ -367,22 +395,21 @@ class ReplayBuilder {
       )
       this.startElection(candidate, term, voters)
       cluster.runUntil(() => voters.every((voter) => cluster.server(voter).currentTerm === term))
+      // Isolate the candidate.
       cluster.connect([candidate])
     }
   }
 
   /** Makes the server send a request, and holds that request in the network. */
-  private sendEarlyRequest({ server, to, term }: EarlyRequest): void {
+  private sendEarlyRequest({ server, peer, term }: EarlyRequest): void {
     const { cluster } = this
     const { currentTerm, role } = cluster.server(server)
-    if (currentTerm < term) this.startElection(server, term, [to])
+    if (currentTerm < term) this.startElection(server, term, [peer])
     else {
-      cluster.connect([server, to])
-      cluster.intervene(
-        role === 'leader' ? { kind: 'Heartbeat', server } : { kind: 'Retry', server, peer: to },
-      )
+      cluster.connect([server, peer])
+      cluster.intervene(role === 'leader' ? { kind: 'Heartbeat', server } : { kind: 'Retry', server, peer })
     }
-    cluster.hold(server, to)
+    cluster.hold(server, peer)
   }
 
   /** Brings to `term`, which nobody won, the servers that the user entered as not having voted in it. */
@@ -419,7 +446,7 @@ class ReplayBuilder {
     const { board, cluster } = this
     const peers = cluster.ids.filter((id) => id !== server && couldHaveBeenCandidate(board, id, term))
     const earlyRequest = this.earlyRequests.find((request) => request.server === server)
-    const peer = earlyRequest?.to ?? peers.find((id) => cluster.server(id).currentTerm === term) ?? peers[0]
+    const peer = earlyRequest?.peer ?? peers.find((id) => cluster.server(id).currentTerm === term) ?? peers[0]
     if (peer === undefined) throw new ScriptDivergedError()
     this.raiseTerm(peer, term)
     if (earlyRequest !== undefined) {

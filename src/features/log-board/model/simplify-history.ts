@@ -1,8 +1,9 @@
-// Makes the log board's example run shorter to watch. A *history* lists each term's leader and the followers that
-// received its entries (the *recipients*). The search returns one in which followers get their entries very late.
+// On the log board, a user enters some servers' logs (the *board*), and can watch a simulated run that produces them.
+// This file makes that run shorter. The run follows a *history*: each term's leader, and the followers that received
+// its entries (the *recipients*). In the history that `history.ts` finds, followers get their entries very late.
 //
 // Two rewrites are tried greedily, and each is kept only if the history still obeys Raft and ends in the same logs:
-// 1. Add a recipient to a term. For the logs `1 2`, `1 2` and `1 2`, the search may have S1 write entry 1 in isolation
+// 1. Add a recipient to a term. For the logs `1 2`, `1 2` and `1 2`, the history may have S1 write entry 1 in isolation
 //    and send both entries in term 2. Sending entry 1 to everyone in term 1 needs no partition.
 // 2. If a server leads twice in a row, let one of its recipients lead the first of the two terms. The server then
 //    does not have to be deposed in between.
@@ -50,16 +51,17 @@ function avoidReelections(board: LogBoardState, history: LeaderTermHistory): Lea
 function withRecipient(history: LeaderTermHistory, term: Term, server: ServerId): LeaderTermHistory | null {
   const leaderTerm = history.find((current) => current.term === term)
   if (leaderTerm === undefined || takesPartIn(leaderTerm, server)) return null
+  const { to: finalLength } = leaderTerm
   const nextTermWithServer = history.find((current) => current.term > term && takesPartIn(current, server))
   return history.map((current) => {
     if (current === leaderTerm)
-      return { ...current, recipients: [...current.recipients, { server, length: current.to }] }
+      return { ...current, recipients: [...current.recipients, { server, length: finalLength }] }
     if (current !== nextTermWithServer) return current
     // If the server was to receive a log of the same length in this later term, it no longer needs to.
     return {
       ...current,
       recipients: current.recipients.filter(
-        (recipient) => recipient.server !== server || recipient.length !== leaderTerm.to,
+        (recipient) => recipient.server !== server || recipient.length !== finalLength,
       ),
     }
   })
@@ -74,13 +76,14 @@ const takesPartIn = ({ leader, recipients }: ReconstructedLeaderTerm, server: Se
  */
 function withLeader(history: LeaderTermHistory, i: number, server: ServerId): LeaderTermHistory | null {
   const leaderTerm = history[i] as ReconstructedLeaderTerm
+  const { to: finalLength } = leaderTerm
   if (history[i + 1]?.leader === server || history[i - 1]?.leader === server) return null
   const receivesEntireLog = leaderTerm.recipients.some(
-    (recipient) => recipient.server === server && recipient.length === leaderTerm.to,
+    (recipient) => recipient.server === server && recipient.length === finalLength,
   )
   if (!receivesEntireLog) return null
   const others = leaderTerm.recipients.filter((recipient) => recipient.server !== server)
-  const recipients = [...others, { server: leaderTerm.leader, length: leaderTerm.to }]
+  const recipients = [...others, { server: leaderTerm.leader, length: finalLength }]
   return history.map((current) =>
     current === leaderTerm ? { ...leaderTerm, leader: server, recipients } : current,
   )
@@ -93,15 +96,15 @@ function withLeader(history: LeaderTermHistory, i: number, server: ServerId): Le
 function revalidate(board: LogBoardState, history: LeaderTermHistory | null): LeaderTermHistory | null {
   if (history === null) return null
   let logs: readonly (readonly Term[])[] = board.map(() => [])
+  const ids = board.map((_, position) => serverId(position + 1))
+  const logOf = (id: ServerId) => logs[id - 1] as readonly Term[]
   const checked: ReconstructedLeaderTerm[] = []
   for (const leaderTerm of history) {
     const { term, leader, from: lengthAtElection, to: finalLength, recipients } = leaderTerm
     const reachedTerm = (id: ServerId) => (board[id - 1]?.currentTerm ?? Infinity) >= term
-    const logAtElection = logs[leader - 1] as readonly Term[]
-    const noMoreUpToDate = logs.flatMap((log, s) =>
-      isLogEndUpToDate(getLogEnd(logAtElection), getLogEnd(log)) ? [serverId(s + 1)] : [],
-    )
-    const voters = noMoreUpToDate.filter((id) => id !== leader && reachedTerm(id))
+    const logAtElection = logOf(leader)
+    const wouldGrantVote = (id: ServerId) => isLogEndUpToDate(getLogEnd(logAtElection), getLogEnd(logOf(id)))
+    const voters = ids.filter((id) => id !== leader && reachedTerm(id) && wouldGrantVote(id))
     if (logAtElection.length !== lengthAtElection) return null
     if (!reachedTerm(leader) || !winsElection(voters, board)) return null
     const log = [...logAtElection, ...Array.from({ length: finalLength - lengthAtElection }, () => term)]
@@ -109,9 +112,9 @@ function revalidate(board: LogBoardState, history: LeaderTermHistory | null): Le
     logsAfterTerm[leader - 1] = log
     for (const { server, length } of recipients) {
       const received = log.slice(0, length)
-      // Entries that the follower already has would not truncate its log, so receiving them changes nothing.
-      const alreadyHasEntries =
-        commonPrefixLength(received, logs[server - 1] as readonly Term[]) === received.length
+      // The history says that the follower's log becomes `received`. A follower that already has those entries keeps
+      // its log as it is (§5.3), so the transfer would be either needless or a truncation that Raft never makes.
+      const alreadyHasEntries = commonPrefixLength(received, logOf(server)) === received.length
       if (!reachedTerm(server) || alreadyHasEntries) return null
       logsAfterTerm[server - 1] = received
     }

@@ -1,8 +1,9 @@
 // Finds the reason to show when Raft cannot produce the state that a user entered on the log board (the *board*).
 // 1. Check the rules that need no search. For example, with each entry written as its term, `2 1` has a falling term,
 //    and `1 2` next to `1 1 2` would take two leaders in term 2.
-// 2. Otherwise, find the part of the input that makes the search for a history of leaders fail. Search with the logs
-//    alone, then add the votes one at a time, then the current leader. If all of that succeeds, blame the commit index.
+// 2. Otherwise, search for a *history*: a sequence of elections and replications that ends in the entered state. If
+//    there is none even when the current leader is ignored, blame an election that the logs require, or else a vote.
+//    If there is none only with the current leader, blame that leader. Otherwise, blame the commit index.
 //
 // A *cell* is a place to highlight in the grid of logs: an entry, or a server's name.
 
@@ -41,15 +42,18 @@ type LogsConflict =
   | { readonly kind: 'EntriesBefore'; readonly term: Term }
   /** Election Safety: a term starts at different indexes in two logs, so it must have had two leaders. */
   | { readonly kind: 'TwoLeaders'; readonly term: Term }
-  /**
-   * A vote went to a server that was not a candidate. `votedFor` is that server's own vote in `term`, or `null` if it
-   * never reached the term.
-   */
-  | { readonly kind: 'NoCandidate'; readonly term: Term; readonly votedFor: ServerId | 'nobody' | null }
+  /** A vote went to a server that was not a candidate. */
+  | {
+      readonly kind: 'NoCandidate'
+      readonly term: Term
+      /** How the supposed candidate itself voted: `'nobody'` if it did not, or `null` if it never reached `term`. */
+      readonly votedFor: ServerId | 'nobody' | null
+    }
   /** No Raft execution produces this server's vote, given the logs and the votes checked before it. */
   | {
       readonly kind: 'WrongVote'
       readonly term: Term
+      /** The impossible vote. `'nobody'` means that the server has not voted in `term`. */
       readonly votedFor: ServerId | 'nobody'
       /** Whether the server has entries, which could have made it reject a candidate. */
       readonly hasEntries: boolean
@@ -57,7 +61,7 @@ type LogsConflict =
   /** An entry's leader could not have been elected. The cells mark that entry and a server whose vote it lacked. */
   | ({ readonly kind: 'NoMajority' } & UnwinnableElection)
 
-/** Whether each reason rests on counting servers, or on a search among them, so that more servers may remove it. */
+/** Whether a reason may go away in a larger cluster. For example, added servers could supply a missing majority. */
 const DEPENDS_ON_CLUSTER_SIZE: Readonly<Record<UnreachableLogsReason['kind'], boolean>> = {
   TermsFall: false,
   TermAhead: false,
@@ -175,25 +179,30 @@ function checkCandidates(board: LogBoardState): UnreachableLogsReason | null {
 function checkElections(board: LogBoardState): UnreachableLogsReason | null {
   const election = findUnwinnableElection(board)
   if (election === null) return null
-  const { leader, from: lengthAtElection, newer, absent } = election
+  const { leader, from: lengthAtElection, newer: moreUpToDateLogs, absent: serversBehindTerm } = election
   const firstEntryOfTerm = { server: leader, index: lengthAtElection + 1 }
   // The evidence is the last entry of a more up-to-date log, or else a server that never reached the term.
-  const [newerLog] = newer
+  const [newerLog] = moreUpToDateLogs
   const evidence =
     newerLog === undefined
-      ? toServerCell(absent[0] ?? leader)
+      ? toServerCell(serversBehindTerm[0] ?? leader)
       : { server: newerLog.server, index: newerLog.length }
   return { kind: 'NoMajority', cells: [firstEntryOfTerm, evidence], ...election }
 }
 
-/** Finds the first server whose vote no Raft execution can explain. The logs alone must be reachable. */
+/**
+ * Adds the votes one at a time, to find the first that no Raft execution can explain. The logs alone must be
+ * reachable, and the board with all its votes unreachable, so that there is such a vote.
+ */
 function checkVotes(board: LogBoardState): UnreachableLogsReason | null {
   const withVotesUpTo = (end: number) =>
     board.map((state, s) => (s < end ? state : { ...state, votedFor: null }))
-  const s = board.findIndex((_, s) => findLeaderHistoryProducingLogs(withVotesUpTo(s + 1)) === null)
-  const { log, currentTerm: term, votedFor } = board[s] as LogBoardState[number]
+  const voterPosition = board.findIndex(
+    (_, s) => findLeaderHistoryProducingLogs(withVotesUpTo(s + 1)) === null,
+  )
+  const { log, currentTerm: term, votedFor } = board[voterPosition] as LogBoardState[number]
   if (term === null || votedFor === null) return null
-  const voterCell = toServerCell(serverId(s + 1))
+  const voterCell = toServerCell(serverId(voterPosition + 1))
   const votedForAnother = votedFor !== 'nobody' && votedFor !== voterCell.server
   const evidence = votedForAnother
     ? toServerCell(votedFor)
@@ -208,15 +217,17 @@ function checkVotes(board: LogBoardState): UnreachableLogsReason | null {
 }
 
 /**
- * Returns a cell to highlight as evidence that another server reached `term`. Prefers an entry from that
- * term, and falls back to the cell for the server itself.
+ * Returns a cell of another server to highlight next to an impossible vote in `term`. Prefers an entry from that term,
+ * then a server that is in that term. Without either, it returns the first other server, which proves nothing.
  */
 function findEvidenceOfTerm(board: LogBoardState, term: Term, except: ServerId): LogBoardCell | null {
   const others = board
     .map((state, s) => ({ ...state, server: serverId(s + 1) }))
     .filter(({ server }) => server !== except)
-  const writer = others.find(({ log }) => log.includes(term))
-  if (writer !== undefined) return { server: writer.server, index: writer.log.indexOf(term) + 1 }
-  const rival = others.find(({ currentTerm }) => currentTerm === term) ?? others[0]
-  return rival === undefined ? null : toServerCell(rival.server)
+  const serverWithEntry = others.find(({ log }) => log.includes(term))
+  if (serverWithEntry !== undefined)
+    return { server: serverWithEntry.server, index: serverWithEntry.log.indexOf(term) + 1 }
+  const serverInTerm = others.find(({ currentTerm }) => currentTerm === term)
+  const highlighted = serverInTerm ?? others[0]
+  return highlighted === undefined ? null : toServerCell(highlighted.server)
 }

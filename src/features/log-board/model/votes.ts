@@ -45,14 +45,15 @@ export const winsElection = (otherVoters: readonly ServerId[], board: LogBoardSt
 
 /**
  * Checks the votes entered for `term`, and returns `null` if they are impossible. Otherwise, returns the servers that
- * must have learned of the term from the reply to a request of their own.
+ * must have learned of the term from the reply to a request of their own. The list is empty if no server must.
  *
  * A server can enter a term without voting in three ways: it hears from the term's leader, it rejects a candidate with
  * an outdated log, or it sees the term in a reply. The result lists the servers for which only the third is possible.
  * @param logEnds Each server's last entry at the start of the term.
  * @param leader The term's leader, or `null` if nobody won.
- * @param leastUpToDate Each server's least up-to-date log during the term. A server may cast its vote late, after the
- * leader has overwritten its log with older entries.
+ * @param leastUpToDate The end of each server's least up-to-date log during the term. A voter with the log `1 3`
+ * rejects a candidate with `1 2`. If that candidate wins anyway and overwrites the voter's log with `1 2`, the voter
+ * can still grant a delayed request.
  */
 export function findServersLearningTermFromReply(
   board: LogBoardState,
@@ -61,23 +62,33 @@ export function findServersLearningTermFromReply(
   leader: ServerId | null,
   leastUpToDate = logEnds,
 ): readonly ServerId[] | null {
-  const awaitingReply: ServerId[] = []
+  const learnedFromReply: ServerId[] = []
   for (const { server, votedFor } of listLogBoardVotesInTerm(board, term)) {
     if (votedFor === server) continue
-    if (votedFor !== 'nobody') {
-      if (!couldHaveBeenCandidate(board, votedFor, term)) return null
-      if (!isLogEndUpToDate(logEndOf(logEnds, votedFor), logEndOf(leastUpToDate, server))) return null
-    } else if (leader === null && findRejectedCandidate(board, term, logEnds, server) === null) {
+    if (votedFor === 'nobody') {
+      const couldLearnFromRequest =
+        leader !== null || findRejectedCandidate(board, term, logEnds, server) !== null
+      if (couldLearnFromRequest) continue
       if (!couldHaveLearnedTermFromReply(board, server, term)) return null
-      awaitingReply.push(server)
+      learnedFromReply.push(server)
+    } else {
+      const isVotePossible =
+        couldHaveBeenCandidate(board, votedFor, term) &&
+        isLogEndUpToDate(logEndOf(logEnds, votedFor), logEndOf(leastUpToDate, server))
+      if (!isVotePossible) return null
     }
   }
-  return awaitingReply
+  return learnedFromReply
 }
 
-/** To see `term` in a reply, a server must have sent a request in an earlier term, and another must reach `term`. */
-const couldHaveLearnedTermFromReply = (board: LogBoardState, server: ServerId, term: Term): boolean =>
-  term !== 1 && board.some((_, s) => s + 1 !== server && couldHaveBeenCandidate(board, serverId(s + 1), term))
+/** Whether `server` could have sent a request in an earlier term, and seen `term` in the reply. */
+function couldHaveLearnedTermFromReply(board: LogBoardState, server: ServerId, term: Term): boolean {
+  // No request is sent before term 1.
+  if (term === 1) return false
+  // A term exists only once some candidate has started it.
+  const otherServers = board.map((_, s) => serverId(s + 1)).filter((id) => id !== server)
+  return otherServers.some((id) => couldHaveBeenCandidate(board, id, term))
+}
 
 /** Returns a possible candidate in `term` that `server` would reject for its outdated log, or `null`. */
 export function findRejectedCandidate(

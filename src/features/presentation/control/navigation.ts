@@ -24,6 +24,7 @@ import {
   isAtStep,
   isLessonSuspended,
   jumpToStep,
+  type LessonPosition,
   type LessonState,
   returnToStep,
   startLesson,
@@ -40,16 +41,15 @@ import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { getShownAnswers } from './shown-answers.ts'
 
-/**
- * Handles the "Next" command: reveals the slide's answer, or else moves to the next step. At the last step, it finishes
- * the lesson but stays on its page, so that one press too many does not take the audience somewhere else. If no step is
- * ahead and playback is not at one, it plays to the next caption.
- */
+/** Handles the "Next" command: reveals the slide's answer, or else moves to the next step. */
 export function advancePresentation(run: Run): void {
   if (leaveTitleSlide(run)) return
   if (hasDepartedFromSlide(run)) return returnToSlide(run)
   if (revealAnswerOrAdvance(run)) return
-  if (isAtOrSeekingStep(run, getLessonStore(run).getState())) finishLesson(run)
+  // No step is ahead. At the last step, finish the lesson but stay on its page, so that one press too many does not
+  // take the audience elsewhere. Anywhere else, advance the simulation as the Step forward button does.
+  const isAtLastStep = isAtOrSeekingStep(run, getLessonStore(run).getState())
+  if (isAtLastStep) finishLesson(run)
   else void stepPlayback(run, 1)
 }
 
@@ -58,16 +58,20 @@ export function goBackInPresentation(run: Run): void {
   const state = getLessonStore(run).getState()
   if (hasDepartedFromSlide(run)) return returnToSlide(run)
   if (goBackThroughAnswer(run, state)) return
-  if (!explainsScenario(state.lesson) && returnToTitleSlide(run)) return
-  // If there is no earlier step, Back rewinds the simulation instead. A step without a `scene` has none to rewind.
-  if (getCurrentStep(state)?.scene === null) goToAdjacentStep(run, -1)
+  if (!explainsScenario(state.lesson)) {
+    const hasReturnedToTitle = returnToTitleSlide(run)
+    if (hasReturnedToTitle) return
+  }
+  // Both calls go to the previous step. If there is none, `stepLessonOrPlayback` rewinds the simulation instead.
+  const hasNoSimulation = getCurrentStep(state)?.scene === null
+  if (hasNoSimulation) goToAdjacentStep(run, -1)
   else stepLessonOrPlayback(run, -1)
 }
 
 /** Goes from an answer to its question, or from the slide after an answer to that answer. Returns false elsewhere. */
 function goBackThroughAnswer(run: Run, state: LessonState): boolean {
-  const { lesson, index, isFinished, isAnswerRevealed, isAnimating } = state
-  if (!isAnimating && !isAtOrSeekingStep(run, state)) return false
+  const { lesson, index, isFinished, isAnswerRevealed, isAnimating: isPlayingToStep } = state
+  if (!isPlayingToStep && !isAtOrSeekingStep(run, state)) return false
   if (isAnswerRevealed && !isFinished) {
     // Jumping to the current step resets its question.
     void jumpToStep(run, index)
@@ -99,6 +103,7 @@ export function getUpcomingSlide(run: Run): UpcomingSlide | null {
   if (lesson.steps.length === 0 || state.isFinished) return null
   if (nextShowsCurrentStep(run, state)) return { index, kind: isAnswerRevealed ? 'answer' : 'step' }
   if (hasUnrevealedAnswer(state) && isAtOrSeekingStep(run, state)) return { index, kind: 'answer' }
+  // The reached step is the current one, or the last one that playback has passed if it has moved elsewhere.
   const nextIndex = getReachedStepIndex(run, state) + 1
   if (nextIndex < lesson.steps.length) return { index: nextIndex, kind: 'step' }
   if (detourFrom === null) return { index, kind: 'end' }
@@ -112,11 +117,16 @@ export function getUpcomingSlide(run: Run): UpcomingSlide | null {
 /** Whether "Next" shows the current step, because something else covers it or playback has yet to get there. */
 function nextShowsCurrentStep(run: Run, state: LessonState): boolean {
   const comparison = activeComparison()
-  // A comparison that is titled with the step's question is the answer to it, so Next goes on to the following step.
-  // From any other comparison, Next returns to the current step.
-  if (comparison !== null) return comparison.title !== getCurrentStep(state)?.question?.text
-  const isPlayingGoalSolution = state.attempt?.phase === 'showing'
-  return state.isAtTitle || state.isAnimating || isPlayingGoalSolution || hasDepartedFromSlide(run)
+  if (comparison !== null) {
+    // Revealing the answer to a "what if" question opens a comparison, with the question's text as its title. From that
+    // comparison, Next goes on to the following step. From any other, it returns to the current step.
+    const isAnswerToQuestion = comparison.title === getCurrentStep(state)?.question?.text
+    return !isAnswerToQuestion
+  }
+  const { isAtTitle, isAnimating: isPlayingToStep, attempt } = state
+  // Some slides set a *goal*, a state to steer the cluster to. The presenter can try it, or play its solution.
+  const isPlayingGoalSolution = attempt?.phase === 'showing'
+  return isAtTitle || isPlayingToStep || isPlayingGoalSolution || hasDepartedFromSlide(run)
 }
 
 /** Returns what `advancePresentation` will do, as the label of its button. */
@@ -137,15 +147,15 @@ function hasDepartedFromSlide(run: Run): boolean {
   const hasBegunAction =
     run.state.getState().tool !== 'select' || getWaitingActionsStore(run).getState().actions.length > 0
   const isAttemptingGoal = state.attempt?.phase === 'trying'
-  return (
-    hasBegunAction || hasPlayedAwayFromStep(run, state) || isLessonSuspended(run, state) || isAttemptingGoal
-  )
+  const hasEditedScenario = isLessonSuspended(run, state)
+  return hasBegunAction || hasPlayedAwayFromStep(run, state) || hasEditedScenario || isAttemptingGoal
 }
 
 function hasPlayedAwayFromStep(run: Run, state: LessonState): boolean {
   // A scenario's own steps are only bookmarks in its run, so the presenter is free to play past them.
   if (explainsScenario(state.lesson)) return false
-  const isMovingToStep = state.isAnimating || state.isSeeking
+  const { isAnimating: isPlayingToStep, isSeeking: isJumpingToStep } = state
+  const isMovingToStep = isPlayingToStep || isJumpingToStep
   return !isMovingToStep && !isAtOrSeekingStep(run, state)
 }
 
@@ -178,8 +188,7 @@ function leaveComparison(run: Run): void {
 }
 
 /** Returns the lesson being presented and the index of its current step, even during a detour. */
-export const getMainLesson = (state: LessonState): NonNullable<LessonState['detourFrom']> =>
-  state.detourFrom ?? state
+export const getMainLesson = (state: LessonState): LessonPosition => state.detourFrom ?? state
 
 /** Returns the number of the presentation's current step, starting at 1. It is 0 on the title slide. */
 export const getPresentedStepNumber = (state: LessonState): number =>

@@ -19,6 +19,7 @@ export function useTypedStep(onJump: (stepNumber: number) => void): {
   readonly bindings: readonly ViewCommandHandler[]
 } {
   const [typed, setTyped] = useState('')
+  // Numbers refer to the lesson that is being presented, even during a detour to another lesson's steps.
   const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
   const jump = () => {
     if (Number(typed) <= stepCount) return onJump(Number(typed))
@@ -51,12 +52,14 @@ export function useTypedStep(onJump: (stepNumber: number) => void): {
   return {
     typed,
     bindings: [
+      // The command's default keys are the digits, and its handler receives the key that was pressed.
       {
         id: 'presentation.goToStep',
         enabled: () => stepCount > 0,
         run: (_, digit = '') => setTyped((before) => appendDigit(before, digit)),
       },
-      // When a clicked button has the focus, the command handler sees Enter before the listener above does.
+      // Enter needs a binding too. When a clicked button has the focus, `useKeyboardCommands` captures Enter with a
+      // listener that was added before the one above, and so runs first.
       { id: 'presentation.goToStep', keys: ['Enter'], enabled: () => typed !== '', run: jump },
     ],
   }

@@ -49,7 +49,9 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
   usePageTitle(t('Speaker notes'))
   useEffect(() => {
     const mirror = new Run()
+    // Only the audience window plays. This copy stays paused, and seeks to each position that it is sent.
     pausePlayback(mirror)
+    // Start the animation loop, and then the worker that simulates.
     mirror.player.start()
     mirror.start()
     let disconnectTimer: number | undefined
@@ -107,12 +109,21 @@ const Disconnected = () => (
   </main>
 )
 
+const LOCAL_COMMAND_PREFIXES = ['tool.', 'cluster.', 'presentation.goToStep']
+const LOCAL_DIALOGS = [
+  'dialog.settings',
+  'dialog.rules',
+  'dialog.palette',
+  'dialog.outline',
+  'dialog.shortcuts',
+]
+
 /**
- * Whether a command runs in the speaker window instead of the audience window. These are the commands that
- * need further input from the speaker. The edits that they make are forwarded.
+ * Whether a command runs in the speaker window instead of the audience window. These commands need further input from
+ * the speaker. If one edits the scenario, `mirrorPresentation` forwards that edit.
  */
 const runsInSpeakerWindow = (id: UiCommandId): boolean =>
-  /^(tool\.|cluster\.|presentation\.goToStep|dialog\.(settings|rules|palette|outline|shortcuts)$)/.test(id)
+  LOCAL_DIALOGS.includes(id) || LOCAL_COMMAND_PREFIXES.some((prefix) => id.startsWith(prefix))
 
 /** Buttons and keys with which the speaker window controls the presentation in the audience window. */
 function SpeakerControls({
@@ -122,10 +133,13 @@ function SpeakerControls({
   status: PresentationStatus
   send: (command: PresenterCommand) => void
 }) {
-  const { isBlank, isSuspended, nextLabel, hasDialog } = status
+  // The presenter has left the lesson after editing its scenario or opening a comparison of two runs.
+  const { isBlank, isSuspended: hasLeftLesson, nextLabel, hasDialog } = status
   const stepNumber = useLessonState(getPresentedStepNumber)
+  // The main lesson is the one being presented, even during a detour to another lesson's steps.
   const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
   const goToStep = (newStepNumber: number) => send({ kind: 'goToStep', stepNumber: newStepNumber })
+  // List the lesson's steps in this window's outline and command palette.
   useOfferPresentedLesson(goToStep)
   const { typed, bindings: typedStepBindings } = useTypedStep(goToStep)
   useClicker()
@@ -146,7 +160,7 @@ function SpeakerControls({
         next: next.run,
         back: back.run,
         hasSteps,
-        hasLeftLesson: () => isSuspended,
+        hasLeftLesson: () => hasLeftLesson,
       }),
       ...singleEventBindings.map((binding) => ({ ...binding, ...forwardCommand(binding.id) })),
       ...typedStepBindings,
@@ -163,7 +177,7 @@ function SpeakerControls({
         <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary" className="speaker-next">
-        {isSuspended ? t('Back to the lesson') : nextLabel} <ChevronRight aria-hidden="true" />
+        {hasLeftLesson ? t('Back to the lesson') : nextLabel} <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> {t('Blank the screen')}

@@ -2,7 +2,8 @@
 // *speaker window* with the presenter's notes.
 //
 // The speaker window connects by sending `hello`. From then on, the audience window sends its status, from which the
-// speaker window reproduces the slide, and the speaker window sends the presenter's commands back.
+// speaker window reproduces the slide, and the speaker window sends the presenter's commands back. The audience window
+// sends `ping` when it starts, so that a speaker window that is already open says `hello` again.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -23,8 +24,8 @@ export interface PresentationStatus {
   readonly position: StoredPosition
   readonly playback: PlaybackStatus
   /**
-   * Where playback has stopped, more exactly than `position` can say. It is `null` unless the presenter is using the
-   * ‹ and › buttons or playback is partway through showing an event. Despite its name, it is not a step of the lesson.
+   * Where Step forward or Step back has stopped, or where playback is partway through showing an event. This is more
+   * exact than `position`. It is `null` at all other times.
    */
   readonly step: Rest | null
   /** The tab of the debugger pane, or `null` if that is closed. While it is open, arrow keys move by single events. */
@@ -80,21 +81,23 @@ export interface SpeakerWindowChannel<Out> {
 
 /**
  * Opens a BroadcastChannel between a presentation's audience window and its speaker window.
- * @param recipient The window at the other end.
+ * @param peer The window at the other end.
  * @param presentationId Keeps the windows of different presentations apart.
  * @param onMessage Called with each message that is addressed to this end.
  */
-export function openSpeakerWindowChannel<Recipient extends keyof Inboxes>(
-  recipient: Recipient,
+export function openSpeakerWindowChannel<Peer extends keyof Inboxes>(
+  peer: Peer,
   presentationId: string,
-  onMessage: (message: Inboxes[Exclude<keyof Inboxes, Recipient>]) => void,
-): SpeakerWindowChannel<Inboxes[Recipient]> {
+  onMessage: (message: Inboxes[Exclude<keyof Inboxes, Peer>]) => void,
+): SpeakerWindowChannel<Inboxes[Peer]> {
   const channel = new BroadcastChannel(`whitewater-speaker-${presentationId}`)
   channel.onmessage = ({ data }) => {
-    if (data.to !== recipient) onMessage(data.message)
+    const isForOtherEnd = data.to === peer
+    if (isForOtherEnd) return
+    onMessage(data.message)
   }
   return {
-    send: (message) => channel.postMessage({ to: recipient, message }),
+    send: (message) => channel.postMessage({ to: peer, message }),
     close: () => channel.close(),
   }
 }

@@ -6,6 +6,7 @@ import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Rest } from '#engine/client/run/find-rest.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
 import { getPlaybackStatus, seekToViewingTime } from '#services/actions/playback.ts'
@@ -49,6 +50,7 @@ export function useSpeakerWindowConnection(): boolean {
   const run = useRun()
   const [hasSpeaker, setHasSpeaker] = useState(false)
   useEffect(() => connectSpeakerWindow(run, () => setHasSpeaker(true)), [run])
+  // List the lesson's slides in the outline and the command palette, and jump to the one that is chosen there.
   useOfferPresentedLesson((stepNumber) => goToPresentationStep(run, stepNumber))
   useClicker()
   return hasSpeaker
@@ -74,6 +76,9 @@ export function openSpeakerWindow(): void {
   if (!openPopup(speakerWindowUrlFragment(getPresentationId()), 'whitewater-speaker'))
     showToast(t('The browser blocked the window. Allow pop-ups for this page.'), 'bad')
 }
+
+/** The window at the other end of the channel. */
+const PEER = 'speaker'
 
 /** How often to check for a changed presentation status to send to the speaker window. */
 const POLL_INTERVAL_MS = 100
@@ -102,7 +107,7 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
     channel.send({ ...status, ...changes })
     lastSent = { status, sentAtMs: now, scenario, lessonState }
   }
-  const channel = openSpeakerWindowChannel('speaker', getPresentationId(), (command) => {
+  const channel = openSpeakerWindowChannel(PEER, getPresentationId(), (command) => {
     isConnected = true
     if (command.kind === 'hello') {
       // A speaker window that has just connected needs everything.
@@ -135,6 +140,7 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
     case 'seek':
       return void seekToViewingTime(run, command.viewingMs)
     case 'replay':
+      // Play a stretch of the run again, such as an election.
       return void replayEpisode(run, command)
     case 'answer': {
       const { chosenAnswers, isAnswerRevealed } = command
@@ -145,9 +151,12 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
       return
     }
     case 'detour':
+      // Show another scenario's slides, and then return to the current one.
       return startDetour(run, command.scenario)
-    case 'edit':
-      return replayEditOperation(run, command.step)
+    case 'edit': {
+      const { step: edit } = command
+      return replayEditOperation(run, edit)
+    }
   }
 }
 
@@ -159,7 +168,7 @@ function getStatus(run: Run, position: Status['position']): Status {
   return {
     position,
     playback: getPlaybackStatus(run),
-    step: getCurrentRest(run, position),
+    step: getExactStop(run, position),
     debuggerTab: getDebuggerStore(run).getState().tab,
     nextLabel: getPresentationNextLabel(run),
     upcoming: getUpcomingSlide(run),
@@ -171,15 +180,18 @@ function getStatus(run: Run, position: Status['position']): Status {
 }
 
 /**
- * Returns the *rest* at which playback is: a stop of the ‹ and › buttons, which can be at a *stage* partway through an
- * event. Returns `null` if `position` is precise enough.
+ * Returns exactly where playback has stopped, which `position` cannot do inside an event. For example, a log repair
+ * is one event, but playback shows its deletion as a separate *stage*.
+ * Returns `null` unless playback is at a stage, or the presenter is using Step forward or Step back.
  */
-function getCurrentRest(run: Run, position: Status['position']): Status['step'] {
-  const { stepping, stage, frame } = run.state.getState()
+function getExactStop(run: Run, position: Status['position']): Rest | null {
+  const { stepping: steppingKind, stage, frame } = run.state.getState()
   // Ordinary playback also pauses at stages. Those are reported too, so that an action in the speaker window, such as
   // a crash, applies to exactly what the audience sees.
-  const kind = stepping ?? (stage === undefined ? null : 'keyEvents')
-  if (kind === null) return null
+  if (steppingKind === null && stage === undefined) return null
+  // The kind says what is shown at the stop, such as a round of heartbeats. `keyEvents` are events with a caption.
+  const kind = steppingKind ?? 'keyEvents'
+  // `skip` counts the events at the position's time that have run, and is `null` if all have.
   const isAfterAllEventsAtTime = position.skip === null
   const eventCount = isAfterAllEventsAtTime ? undefined : frame?.eventCount
   return { kind, at: position.at, eventCount, stage }

@@ -8,7 +8,7 @@ import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource } from '#services/actions/playback.ts'
 import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
-import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { getLessonStore, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import { getDebuggerStore } from '#ui/hooks/debugger-state.ts'
 import {
@@ -17,6 +17,9 @@ import {
   type PresenterCommand,
   type SpeakerWindowChannel,
 } from './channel.ts'
+
+/** The window at the other end of the channel. */
+const PEER = 'audience'
 
 /**
  * Keeps `run` in sync with the audience window of presentation `id`, and forwards local edits and answers to that
@@ -30,14 +33,13 @@ export function mirrorPresentation(
   const store = getLessonStore(run)
   let audienceState = store.getState()
   let isSuspended = false
+  // This copy stays paused, so have it report the audience window's playback status as its own. Until the first
+  // message arrives, assume that playback is waiting at a slide.
   let playback: PlaybackStatus = 'pausedBySlide'
   setPausedStatusSource(run, () => playback)
-  // A lesson is *suspended* while the presenter tries something out. `isLessonSuspended` detects that by comparing the
-  // run's scenario with `opened.scenario` by identity. Messages are cloned, so in this window the two always differ.
-  // Clear `opened` unless the audience window is suspended, so that both windows get the same result.
-  const showLesson = () =>
-    store.setState({ ...audienceState, opened: isSuspended ? audienceState.opened : null }, true)
-  const channel = openSpeakerWindowChannel('audience', id, (status) => {
+  const showLesson = () => store.setState(toLocalLessonState(audienceState, { isSuspended }), true)
+  const channel = openSpeakerWindowChannel(PEER, id, (status) => {
+    // The audience window has just started or reloaded, so connect again.
     if (status === 'ping') return channel.send({ kind: 'hello' })
     const { lesson, ...progress } = status.lessonState ?? audienceState
     // Each message with a lesson state brings a new copy of the lesson. Keep the old object if the two are equal,
@@ -61,9 +63,10 @@ export function mirrorPresentation(
     const hasNewEdit = edit !== undefined && operations.length > before.operations.length
     if (!hasNewEdit) return
     channel.send({ kind: 'edit', step: edit })
-    const isMoveTowardGoal = !isSuspended && audienceState.attempt !== null
-    if (!isMoveTowardGoal) return
-    // As in the audience window, a move toward a slide's goal clears the selection and the tool.
+    // Some slides set a goal, such as getting another server elected. While the presenter attempts it, each edit clears
+    // the selection and the tool, as it does in the audience window.
+    const isAttemptingGoal = !isSuspended && audienceState.attempt !== null
+    if (!isAttemptingGoal) return
     setSelection(run, null)
     resetRingTool(run)
   })
@@ -93,19 +96,32 @@ export function mirrorPresentation(
 }
 
 /**
- * Brings `run` to the audience window's scenario and position. A *rest*, if the status has one, is a more exact place
- * at which playback has stopped, possibly partway through an event.
+ * Adapts the audience window's lesson state for use in this window.
+ *
+ * `opened` holds the scenario as the lesson opened it. A lesson counts as *suspended*, meaning that the presenter has
+ * edited it, when the run's scenario is a different object. Messages are cloned, so here that would always be true.
+ * Without `opened`, a lesson never counts as suspended, so drop it unless the audience window is suspended.
  */
-function showPosition(run: Run, { scenario, position, step: rest }: PresentationStatus): void {
+const toLocalLessonState = (state: LessonState, { isSuspended }: { isSuspended: boolean }): LessonState => ({
+  ...state,
+  opened: isSuspended ? state.opened : null,
+})
+
+/** Brings `run` to the audience window's scenario and position. */
+function showPosition(run: Run, status: PresentationStatus): void {
+  // `newScenario` is `null` if it has not changed since the last message. `exactStop`, if not `null`, says more exactly
+  // than `position` where playback has stopped, which may be partway through an event.
+  const { scenario: newScenario, position, step: exactStop } = status
   const hasSameHistory =
-    scenario === null ||
-    dequal(pickSimulationConfig(scenario), pickSimulationConfig(run.state.getState().scenario))
-  // A rest can be found only once its event has been simulated, so seek first if the run has not gotten that far.
-  const needsSeek = rest === null || run.records.knownTo < rest.at
+    newScenario === null ||
+    dequal(pickSimulationConfig(newScenario), pickSimulationConfig(run.state.getState().scenario))
+  // The exact stop can be found only once its event has been simulated, so seek first if the run is not that far yet.
+  const needsSeek = exactStop === null || run.records.knownTo < exactStop.at
   if (!hasSameHistory)
-    void run.open({ ...scenario, view: { ...scenario.view, ...position, selection: null } })
+    void run.open({ ...newScenario, view: { ...newScenario.view, ...position, selection: null } })
   else if (needsSeek) void run.player.seek(toRunPosition(position))
-  if (rest !== null) run.withSettledFrame(() => void run.player.jumpToRest(rest.kind, rest))
+  // `withSettledFrame` waits until the opening or seek above has finished.
+  if (exactStop !== null) run.withSettledFrame(() => void run.player.jumpToRest(exactStop.kind, exactStop))
 }
 
 /** Returns the parts of a scenario that determine its history. */

@@ -6,42 +6,63 @@ import { t } from '#core/i18n/translate.ts'
 import { type BoardTextChoice, type BoardTextContext, fail } from './board-error.ts'
 import type { WrittenEntry } from './entry-tokens.ts'
 
+/** A character that is neither part of a word nor a line break, such as a space, comma or parenthesis. */
+const FILLER = String.raw`[^\w\n]`
+const INDEX_THEN_TERM = `(?<indexFirst>index${FILLER}+term)`
+const TERM_THEN_INDEX = `term${FILLER}+index`
+const TERM_THEN_COMMAND = `(?<withCommand>term${FILLER}+command)`
+
 /** A line such as `(index, term)` or `(term, command)` that says what the numbers of a pair stand for. */
-export const PAIR_ORDER_LINE = /^[^\w\n]*(?:(index)[^\w\n]+term|term[^\w\n]+(?:index|(command)))[^\w\n]*$/im
+export const PAIR_ORDER_LINE = new RegExp(
+  `^${FILLER}*(?:${INDEX_THEN_TERM}|${TERM_THEN_INDEX}|${TERM_THEN_COMMAND})${FILLER}*$`,
+  'im',
+)
+
+/** The ways to write two pairs in a row. */
+const ADJACENT_PAIRS = [
+  // `(1,1) (2,1)`, with brackets of any kind
+  /\d\s*,\s*\d+\s*[)\]}>⟩][ \t,|]*[([{<⟨]\s*\d/,
+  // `1:1 2:1`
+  /\b\d+:\d+[ \t,|]+\d+:\d/,
+  // `1,1 2,1`, but not as part of a longer list such as `1,1,1 2,1`
+  /(?<![\d,])\d+,\d+ +\d+,\d+(?![\d,])/,
+]
 
 /**
- * Finds out whether a text writes entries as pairs, which decides what `1:2` and `(1,2)` mean. Returns
- * `'unclear'` if no log is more than one such pair in parentheses, which could also be a list of two terms, and
- * `null` if there is no sign of pairs.
+ * Finds out whether a text writes entries as pairs, and returns `null` if there is no sign of that.
+ * A lone `(1,2)` may be one pair or a log of two terms. If the text has only such cases, the result is `'unclear'`.
  */
 export function findPairNotation(text: string): 'pairs' | 'unclear' | null {
-  // Two pairs in a row: `(1,1) (2,1)`, `1:1 2:1` or `1,1 2,1`.
-  const twoPairs =
-    /\d\s*,\s*\d+\s*[)\]}>⟩][ \t,|]*[([{<⟨]\s*\d|\b\d+:\d+[ \t,|]+\d+:\d|(?<![\d,])\d+,\d+ +\d+,\d+(?![\d,])/
-  if (findDeclaredOrder(text) !== null || twoPairs.test(text)) return 'pairs'
-  const tuples = text.match(/\([\d\s,]+\)/g) ?? []
-  return tuples.length > 0 && tuples.every((tuple) => /^\(\s*\d+\s*,\s*\d+\s*\)$/.test(tuple))
-    ? 'unclear'
-    : null
+  if (findDeclaredOrder(text) !== null || ADJACENT_PAIRS.some((pattern) => pattern.test(text))) return 'pairs'
+  const parenthesizedLists = text.match(/\([\d\s,]+\)/g) ?? []
+  const hasTwoNumbers = (list: string) => /^\(\s*\d+\s*,\s*\d+\s*\)$/.test(list)
+  return parenthesizedLists.length > 0 && parenthesizedLists.every(hasTwoNumbers) ? 'unclear' : null
 }
 
 /** Returns what a line of the text declares the numbers of a pair to be, or `null` if no line does. */
 function findDeclaredOrder(text: string): 'index, term' | 'term, index' | 'term, command' | null {
+  // The parser accepts a semicolon as a line break.
   const match = PAIR_ORDER_LINE.exec(text.replaceAll(';', '\n'))
   if (match === null) return null
-  const [, leadingIndex, command] = match
-  if (leadingIndex !== undefined) return 'index, term'
-  return command === undefined ? 'term, index' : 'term, command'
+  const { indexFirst, withCommand } = match.groups ?? {}
+  if (indexFirst !== undefined) return 'index, term'
+  return withCommand === undefined ? 'term, index' : 'term, command'
 }
 
 /** Whether a line of the text says that each pair is a term and a command. */
 export const hasCommandPairs = (text: string): boolean => findDeclaredOrder(text) === 'term, command'
 
-/** Returns the choice to read each pair as a term and a command, or `null` if the text says how to read them. */
+/**
+ * Returns an answer that the user can pick when asked what the pairs mean. It has a label, and the user's text with the
+ * line `(term, command)` added. Returns `null` if the text already says how to read its pairs.
+ */
 export const offerCommandPairs = (text: string): BoardTextChoice | null =>
   findDeclaredOrder(text) === null
     ? { label: t('Term, then command'), text: `(term, command)\n${text}` }
     : null
+
+/** Whether a pair marks its index or its term, as `(t2, i3)` does. Its `numbers` then already have the index first. */
+export const hasMarkedOrder = ({ isOrdered }: WrittenEntry): boolean => isOrdered
 
 /** An entry with its index. The term is still text. */
 export interface IndexedEntry {
@@ -60,14 +81,15 @@ export function orderPairs(
 ): IndexedEntry[][] {
   const read = ({ isIndexFirst }: { isIndexFirst: boolean }) =>
     logs.map((log) =>
-      log.map(({ numbers, isOrdered }) => {
-        const [index, term = ''] = isIndexFirst || isOrdered ? numbers : numbers.toReversed()
+      log.map((entry) => {
+        const { numbers } = entry
+        const [index, term = ''] = isIndexFirst || hasMarkedOrder(entry) ? numbers : numbers.toReversed()
         return { index: Number(index), term }
       }),
     )
   const declaredOrder = findDeclaredOrder(text)
   if (declaredOrder !== null) return read({ isIndexFirst: declaredOrder === 'index, term' })
-  if (logs.flat().every(({ isOrdered }) => isOrdered)) return read({ isIndexFirst: true })
+  if (logs.flat().every(hasMarkedOrder)) return read({ isIndexFirst: true })
   const choices = [
     { label: t('Index, then term'), text: `(index, term)\n${text}` },
     { label: t('Term, then index'), text: `(term, index)\n${text}` },
@@ -80,7 +102,9 @@ export function orderPairs(
   const indexFirst = read({ isIndexFirst: true })
   const termFirst = read({ isIndexFirst: false })
   // Pairs such as `(1,1) (2,2)` read the same either way.
-  const isSymmetric = logs.flat().every(({ numbers: [a, b], isOrdered }) => isOrdered || a === b)
+  const isSymmetric = logs
+    .flat()
+    .every((entry) => hasMarkedOrder(entry) || entry.numbers[0] === entry.numbers[1])
   const indexFirstRating = rateIndexes(indexFirst)
   const termFirstRating = rateIndexes(termFirst)
   if (!isSymmetric && indexFirstRating === termFirstRating)
@@ -95,7 +119,7 @@ export function orderPairs(
 }
 
 /** How much a reading's numbers look like indexes. Higher is better. */
-const INDEX_RATING = { consecutiveFromCommonStart: 2, increasing: 1, unordered: 0 } as const
+const INDEX_RATING = { consecutiveFromCommonStart: 2, increasing: 1, notIncreasing: 0 } as const
 
 function rateIndexes(logs: readonly (readonly IndexedEntry[])[]): number {
   const first = logs.flat()[0]?.index ?? 1
@@ -103,5 +127,5 @@ function rateIndexes(logs: readonly (readonly IndexedEntry[])[]): number {
     return INDEX_RATING.consecutiveFromCommonStart
   const isIncreasing = (log: readonly IndexedEntry[]) =>
     log.every(({ index }, i) => index > (log[i - 1]?.index ?? -Infinity))
-  return logs.every(isIncreasing) ? INDEX_RATING.increasing : INDEX_RATING.unordered
+  return logs.every(isIncreasing) ? INDEX_RATING.increasing : INDEX_RATING.notIncreasing
 }

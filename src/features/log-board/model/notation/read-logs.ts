@@ -12,17 +12,20 @@ import type { BoardLine } from './board-line.ts'
 import { normalizeEntryCommand, readEntryCommand } from './commands.ts'
 import type { EntryToken, WrittenEntry } from './entry-tokens.ts'
 import type { IndexRow } from './index-row.ts'
-import { hasCommandPairs, type IndexedEntry, offerCommandPairs, orderPairs } from './pairs.ts'
+import { hasCommandPairs, hasMarkedOrder, type IndexedEntry, offerCommandPairs, orderPairs } from './pairs.ts'
 
 /** The maximum number of entries that the log board shows for each server. */
 export const MAX_LOG_BOARD_ENTRIES = 30
 /** The highest Raft term that the user can enter in the log board. */
 export const MAX_LOG_BOARD_TERM = 99
 const MAX_FIRST_INDEX = 999_999_999
+/** How many digits of an oversized term its error message spells out as separate terms. */
+const MAX_DIGITS_IN_EXAMPLE = 6
 
+/** An entry as the user typed it: its text, and its numbers and command, which are still strings. */
 type Entry = EntryToken & WrittenEntry
 
-/** An entry's term, and its command if it has one that the simulator can run. */
+/** A fully parsed entry: its term, and its command if it has one that the simulator can run. */
 export interface ReadEntry {
   readonly term: Term
   readonly command?: KeyValueCommand | undefined
@@ -45,90 +48,101 @@ export function readLogs(
   indexRow: IndexRow | null,
   context: BoardTextContext,
 ): ReadLogs {
-  const isNumberPair = ({ numbers, isOrdered }: Entry) => numbers.length === 2 && !isOrdered
-  const toCommandEntry = (entry: Entry): Entry =>
-    isNumberPair(entry)
-      ? { ...entry, numbers: entry.numbers.slice(0, 1), command: entry.numbers[1] ?? null }
-      : entry
-  const written = lines.map(({ entries }, s) => listEntries(entries, names[s] as string, indexRow, context))
-  const read = (logs: readonly Entry[][]) => readEntries(logs, lines, names, indexRow, context)
+  const writtenLogs = lines.map(({ entries }, s) =>
+    listEntries(entries, names[s] as string, indexRow, context),
+  )
+  const parse = (logs: readonly Entry[][]) => readEntries(logs, lines, names, indexRow, context)
 
-  if (hasCommandPairs(context.text)) return read(written.map((log) => log.map(toCommandEntry)))
-  const mayHaveCommands = written.flat().some((entry) => isNumberPair(entry) && entry.command === null)
-  const choice = mayHaveCommands ? offerCommandPairs(context.text) : null
-  if (choice === null) return read(written)
+  // The user can declare with the line `(term, command)` that the second number of each pair is a command.
+  if (hasCommandPairs(context.text)) return parse(writtenLogs.map((log) => log.map(toTermAndCommand)))
+  const mayHaveCommands = writtenLogs.flat().some((entry) => isUnmarkedPair(entry) && entry.command === null)
+  // A *choice* is an answer that the user can pick when the text is ambiguous. This one adds that line to the text.
+  const commandsChoice = mayHaveCommands ? offerCommandPairs(context.text) : null
+  if (commandsChoice === null) return parse(writtenLogs)
 
-  // The pairs may be terms and commands. Read them as indexes and terms, but offer the other reading either way.
+  // Read the pairs as indexes and terms. Mention the other reading in a note, or offer it if this one fails.
   try {
-    const logs = read(written)
+    const logs = parse(writtenLogs)
     context.notes.add(t('If each pair is a term and a command, add the line “(term, command)”.'))
     return logs
   } catch (error) {
     if (!(error instanceof BoardTextError)) throw error
     const { message: problem, choices } = error
-    if (choices.length > 0) fail(problem, [...choices, choice])
+    if (choices.length > 0) fail(problem, [...choices, commandsChoice])
     fail(t('Is each pair a term and a command? Otherwise, there is a mistake. {problem}', { problem }), [
-      choice,
+      commandsChoice,
     ])
   }
 }
 
+/** Whether an entry is two numbers with no sign of which is which: `(3,2)`, but not `(i3, t2)`. */
+const isUnmarkedPair = (entry: Entry): boolean => entry.numbers.length === 2 && !hasMarkedOrder(entry)
+
+/** Reads the pair `(3,2)` as term 3 with the command `2`. Leaves other entries as they are. */
+const toTermAndCommand = (entry: Entry): Entry =>
+  isUnmarkedPair(entry)
+    ? { ...entry, numbers: entry.numbers.slice(0, 1), command: entry.numbers[1] ?? null }
+    : entry
+
 /** Gives each written entry its index, checks the logs for gaps and conflicts, and parses the terms and commands. */
 function readEntries(
-  written: readonly Entry[][],
+  writtenLogs: readonly Entry[][],
   lines: readonly BoardLine[],
   names: readonly string[],
   indexRow: IndexRow | null,
   context: BoardTextContext,
 ): ReadLogs {
   const nameOf = (s: number) => names[s] as string
-  const indexed = assignIndexes(written, lines, names, indexRow, context)
-  const starts = indexed.flatMap((log) => log[0]?.index ?? [])
+  const indexedLogs = assignIndexes(writtenLogs, lines, names, indexRow, context)
+  const starts = indexedLogs.flatMap((log) => log[0]?.index ?? [])
   const first = indexRow?.first ?? (starts.length === 0 ? 1 : Math.min(...starts))
   if (first > MAX_FIRST_INDEX)
     fail(t('The first index can be at most {limit, number}.', { limit: MAX_FIRST_INDEX }))
-  for (const [s, log] of indexed.entries()) {
+  for (const [s, log] of indexedLogs.entries()) {
     checkIndexes(log, nameOf(s), first, indexRow?.last ?? Infinity)
     // A leading ellipsis makes sense only if there are earlier indexes.
     const [firstToken] = lines[s]?.entries ?? []
     if (firstToken?.kind === 'omitted' && first <= 1) failAtServer(nameOf(s), describeNonEntry(firstToken))
   }
-  checkCommands(written, indexed, names)
-  noteChangedCommands(written.flat(), context)
+  checkCommands(writtenLogs, indexedLogs, names)
+  noteChangedCommands(writtenLogs.flat(), context)
   // Many implementations keep a dummy entry of term 0 at index 0.
-  const hasDummy = first === 0 && starts.length > 0 && indexed.every((log) => (log[0]?.term ?? '0') === '0')
+  const firstEntries = indexedLogs.flatMap((log) => log[0] ?? [])
+  const allStartWithTermZero = firstEntries.length > 0 && firstEntries.every(({ term }) => term === '0')
+  const hasDummy = first === 0 && allStartWithTermZero
   if (hasDummy)
     context.notes.add(t('The entry from term 0 at index 0 was read as a placeholder and left out.'))
   const readCommand = (text?: string | null) => (text ? readEntryCommand(text)?.command : undefined)
-  const logs = indexed.map((log, s) =>
+  const logs = indexedLogs.map((log, s) =>
     log.flatMap(({ term }, i) =>
       hasDummy && i === 0
         ? []
-        : { term: parseTerm(term, 1, nameOf(s)), command: readCommand(written[s]?.[i]?.command) },
+        : { term: parseTerm(term, 1, nameOf(s)), command: readCommand(writtenLogs[s]?.[i]?.command) },
     ),
   )
-  if (indexRow === null && logs.every(({ length }) => length <= 1)) noteTwoDigitTerm(written.flat(), context)
+  if (indexRow === null && logs.every(({ length }) => length <= 1))
+    noteTwoDigitTerm(writtenLogs.flat(), context)
   return { logs, firstIndex: hasDummy ? 1 : first }
 }
 
 /** Takes the indexes from the pairs, or else counts from the first index. Fails if only some entries are pairs. */
 function assignIndexes(
-  written: readonly Entry[][],
+  writtenLogs: readonly Entry[][],
   lines: readonly BoardLine[],
   names: readonly string[],
   indexRow: IndexRow | null,
   context: BoardTextContext,
 ): IndexedEntry[][] {
   const isPair = ({ numbers }: Entry) => numbers.length === 2
-  const pair = written.flat().find(isPair)
+  const pair = writtenLogs.flat().find(isPair)
   if (pair !== undefined) {
-    const single = written.flat().find((entry) => !isPair(entry))
+    const single = writtenLogs.flat().find((entry) => !isPair(entry))
     if (single !== undefined) fail(describeMixedNotation(single, pair))
-    return orderPairs(written, context)
+    return orderPairs(writtenLogs, context)
   }
   if (indexRow !== null) checkAlignment(lines, names, indexRow)
   const firstIndex = indexRow?.first ?? 1
-  return written.map((log) => log.map(({ numbers: [term = ''] }, i) => ({ index: firstIndex + i, term })))
+  return writtenLogs.map((log) => log.map(({ numbers: [term = ''] }, i) => ({ index: firstIndex + i, term })))
 }
 
 /** Warns that a log such as `12` was read as one entry, because it may have been meant as `1 2`. */
@@ -138,7 +152,10 @@ function noteTwoDigitTerm(entries: readonly Entry[], { notes }: BoardTextContext
     notes.add(t('“{token}” was read as a single term. Separate entries with spaces.', { token }))
 }
 
-/** Returns a log's entries. Blanks may only follow them, and an ellipsis may only precede them. */
+/**
+ * Returns a log's entries. An ellipsis (a token of kind `omitted`) may precede them, and `blank` tokens such as `-` may
+ * follow them, as in `… 2 3 - -`. Any other token is an error.
+ */
 function listEntries(
   tokens: readonly EntryToken[],
   server: string,
@@ -150,13 +167,17 @@ function listEntries(
   const lastEntryPosition = cells.findLastIndex(({ kind }) => kind === 'entry')
   for (const [i, token] of cells.entries()) {
     if (token.kind === 'entry') continue
-    if (i < lastEntryPosition && (token.kind === 'blank' || token.kind === 'unknown')) {
+    // A `-` or `?` before the last entry leaves a gap, as in `1 ? 2`.
+    const isGap = i < lastEntryPosition && (token.kind === 'blank' || token.kind === 'unknown')
+    if (isGap) {
       // Among pairs, the position in the line need not match the index, so name the token and not a missing index.
       const isPair = entries[0]?.numbers.length === 2 && indexRow === null
       failAtServer(server, isPair ? describeNonEntry(token) : describeGap((indexRow?.first ?? 1) + i))
     }
-    if (/^[,|]$/.test(token.text)) failAtServer(server, describeDivider(token.text))
+    const isDivider = /^[,|]$/.test(token.text)
+    if (isDivider) failAtServer(server, describeDivider(token.text))
     if (token.kind !== 'blank') failAtServer(server, describeNonEntry(token))
+    // Only a trailing blank gets here. Its text is empty if it is an empty table cell.
     if (entries.length > 0 && token.text !== '')
       notes.add(t('“{token}” at the end of a log was read as no entry.', { token: token.text }))
   }
@@ -177,12 +198,14 @@ function listEntries(
  * difference, and the parser cannot know what. Entries with commands are exempt.
  */
 function checkSameStyle(entries: readonly Entry[], server: string): void {
-  const getStyle = ({ text, command }: Entry) =>
-    command === null ? /^\D?/.exec(text)?.[0].toLowerCase() : null
-  const [first, ...others] = entries.filter((entry) => getStyle(entry) !== null)
-  const odd = first && others.find((entry) => getStyle(entry) !== getStyle(first))
-  if (first && odd) failAtServer(server, describeMixedNotation(first, odd))
+  const [first, ...others] = entries.filter(({ command }) => command === null)
+  if (first === undefined) return
+  const mismatch = others.find((entry) => getPrefix(entry) !== getPrefix(first))
+  if (mismatch !== undefined) failAtServer(server, describeMixedNotation(first, mismatch))
 }
+
+/** Returns an entry's first character in lowercase, unless it is a digit: `[` for `[2]`, and nothing for `2`. */
+const getPrefix = ({ text }: Entry): string => (/^\d/.test(text) ? '' : text.charAt(0).toLowerCase())
 
 const describeGap = (index: number): string =>
   t(
@@ -233,8 +256,8 @@ function checkIndexes(log: readonly IndexedEntry[], server: string, first: numbe
 }
 
 /**
- * Rejects a gap that is drawn with spaces, like the one at index 2 here. It applies only if all entries are exactly
- * below indexes, and some log starts below the first.
+ * Rejects a gap that is drawn with spaces, like the one at index 2 here. It applies only if every entry lines up with
+ * an index, and at least one log starts in the column of the first index.
  *
  *     index 1 2 3
  *     S1:   1   2
@@ -244,11 +267,13 @@ function checkAlignment(
   names: readonly string[],
   { first, columns }: IndexRow,
 ): void {
+  // For each token, the 0-based position of the index that it lines up with, or -1.
   const positions = lines.map(({ entries }) => entries.map(({ column }) => columns.indexOf(column)))
   const areAllBelowIndexes = positions.flat().every((position) => position >= 0)
   if (!areAllBelowIndexes || !positions.some(([start]) => start === 0)) return
   for (const [s, { text }] of lines.entries()) {
     const gap = (positions[s] ?? []).findIndex((position, i) => position !== i)
+    if (gap === -1) continue
     const column = columns[gap]
     if (column === undefined) continue
     // `column` is just past the index. Look below the index's last digit, and one character to each side.
@@ -259,23 +284,23 @@ function checkAlignment(
 
 /** Rejects two entries with the same index and term but different commands, which the analysis would treat as equal. */
 function checkCommands(
-  written: readonly (readonly Entry[])[],
-  indexed: readonly (readonly IndexedEntry[])[],
+  writtenLogs: readonly (readonly Entry[])[],
+  indexedLogs: readonly (readonly IndexedEntry[])[],
   names: readonly string[],
 ): void {
   const seen = new Map<string, { command: string; server: string }>()
-  for (const [s, log] of indexed.entries())
+  for (const [s, log] of indexedLogs.entries())
     for (const [i, { index, term }] of log.entries()) {
-      const text = written[s]?.[i]?.command
+      const text = writtenLogs[s]?.[i]?.command
       if (text == null) continue
       const command = normalizeEntryCommand(text)
-      const other = names[s] as string
-      const earlier = seen.get(`${index} ${term}`) ?? { command, server: other }
+      const server = names[s] as string
+      const earlier = seen.get(`${index} ${term}`) ?? { command, server }
       if (earlier.command !== command)
         fail(
           t(
             '{server} and {other} have different commands at index {index} in term {term}. A correct cluster never does (Log Matching, §5.3).',
-            { server: earlier.server, other, index, term },
+            { server: earlier.server, other: server, index, term },
           ),
         )
       seen.set(`${index} ${term}`, earlier)
@@ -302,14 +327,16 @@ function noteChangedCommands(entries: readonly Entry[], { notes }: BoardTextCont
 }
 
 /**
- * Parses a term of at least `min`.
+ * Parses a term.
+ * @param min 1 for an entry's term, or 0 for a server's currentTerm.
  * @throws BoardTextError that names `server`.
  */
-export function parseTerm(token: string, min: number, server: string): Term {
+export function parseTerm(token: string, min: 0 | 1, server: string): Term {
   if (!/^\d+$/.test(token)) failAtServer(server, describeNonEntry({ kind: 'invalid', text: token }))
   if (Number(token) < min) failAtServer(server, t('An entry’s term must be at least 1.'))
   if (Number(token) <= MAX_LOG_BOARD_TERM) return term(Number(token))
-  const example = [...token].slice(0, 6).join(' ')
+  // A term such as `112` may be the log `1 1 2` without its spaces, so suggest that.
+  const example = [...token].slice(0, MAX_DIGITS_IN_EXAMPLE).join(' ')
   failAtServer(
     server,
     t('Term {term} is too high. Separate the terms with spaces: {example}.', { term: token, example }),

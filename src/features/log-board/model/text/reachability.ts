@@ -1,4 +1,4 @@
-// Words the log board's main answer: can a correct Raft cluster reach the state that the user entered (the *board*)?
+// Writes the log board's main answer: can a correct Raft cluster reach the state that the user entered (the *board*)?
 // The analysis first takes the entered servers to be the whole cluster, and finds the state `possible`, `impossible` or
 // `undecided`. If it needed more servers to reach exactly that state, it also has a `largerCluster`.
 
@@ -22,17 +22,18 @@ export interface ReachabilityAnswer {
   readonly verdict: string
   /** How the servers on the board can reach it on their own, or why they cannot. */
   readonly reasons: readonly string[]
-  /** The rule that `reasons` rest on, if they are a proof. */
+  /** If `reasons` are a proof, its source in the paper: `rule` is the section, and `name` the safety property. */
   readonly citation: Pick<ExplanationWithCitation, 'name' | 'rule'> | null
   /** What more servers would change. Empty if the question does not arise. */
   readonly withMoreServers: readonly string[]
 }
 
-/** Words the answer that the page, its exported image, the puzzles and the command line all give. */
+/** Returns the answer that the page, its exported image, the puzzles and the command line all give. */
 export function answerWhetherLogsCanOccur(
   analysis: LogBoardAnalysis,
   board: LogBoardState,
 ): ReachabilityAnswer {
+  // Inside the callback, `formatNodeName` returns the user's own labels for the servers instead of S1, S2 and so on.
   return withServerLabels(analysis.largerCluster?.board ?? board, () => {
     const proof = analysis.kind === 'impossible' ? explainUnreachableLogs(analysis.why, board) : null
     return {
@@ -50,14 +51,14 @@ export function describeWhetherLogsCanOccur(analysis: LogBoardAnalysis, board: L
   return joinSentences(
     verdict,
     ...reasons,
-    citation === null ? '' : formatSource(citation),
+    citation === null ? '' : formatCitation(citation),
     ...withMoreServers,
   )
 }
 
-/** Returns `(Log Matching, §5.3)`, or `(§5.3)` for a rule without a name. */
-const formatSource = ({ name, rule }: NonNullable<ReachabilityAnswer['citation']>): string =>
-  name === null ? `(${rule})` : `(${name}, ${rule})`
+/** Returns `(Log Matching, §5.3)`, or `(§5.3)` if no safety property is named. */
+const formatCitation = ({ name, rule: section }: NonNullable<ReachabilityAnswer['citation']>): string =>
+  name === null ? `(${section})` : `(${name}, ${section})`
 
 /** Returns the headline of the answer. `count` is the number of servers that the user entered. */
 function stateVerdict(analysis: LogBoardAnalysis, count: number): string {
@@ -94,7 +95,10 @@ function describeOwnCluster(analysis: LogBoardAnalysis, board: LogBoardState): s
   ]
 }
 
-/** Says that the entered commit index can be reached, but that no run was found to end at it. Empty without one. */
+/**
+ * Says that the entered commit index can be reached, but that no run was found that stops exactly there.
+ * Returns an empty string if the user entered no commit index.
+ */
 export function describeMissedCommitIndex(board: LogBoardState): string {
   const commit = findLogBoardCommit(board)
   if (commit === null) return ''
@@ -127,10 +131,10 @@ function describeLargerClusters(analysis: LogBoardAnalysis, board: LogBoardState
 
 /** Returns a sentence for each distinct log of the servers after the first `enteredCount`. */
 function describeAddedLogs(board: LogBoardState, enteredCount: number): string[] {
-  // If the user's logs start at a later index, `hidden` entries take the place of the earlier ones. Leave those out.
-  const { hidden } = getLogBoardNumbering(board)
+  // If the user's logs start at index 5, say, the analysis puts 4 placeholder entries in front. Leave those out.
+  const { hidden: placeholderCount } = getLogBoardNumbering(board)
   const added = board
-    .map(({ log }, s) => ({ id: serverId(s + 1), log: log.slice(hidden).join(', ') }))
+    .map(({ log }, s) => ({ id: serverId(s + 1), log: log.slice(placeholderCount).join(', ') }))
     .slice(enteredCount)
   return [...new Set(added.map(({ log }) => log))].map((log) => {
     const servers = formatServerList(added.filter((server) => server.log === log).map(({ id }) => id))

@@ -31,12 +31,14 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
   const { setup, end, termEnds } = replay
   const voters = listVotersByTerm(replay)
   const view = { ...afterEventsAt(end), selection: null }
+  // Each step shows the end of a leader's term, and highlights that leader and the followers that got its entries.
   const steps = termEnds.map(
     ({ at, leaderTerm, commitPlan }): ScenarioStep => ({
       ...afterEventsAt(at),
       text: withSimulatorNames(board, () =>
         joinSentences(
           describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []),
+          // `commitPlan` says what this leader commits, and which replies to it are lost.
           describeCommitInTerm(commitPlan),
         ),
       ),
@@ -58,21 +60,22 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
 
 /**
  * Builds a scenario that starts from the user-entered logs in `board`, with its leader, commit index,
- * crashed servers, commands and labels. Its leaders append no no-op, as in the board's answers.
+ * crashed servers, commands and labels. It has the settings of `FRESH_SCENARIO`, under which a new leader appends
+ * no no-op entry.
  */
 export function buildScenarioStartingFromLogs(
   board: LogBoardState,
-  { disks }: LeaderHistoryReplay,
+  { disks: persistentStates }: LeaderHistoryReplay,
 ): Scenario {
   const names = nameSimulatedServers(board)
   const leader = findLogBoardLeader(board)
   const commit = findLogBoardCommit(board)
-  const initial = disks.map((disk, s) => {
+  const initial = persistentStates.map((persistentState, s) => {
     const isLeader = leader?.server === s + 1
     // A leader has every committed entry (§5.4.1), even if the commit index was given for another server.
     const knowsCommit = commit !== null && (isLeader || commit.server === s + 1)
     return {
-      ...disk,
+      ...persistentState,
       ...(knowsCommit && { commitIndex: logIndex(commit.index) }),
       ...(isLeader && { isLeader }),
       ...(board[s]?.up === false && { isDown: true as const }),
@@ -83,18 +86,19 @@ export function buildScenarioStartingFromLogs(
 }
 
 /**
- * Builds a scenario that shows how the entry at `cell` is overwritten after the election in `loss`.
+ * Builds a scenario that shows how the entry at `cell` is overwritten.
  * @param start The result of `buildScenarioStartingFromLogs`.
+ * @param election An election that a server without that entry can win.
  */
 export function buildEntryLossScenario(
   board: LogBoardState,
   start: Scenario,
-  loss: LogEntryOverwritePlan,
+  election: LogEntryOverwritePlan,
   cell: LogBoardCell,
 ): Scenario {
   // Start without a leader, because the entry can be lost only if the current one replicates nothing more.
   const initial = start.initial?.map(({ isLeader: _, ...server }) => server) ?? null
-  const { setup } = simulateEntryLoss(board, initial, loss)
+  const { setup } = simulateEntryLoss(board, initial, election)
   const view = { ...afterEventsAt(micros(0)), selection: null }
   const term = board[cell.server - 1]?.log[cell.index - 1] ?? 0
   const name = t('How entry {index} from term {term} is lost', {
@@ -115,12 +119,16 @@ export const withSimulatorNames = (board: LogBoardState, write: () => string): s
  */
 function nameSimulatedServers(board: LogBoardState): (string | undefined)[] {
   const names = board.map(({ label }, s) =>
-    label === undefined || label === 'leader' ? `S${s + 1}` : abbreviate(label),
+    label === undefined || label === 'leader' ? getDefaultName(s) : abbreviate(label),
   )
+  // This check includes the default names, so it also catches a label that is another server's default name.
   const namesWithClients = [...names, ...[MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID].map(formatNodeName)]
   const areDistinct = new Set(namesWithClients).size === namesWithClients.length
-  return names.map((name, s) => (areDistinct && name !== `S${s + 1}` ? name : undefined))
+  return names.map((name, s) => (areDistinct && name !== getDefaultName(s) ? name : undefined))
 }
+
+/** Returns the default name of the server at a 0-based position on the board: S1, S2 and so on. */
+const getDefaultName = (position: number): string => `S${position + 1}`
 
 /** `(a)` → `(a)`, `2` → `S2`, `Node 0` → `Node0`, `Follower 1` → `F1`, `Charlie` → `Charl` */
 function abbreviate(label: string): string {
@@ -133,12 +141,13 @@ function abbreviate(label: string): string {
 /** Says how the simulator's server names and indexes differ from the board's. Empty if they do not. */
 export function describeSimulatorDifferences(board: LogBoardState): string {
   const renamed = nameSimulatedServers(board).flatMap((name, s) => {
-    const server = name ?? `S${s + 1}`
+    const server = name ?? getDefaultName(s)
     const label = board[s]?.label
     return label === undefined || label === server ? [] : t('{server} for {label}', { server, label })
   })
-  // The simulator counts from 1, and puts `hidden` entries before the user's first. `shift` is 0 if the indexes agree.
-  const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
+  // The simulator's logs start at index 1. If the user's start at 205, it puts 4 placeholder entries in front, so the
+  // user's index 205 is its index 5. The difference, here 200, is `shift`.
+  const { firstIndex, hidden: placeholderCount, shift } = getLogBoardNumbering(board)
   return joinSentences(
     renamed.length === 0
       ? ''
@@ -147,7 +156,7 @@ export function describeSimulatorDifferences(board: LogBoardState): string {
       ? ''
       : t('Your index {index} is index {simulated} in the simulator.', {
           index: firstIndex,
-          simulated: hidden + 1,
+          simulated: placeholderCount + 1,
         }),
   )
 }
