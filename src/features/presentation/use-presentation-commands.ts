@@ -1,5 +1,5 @@
 // The keyboard of present mode in the projector's window. A *step* is a slide of the lesson, and the *run* is the
-// simulation that the slide shows.
+// simulation that the slide shows. In a key binding, however, the field `run` is the function that the key calls.
 
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
@@ -15,12 +15,11 @@ import { createSlideKeyBindings } from './control/slide-keys.ts'
 import { useTypedStep } from './control/use-typed-step.ts'
 import { openSpeakerWindow } from './speaker/connection.ts'
 
-/**
- * The keyboard options for a slide that shows text or an experiment instead of a cluster. Of the app-wide commands,
- * only these stay on, and an experiment's focused control keeps the keys that it needs.
- */
+/** The keyboard options for a slide that shows text or an experiment instead of a cluster. */
 const SCOPE_WITHOUT_CLUSTER = {
+  // The only app-wide commands that stay on.
   only: ['presentation.toggle', 'dialog.qrCode', 'page.cancel'],
+  // A key that an experiment's focused control needs goes to that control, instead of running a command.
   focusOwnsKey: experimentControlOwnsKey,
 } as const
 
@@ -30,7 +29,8 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
   const { typed, bindings: typedStepBindings } = useTypedStep((stepNumber) =>
     goToPresentationStep(run, stepNumber),
   )
-  const prefersSingleEvents = usePrefersSingleEvents()
+  // While the view shows the code that each event runs, as the debugger does, playback steps one event at a time.
+  const stepsBySingleEvents = usePrefersSingleEvents()
   const next = () => advancePresentation(run)
   const back = () => goBackInPresentation(run)
   const hasSteps = () => getLessonStore(run).getState().lesson.steps.length > 0
@@ -39,14 +39,17 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
   useKeyboardCommands({
     ...(!hasCluster && SCOPE_WITHOUT_CLUSTER),
     bindings: [
+      // The commands for next, back and a blank screen, on their default keys.
       ...createPresentationKeyBindings(next, back),
       ...(hasCluster ? DEBUGGER_BINDINGS : []),
+      // ←, → and Space, which otherwise control playback, also change slides.
       ...createSlideKeyBindings({ next, back, hasSteps, hasLeftLesson }),
       { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
       { id: 'presentation.speakerWindow', run: openSpeakerWindow },
-      ...(hasCluster && prefersSingleEvents ? SINGLE_EVENT_BINDINGS : []),
+      ...(hasCluster && stepsBySingleEvents ? SINGLE_EVENT_BINDINGS : []),
       ...typedStepBindings,
-      // Escape first clears any selection or tool. With none, it undoes the presenter's changes to the slide.
+      // Escape first clears any selection or tool in the ring (the diagram of the servers). With none, it undoes
+      // the presenter's changes to the slide.
       {
         id: 'page.cancel',
         enabled: () => hasLeftLesson() && !hasActiveRingToolOrSelection(run),

@@ -59,16 +59,19 @@ const close = () => closeDialog()
 /** Full-screen dialog with a QR code that links to the current page and position. */
 export function QrCodeDialog() {
   const target = useQrCodeTarget()
-  // The user's fallback choice when the QR code is too dense.
-  const [fallback, setFallback] = useState<QrCodeFallback | null>(null)
+  const [chosenFallback, setChosenFallback] = useState<QrCodeFallback | null>(null)
+  const offeredFallback = chosenFallback === null ? target?.fallback : null
   const [allowsDense, setAllowsDense] = useState(false)
   const popup = useRef<HTMLDivElement>(null)
-  const fragment = fallback?.to ?? target?.to ?? null
+  // The URL fragment to open. It is `null` while the link is being built, and for a lesson too long for a link.
+  const fragment = chosenFallback?.to ?? target?.to ?? null
   const isLocal = useLinkReach().kind === 'local'
   // The web page on which the lesson is published, if any. It takes precedence over a link into this app.
   const page = target?.page
-  const url = page?.url ?? (fragment === null ? null : buildPublicUrl(fragment, { keepsLanguage: true }))
+  const url = chooseUrl(page, fragment)
   const worksOnlyOnThisComputer = isLocal && page === undefined
+  // For people who type the URL in, a published page has one that names the slide by its number.
+  const urlForTyping = page?.typedUrl
   const display: Display =
     target === null || worksOnlyOnThisComputer ? { kind: 'none' } : chooseDisplay(url, allowsDense)
   return (
@@ -82,23 +85,22 @@ export function QrCodeDialog() {
           finalFocus={false}
           onKeyDown={closeOnKey}
         >
-          {display.kind === 'code' && (
-            <QrCodeFigure code={display.code} url={page?.typedUrl ?? display.url} />
-          )}
+          {display.kind === 'code' && <QrCodeFigure code={display.code} url={urlForTyping ?? display.url} />}
           <div className="qr-dialog-text">
             <Heading key={fragment} fragment={fragment} />
-            {fallback !== null && <p>{FALLBACK_TEXTS[fallback.kind].note}</p>}
+            {chosenFallback !== null && <p>{FALLBACK_TEXTS[chosenFallback.kind].note}</p>}
             {page?.notice && <p>{page.notice}</p>}
-            <Advice display={display} lacksImages={fallback === null && target?.lacksImages === true} />
+            <Advice display={display} lacksImages={chosenFallback === null && target?.lacksImages === true} />
             <div className="qr-dialog-actions">
               <Alternatives
                 display={display}
-                fallback={fallback === null ? target?.fallback : null}
-                onFallback={setFallback}
+                fallback={offeredFallback}
+                onFallback={setChosenFallback}
                 onShowAnyway={() => setAllowsDense(true)}
               />
             </div>
             {page !== undefined && <PresenterWarnings page={page} />}
+            {/* The notice shows this message only if the link works on no other computer. */}
             {target !== null && page === undefined && (
               <LocalLinkNotice
                 message={t(
@@ -116,21 +118,32 @@ export function QrCodeDialog() {
   )
 }
 
+/** Returns the URL of the published page, or else of `fragment` in this app. Returns `null` if there is neither. */
+function chooseUrl(page: QrCodePage | undefined, fragment: string | null): string | null {
+  if (page !== undefined) return page.url
+  return fragment === null ? null : buildPublicUrl(fragment, { keepsLanguage: true })
+}
+
 /** Whether the dialog shows a code, and if not, why. */
 type Display =
   /** The link is still being built, or works only on this computer. */
   | { readonly kind: 'none' }
   | { readonly kind: 'code'; readonly url: string; readonly code: QrCode; readonly needsZoom: boolean }
-  /** `url` is `null` for a lesson that is too long even for a link. `fitsInCode` means that a dense code exists. */
-  | { readonly kind: 'too long'; readonly url: string | null; readonly fitsInCode: boolean }
+  | {
+      readonly kind: 'too long'
+      /** `null` for a lesson that is too long even for a link. */
+      readonly url: string | null
+      /** Whether the URL does fit in a code, but one that is too dense to scan from across a room. */
+      readonly canShowAnyway: boolean
+    }
 
 /** Shows a URL's code unless it is too dense to scan from across a room, which `allowsDense` overrides. */
 function chooseDisplay(url: string | null, allowsDense: boolean): Display {
-  if (url === null) return { kind: 'too long', url: null, fitsInCode: false }
+  if (url === null) return { kind: 'too long', url: null, canShowAnyway: false }
   const code = createQrCode(url)
-  if (code === null) return { kind: 'too long', url, fitsInCode: false }
+  if (code === null) return { kind: 'too long', url, canShowAnyway: false }
   const rating = rateProjectedCode(code)
-  if (rating === 'too dense' && !allowsDense) return { kind: 'too long', url, fitsInCode: true }
+  if (rating === 'too dense' && !allowsDense) return { kind: 'too long', url, canShowAnyway: true }
   return { kind: 'code', url, code, needsZoom: rating !== 'scans' }
 }
 
@@ -267,7 +280,9 @@ function Alternatives({ display, fallback, onFallback, onShowAnyway }: Alternati
         </Button>
       )}
       {isTooLong && <SaveScenarioButton isPrimary={!fallback} />}
-      {isTooLong && display.fitsInCode && <Button onClick={onShowAnyway}>{t('Show the code anyway')}</Button>}
+      {isTooLong && display.canShowAnyway && (
+        <Button onClick={onShowAnyway}>{t('Show the code anyway')}</Button>
+      )}
     </>
   )
 }

@@ -31,9 +31,7 @@ export async function readSlide(slide: HTMLElement, rasterizer: SlideRasterizer)
 
 async function readPart(part: Element, rasterizer: SlideRasterizer): Promise<Shape[]> {
   const box = measure(part)
-  // A text-only slide has its text where the diagram would be, so look for text inside the part too. If that slide
-  // also has an image, `PARTS` selects the image separately.
-  const text = part.matches('.slide-text') ? part : part.querySelector('.text-slide p')
+  const text = findFormattedText(part)
   if (text !== null) return readMarkup(text, box)
   if (part instanceof HTMLImageElement)
     return [{ kind: 'picture', box, dataUrl: part.src, altText: part.alt }]
@@ -43,8 +41,17 @@ async function readPart(part: Element, rasterizer: SlideRasterizer): Promise<Sha
   return [{ kind: 'picture', box, dataUrl, altText: describePicture(part) }]
 }
 
+/**
+ * Returns the element that holds a part's formatted text, or `null` if there is none. That is either the part itself
+ * or, on a text-only slide, a paragraph inside the part that usually holds the diagram.
+ */
+function findFormattedText(part: Element): Element | null {
+  return part.matches('.slide-text') ? part : part.querySelector('.text-slide p')
+}
+
 function getLineKind(part: Element): TextShape['kind'] {
   if (part.matches('.slide-heading, .title-slide-title')) return 'title'
+  // The note in the slide's corner that gives its place in the lesson, such as "Elections · 8".
   if (part.matches('.slide-position')) return 'position'
   if (!part.matches('.slide-option')) return 'text'
   return part.matches('[data-correct]') ? 'correct option' : 'option'
@@ -60,12 +67,16 @@ function readLine(part: Element, kind: TextShape['kind']): TextShape {
  * Reads a lesson's formatted text, as the `MarkupText` component has rendered it. Each table and code block becomes a
  * shape, and so does each stretch of text between them. A stretch of text extends down to the next shape, or to the
  * bottom of `bounds`.
+ *
+ * The markup is one `<p>`. The first paragraph lies directly in it, and each later block has an element of its own:
+ * `<p>First paragraph<span class="markup-paragraph">Second</span><span class="markup-list">…</span></p>`
  */
 function readMarkup(container: Element, bounds: Box): Shape[] {
   const groups = groupNodesByShape(container)
   const { x, width } = measure(container)
   const isCentered = getComputedStyle(container).textAlign === 'center'
   const tops = groups.map(([first]) => {
+    // Only the first paragraph has no element to measure, and it starts at the container's top.
     const startsWithBlock = isBlock(first) || isTableOrCode(first)
     return measure(startsWithBlock ? first : container).y
   })

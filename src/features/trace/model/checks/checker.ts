@@ -1,6 +1,9 @@
 // Checks a trace, the log that someone's Raft program wrote, against the rules of Raft. Every rule is applied to every
 // transition (one line of the trace, with the server's state before and after), and each violation becomes a finding.
 // Findings that merely repeat or follow from another are then dropped, so that the user sees the cause.
+//
+// A finding's severity is `problem` if it endangers safety, and `warning` if it does not. A `consequence` is a broken
+// safety property, which may be the result of another server's bug.
 
 import type { TraceRun } from '../events/event.ts'
 import { TraceHistory } from '../history/history.ts'
@@ -60,8 +63,8 @@ export function* checkTraceIncrementally({
       checkTransition(transition, { history, run, runFindings, uncheckedTransitions })
     }
     runFindings.sort((a, b) => a.place - b.place)
-    const withoutRepeats = runFindings.filter((finding) => !hasSpecificWarning(finding, runFindings))
-    findings.push(removeExplained(withoutRepeats))
+    const mostSpecific = runFindings.filter((finding) => !hasSpecificWarning(finding, runFindings))
+    findings.push(removeExplained(mostSpecific))
     progress.push(progressAtEnd(history))
   }
   return { findings: findings.flat(), unchecked: uncheckedTransitions.list(), progress }
@@ -90,6 +93,7 @@ function checkTransition(
     if (result.kind === 'unchecked') uncheckedTransitions.add(transition, result.missing, rule.id)
     if (result.kind !== 'violates') continue
     const { at = transition, server = at.node, isSafeVariant = false } = result
+    // A departure from the paper is only a warning if a safe variant of Raft would do the same.
     const severity = isSafeVariant ? 'warning' : rule.severity
     const details = result.details as TraceFinding['details']
     runFindings.push({
@@ -148,8 +152,9 @@ function removeExplained(findings: readonly TraceFinding[]): TraceFinding[] {
     if (severity !== 'problem') return true
     hasLostTerm ||= rule === 'TermIncreases'
     if (problemLines.has(line)) return false
-    // A cleared votedFor does not hide the line's next problem, because it explains nothing else that goes wrong there.
-    if (rule !== 'VoteIsKept') problemLines.add(line)
+    // `VoteIsKept` reports a cleared votedFor. That causes no other problem on its line, so it must not hide one.
+    const mayExplainOthers = rule !== 'VoteIsKept'
+    if (mayExplainOthers) problemLines.add(line)
     return true
   })
 }
@@ -183,9 +188,11 @@ const JUST_AFTER = 0.5
  */
 function placeFinding(transition: TraceTransition, severity: TraceFinding['severity']): number {
   if (severity !== 'consequence') return transition.causalPosition
+  // Skip the lines that apply entries beyond the commitIndex shown so far. The handler's own line comes right after
+  // them. It applies nothing, so its `appliedIndex` is 0.
+  const shownCommit = transition.commit ?? 0
   let handlerLine = transition
-  while (handlerLine.next !== null && handlerLine.appliedIndex > (transition.commit ?? 0))
-    handlerLine = handlerLine.next
+  while (handlerLine.next !== null && handlerLine.appliedIndex > shownCommit) handlerLine = handlerLine.next
   return handlerLine === transition ? transition.causalPosition : handlerLine.causalPosition + JUST_AFTER
 }
 
@@ -193,11 +200,11 @@ function placeFinding(transition: TraceTransition, severity: TraceFinding['sever
 const STATE_FIELD_OF = { oldTerm: 'term', oldRole: 'role', oldCommit: 'commit', oldLog: 'log' } as const
 
 /**
- * Says why some evidence is unknown at a transition. If the trace has a value for the field by this line, the cause is
- * a missing earlier line. Otherwise, the trace lacks the field.
+ * Says why some evidence is unknown at a transition: either the trace does not record the field, or lines are missing.
+ * `event.after` tells the two apart, because it keeps a field's last logged value even across missing lines.
  */
 function explainUnknown(need: TransitionEvidence, { event }: TraceTransition): MissingEvidence {
   const field = STATE_FIELD_OF[need as keyof typeof STATE_FIELD_OF] ?? need
-  const traceHasField = (event.after[field] ?? null) !== null
-  return traceHasField ? 'previousLine' : field
+  const lastLoggedValue = event.after[field] ?? null
+  return lastLoggedValue !== null ? 'previousLine' : field
 }

@@ -18,13 +18,12 @@ import { holds, unchecked, violates } from './rule-result.ts'
 
 /** What a violation reports about the request if none was found. */
 const NO_REQUEST = { peer: null, leaderCommit: null }
+const NO_LIMIT = Number.POSITIVE_INFINITY
 
 /**
  * Step 5: If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry), and no higher.
  *
- * A follower may also commit what a snapshot covers, or act on a request later. A cluster's only voter is excused if it
- * may have led a term that no line shows. A commitIndex beyond the request's last entry is merely a warning, provided
- * that it exceeds neither leaderCommit nor the part of the log that is known to match the leader's.
+ * A follower may also commit what a snapshot covers, or act on a request later.
  */
 const followerCommitIndex = defineRule({
   section: '§5.3',
@@ -35,6 +34,7 @@ const followerCommitIndex = defineRule({
   check(transition, history) {
     const { commit, oldCommit } = transition
     if (commit <= Math.max(oldCommit, findTrustedSnapshotIndex(transition, history))) return holds()
+    // A cluster's only voter can win a term and commit in it without any line showing that.
     if (history.mayHaveLedUnseen(transition)) return holds()
 
     const requests = listRequestsBehindCommit(transition, history)
@@ -46,6 +46,7 @@ const followerCommitIndex = defineRule({
     if (commit <= limit) return holds()
 
     const { peer, leaderCommit } = requests[0] ?? NO_REQUEST
+    // Going beyond the limit is safe, and so only a warning, if the follower can tell that the entry is committed.
     return violates(
       { commit, limit, peer, leaderCommit },
       { isSafeVariant: knowsEntryIsCommitted(transition, leaderCommit, history) },
@@ -58,8 +59,7 @@ const followerCommitIndex = defineRule({
  * server counts, but one that the server may have taken itself at this transition does not.
  */
 function findTrustedSnapshotIndex(transition: TraceTransition, history: TraceHistory): number {
-  const mayBeOwnSnapshot =
-    isStateLineWithoutInstall(transition, history) && !transition.event.isLoggedBeforeHandling
+  const mayBeOwnSnapshot = isStateLineWithoutInstall(transition, history) && !isEtcdStyle(transition)
   const { snapshot, log } = mayBeOwnSnapshot ? transition.before : transition.after
   return Math.max(snapshot ?? 0, log?.base ?? 0)
 }
@@ -73,8 +73,10 @@ function isStateLineWithoutInstall(transition: TraceTransition, history: TraceHi
 }
 
 /**
- * Lists the transitions that received a leader's request which may have raised commitIndex, the likeliest first. The
- * `possibleCauses` are the transition's own request or, for other lines, the nearest ones before and after it.
+ * Lists the transitions that received a leader's request which may have raised commitIndex, the likeliest first.
+ *
+ * If this line itself receives a request, `possibleCauses` holds that one. If it receives no message, as on a `state`
+ * line, `possibleCauses` holds the requests among the server's nearest received messages, before and after.
  */
 function listRequestsBehindCommit(transition: TraceTransition, history: TraceHistory): TraceTransition[] {
   const nearby = isStateLineWithoutInstall(transition, history)
@@ -83,20 +85,23 @@ function listRequestsBehindCommit(transition: TraceTransition, history: TraceHis
   return nearby.length > 0 ? nearby : listDeferredRequest(transition)
 }
 
-/** Whether a request was handled before a `state` line, or its handler may have written that line before its own. */
+/**
+ * Whether a request may have arrived by the time of a `state` line. The request's `recv` line can come slightly later,
+ * because a handler may log the change of state first and the request only when it is done.
+ */
 function mayHaveArrivedBy(
   request: TraceTransition,
-  transition: TraceTransition,
+  stateLine: TraceTransition,
   history: TraceHistory,
 ): boolean {
-  // A handler that applies entries has to wait for the state machine, so its own line can come any time later.
+  // A handler that applies entries has to wait for the state machine, so its `recv` line can come any time later.
   const handlersMayBeSlow = appliesInHandlers(history)
-  return request.event.at - transition.event.at <= MAX_HANDLER_MICROS || handlersMayBeSlow
+  return request.event.at - stateLine.event.at <= MAX_HANDLER_MICROS || handlersMayBeSlow
 }
 
 /**
- * Lists the leader's last request, if any, since a background thread may act on it later. Lists nothing if the
- * transition is handling a reply.
+ * Lists the leader's last request, if any, since a background thread may act on it later. This excuse does not apply
+ * to a line that handles a reply.
  */
 function listDeferredRequest({ lastLeaderContact, received }: TraceTransition): TraceTransition[] {
   if (received?.kind.endsWith('Reply')) return []
@@ -107,24 +112,26 @@ function listDeferredRequest({ lastLeaderContact, received }: TraceTransition): 
  * Whether commitIndex can rise at a transition without a leader's request. A candidate can win and commit between two
  * lines, and etcd starts with committed entries.
  */
-function mayCommitWithoutRequest({ oldRole, event }: TraceTransition): boolean {
-  return oldRole === 'candidate' || event.isLoggedBeforeHandling
+function mayCommitWithoutRequest(transition: TraceTransition): boolean {
+  return transition.oldRole === 'candidate' || isEtcdStyle(transition)
+}
+
+/** Whether a line is written as etcd and CCF write theirs: before its event is handled, rather than after. */
+function isEtcdStyle({ event }: TraceTransition): boolean {
+  return event.isLoggedBeforeHandling
 }
 
 function omitsLeaderCommit(request: TraceTransition): boolean {
   return receives(request, 'AppendEntries') && request.leaderCommit === null
 }
 
-/** Returns the highest commitIndex that a request allows. Without prevLogIndex, only leaderCommit limits it. */
-function findCommitLimit({
-  leaderCommit,
-  received,
-  accepted,
-  entryId: prevLogEntry,
-}: TraceTransition): number {
-  if (accepted === false) return 0
-  const lastNewEntry = prevLogEntry === null ? Number.POSITIVE_INFINITY : lastCoveredIndex(received)
-  return Math.min(leaderCommit ?? lastNewEntry, lastNewEntry)
+/** Returns the highest commitIndex that a request allows. A value that the trace omits sets no limit. */
+function findCommitLimit(request: TraceTransition): number {
+  if (request.accepted === false) return 0
+  // `entryId` holds prevLogIndex, or a snapshot's last index. Without it, the index of the last new entry is unknown.
+  const lastNewIndex = request.entryId === null ? NO_LIMIT : lastCoveredIndex(request.received)
+  const leaderCommit = request.leaderCommit ?? NO_LIMIT
+  return Math.min(leaderCommit, lastNewIndex)
 }
 
 /**

@@ -2,7 +2,8 @@
 // step 2). `prev` is the entry that a request names with prevLogIndex and prevLogTerm.
 //
 // Each rule judges a transition: one line of the trace, with the server's state before (`oldLog`) and after (`log`). A
-// rule holds wherever a correct program could have written the line, and `isSafeVariant` makes a violation a warning.
+// rule runs if the trace shows the values in `needs`. For example, `accepted` is `null` if the trace omits the
+// follower's answer, and the rule is then listed as not checked. `isSafeVariant` makes a violation only a warning.
 
 import type { Log } from '#core/raft/model/log.ts'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
@@ -14,10 +15,10 @@ import { defineRule, receives } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
 /**
- * Whether a transition receives an AppendEntries. A heartbeat without prevLogIndex does not count: it has nothing to
- * check.
+ * Whether a transition receives an AppendEntries to which step 2 applies. That excludes a heartbeat without
+ * prevLogIndex and prevLogTerm, which a transition holds as `entryId`.
  */
-export function namesPreviousEntry(transition: TraceTransition): boolean {
+export function receivesCheckableAppendEntries(transition: TraceTransition): boolean {
   const isBareHeartbeat = transition.entryId === null && transition.entries?.length === 0
   return receives(transition, 'AppendEntries') && !isBareHeartbeat
 }
@@ -31,13 +32,18 @@ export function namesPreviousEntry(transition: TraceTransition): boolean {
 const consistencyCheck = defineRule({
   section: '§5.3',
   severity: 'problem',
-  when: (transition) => namesPreviousEntry(transition) && transition.accepted !== false,
+  when: (transition) => receivesCheckableAppendEntries(transition) && transition.accepted !== false,
   needs: ['accepted', 'entryId', 'log', 'peer'],
   check(transition) {
-    const { entryId: prev, peer } = transition
+    const {
+      entryId: prev,
+      coveredIndex: lastAcknowledged,
+      decidingTransition: acceptingLine,
+      peer,
+    } = transition
     const logAfter = findLogAfterHandling(transition)
     if (logAfter === null) return holds()
-    const acknowledgesPrev = transition.coveredIndex >= prev.index
+    const acknowledgesPrev = lastAcknowledged >= prev.index
     if (!acknowledgesPrev) return holds()
     const logBefore = transition.oldLog ?? logAfter
     if (!lacksEntry(logBefore, prev)) return holds()
@@ -47,7 +53,7 @@ const consistencyCheck = defineRule({
     return violates(
       { peer, prev, ownTerm, length: logBefore.length },
       {
-        at: transition.decidingTransition,
+        at: acceptingLine,
         isSafeVariant: isHeartbeatWithoutEffect(transition, logBefore, logAfter),
       },
     )
@@ -63,16 +69,16 @@ function findLogAfterHandling({ event, log, replyTransition, messageTerm }: Trac
   return replyTransition?.term === messageTerm ? replyTransition.log : null
 }
 
-/**
- * Whether the follower may have had `prev` although its previous line does not show it. That line may be outdated,
- * or lack a snapshot or a leader's no-op that was added in the background.
- */
+/** Whether the follower may have had `prev` when the request arrived, although its previous line does not show that. */
 function mayHaveGainedPrevUnseen(transition: TransitionWith<'entryId'>, logAfter: Log): boolean {
   const { entryId: prev, event, oldRole, oldTerm } = transition
   if (lacksEntry(logAfter, prev)) return false
+  // A snapshot may have been installed in the background.
   const isInSnapshot = logAfter.base >= prev.index
+  // The server may have been leader until this line, and have appended its term's no-op in the background.
   const mayBeOwnNoOp = oldRole !== 'follower' && prev.term === oldTerm
-  return event.isLoggedBeforeHandling || isInSnapshot || mayBeOwnNoOp
+  const mayShowOutdatedLog = event.isLoggedBeforeHandling
+  return mayShowOutdatedLog || isInSnapshot || mayBeOwnNoOp
 }
 
 /** Whether a request has no entries and changes neither the log nor commitIndex. */
@@ -100,21 +106,25 @@ const acceptsMatchingEntries = defineRule({
   section: '§5.3',
   severity: 'warning',
   when: (transition) =>
-    namesPreviousEntry(transition) && transition.accepted === false && transition.role !== 'candidate',
+    receivesCheckableAppendEntries(transition) &&
+    transition.accepted === false &&
+    transition.role !== 'candidate',
   needs: ['entryId', 'messageTerm', 'peer', 'isAfterHandling'],
   check(transition, history): RuleResult<NeedlessRefusal> {
-    const { entryId: prev, messageTerm, peer, oldLog, log, acknowledged, decidingTransition } = transition
+    const { entryId: prev, messageTerm, peer, oldLog, log, decidingTransition: refusingLine } = transition
     if (isFromEarlierTerm(transition)) return holds()
 
     if (oldLog !== null && log !== null) {
       if (!certainlyMatches(oldLog, prev)) return holds()
       if (startsAmongCommitted(transition, log)) return holds()
-      return violates({ peer, prev, acknowledgedIndex: null }, { at: decidingTransition })
+      return violates({ peer, prev, acknowledgedIndex: null }, { at: refusingLine })
     }
 
+    // The highest index that the follower had acknowledged before this line, with the term of that leader.
+    const { acknowledged } = transition
     const hasAcknowledgedPrev = acknowledged?.term === messageTerm && prev.index <= acknowledged.index
     if (!hasAcknowledgedPrev || mayHaveDroppedAcknowledged(history)) return unchecked('log')
-    return violates({ peer, prev, acknowledgedIndex: acknowledged.index }, { at: decidingTransition })
+    return violates({ peer, prev, acknowledgedIndex: acknowledged.index }, { at: refusingLine })
   },
 })
 

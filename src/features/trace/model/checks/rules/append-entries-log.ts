@@ -1,9 +1,11 @@
 // Checks how a leader's request changes a follower's log in a trace (Figure 2 of the Raft paper, "AppendEntries RPC",
-// steps 3 and 4). A request "names" the entry at prevLogIndex and those that it carries, or its snapshot's last entry.
+// steps 3 and 4). A trace can omit things, so a rule reports a violation only after ruling out innocent explanations.
 //
-// Each rule judges a transition: one line of the trace, with the server's state before (`oldLog`) and after (`log`).
-// `unchangedLength` counts the entries that the two logs share, and a log's `base` is its last compacted index. A trace
-// can omit things, so a rule reports a violation only once it has ruled out the innocent explanations.
+// A transition is one line of the trace, with the server's state before (`oldLog`) and after (`log`). `unchangedLength`
+// counts the entries that the two logs share, and a log's `base` is its last compacted index.
+//
+// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
+// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks.
 
 import { max } from 'd3-array'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
@@ -19,16 +21,20 @@ import {
   UNKNOWN_ENTRY_TERM,
 } from '../../history/logs.ts'
 import type { TraceTransition } from '../../history/transition.ts'
-import { namesPreviousEntry } from './append-entries-consistency.ts'
+import { receivesCheckableAppendEntries } from './append-entries-consistency.ts'
 import type { TransitionWith } from './evidence.ts'
 import { findSnapshotRequest } from './install-snapshot.ts'
 import { changes, defineRule } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
-/** Whether a request that caused a transition's change would show in the trace, and would have been understood. */
+/**
+ * Whether the trace would show a leader's request behind a transition, had there been one. The trace must record
+ * AppendEntries, and the message on this line (or else the previous one) must be of a kind that the checker reads.
+ */
 export function showsRequests(transition: TraceTransition, history: TraceHistory): boolean {
   const latestMessage = transition.received ?? transition.previous?.received
-  return history.recordedKinds.has('recv AppendEntries') && latestMessage?.kind !== 'Other'
+  const isOfUnreadKind = latestMessage?.kind === 'Other'
+  return history.recordedKinds.has('recv AppendEntries') && !isOfUnreadKind
 }
 
 /**
@@ -46,17 +52,23 @@ const deletesOnlyConflicts = defineRule({
     const keepsEveryEntry = transition.unchangedLength >= transition.oldLog.length
     if (keepsEveryEntry) return holds()
     const deletion = describeDeletion(transition, history)
-    const { first, request } = deletion
-    if (request === undefined && !showsRequests(transition, history)) return unchecked('messageType')
+    const { deletedIndex, requestLine } = deletion
+    if (requestLine === undefined && !showsRequests(transition, history)) return unchecked('messageType')
     if (followsConflict(deletion)) return holds()
     if (mayHideConflict(deletion)) return unchecked('entries')
     if (mayBeLostInUnloggedRestart(deletion, history)) return holds()
 
     const wereUnneeded = deletesUnneededEntries(deletion, history)
-    const dropsEntriesNobodyCounted = wereUnneeded && request === undefined
-    const peer = request?.peer ?? null
+    const dropsEntriesNobodyCounted = wereUnneeded && requestLine === undefined
+    const peer = requestLine?.peer ?? null
     return violates(
-      { first, last: transition.oldLog.length, trigger: nameTrigger(deletion), peer, wereUnneeded },
+      {
+        first: deletedIndex,
+        last: transition.oldLog.length,
+        trigger: nameTrigger(deletion),
+        peer,
+        wereUnneeded,
+      },
       { isSafeVariant: dropsEntriesNobodyCounted },
     )
   },
@@ -65,84 +77,95 @@ const deletesOnlyConflicts = defineRule({
 /** A transition that removes or replaces the end of its server's log. */
 interface Deletion {
   readonly transition: TransitionWith<'log' | 'oldLog'>
-  /** The first deleted entry that the snapshot does not cover, or the last deleted one if it covers them all. */
-  readonly first: number
-  /** The transitions that received a leader's request which may have caused the deletion. */
-  readonly requests: readonly TraceTransition[]
-  /** The likeliest of the `requests`, if there are any. */
-  readonly request: TraceTransition | undefined
-  /** The entries that those requests name. */
+  /** The index at which the deletion is judged and reported. See `findDeletedIndex`. */
+  readonly deletedIndex: number
+  /** The lines that received a leader's request which may have caused the deletion. */
+  readonly requestLines: readonly TraceTransition[]
+  /** The likeliest of the `requestLines`, if there are any. It can be `transition` itself. */
+  readonly requestLine: TraceTransition | undefined
+  /** The entries that those requests name: the one at prevLogIndex and the new ones, or a snapshot's last. */
   readonly namedEntries: readonly RecordedEntryId[]
 }
 
 function describeDeletion(transition: TransitionWith<'log' | 'oldLog'>, history: TraceHistory): Deletion {
   const snapshotRequest = findSnapshotRequest(transition, history)
-  const requests = snapshotRequest
+  const requestLines = snapshotRequest
     ? [snapshotRequest, ...transition.possibleCauses]
     : transition.possibleCauses
-  const lastKept = Math.max(transition.unchangedLength, transition.log.base)
   return {
     transition,
-    first: Math.min(lastKept + 1, transition.oldLog.length),
-    requests,
-    request: requests[0],
-    namedEntries: requests.flatMap(({ received }) => listNamedEntries(received)),
+    deletedIndex: findDeletedIndex(transition),
+    requestLines,
+    requestLine: requestLines[0],
+    namedEntries: requestLines.flatMap(({ received }) => listNamedEntries(received)),
   }
 }
 
+/** Returns the first deleted index beyond the new snapshot or, if there is none, the old log's last index. */
+function findDeletedIndex({ unchangedLength, log, oldLog }: TransitionWith<'log' | 'oldLog'>): number {
+  const lastKept = Math.max(unchangedLength, log.base)
+  return Math.min(lastKept + 1, oldLog.length)
+}
+
 /** Whether a request differs from the old log at or before the first deleted entry. */
-function followsConflict({ transition, first, namedEntries }: Deletion): boolean {
-  return namedEntries.some((entry) => entry.index <= first && lacksEntry(transition.oldLog, entry))
+function followsConflict({ transition, deletedIndex, namedEntries }: Deletion): boolean {
+  return namedEntries.some((entry) => entry.index <= deletedIndex && lacksEntry(transition.oldLog, entry))
 }
 
 /**
  * Whether there may be a conflict that the trace does not show, because it omits a request's entries or the terms
  * of those that were stored.
  */
-function mayHideConflict({ transition, requests, namedEntries }: Deletion): boolean {
-  const omitsEntries = requests.some(({ received }) => !Number.isFinite(lastCoveredIndex(received)))
+function mayHideConflict({ transition, requestLines, namedEntries }: Deletion): boolean {
+  const omitsEntries = requestLines.some(omitsExtentOfRequest)
   const omitsTerms = namedEntries.some(({ index, term }) => index > 0 && term === UNKNOWN_ENTRY_TERM)
   const storesOtherEntries = transition.log.length > transition.unchangedLength
   return omitsEntries || (omitsTerms && storesOtherEntries)
 }
 
+/** Whether the trace omits where a request's entries end. `lastCoveredIndex` then returns `Infinity`. */
+function omitsExtentOfRequest({ received }: TraceTransition): boolean {
+  return !Number.isFinite(lastCoveredIndex(received))
+}
+
 /**
- * Whether a restart that was not logged can explain a deletion. It would lose the entries that were not saved yet.
- * Other servers may have committed them, but then the restart also takes commitIndex back below them.
+ * Whether a restart that was not logged can explain a deletion. A program that saves its log in the background loses
+ * the unsaved entries when it restarts. The server must not have acknowledged them, and they must lie beyond its
+ * commitIndex, either the old one or the new one.
  */
 function mayBeLostInUnloggedRestart(deletion: Deletion, history: TraceHistory): boolean {
-  const { transition, first, request } = deletion
+  const { transition, deletedIndex, requestLine } = deletion
   if (!history.habits.savesInBackground) return false
-  if (request !== undefined && !showsAcknowledgments(history)) return false
-  const endsAboveCommit = transition.commit !== null && first > transition.commit
-  return wereUnacknowledged(deletion, history) && (wereUncommitted(deletion) || endsAboveCommit)
+  if (requestLine !== undefined && !showsAcknowledgments(history)) return false
+  // The other servers alone may have committed the entries. A restart then takes commitIndex back below them.
+  const areBeyondNewCommit = transition.commit !== null && deletedIndex > transition.commit
+  return wereUnacknowledged(deletion, history) && (wereUncommitted(deletion) || areBeyondNewCommit)
 }
 
-/**
- * Whether a follower would log the acknowledgments that it sends. A run can end before any is sent. So this is also
- * assumed if the program logs its other replies, and no leader received an acknowledgment.
- */
+/** Whether followers in this program log the acknowledgments that they send. */
 function showsAcknowledgments({ recordedKinds, habits }: TraceHistory): boolean {
   if (recordedKinds.has('send AppendEntriesReply')) return true
-  return habits.logsReplies && !recordedKinds.has('recv AppendEntriesReply')
+  // The trace has none. If no leader received one either, and other replies are logged, assume that none was sent.
+  const wasAnyReceived = recordedKinds.has('recv AppendEntriesReply')
+  return habits.logsReplies && !wasAnyReceived
 }
 
 /**
- * Whether no leader can have counted this server's copies of the deleted entries. A leader counts its own entries
- * without acknowledging them, unless it has only just elected itself.
+ * Whether no leader can have counted this server's copies of the deleted entries. A leader counts its own copies
+ * without acknowledging them. The exception is a cluster's only voter that becomes leader on this very line: it may
+ * have restarted just before, without logging that.
  */
-function wereUnacknowledged({ transition, first }: Deletion, history: TraceHistory): boolean {
+function wereUnacknowledged({ transition, deletedIndex }: Deletion, history: TraceHistory): boolean {
   const countsOwnEntries = transition.role === 'leader' && !history.electsItself(transition)
-  return first > (transition.acknowledged?.index ?? 0) && !countsOwnEntries
+  return deletedIndex > (transition.acknowledged?.index ?? 0) && !countsOwnEntries
 }
 
-/**
- * Whether the deleted entries were beyond the server's old commitIndex. A line other than the request's own may hide a
- * restart, which resets commitIndex. On such a line, it is enough that they are beyond the new commitIndex.
- */
-function wereUncommitted({ transition, first, request }: Deletion): boolean {
-  if (first > (transition.oldCommit ?? 0)) return true
-  return request !== transition && first > (transition.commit ?? 0)
+/** Whether the deleted entries were uncommitted, as far as the server knew. */
+function wereUncommitted({ transition, deletedIndex, requestLine }: Deletion): boolean {
+  if (deletedIndex > (transition.oldCommit ?? 0)) return true
+  // Unless this line received the request, it may follow an unlogged restart, which resets commitIndex.
+  const mayHideRestart = requestLine !== transition
+  return mayHideRestart && deletedIndex > (transition.commit ?? 0)
 }
 
 /**
@@ -150,20 +173,21 @@ function wereUncommitted({ transition, first, request }: Deletion): boolean {
  * lacks them or, if there is no request, they were never acknowledged.
  */
 function deletesUnneededEntries(deletion: Deletion, history: TraceHistory): boolean {
-  const { transition, first, request } = deletion
+  const { transition, deletedIndex, requestLine } = deletion
   if (!wereUncommitted(deletion)) return false
-  if (request === undefined) return wereUnacknowledged(deletion, history)
-  const termInLeaderLog = history.findLeaderTerm(request.peer, request.messageTerm, first)
-  return isBeyondLog(termInLeaderLog) || termsDiffer(termInLeaderLog, findTerm(transition.oldLog, first))
+  if (requestLine === undefined) return wereUnacknowledged(deletion, history)
+  const termInLeaderLog = history.findLeaderTerm(requestLine.peer, requestLine.messageTerm, deletedIndex)
+  const leaderLogEndsEarlier = isBeyondLog(termInLeaderLog)
+  return leaderLogEndsEarlier || termsDiffer(termInLeaderLog, findTerm(transition.oldLog, deletedIndex))
 }
 
 type DeletionTrigger = 'installSnapshot' | 'compaction' | 'appendEntries' | 'election' | 'other'
 
 /** Names what a server was doing when it deleted entries. */
-function nameTrigger({ transition, request }: Deletion): DeletionTrigger {
-  if (request?.received?.kind === 'InstallSnapshot') return 'installSnapshot'
+function nameTrigger({ transition, requestLine }: Deletion): DeletionTrigger {
+  if (requestLine?.received?.kind === 'InstallSnapshot') return 'installSnapshot'
   if (transition.log.base > transition.oldLog.base) return 'compaction'
-  if (request !== undefined) return 'appendEntries'
+  if (requestLine !== undefined) return 'appendEntries'
   return transition.role === 'leader' ? 'election' : 'other'
 }
 
@@ -183,23 +207,22 @@ type StorageFault = {
 const storesEntries = defineRule({
   section: '§5.3',
   severity: 'problem',
-  when: (transition) => namesPreviousEntry(transition) && transition.accepted === true,
+  when: (transition) => receivesCheckableAppendEntries(transition) && transition.accepted === true,
   needs: ['entryId', 'entries', 'log', 'peer', 'isAfterHandling'],
   check(transition): RuleResult<StorageFault> {
     const { peer, log } = transition
-    const logsUntilReply = [
-      log,
-      transition.stateAfterHandler.log ?? log,
-      transition.replyTransition?.log ?? log,
-    ]
+    const logAfterHandler = transition.stateAfterHandler.log ?? log
+    const logAtReply = transition.replyTransition?.log ?? log
+    const logsUntilReply = [log, logAfterHandler, logAtReply]
     const isNeverStored = (entry: RecordedEntryId) =>
       logsUntilReply.every((version) => lacksEntry(version, entry))
     const [prev, ...newEntries] = listNamedEntries(transition.received)
     if (prev === undefined || isNeverStored(prev)) return holds()
 
     const missing = newEntries.find(isNeverStored)
+    const acceptingLine = transition.decidingTransition
     if (missing !== undefined)
-      return violates({ peer, entry: missing, fault: 'missing' }, { at: transition.decidingTransition })
+      return violates({ peer, entry: missing, fault: 'missing' }, { at: acceptingLine })
 
     const lastAcknowledged = transition.coveredIndex
     const keepsLaterEntries = log.length > lastAcknowledged
@@ -244,7 +267,7 @@ const appendsOnlyLeaderEntries = defineRule({
 
 /**
  * Whether the server may have been the leader of `entryTerm`. A candidate can win, append and step down between
- * two lines.
+ * two lines, and a cluster's only voter can lead a term that no line shows (`mayHaveLedUnseen`).
  */
 function mayHaveAppendedAsLeader(
   transition: TraceTransition,

@@ -4,17 +4,20 @@
 // The rules judge transitions: lines of the trace, each with the server's state before and after. An `apply` line has
 // the entry's index as `appliedIndex`, which is 0 on other lines. Programs often apply entries on another thread, or in
 // the middle of a message handler, so `apply` lines can be out of order with the server's other lines.
+//
+// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. It returns
+// `unchecked('previousLine')` if earlier lines of the server may be missing. `event.starts` marks a start or restart.
 
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceTransition } from '../../history/transition.ts'
 import { defineRule, oncePerRun } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
-/** How many of a restarted server's lines can come before a late `apply` line from before its restart. */
-const MAX_OVERTAKING_LINES = 100
+/** How many lines to search backward for a restart. */
+const MAX_LINES_SINCE_RESTART = 100
 /**
- * An `apply` line may have been written by the next line's handler, unless its timestamp is more than this many times
- * closer to the previous line's.
+ * Limits how long the next handler may run on after an `apply` line, as a multiple of the pause before that line.
+ * For example, an `apply` line 1 ms after the previous line can belong to a handler that ends within 100 ms.
  */
 const MAX_HANDLER_DELAY_RATIO = 100
 
@@ -49,7 +52,7 @@ function appliesEntry(transition: TraceTransition): boolean {
  */
 function isFromBeforeRestart({ event, previous }: TraceTransition): boolean {
   let earlierLine = previous
-  for (let i = 0; i < MAX_OVERTAKING_LINES; i++) {
+  for (let i = 0; i < MAX_LINES_SINCE_RESTART; i++) {
     if (earlierLine === null || earlierLine.event.at <= event.at) return false
     if (earlierLine.event.starts) return true
     earlierLine = earlierLine.previous
@@ -61,10 +64,7 @@ function isFromBeforeRestart({ event, previous }: TraceTransition): boolean {
  * Apply an entry only once it is committed.
  *
  * An `apply` line that is ahead of commitIndex proves nothing yet, because the new commitIndex may show only on the
- * line after the `apply` lines. The rule reports it only in one of these cases:
- * - The entry is still uncommitted on that line.
- * - The entry has just come from a leader that had not committed it, and the program does not apply inside handlers.
- * - The trace shows no messages, and a follower's lines end without the commit.
+ * line after the `apply` lines. So the rule looks at the neighboring lines for more evidence.
  */
 const appliesCommitted = defineRule({
   section: '§5.3',
@@ -79,17 +79,23 @@ const appliesCommitted = defineRule({
 
     const showsMessages = history.recordedKinds.has('recv')
     if (!showsMessages) {
+      // The follower's lines end here, so none of them ever shows the entry as committed.
       const endsAsFollower = next === null && transition.role === 'follower'
       return endsAsFollower ? violates({ index, commit }) : holds()
     }
 
-    if (!acceptsAsUncommitted(previous, index) || appliesInHandlers(history)) return holds()
-    return violates({ index, commit })
+    // The leader has just sent the entry as uncommitted. A later request may commit it, but that explains this line
+    // only if the line was written inside that request's handler.
+    if (acceptsAsUncommitted(previous, index) && !appliesInHandlers(history))
+      return violates({ index, commit })
+    return holds()
   },
 })
 
+/** Whether a line applies an entry beyond both the server's commitIndex (`commit`) and its snapshot. */
 function isAheadOfCommit({ appliedIndex, commit, after }: TraceTransition): boolean {
-  return commit !== null && appliedIndex > Math.max(commit, after.snapshot ?? 0)
+  const lastIndexInSnapshot = after.snapshot ?? 0
+  return commit !== null && appliedIndex > Math.max(commit, lastIndexInSnapshot)
 }
 
 /**
@@ -99,14 +105,18 @@ function isAheadOfCommit({ appliedIndex, commit, after }: TraceTransition): bool
 function isStillUncommittedAt(next: TraceTransition | null, index: number): boolean {
   if (next === null || next.commit === null) return false
   if (next.event.starts || next.event.kind === 'crash' || next.followsGap) return false
-  return index > Math.max(next.commit, next.stateAfterHandler.commit ?? 0)
+  // A handler can write several lines, and may raise commitIndex only on a later one.
+  const commitAfterHandler = next.stateAfterHandler.commit ?? 0
+  return index > Math.max(next.commit, commitAfterHandler)
 }
 
-/** Whether a transition accepts, or replies to, a request that covers entry `index` but whose leaderCommit does not. */
+/** Whether a transition acknowledges entry `index` to a leader whose request had not committed that entry. */
 function acceptsAsUncommitted(transition: TraceTransition | null, index: number): boolean {
+  // If the line is a reply, look at the line that received the request.
   const request = transition?.requestTransition ?? transition
   if (request === null || request.leaderCommit === null) return false
-  return request.coveredIndex >= index && request.leaderCommit < index
+  const lastAcknowledged = request.coveredIndex
+  return lastAcknowledged >= index && request.leaderCommit < index
 }
 
 /**
@@ -136,8 +146,13 @@ const appliesInOrder = defineRule({
   when: (transition) => transition.event.starts || appliesEntry(transition),
   needs: [],
   check(transition, history) {
-    const lastApply = swapLastApply(transition, history)
-    if (lastApply === undefined || transition.appliedIndex === 0) return holds()
+    const lastApplies = lastAppliesByServer(history)
+    const lastApply = lastApplies[transition.node]
+    const isApply = transition.appliedIndex > 0
+    // The only other lines that get here are starts, which clear the server's record.
+    lastApplies[transition.node] = isApply ? transition : undefined
+    if (lastApply === undefined || !isApply) return holds()
+
     const index = transition.appliedIndex
     const lastIndex = lastApply.appliedIndex
     if (index === lastIndex + 1) return holds()
@@ -152,22 +167,16 @@ const appliesInOrder = defineRule({
       { lastApply, apply: transition, transitionsSince },
       history,
     )
+    // `isSafeVariant` makes the violation only a warning.
     if (goesBack) return violates({ index, lastIndex }, { isSafeVariant: startsOver(index, snapshotIndexes) })
-    if (maySkip(index - 1, snapshotIndexes, history)) return holds()
+    const lastSkippedIndex = index - 1
+    if (maySkip(lastSkippedIndex, snapshotIndexes, history)) return holds()
     return violates({ index, lastIndex })
   },
 })
 
-/** For each server, the last `apply` line that was checked since the server started. */
-const lastApplies = oncePerRun((): (TraceTransition | undefined)[] => [])
-
-/** Remembers an `apply` line, or forgets the last one at a restart. Returns the one remembered until now. */
-function swapLastApply(transition: TraceTransition, history: TraceHistory): TraceTransition | undefined {
-  const byServer = lastApplies(history)
-  const lastApply = byServer[transition.node]
-  byServer[transition.node] = transition.appliedIndex > 0 ? transition : undefined
-  return lastApply
-}
+/** For each server, its latest `apply` line since it started. `appliesInOrder` updates this line by line. */
+const lastAppliesByServer = oncePerRun((): (TraceTransition | undefined)[] => [])
 
 /** Lists a server's transitions after `start`, up to and including `end`, the latest first. */
 function listTransitionsAfter(start: TraceTransition, end: TraceTransition): TraceTransition[] {
@@ -181,16 +190,19 @@ function listTransitionsAfter(start: TraceTransition, end: TraceTransition): Tra
 }
 
 /**
- * Whether a fall of commitIndex at a transition may be due to a restart that was not logged. It is not if the server
- * copied a lower leaderCommit and then applied the entry right after it, because a restarted server would apply
- * its log from the start.
+ * Whether commitIndex falls at a transition in a way that an unlogged restart could explain. `appliedIndex` is the
+ * entry that the server applies next.
+ *
+ * One pattern rules out a restart: commitIndex falls to the request's leaderCommit, say from 7 to 5, and the server
+ * then applies entry 6. A restarted server would have begun with the first entry after its snapshot.
  */
 function mayHideRestart(
   { commit, oldCommit, leaderCommit, log }: TraceTransition,
   appliedIndex: number,
 ): boolean {
   if (commit === null || oldCommit === null || commit >= oldCommit) return false
-  const resumesAfterCommitIndex = log !== null && commit > log.base && appliedIndex === commit + 1
+  const isCommitBeyondSnapshot = log !== null && commit > log.base
+  const resumesAfterCommitIndex = isCommitBeyondSnapshot && appliedIndex === commit + 1
   const copiesLeaderCommit = commit === leaderCommit
   return !(copiesLeaderCommit && resumesAfterCommitIndex)
 }
@@ -216,7 +228,7 @@ function listRestorableSnapshots(
   const storedSnapshots = [lastApply, apply, next].map((transition) => transition?.after.snapshot ?? 0)
   const receivedSnapshots = transitionsSince
     .filter((transition) => transition.received?.kind === 'InstallSnapshot')
-    .map(({ entryId }) => entryId?.index ?? apply.appliedIndex - 1)
+    .map(({ entryId: lastIncluded }) => lastIncluded?.index ?? apply.appliedIndex - 1)
   return [...storedSnapshots, ...receivedSnapshots]
 }
 

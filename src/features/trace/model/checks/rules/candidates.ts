@@ -1,8 +1,10 @@
 // Checks the elections in a trace against Figure 2 of the Raft paper, "Rules for Servers: Candidates".
 //
 // Each rule judges a transition: one line of the trace, with the server's state before (`oldTerm`, `oldRole`) and after
-// (`term`, `role`). `when` selects the transitions, and `needs` lists what the trace must show for `check` to run. One
-// handler can write several lines, so its full effect may show only in `stateAfterHandler`.
+// (`term`, `role`). One handler can write several lines, so its full effect may show only in `stateAfterHandler`.
+//
+// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
+// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks.
 
 import { group } from 'd3-array'
 import { NO_VOTE } from '../../events/event.ts'
@@ -12,7 +14,7 @@ import { hasRepliesFromUnknownPeer, tallyVotes } from '../../history/quorum.ts'
 import type { TraceTransition } from '../../history/transition.ts'
 import type { TransitionWith } from './evidence.ts'
 import { showsVotes } from './request-vote.ts'
-import { becomesLeader, changes, defineRule, oncePerRun, receives } from './rule.ts'
+import { becomesLeader, changes, defineRule, oncePerRun, receives, restarts } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
@@ -34,12 +36,14 @@ const electionIncrementsTerm = defineRule({
 })
 
 /**
- * Whether the handler of a transition changes currentTerm. A handler can show its new term on its own line, on a later
- * one, or on a `state` line just before.
+ * Whether the handler of a transition changes currentTerm. The change can show on the handler's own line, on a later
+ * one, or just before on a `state` line, which records a change of state without its cause.
  */
 function handlerChangesTerm({ term, oldTerm, previous, stateAfterHandler }: TransitionWith<'term'>): boolean {
-  const hasJustChanged = previous?.event.kind === 'state' && previous.oldTerm !== term
-  return term !== oldTerm || stateAfterHandler.term !== term || hasJustChanged
+  const changesHere = term !== oldTerm
+  const changesLater = stateAfterHandler.term !== term
+  const changedJustBefore = previous?.event.kind === 'state' && previous.oldTerm !== term
+  return changesHere || changesLater || changedJustBefore
 }
 
 /** Whether a candidate certainly begins an election at a transition, rather than just taking the role. */
@@ -73,9 +77,11 @@ const votesForItself = defineRule({
     const { transitions, hasGap: mayLackLines } = history.inTerm(node, term)
     if (transitions.some(({ vote }) => vote === node) || candidatesAskThemselves(history)) return holds()
     const asksForVotes = voteRequests(history).get(node)?.has(term) ?? false
-    // If the term has only one line, and that is not the timeout, the vote may have been due on the next one.
+    // The server's lines for this term may end after the one that raises the term, before the vote is logged.
+    // A `timeout` line is not excused in this way.
     const mayEndBeforeVote = transitions.length === 1 && transitions[0]?.event.kind !== 'timeout'
     if (!asksForVotes || mayEndBeforeVote) return holds()
+    // The vote may be on a line that the trace has lost.
     if (mayLackLines) return unchecked('previousLine')
     if (!showsVotes(history)) return unchecked('vote')
     return violates({ term }, { isSafeVariant: roleStandsInForVote(history) })
@@ -101,9 +107,12 @@ const candidatesAskThemselves = oncePerRun(({ transitions }) =>
  */
 const roleStandsInForVote = oncePerRun(({ transitions }) =>
   transitions.some((transition) => {
-    const { role, vote, accepted, isInOwnTerm, entryId: rivalsLastEntry, log } = transition
-    const refusesRival = receives(transition, 'RequestVote') && isInOwnTerm && accepted === false
+    const { role, vote, accepted, log } = transition
+    const isRequestFromSameTerm = receives(transition, 'RequestVote') && transition.isInOwnTerm
+    const refusesRival = isRequestFromSameTerm && accepted === false
     if (!refusesRival || role !== 'candidate' || vote !== NO_VOTE) return false
+    // In a RequestVote, `entryId` holds lastLogIndex and lastLogTerm.
+    const rivalsLastEntry = transition.entryId
     return rivalsLastEntry !== null && log !== null && !isLessUpToDate(rivalsLastEntry, lastEntryOf(log))
   }),
 )
@@ -113,10 +122,12 @@ const leaderStartsNoElection = defineRule({
   section: '§5.2',
   severity: 'warning',
   when: (transition) =>
-    transition.role === 'candidate' && transition.oldRole === 'leader' && !transition.event.starts,
+    transition.role === 'candidate' && transition.oldRole === 'leader' && !restarts(transition),
   needs: ['term', 'oldTerm', 'isAfterHandling'],
   check({ term, oldTerm, received }) {
-    const mayHaveSeenHigherTerm = term > oldTerm + 1 || received !== null
+    // A leader may step down on seeing a higher term, and then campaign. An election alone raises the term by only 1.
+    const skipsTerm = term > oldTerm + 1
+    const mayHaveSeenHigherTerm = skipsTerm || received !== null
     return mayHaveSeenHigherTerm ? holds() : violates({ term: oldTerm })
   },
 })
@@ -133,24 +144,29 @@ const electedByMajority = defineRule({
     if (voters === null) return unchecked('members')
     if (hasRepliesFromUnknownPeer(history, transition)) return unchecked('peer')
     const votes = tallyVotes(history, transition, { term, voters })
-    // `proven` voters certainly cast their vote, and `heard` ones also had their reply arrive. `possible` and
-    // `possiblyHeard` add the voters about whom the trace shows too little.
-    const { voterCount, majority, proven, possible, heard, possiblyHeard } = votes
-    const details = { term, servers: voterCount, keptRole: oldRole === 'leader' && messageTerm === term }
-    if (possible.length < majority)
-      return violates({ ...details, supporters: proven, isAheadOfReplies: false })
-    if (proven.length < majority) return unchecked('otherServers')
-    const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedVotes(transition, history)
-    if (isAheadOfReplies) return violates({ ...details, supporters: heard, isAheadOfReplies })
+    const { voterCount, majority } = votes
+    const wasAlreadyLeader = oldRole === 'leader' && messageTerm === term
+    const details = { term, servers: voterCount, keptRole: wasAlreadyLeader }
+
+    // Did a majority vote? `proven` lists the voters that certainly did, and `possible` also those that may have.
+    if (votes.possible.length < majority)
+      return violates({ ...details, supporters: votes.proven, isAheadOfReplies: false })
+    if (votes.proven.length < majority) return unchecked('otherServers')
+
+    // Had their replies arrived? `heard` lists those that certainly had, and `possiblyHeard` also those that may have.
+    const winsBeforeReplies =
+      votes.possiblyHeard.length < majority && areCountedVotesLogged(transition, history)
+    if (winsBeforeReplies) return violates({ ...details, supporters: votes.heard, isAheadOfReplies: true })
+    // That question stays open if the trace does not order the lines of different servers.
     return history.hasOrder ? holds() : unchecked('order')
   },
 })
 
 /**
- * Whether every vote that a new leader counted must be in the trace by this transition. A win can be logged before the
- * replies that it counted, unless it is on the line that handles the last one.
+ * Whether the trace has certainly logged, by this line, all the votes that a new leader counted. Some programs log a
+ * win before the replies that led to it. So this is certain only if the line itself has just handled a reply.
  */
-function followsAllCountedVotes(transition: TraceTransition, history: TraceHistory): boolean {
+function areCountedVotesLogged(transition: TraceTransition, history: TraceHistory): boolean {
   const mayLackLines = history.inTerm(transition.node, transition.term).hasGap
   return receives(transition, 'RequestVoteReply') && !transition.event.isLoggedBeforeHandling && !mayLackLines
 }

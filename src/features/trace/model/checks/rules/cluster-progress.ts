@@ -34,6 +34,7 @@ const clusterMakesProgress = defineRule({
     const progress = progressAtEnd(history)
     if (progress.status !== 'stalled') return holds()
     const { symptom, since, wait, isLasting, mayBeIntended } = progress.stall
+    // Skip an ordinary election or repair that the trace's end cut short, and a stall that a test may have caused.
     if (!isLasting || mayBeIntended) return holds()
     return violates({ symptom, micros: wait.micros }, { at: since })
   },
@@ -43,9 +44,7 @@ const clusterMakesProgress = defineRule({
  * A follower or candidate that hears nothing for an election timeout starts an election.
  *
  * The evidence is a server that logs no crash, but writes no line for five timeouts while the others make progress. (If
- * they make none, `ClusterMakesProgress` reports that instead.) A leader or a server with PreVote also writes nothing
- * when it is merely cut off, so its silence is excused. The exception is a silent leader that is sent a reply with a
- * higher term, which should have made it step down.
+ * they make none, `ClusterMakesProgress` reports that instead.)
  */
 const serverKeepsRunning = defineRule({
   section: '§5.2',
@@ -58,19 +57,25 @@ const serverKeepsRunning = defineRule({
     // A straggler is a server that has long taken no part in the others' progress.
     const straggler = progress.stragglers.find((server) => server.node === node)
     if (straggler === undefined) return holds()
-    const { symptom, since, wait } = straggler
-    const wasLeader = since.role === 'leader'
-    const failsToStepDown = symptom === 'silentOrCutOff' && wasLeader && isSentHigherTerm(since, history)
+    const { symptom, since: lastActivity, wait } = straggler
+    const wasLeader = lastActivity.role === 'leader'
+    // A leader or a server with PreVote also writes nothing when it is merely cut off. Its symptom is `silentOrCutOff`,
+    // which is reported only for a leader that was sent a higher term and so should have stepped down.
+    const failsToStepDown =
+      symptom === 'silentOrCutOff' && wasLeader && isSentHigherTerm(lastActivity, history)
     if (symptom !== 'silent' && !failsToStepDown) return holds()
-    return violates({ micros: wait.micros, wasLeader }, { at: since })
+    return violates({ micros: wait.micros, wasLeader }, { at: lastActivity })
   },
 })
 
 /** Whether, after a leader's last transition, another server answers one of its requests with a higher term. */
 function isSentHigherTerm(last: TraceTransition, history: TraceHistory): boolean {
   const { term } = last
-  const replies = listRepliesAfter(last, history)
-  return replies.some(({ sent }) => term !== null && (sent?.term ?? term) > term)
+  if (term === null) return false
+  return listRepliesAfter(last, history).some(({ sent }) => {
+    const replyTerm = sent?.term ?? null
+    return replyTerm !== null && replyTerm > term
+  })
 }
 
 /** How many replies to a server must fail to arrive before it is reported. */
@@ -93,10 +98,12 @@ const serverReceivesMessages = defineRule({
       history.recordedKinds.has(`recv ${sent?.kind}`),
     )
     const lastReply = replies.at(-1)
-    if (lastReply === undefined || replies.length < MIN_UNHEARD_REPLIES || !history.hasOrder) return holds()
-    const waitSince = createWaitMeter(history)
+    if (lastReply === undefined || replies.length < MIN_UNHEARD_REPLIES) return holds()
+    // The servers' lines can be compared only if the file or its timestamps put them in order.
+    if (!history.hasOrder) return holds()
+    const timeUntilRunEnds = createWaitMeter(history)
     const firstReply = replies[0] ?? lastReply
-    const timeoutsSpanned = waitSince(firstReply).timeouts - waitSince(lastReply).timeouts
+    const timeoutsSpanned = timeUntilRunEnds(firstReply).timeouts - timeUntilRunEnds(lastReply).timeouts
     if (timeoutsSpanned < LONG_WAIT_TIMEOUTS) return holds()
     return violates({ count: replies.length }, { at: lastReceipt })
   },
@@ -135,9 +142,12 @@ const leadersStayInOffice = defineRule({
     if (streak.length < MIN_DEPOSED_LEADERS) return holds()
     if (!history.hasTimestamps) return unchecked('timestamps')
     const silence = median(streak, ({ timeout, lastContact }) => timeout.event.at - lastContact.event.at) ?? 0
+    // The run's median heartbeat interval. It is `null` if there were too few heartbeats to measure it.
     const interval = history.habits.heartbeatMicros
+    // This timeout has already begun the next term.
+    const firstDeposedTerm = transition.term - 1
     return violates({
-      term: transition.term - 1,
+      term: firstDeposedTerm,
       count: streak.length,
       silence,
       hadHeartbeats: streak.some(({ lastContact }) => isLeaderRequest(lastContact.received)),

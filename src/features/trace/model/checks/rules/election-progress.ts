@@ -32,6 +32,7 @@ const electionsSucceed = defineRule({
     const { messageTerm: term, peer: candidate } = transition
     const failures = failedElections(history)
     const failure = failures.get(term)
+    // Report a streak only once: at the first request of its first term.
     if (failure?.firstRequest !== transition) return holds()
     const continuesStreak = failures.has(term - 1)
     if (continuesStreak) return holds()
@@ -153,8 +154,9 @@ function findFailureCause(election: Election, history: TraceHistory): FailureCau
     (transition) => transition.ignoresTerm || !takesPart(transition.node, election, history),
   )
   if (abstention !== undefined) return explainAbstention(abstention, history)
-  const hasRivals = candidates.some((node) => receivers.has(node))
-  return hasRivals ? 'splitVote' : null
+  // Several candidates are not enough for a split vote. One of them must also have received a rival's request.
+  const haveRivalsMet = candidates.some((node) => receivers.has(node))
+  return haveRivalsMet ? 'splitVote' : null
 }
 
 /**
@@ -172,6 +174,7 @@ function explainUnusedVotes(
   const ownVote = 1
   const timelyCount = ownVote + timely.length
   if (!isMajority(timelyCount)) return isMajority(timelyCount + late.length) ? 'lateVotes' : null
+  // Many programs leave a reply's term at 0. Such a reply does not count as being from an earlier term.
   const hasEarlierTerm = ({ messageTerm }: TraceTransition) =>
     messageTerm !== null && messageTerm > 0 && messageTerm < term
   return timely.some(hasEarlierTerm) ? 'outdatedVotes' : 'majorityIgnored'
@@ -180,7 +183,9 @@ function explainUnusedVotes(
 /** Whether a server runs in an election, or grants its vote to a candidate. */
 function takesPart(server: number, { term, candidates }: Election, history: TraceHistory): boolean {
   const { transitions, votes } = history.inTerm(server, term)
-  if (transitions[0]?.role === 'candidate') return true
+  // `candidates` omits a candidate whose requests reached nobody in time, but its own lines still show its role.
+  const enteredTermAsCandidate = transitions[0]?.role === 'candidate'
+  if (enteredTermAsCandidate) return true
   return [...candidates].some((candidate) => candidate === server || votes.has(candidate))
 }
 
@@ -190,17 +195,20 @@ function takesPart(server: number, { term, candidates }: Election, history: Trac
  */
 function explainAbstention(refusal: TraceTransition, { habits }: TraceHistory): FailureCause | null {
   const { ignoresTerm, entryId: candidatesLastEntry, log } = refusal
-  if (ignoresTerm) return habits.ignoresCandidates === 'no' ? 'termIgnored' : null
+  // Whether the program follows §4.2.3 is inferred from the whole run, as 'yes', 'no' or 'maybe'.
+  const mayProtectLeader = habits.ignoresCandidates !== 'no'
+  if (ignoresTerm) return mayProtectLeader ? null : 'termIgnored'
   if (candidatesLastEntry === null || log === null) return null
   return isLessUpToDate(candidatesLastEntry, lastEntryOf(log)) ? 'outdatedCandidate' : 'refused'
 }
 
 /** Counts the servers that voted for a candidate, including itself, whether or not their replies arrived. */
 function countVotesCast(candidate: number, term: number, history: TraceHistory): number {
-  const votedForCandidate = (voter: number) =>
-    voter === candidate ||
-    history.inTerm(voter, term).votes.has(candidate) ||
-    history.inTerm(candidate, term).grants.has(voter)
+  const votesReceived = history.inTerm(candidate, term).grants
+  const votedForCandidate = (voter: number) => {
+    const votesCast = history.inTerm(voter, term).votes
+    return voter === candidate || votesCast.has(candidate) || votesReceived.has(voter)
+  }
   return history.servers.filter(votedForCandidate).length
 }
 

@@ -4,18 +4,19 @@
 //
 // A transition is one line of the trace, with the server's state before and after. Its `lastLeaderContact` is the
 // latest earlier transition at which the server started or heard from a current leader. All times are in µs.
+// Both rules need `isAfterHandling`: a line that was written after its event was handled, and so shows the effects.
 
 import { extent } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceTransition } from '../../history/transition.ts'
-import { defineRule, oncePerRun, receives } from './rule.ts'
+import { comesBefore, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
  * A follower does not time out while it receives AppendEntries from the current leader.
  *
- * Only a timeout within half a heartbeat interval of a request counts, and only if requests were arriving steadily.
+ * A timeout is reported if requests were arriving steadily, and the last came at most half a heartbeat interval ago.
  */
 const heartbeatResetsTimer = defineRule({
   section: '§5.2',
@@ -23,6 +24,7 @@ const heartbeatResetsTimer = defineRule({
   when: (transition) => transition.event.kind === 'timeout' && followedLeader(transition),
   needs: ['isAfterHandling'],
   check({ event, lastLeaderContact }, history) {
+    // The run's median heartbeat interval, or `null` if it cannot be measured.
     const interval = history.habits.heartbeatMicros
     if (!history.hasTimestamps) return unchecked('timestamps')
     if (lastLeaderContact === null || interval === null) return unchecked('heartbeats')
@@ -47,20 +49,22 @@ function mayHaveExpiredFirst(
   timeoutAt: number,
   history: TraceHistory,
 ): boolean {
-  const range = timeoutRange(history)
+  const range = rangeWithoutLeader(history)
   const earlier = lastContact.lastLeaderContact
   return range !== null && earlier !== null && timeoutAt - earlier.event.at >= range.shortest
 }
 
-/** The range of the timeouts that no request from a leader can have affected. */
-const timeoutRange = oncePerRun(({ transitions }) =>
+/** The range of the run's timeouts, leaving out the waits that began with a leader's request. */
+const rangeWithoutLeader = oncePerRun(({ transitions }) =>
   measureTimeouts(listTimerWaits(transitions).filter(({ start }) => !isLeaderRequest(start.received))),
 )
 
 /** Whether, until this transition, the server was following a leader that it had heard from in its current term. */
 function followedLeader({ lastLeaderContact, oldRole, oldTerm }: TraceTransition): boolean {
   if (oldRole === 'candidate' || lastLeaderContact === null) return false
-  return lastLeaderContact.messageTerm === (oldTerm ?? lastLeaderContact.term)
+  // If the term before this line is unknown, use the one that the server had when it last heard from the leader.
+  const ownTerm = oldTerm ?? lastLeaderContact.term
+  return lastLeaderContact.messageTerm === ownTerm
 }
 
 /**
@@ -71,6 +75,7 @@ function hadSteadyHeartbeats(lastContact: TraceTransition, timeoutAt: number, in
   let contact = lastContact
   while (timeoutAt - contact.event.at < interval) {
     const earlier = contact.lastLeaderContact
+    // There is no earlier request. (A contact without a message is the server's start.)
     if (!earlier?.received) return false
     const missesHeartbeat = contact.event.at - earlier.event.at >= 2 * interval
     if (missesHeartbeat) return false
@@ -145,10 +150,9 @@ const postponedTimeouts = oncePerRun(
     // Waits cannot be measured in a run with PreVote, where a failed round resets the timer without a `timeout` line.
     if (range === null || recordedKinds.has('recv PreVote')) return new Map()
     // Ignore the waits that begin after the run's last timeout, since a test may have stopped the timers by then.
-    const lastTimeoutPosition =
-      transitions.findLast(({ event }) => event.kind === 'timeout')?.causalPosition ?? 0
+    const lastTimeout = transitions.findLast(({ event }) => event.kind === 'timeout')
     const postponed = waits
-      .filter(({ start }) => start.causalPosition < lastTimeoutPosition)
+      .filter(({ start }) => lastTimeout !== undefined && comesBefore(start, lastTimeout))
       .map((wait) => findPostponement(wait, range))
       .filter((timeout) => timeout !== null)
     if (!formsPattern(postponed)) return new Map()
@@ -172,7 +176,10 @@ function listTimerWaits(transitions: readonly TraceTransition[]): TimerWait[] {
   return waits
 }
 
-/** Whether a correct server may reset its election timer at a transition, or has none that the trace can follow. */
+/**
+ * Whether a correct server may reset its election timer at a transition. That is also assumed where the timer's state
+ * is unknown: at a start, after missing lines, and for a leader.
+ */
 function mayResetTimer(transition: TraceTransition): boolean {
   const { event, received, role, oldRole } = transition
   const startsElection =

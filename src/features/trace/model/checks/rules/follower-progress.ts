@@ -1,10 +1,13 @@
 // Rules that find out why committed entries do not reach a server's state machine in a trace (§5.3). An entry can get
 // stuck at four points: the follower does not store it, the leader does not say that it is committed, the follower
-// ignores that, or the server does not apply it. A single delay proves nothing, so each rule reports only a pattern
-// that lasts.
+// ignores that, or the server does not apply it. A single delay proves nothing, so the rules wait until a server
+// `isStuck`: the symptom has occurred a given number of times, over several heartbeat intervals.
 //
 // A transition is one line of the trace, with the server's state before and after. `next` is the same server's next
-// transition, so a rule that selects `next === null` looks back from the end of the server's lines.
+// transition, so `next === null` selects its last line. A log's `base` is its last compacted index.
+//
+// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
+// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks.
 
 import { extent, least } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
@@ -15,7 +18,7 @@ import { findUnappliedEntry } from '../../progress/unapplied.ts'
 import { estimateElectionTimeout } from '../../progress/waiting.ts'
 import type { TransitionWith } from './evidence.ts'
 import { isStuck, MIN_BACKGROUND_REPEATS, MIN_REPEATS } from './is-stuck.ts'
-import { comesBefore, defineRule, oncePerRun, receives } from './rule.ts'
+import { comesBefore, defineRule, oncePerRun, receives, restarts } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
 /**
@@ -28,12 +31,11 @@ import { holds, unchecked, violates } from './rule-result.ts'
 const followerLearnsCommit = defineRule({
   section: '§5.3',
   severity: 'warning',
-  when: (transition) =>
-    receives(transition, 'AppendEntries') && transition.accepted === true && transition.entryId !== null,
+  when: acceptsRequestWithPrevLogIndex,
   needs: ['commit', 'leaderCommit', 'log', 'isAfterHandling'],
   check(transition, history) {
-    const { commit, leaderCommit, log } = transition
-    const allowedCommit = Math.min(leaderCommit, transition.coveredIndex)
+    const { commit, leaderCommit, log, coveredIndex: lastAcknowledged } = transition
+    const allowedCommit = Math.min(leaderCommit, lastAcknowledged)
     if (allowedCommit <= Math.max(commit, log.base)) return holds()
     const mayAwaitCurrentTerm = findTerm(log, allowedCommit) !== transition.term
     if (mayAwaitCurrentTerm) return holds()
@@ -43,6 +45,11 @@ const followerLearnsCommit = defineRule({
     return violates({ commit, leaderCommit, count })
   },
 })
+
+function acceptsRequestWithPrevLogIndex(transition: TraceTransition): boolean {
+  const { accepted, entryId: prevLogEntry } = transition
+  return receives(transition, 'AppendEntries') && accepted === true && prevLogEntry !== null
+}
 
 /** For each server, its latest series of missed chances, all at the same commitIndex. */
 const missedChancesByServer = oncePerRun(() => new Map<number, TraceTransition[]>())
@@ -67,25 +74,28 @@ const UNUSUAL_DELAY_FACTOR = 2
 /**
  * If commitIndex > lastApplied, apply the next entry. This is checked when a server stops or the run ends.
  *
- * No-ops need not be applied. Another entry is reported if it has waited far longer than any applied entry did, and the
- * server has gone on for several heartbeats or handled many events since it committed the entry.
+ * No-ops need not be applied. Any other entry is reported if its delay is unusual for this run and has lasted.
  */
 const appliesCommittedEntries = defineRule({
   section: '§5.3',
   severity: 'warning',
-  when: ({ next, commit }) => (next === null || next.event.starts) && commit !== 0,
+  when: ({ next, commit }) => (next === null || restarts(next)) && commit !== 0,
   needs: ['commit', 'log'],
   check(end, history) {
     if (!history.recordedKinds.has('apply')) return unchecked('applies')
     const unapplied = findUnappliedEntry(end, history)
     if (unapplied === null) return holds()
     const { index, transitionsWhileDue, mayLackLines, isOverdue } = unapplied
+    // The entry's `apply` line may have been lost.
     if (mayLackLines) return unchecked('previousLine')
     const [commitTransition = end, ...laterTransitions] = transitionsWhileDue
     const delayMicros = end.event.at - commitTransition.event.at
     const isUsualDelay = delayMicros < UNUSUAL_DELAY_FACTOR * history.habits.longestApplyMicros
     if (isUsualDelay) return holds()
-    if (!isOverdue && !isStuck(transitionsWhileDue, MIN_BACKGROUND_REPEATS, history)) return holds()
+    // The server must have kept running for several heartbeats. `isOverdue` is false if their interval is unknown.
+    // `isStuck` then uses the number of lines, with the higher threshold for work on a background thread.
+    const hasLasted = isOverdue || isStuck(transitionsWhileDue, MIN_BACKGROUND_REPEATS, history)
+    if (!hasLasted) return holds()
     return violates({ index, count: laterTransitions.length }, { at: commitTransition })
   },
 })
@@ -128,24 +138,28 @@ function listRequestsWithoutProgress(transitions: readonly TraceTransition[]): T
   const requests = listTransitionsSinceLogChanged(transitions).filter(
     (transition) => isLeaderRequest(transition.received) && transition.isInOwnTerm,
   )
-  const lowestRejection = least(requests, ({ accepted, entryId: prev }) =>
-    accepted === false ? prev?.index : undefined,
+  const lowestRejection = least(requests, ({ accepted, entryId: prevLogEntry }) =>
+    accepted === false ? prevLogEntry?.index : undefined,
   )
   return lowestRejection === undefined ? requests : requests.slice(requests.indexOf(lowestRejection))
 }
 
 /** Lists a server's transitions after the last one that changed its log, or all of them if none did. */
 function listTransitionsSinceLogChanged(transitions: readonly TraceTransition[]): readonly TraceTransition[] {
-  const lastChange = transitions.findLast(
-    ({ log, oldLog, unchangedLength }) =>
-      log?.length !== oldLog?.length || unchangedLength < (log?.length ?? 0),
-  )
+  const lastChange = transitions.findLast(changesLog)
   return lastChange === undefined ? transitions : transitions.slice(transitions.indexOf(lastChange) + 1)
 }
 
+/** Whether a transition resizes the log or overwrites an entry. `unchangedLength` counts the untouched entries. */
+function changesLog({ log, oldLog, unchangedLength }: TraceTransition): boolean {
+  const changesLength = log?.length !== oldLog?.length
+  const writesEntries = unchangedLength < (log?.length ?? 0)
+  return changesLength || writesEntries
+}
+
 /**
- * Whether a follower lacks an entry that was committed before it received a request. Two entries are tried: the one
- * at the request's leaderCommit, and the first one beyond the follower's log.
+ * Whether a follower lacks an entry that was committed before it received a request. Two indexes are tested: the
+ * request's leaderCommit, where the log may hold a conflicting entry or none, and the first index beyond the log.
  */
 function lacksCommittedEntry(request: TraceTransition, { committed }: TraceHistory): boolean {
   const { log, leaderCommit } = request
@@ -189,8 +203,11 @@ const leaderSendsCommit = defineRule({
   check({ node: follower, term, commit, log }, history) {
     const index = Math.max(commit, log.base) + 1
     const committed = history.committed.get(index)
-    if (committed?.transition.term !== term || lacksEntry(log, { index, term: committed.term }))
-      return holds()
+    const wasCommittedInThisTerm = committed !== undefined && committed.transition.term === term
+    if (!wasCommittedInThisTerm) return holds()
+    const committedEntry = { index, term: committed.term }
+    if (lacksEntry(log, committedEntry)) return holds()
+
     const laterInTerm = history
       .inTerm(follower, term)
       .transitions.filter((transition) => comesBefore(committed.transition, transition))

@@ -2,8 +2,11 @@
 // Leaders").
 //
 // Each rule judges a transition: one line of the trace, with the server's state before (`oldCommit`, `oldLog`) and
-// after (`commit`, `log`). `history.inTerm` gives all that a server did in one term. A rule holds wherever a correct
-// program could have written the line, and is `unchecked` where the trace shows too little to tell.
+// after (`commit`, `log`). `history.inTerm` gives all that a server did in one term.
+//
+// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
+// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks,
+// such as 'previousLine' if some of the server's lines may be missing.
 
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
@@ -38,8 +41,8 @@ const appendsInOwnTerm = defineRule({
 })
 
 /**
- * Whether the trace shows the term of some log's last entry. If so, a term of 0 is taken to be the program's own
- * value, and not an unknown term.
+ * Whether the trace shows the terms of entries, judging by each log's last entry. `UNKNOWN_ENTRY_TERM` is 0, so it
+ * looks the same as a term that the program wrongly left at 0. In a trace that shows terms, the program is blamed.
  */
 const showsEntryTerms = oncePerRun(({ transitions }) =>
   transitions.some(({ log }) => log !== null && isKnownTerm(findTerm(log, log.length))),
@@ -92,13 +95,24 @@ const requestMatchesLeader = defineRule({
 })
 
 /** A part of a request that its leader's state does not support. */
-interface RequestMismatch {
-  readonly fault: 'entry' | 'commit'
-  /** The entry's index, or leaderCommit. */
+type RequestMismatch = ForeignEntry | ExcessiveCommit
+
+/** The request gives the entry at `index` a term that the leader's log does not have there. */
+interface ForeignEntry {
+  readonly fault: 'entry'
   readonly index: number
-  /** The entry's term in the request, or 0 for leaderCommit. */
+  /** The entry's term in the request. */
   readonly value: number
-  /** The entry's term in the leader's log (`BEYOND_LOG` if there is none), or the leader's highest commitIndex. */
+  /** The entry's term in the leader's own log, or `BEYOND_LOG` if that log is too short. */
+  readonly own: number
+}
+
+/** The request's leaderCommit, `index`, is higher than the leader's `own` commitIndex can have been. */
+interface ExcessiveCommit {
+  readonly fault: 'commit'
+  readonly index: number
+  /** Always 0. */
+  readonly value: number
   readonly own: number
 }
 
@@ -132,20 +146,40 @@ function findExcessiveCommit(
 /** Returns how high the leader's commitIndex can have been when it built the request, which may be `Infinity`. */
 function findHighestPossibleCommit(transition: TransitionWith<'messageTerm'>, history: TraceHistory): number {
   const { sender: leader, messageTerm, received } = transition
-  const { transitions, highestCommit } = history.inTerm(leader, messageTerm)
-  // In a program that sends without delay, a `send` line shows the state from which the request was built. Otherwise,
-  // the request may date from any time in the leader's term.
-  const isSentAtOnce = received === null && transition.term === messageTerm && history.habits.repliesAtOnce
-  const shownCommit = isSentAtOnce ? (transition.commit ?? highestCommit) : highestCommit
-  const latestSource = isSentAtOnce ? transition : transitions.findLast(({ role }) => role === 'leader')
-  // The leader may commit more in the background, which only its next line shows.
-  const next = findNextTransitionBeforeCrash(latestSource)
-  if (next !== null) return Math.max(shownCommit, next.commit ?? highestCommit)
-  // Only the receiver has logged this request, so the leader may have built it after its own last line.
-  if (received !== null) return Number.POSITIVE_INFINITY
-  return shownCommit
+  const { transitions, highestCommit: highestInTerm } = history.inTerm(leader, messageTerm)
+
+  if (isBuiltOnThisLine(transition, history)) {
+    const commitAtSend = transition.commit ?? highestInTerm
+    return includeBackgroundCommit(commitAtSend, findNextTransitionBeforeCrash(transition), highestInTerm)
+  }
+
+  // The request may date from any time in the leader's term.
+  const lastAsLeader = transitions.findLast(({ role }) => role === 'leader')
+  const next = findNextTransitionBeforeCrash(lastAsLeader)
+  // If only the receiver has logged the request, the leader may have built it after its own last line.
+  if (next === null && received !== null) return Number.POSITIVE_INFINITY
+  return includeBackgroundCommit(highestInTerm, next, highestInTerm)
 }
 
+/**
+ * Whether a line sends a request and shows the state from which it was built. A program that sends its replies without
+ * delay is assumed to send its requests without delay too.
+ */
+function isBuiltOnThisLine({ received, term, messageTerm }: TraceTransition, history: TraceHistory): boolean {
+  return received === null && term === messageTerm && history.habits.repliesAtOnce
+}
+
+/** Raises `commit` to the value on the leader's `next` line, since the leader may commit more between two lines. */
+function includeBackgroundCommit(
+  commit: number,
+  next: TraceTransition | null,
+  highestInTerm: number,
+): number {
+  if (next === null) return commit
+  return Math.max(commit, next.commit ?? highestInTerm)
+}
+
+/** Returns the server's next transition, or `null` if there is none or it is a crash or a restart. */
 function findNextTransitionBeforeCrash(transition: TraceTransition | undefined): TraceTransition | null {
   const next = transition?.next ?? null
   if (next === null || next.event.starts || next.event.kind === 'crash') return null
@@ -171,7 +205,7 @@ const commitsOwnTerm = defineRule({
 /** Whether a leader's commitIndex rises at a transition, or may do so. */
 function commitsAsLeader(transition: TraceTransition): boolean {
   const { role, commit, oldCommit } = transition
-  const mayLead = role === null || role === 'leader' || mayStepDownAfterCommitting(transition)
+  const mayLead = role === null || role === 'leader' || handlesVoteOrReplyAsLeader(transition)
   if (!mayLead || !changes(transition, 'commit')) return false
   return commit === null || oldCommit === null || commit > oldCommit
 }
@@ -180,9 +214,10 @@ function commitsAsLeader(transition: TraceTransition): boolean {
  * Whether a server that was leader handles a vote request or a reply, which may depose it. These messages carry no
  * leaderCommit, so any new commitIndex on the line is one that it set as leader.
  */
-function mayStepDownAfterCommitting({ oldRole, received, event }: TraceTransition): boolean {
+function handlesVoteOrReplyAsLeader({ oldRole, received, event }: TraceTransition): boolean {
   if (oldRole !== 'leader' || received === null || event.isLoggedBeforeHandling) return false
-  return /Vote|Reply/.test(received.kind)
+  const isVoteRequestOrAnyReply = /Vote|Reply/.test(received.kind)
+  return isVoteRequestOrAnyReply
 }
 
 /** Returns the term in which the server led, even if it steps down on this line. */
@@ -216,8 +251,10 @@ function knowsEveryVoterHasEntry(transition: TransitionWith<'commit'>, history: 
     index: transition.commit,
     voters,
   })
-  const knownCopies = followsAllCountedReplies(transition, history) ? copies.possiblyHeard : copies.possible
-  return knownCopies.length === copies.voterCount
+  // Give the leader the benefit of the doubt: count each voter whose acknowledgment it may have received. If the trace
+  // may log those later, count each voter that may have the entry.
+  const creditedVoters = areCountedRepliesLogged(transition, history) ? copies.possiblyHeard : copies.possible
+  return creditedVoters.length === copies.voterCount
 }
 
 /**
@@ -257,22 +294,26 @@ function checkCopies(
 ): RuleResult<CommitShortfall> {
   const index = transition.commit
   const copies = tallyCopies(history, transition, { term: leaderTermOf(transition), index, voters })
-  // `proven` voters certainly stored the entry, and `heard` ones also had their reply arrive. `possible` and
-  // `possiblyHeard` add the voters about whom the trace shows too little.
-  const { voterCount: servers, majority, proven, possible, heard, possiblyHeard } = copies
-  if (possible.length < majority)
-    return violates({ index, servers, supporters: proven, isAheadOfReplies: false })
-  if (proven.length < majority) return unchecked('otherServers')
-  const isAheadOfReplies = possiblyHeard.length < majority && followsAllCountedReplies(transition, history)
-  if (isAheadOfReplies) return violates({ index, servers, supporters: heard, isAheadOfReplies })
+  const { voterCount: servers, majority } = copies
+
+  // Did a majority store the entry? `proven` lists the voters that certainly did, and `possible` adds those that may.
+  if (copies.possible.length < majority)
+    return violates({ index, servers, supporters: copies.proven, isAheadOfReplies: false })
+  if (copies.proven.length < majority) return unchecked('otherServers')
+
+  // Had their replies arrived? `heard` lists those that certainly had, and `possiblyHeard` adds those that may have.
+  const isAheadOfReplies =
+    copies.possiblyHeard.length < majority && areCountedRepliesLogged(transition, history)
+  if (isAheadOfReplies) return violates({ index, servers, supporters: copies.heard, isAheadOfReplies })
+  // That question stays open if the trace does not order the lines of different servers.
   return history.hasOrder ? holds() : unchecked('order')
 }
 
 /**
- * Whether every reply that the leader counted must be in the trace by this transition. Some programs log a new
- * commitIndex before the replies that led to it.
+ * Whether the trace has certainly logged, by this line, all the replies that the leader counted. That cannot be taken
+ * for granted, because some programs log a new commitIndex before the replies that led to it.
  */
-function followsAllCountedReplies(transition: TraceTransition, history: TraceHistory): boolean {
+function areCountedRepliesLogged(transition: TraceTransition, history: TraceHistory): boolean {
   const mayLackLines = history.inTerm(transition.node, transition.term).hasGap
   if (transition.event.isLoggedBeforeHandling || mayLackLines) return false
   return (

@@ -1,9 +1,10 @@
 // Rules that find out why a leader in a trace does not replicate or commit entries (§5.3): it never lowers nextIndex
 // after a refusal, never sends an entry, or never commits one that a majority stores. A single delay proves nothing, so
-// each rule waits for a pattern that lasts.
+// each rule waits until the leader `isStuck`: a symptom has occurred a given number of times, over several heartbeats.
 //
 // The rules read transitions: lines of the trace, each with the server's state before and after. In a transition,
-// `node` is the server that wrote the line, and `peer` is the other end of its message.
+// `node` is the server that wrote the line, and `peer` is the other end of its message. A rule runs on the
+// transitions that `when` selects, if the trace shows the values in `needs`.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Log } from '#core/raft/model/log.ts'
@@ -17,6 +18,9 @@ import { isStuck, MIN_BACKGROUND_REPEATS, MIN_REPEATS } from './is-stuck.ts'
 import { becomesLeader, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
+/** One less than the number of refused requests that count as stuck, because the first request is not a retry. */
+const MIN_INFORMED_RETRIES = MIN_REPEATS - 1
+
 /**
  * If AppendEntries fails because of log inconsistency, decrement nextIndex and retry.
  *
@@ -29,14 +33,13 @@ const nextIndexBacksOff = defineRule({
   when: (transition) => receives(transition, 'AppendEntries'),
   needs: ['messageTerm', 'peer'],
   check(transition, history) {
-    const { peer: leader, node: follower, messageTerm, entryId: prev } = transition
+    const { peer: leader, node: follower, messageTerm, entryId: prevLogEntry } = transition
     const mismatch = unresolvedMismatches(history).get(mismatchKey(leader, follower, messageTerm))
     if (mismatch?.refusals[0] !== transition) return holds()
     const { refusals, informedRetries } = mismatch
-    // Of `MIN_REPEATS` refused requests, all but the first can be retries.
-    const leaderKnew = informedRetries >= MIN_REPEATS - 1
+    const leaderKnew = informedRetries >= MIN_INFORMED_RETRIES
     if (!leaderKnew || !isStuck(refusals, MIN_REPEATS, history)) return holds()
-    return violates({ follower, index: prev?.index ?? 0, count: refusals.length }, { server: leader })
+    return violates({ follower, index: prevLogEntry?.index ?? 0, count: refusals.length }, { server: leader })
   },
 })
 
@@ -68,8 +71,12 @@ const unresolvedMismatches = oncePerRun((history) => {
 
 function leaderHearsRefusal(transition: TraceTransition): boolean {
   const mayBeLeader = transition.role === null || transition.role === 'leader'
-  return mayBeLeader && receives(transition, 'AppendEntriesReply') && outcomeOf(transition.received) !== true
+  return mayBeLeader && receives(transition, 'AppendEntriesReply') && !isKnownSuccess(transition)
 }
+
+// The trace may omit the outcome of a received reply, which is then neither of these.
+const isKnownSuccess = ({ received }: TraceTransition): boolean => outcomeOf(received) === true
+const isKnownRefusal = ({ received }: TraceTransition): boolean => outcomeOf(received) === false
 
 function recordHeardRefusal(
   mismatches: Mismatches,
@@ -92,15 +99,15 @@ function recordRequest(
   transition: TransitionWith<'entryId'>,
   history: TraceHistory,
 ): void {
-  const { node, peer, messageTerm, received, entryId: prev } = transition
+  const { node, peer, messageTerm, received, entryId: prevLogEntry } = transition
   const key = received ? mismatchKey(peer, node, messageTerm) : mismatchKey(node, peer, messageTerm)
-  const matches = matchesFollowerLog(transition)
-  if (matches === true || backsOff(transition, mismatches.get(key))) mismatches.delete(key)
-  if (matches !== false || !receivesCurrentAppendEntries(transition)) return
+  const comparison = compareWithFollowerLog(transition)
+  if (comparison === 'match' || backsOff(transition, mismatches.get(key))) mismatches.delete(key)
+  if (comparison !== 'mismatch' || !receivesCurrentAppendEntries(transition)) return
 
   const mismatch = mismatches.get(key) ?? {
     refusals: [],
-    prevLogIndex: prev.index,
+    prevLogIndex: prevLogEntry.index,
     heardRefusals: 0,
     informedRetries: 0,
   }
@@ -110,26 +117,27 @@ function recordRequest(
 }
 
 /**
- * Whether the follower accepts a request or, if the outcome is unknown, whether its log matches at prevLogIndex.
- * Returns `null` if the transition shows neither, or is the sender's.
+ * Says whether a request matches the follower's log at prevLogIndex. The follower's answer decides if the trace shows
+ * it, and otherwise the log does. A line that only sends the request shows neither.
  */
-function matchesFollowerLog({
+function compareWithFollowerLog({
   received,
   accepted,
   log,
-  entryId: prev,
-}: TransitionWith<'entryId'>): boolean | null {
-  if (received === null) return null
-  if (accepted !== null) return accepted
-  return log === null ? null : !lacksEntry(log, prev)
+  entryId: prevLogEntry,
+}: TransitionWith<'entryId'>): 'match' | 'mismatch' | 'unknown' {
+  if (received === null) return 'unknown'
+  if (accepted !== null) return accepted ? 'match' : 'mismatch'
+  if (log === null) return 'unknown'
+  return lacksEntry(log, prevLogEntry) ? 'mismatch' : 'match'
 }
 
 /** Whether a request responds to a mismatch as it should, with a lower prevLogIndex or a snapshot. */
 function backsOff(
-  { event, entryId: prev }: TransitionWith<'entryId'>,
+  { event, entryId: prevLogEntry }: TransitionWith<'entryId'>,
   mismatch: Mismatch | undefined,
 ): boolean {
-  return event.message?.kind === 'InstallSnapshot' || prev.index < (mismatch?.prevLogIndex ?? 0)
+  return event.message?.kind === 'InstallSnapshot' || prevLogEntry.index < (mismatch?.prevLogIndex ?? 0)
 }
 
 /**
@@ -137,16 +145,20 @@ function backsOff(
  * its term, not for the log.
  */
 function receivesCurrentAppendEntries(transition: TraceTransition): boolean {
-  const ownTerm = transition.term ?? transition.replyTransition?.sent?.term
+  const termInReply = transition.replyTransition?.sent?.term
+  const ownTerm = transition.term ?? termInReply
   return receives(transition, 'AppendEntries') && transition.messageTerm === ownTerm
 }
 
 /**
- * Whether the leader had heard of a refusal when it sent the latest request. The most recent refusal does not
- * count, since the two may have crossed in flight. If the trace shows no replies, all refusals count as heard.
+ * Whether the leader had heard of a refusal when it sent the latest request. Each heard refusal can account for only
+ * one retry. If the trace shows no replies, all refusals count as heard.
  */
 function isInformedRetry({ heardRefusals, informedRetries }: Mismatch, history: TraceHistory): boolean {
-  return heardRefusals > informedRetries + 1 || !history.recordedKinds.has('recv AppendEntriesReply')
+  if (!history.recordedKinds.has('recv AppendEntriesReply')) return true
+  // Leave out the most recent refusal, which may have crossed this request in flight.
+  const heardBeforeSending = heardRefusals - 1
+  return heardBeforeSending > informedRetries
 }
 
 /**
@@ -170,6 +182,7 @@ const leaderMakesProgress = defineRule({
     if (index === null) return holds()
 
     const repliesByCause = listRepliesWhileStalled({ leader, term, index, voters }, history)
+    // Programs often send and commit on a background thread, which needs more time. Hence the higher threshold.
     const cause = STALL_CAUSES.find((suspect) =>
       isStuck(repliesByCause[suspect], MIN_BACKGROUND_REPEATS, history),
     )
@@ -198,9 +211,9 @@ function findEntryOfTerm(log: Log, term: number, afterIndex: number): number | n
 }
 
 /**
- * Lists the successful replies that show a leader stalling. Those under `uncommitted` came once a majority had
- * acknowledged the entry. Those under `unsent` came from followers that were waiting for it, while a majority was
- * replying and the leader sent it to nobody.
+ * Lists the successful replies that show a leader stalling, by cause:
+ * - `uncommitted`: a majority had already acknowledged the entry, so the leader could have committed it.
+ * - `unsent`: the follower was ready for the entry and a majority was replying, yet the leader never sent it to anyone.
  */
 function listRepliesWhileStalled(entry: StalledEntry, history: TraceHistory) {
   const { leader, voters } = entry
@@ -231,7 +244,9 @@ function listWaitingFollowers({ term, index, voters }: StalledEntry, history: Tr
     const lastRequest = history
       .inTerm(voter, term)
       .transitions.findLast((transition) => receives(transition, 'AppendEntries'))
-    return lastRequest?.entries?.length === 0 && lastRequest.coveredIndex === index - 1
+    const isHeartbeat = lastRequest?.entries?.length === 0
+    const lastAcknowledged = lastRequest?.coveredIndex
+    return isHeartbeat && lastAcknowledged === index - 1
   })
 }
 
@@ -248,12 +263,12 @@ function listSuccessfulReplies({ leader, term, index }: StalledEntry, history: T
   const replies: Reply[] = []
   const counts = new Map<number, number>()
   for (const transition of history.inTerm(leader, term).transitions) {
-    const { peer: follower, received, role, log } = transition
+    const { peer: follower, role, log } = transition
     if (follower === null || !receives(transition, 'AppendEntriesReply', 'InstallSnapshotReply')) continue
     const ordinal = (counts.get(follower) ?? 0) + 1
     counts.set(follower, ordinal)
     const leadsWithEntry = role === 'leader' && log !== null && log.length >= index
-    if (leadsWithEntry && outcomeOf(received) !== false) replies.push({ transition, follower, ordinal })
+    if (leadsWithEntry && !isKnownRefusal(transition)) replies.push({ transition, follower, ordinal })
   }
   return replies
 }
@@ -263,11 +278,13 @@ function listSuccessfulReplies({ leader, term, index }: StalledEntry, history: T
  * that is certain only once it has received more of them than the follower sent without the entry.
  */
 function certainlyAcknowledges(reply: Reply, { term, index }: StalledEntry, history: TraceHistory): boolean {
-  const { matchAtReplies } = history.inTerm(reply.follower, term)
-  const sentWithoutEntry = countLeadingMatches(matchAtReplies, (match) => match < index)
-  const matchIndex = history.findMatch(reply.follower, term, reply.transition)
-  const isMatchKnown = Number.isFinite(matchIndex)
-  return reply.ordinal > sentWithoutEntry && isMatchKnown && matchIndex >= index
+  // For each reply that the follower sent, in order, the last index at which its log may have agreed with the leader's.
+  const { matchAtReplies: storedIndexPerReply } = history.inTerm(reply.follower, term)
+  const sentWithoutEntry = countLeadingMatches(storedIndexPerReply, (storedIndex) => storedIndex < index)
+  // The same index by the time that this reply arrives. It is `Infinity` if the trace omits where a request ended.
+  const storedIndexNow = history.findMatch(reply.follower, term, reply.transition)
+  const storesEntry = Number.isFinite(storedIndexNow) && storedIndexNow >= index
+  return reply.ordinal > sentWithoutEntry && storesEntry
 }
 
 /** The rules about entries that get stuck at their leader. */

@@ -1,8 +1,11 @@
-// Checks how the servers in a trace ask for votes and grant them (Figure 2 of the Raft paper, "RequestVote RPC").
+// Checks how the servers in a trace ask for votes and grant them (Figure 2 of the Raft paper, "RequestVote RPC"). Some
+// traces show votes only as messages and others only in votedFor, so the rules use whichever evidence there is.
 //
-// Each rule judges a transition: one line of the trace, with the server's state before and after. `node` is the server
-// that wrote the line, and `peer` is the other end of its message. Some traces show votes only as messages and others
-// only in votedFor, so the rules use whichever evidence there is. `isSafeVariant` makes a violation only a warning.
+// A transition is one line of the trace, with the server's state before and after. `node` wrote the line, and `peer` is
+// the other end of its message. `vote` is votedFor: `NO_VOTE` if it is empty, and `null` if the trace does not show it.
+//
+// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
+// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks.
 
 import { NO_VOTE } from '../../events/event.ts'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
@@ -19,6 +22,14 @@ import type { TransitionWith } from './evidence.ts'
 import { comesBefore, createRunMemory, defineRule, oncePerRun, receives } from './rule.ts'
 import { holds, unchecked, violates } from './rule-result.ts'
 
+/** Adds a candidate to a run's list under a key, and returns the candidates that were on that list before. */
+type CandidateRecorder = (history: TraceHistory, key: string, candidate: number) => readonly number[]
+
+/** Remembers which candidates sent a request with the same arguments. */
+const recordRequest: CandidateRecorder = createRunMemory()
+/** Remembers for which candidates a server voted in a term. */
+const recordVote: CandidateRecorder = createRunMemory()
+
 /**
  * Arguments: lastLogIndex and lastLogTerm describe the candidate's last entry. They may describe any log that
  * the candidate had in that term. A request is checked at the first line that sends or receives it.
@@ -31,7 +42,8 @@ const requestVoteMatchesLog = defineRule({
   check(transition, history) {
     const { messageTerm: term, entryId: claimed } = transition
     const candidate = transition.received ? transition.peer : transition.node
-    const earlierSenders = recordRequest(history, `${term} ${claimed.index} ${claimed.term}`, candidate)
+    const argumentsKey = `${term} ${claimed.index} ${claimed.term}`
+    const earlierSenders = recordRequest(history, argumentsKey, candidate)
     if (earlierSenders.includes(candidate)) return holds()
     const candidacy = findOnlyCandidacy(candidate, term, history)
     if (candidacy === null) return holds()
@@ -51,17 +63,18 @@ const requestVoteMatchesLog = defineRule({
 /** A transition that sends or receives RequestVote. Its `entryId` holds lastLogIndex and lastLogTerm. */
 type VoteRequestTransition = TransitionWith<'messageTerm' | 'entryId'>
 
-/** Records that a candidate sent a request with certain arguments, and returns the candidates that did so before. */
-const recordRequest = createRunMemory()
-
-/** Returns the transition at which a server entered a term as candidate, unless it may have done so twice. */
+/**
+ * Returns the transition at which a server entered a term as candidate. Returns `null` if there is none, or if the
+ * server may have campaigned in that term twice, with different logs.
+ */
 function findOnlyCandidacy(candidate: number, term: number, history: TraceHistory): TraceTransition | null {
   const { transitions, hasGap } = history.inTerm(candidate, term)
   const [first] = transitions
   if (first?.role !== 'candidate' || hasGap) return null
-  // A server that loses the term in a crash may campaign in it again with another log.
+  // A server whose term falls afterward has lost this term in a crash, so it can reach the term again.
   const followingTerm = transitions.at(-1)?.next?.term ?? term
-  return followingTerm < term ? null : first
+  const losesTerm = followingTerm < term
+  return losesTerm ? null : first
 }
 
 /** Whether the request gives currentTerm as the lastLogTerm of an empty log. */
@@ -78,7 +91,7 @@ function matchesSomeLogOfCandidate(transition: VoteRequestTransition, history: T
   const { transitions } = history.inTerm(sender, messageTerm)
   const possibleSources = transition.received
     ? [...transitions, transitions.at(-1)?.next]
-    : transitions.filter(({ causalPosition }) => causalPosition <= transition.causalPosition)
+    : transitions.filter((source) => !comesBefore(transition, source))
   return possibleSources.some((source) => {
     if (!source?.log) return false
     const last = lastEntryOf(source.log)
@@ -87,10 +100,11 @@ function matchesSomeLogOfCandidate(transition: VoteRequestTransition, history: T
 }
 
 /**
- * Whether a wrong lastLogIndex or lastLogTerm is harmless. A wrong claim misleads voters only if it overstates the
- * log. In the first term, all logs are still empty.
+ * Whether a wrong lastLogIndex or lastLogTerm is harmless, which makes the violation only a warning. A wrong claim
+ * misleads voters only if it overstates the log.
  */
 function cannotWinExtraVotes(transition: VoteRequestTransition, actual: RecordedEntryId): boolean {
+  // Claiming currentTerm makes an empty log beat all older entries. Only in term 1 does no voter have any.
   if (claimsTermForEmptyLog(transition)) return transition.messageTerm === 1
   return !isLessUpToDate(actual, transition.entryId)
 }
@@ -110,13 +124,16 @@ const votesOncePerTerm = defineRule({
     if (vote === null) return mayFollowUnseenCrash(transition, history) ? unchecked('previousLine') : holds()
     const { voter, candidate, term } = vote
     if (candidate === null || term === null) return holds()
-    const earlierCandidates = recordVote(history, `${voter} ${term}`, candidate)
+    const voterAndTermKey = `${voter} ${term}`
+    const earlierCandidates = recordVote(history, voterAndTermKey, candidate)
     const [first] = earlierCandidates
     if (first === undefined || earlierCandidates.includes(candidate)) return holds()
+    // Report the line that shows the voter's decision, which is either the request's or the reply's.
+    const requestLine = transition.requestTransition ?? transition
     return violates(
       { first, candidate, term },
       {
-        at: (transition.requestTransition ?? transition).decidingTransition,
+        at: requestLine.decidingTransition,
         server: voter,
         isSafeVariant: replacesUnusedOwnVote(transition, { voter, candidate: first, term }, history),
       },
@@ -137,19 +154,27 @@ interface ShownVote {
   readonly term: number | null
 }
 
-/** Records a vote under its voter and term, and returns the candidates that were recorded there before. */
-const recordVote = createRunMemory()
-
 /** Returns the vote that a transition shows, or `null` if there is none or a crash could still safely undo it. */
 function findBindingVote(transition: TraceTransition, history: TraceHistory): ShownVote | null {
-  const { node, peer, term, role } = transition
+  const { node, term, role } = transition
   if (transition.sentVote !== null) return findSentVote(transition, history)
+  // A leader has voted for itself.
   if (role === 'leader') return { voter: node, candidate: node, term }
-  if (receivesUntracedVote(transition, history))
-    return peer === null ? null : { voter: peer, candidate: node, term: transition.messageTerm }
-  // A vote that only the state shows counts as binding, unless the server may have crashed in that term.
+  if (receivesUntracedVote(transition, history)) return findReceivedVote(transition)
+  return findVoteInState(transition, history)
+}
+
+/** Returns the vote in a received reply, or `null` if the line does not name the voter. */
+function findReceivedVote({ node: candidate, peer: voter, messageTerm }: TraceTransition): ShownVote | null {
+  return voter === null ? null : { voter, candidate, term: messageTerm }
+}
+
+/** Returns a vote that only the voter's state shows. It is binding unless the voter may have crashed in that term. */
+function findVoteInState(transition: TraceTransition, history: TraceHistory): ShownVote | null {
   if (!showsVoteOnlyInState(transition, history) || mayHaveCrashedInTerm(transition, history)) return null
-  return { voter: node, candidate: grantsVoteInOwnTerm(transition) ? peer : transition.vote, term }
+  const { node: voter, peer: requester, vote: votedFor, term } = transition
+  const candidate = grantsVoteInOwnTerm(transition) ? requester : votedFor
+  return { voter, candidate, term }
 }
 
 /**
@@ -158,7 +183,10 @@ function findBindingVote(transition: TraceTransition, history: TraceHistory): Sh
  */
 function findSentVote(transition: TraceTransition, { habits }: TraceHistory): ShownVote | null {
   const { node, sentVote, requestTransition } = transition
-  const showsTerm = sentVote === node || requestTransition !== null || habits.hasExactReplyTerms
+  // A candidate's vote for itself is sent as its RequestVote, which carries the term of the election.
+  const isOwnRequest = sentVote === node
+  const answersKnownRequest = requestTransition !== null
+  const showsTerm = isOwnRequest || answersKnownRequest || habits.hasExactReplyTerms
   if (!showsTerm) return null
   return {
     voter: node,
@@ -182,11 +210,15 @@ function showsVoteOnlyInState(transition: TraceTransition, { habits, recordedKin
   const hasNewVote = vote !== before.vote && vote !== NO_VOTE
   if (event.isLoggedBeforeHandling && hasNewVote) return true
   const startsElection = event.kind === 'timeout' && role === 'candidate' && vote === node
+  // If the program logs no replies, the state is the only evidence of any vote.
   if (!habits.logsReplies) return startsElection || grantsVoteInOwnTerm(transition)
-  // Replies show the votes for others. Without `send` lines, only the state shows a candidate's vote for itself.
-  return startsElection && !recordedKinds.has('send') && habits.repliesAtOnce
+  // Otherwise, replies show the votes for others, which leaves a candidate's vote for itself. That vote counts here if
+  // no `send` line will show its RequestVote, and the program is one that answers requests without delay.
+  const logsSentRequests = recordedKinds.has('send')
+  return startsElection && !logsSentRequests && habits.repliesAtOnce
 }
 
+/** Whether a server grants a RequestVote whose term is, or may be, its own currentTerm. */
 function grantsVoteInOwnTerm(transition: TraceTransition): boolean {
   return receives(transition, 'RequestVote') && transition.accepted === true && transition.isInOwnTerm
 }
@@ -201,7 +233,8 @@ function mayHaveCrashedInTerm({ node, term }: TraceTransition, history: TraceHis
   return transitions.some(({ event, previous }, i) => {
     if (i === 0) return false
     const returnsFromAnotherTerm = previous !== transitions[i - 1]
-    return event.starts || returnsFromAnotherTerm
+    const restarts = event.starts
+    return restarts || returnsFromAnotherTerm
   })
 }
 
@@ -210,7 +243,12 @@ function mayHaveCrashedInTerm({ node, term }: TraceTransition, history: TraceHis
  * earlier vote.
  */
 function mayFollowUnseenCrash({ followsGap, vote }: TraceTransition, { habits }: TraceHistory): boolean {
-  return followsGap && !habits.logsReplies && vote !== null && vote !== NO_VOTE
+  return followsGap && !habits.logsReplies && namesCandidate(vote)
+}
+
+/** Whether votedFor is both shown by the trace and not empty. */
+function namesCandidate(vote: number | null): boolean {
+  return vote !== null && vote !== NO_VOTE
 }
 
 /**
@@ -314,9 +352,12 @@ const recordsVote = defineRule({
   },
 })
 
-/** Whether any line but a `start` shows a vote. Otherwise, an empty votedFor may only be out of date. */
+/**
+ * Whether votedFor names a candidate on any line of the run, other than a server's start. If it never does, an empty
+ * votedFor proves nothing, since the logged value may be out of date.
+ */
 export const showsVotes = oncePerRun(({ transitions }) =>
-  transitions.some(({ vote, event }) => !event.starts && vote !== null && vote !== NO_VOTE),
+  transitions.some(({ vote, event }) => !event.starts && namesCandidate(vote)),
 )
 
 /**
@@ -359,13 +400,15 @@ function hasNoUseForCandidate({ role, term, lastLeaderContact }: TransitionWith<
 /**
  * Whether a refusal may be meant to protect a current leader. With PreVote or Thesis §4.2.3, a server refuses
  * votes for as long as it believes that there is a leader.
+ * `habits.ignoresCandidates` is 'yes' if the run shows that this program follows §4.2.3.
  */
 function mayProtectLeader(
   { term, oldTerm }: TraceTransition,
   { habits, recordedKinds }: TraceHistory,
 ): boolean {
   const protectsLeaders = habits.ignoresCandidates === 'yes' || recordedKinds.has('recv PreVote')
-  return protectsLeaders && oldTerm === term
+  const keepsItsTerm = oldTerm === term
+  return protectsLeaders && keepsItsTerm
 }
 
 /**
@@ -376,13 +419,12 @@ function mayBeReplyToEarlierRequest({ replyTransition, event, next }: TraceTrans
   return replyTransition?.event.at !== event.at && replyTransition !== next
 }
 
-function hasVotedForAnother(
-  { node, term, peer, causalPosition }: TraceTransition,
-  history: TraceHistory,
-): boolean {
+/** Whether, by this transition, the server has voted in its term for anyone but the request's sender. */
+function hasVotedForAnother(transition: TraceTransition, history: TraceHistory): boolean {
+  const { node, term, peer } = transition
   return [...history.inTerm(node, term).votes].some(
     ([candidate, voteTransition]) =>
-      candidate !== NO_VOTE && candidate !== peer && voteTransition.causalPosition <= causalPosition,
+      candidate !== NO_VOTE && candidate !== peer && !comesBefore(transition, voteTransition),
   )
 }
 
