@@ -14,7 +14,7 @@ export interface TraceEvent {
   /** The server's index in `ParsedTrace.names`. */
   readonly node: number
   readonly kind: TraceEventKind
-  /** True for a start event, or for the first event after a crash if the start line is missing. */
+  /** Whether the server boots or reboots here: at a `start` line, or at its first line after a crash without one. */
   readonly starts: boolean
   /** Microseconds on the server's own clock. A line without a time has that of the line before it. */
   readonly at: number
@@ -25,7 +25,7 @@ export interface TraceEvent {
   readonly stated: readonly (keyof TraceServerState)[]
   /** Whether lines of this server may be missing directly before this one. */
   readonly followsGap: boolean
-  /** Whether the line was logged before the message was handled. */
+  /** If true, `after` does not include the effects of this line's message yet. They show only on later lines. */
   readonly isLoggedBeforeHandling: boolean
   /** The other server's index for `send` and `recv`. It is `NO_PEER` for other events and for an unknown peer. */
   readonly peer: number
@@ -56,17 +56,24 @@ export interface TraceRun {
  */
 export interface TraceServerState {
   readonly term: Term | null
-  /** The candidate's index in `ParsedTrace.names`, or `NO_VOTE`. Some programs keep an earlier term's vote. */
+  /**
+   * The candidate's index in `ParsedTrace.names`, or `NO_VOTE`. Some programs do not clear votedFor in a new term, so
+   * the vote may have been cast before `term`.
+   */
   readonly vote: number | null
   readonly role: Role | null
   readonly commit: LogIndex | null
-  /** Entries up to `base` are compacted or were never logged. Term 0 at an index above 0 means unknown. */
+  /**
+   * The Raft log. It holds only the entries after the index `log.base`: earlier ones are compacted, or the trace never
+   * showed them. An entry whose term the trace does not show has term 0.
+   */
   readonly log: Log | null
   /** The snapshot's lastIncludedIndex, or 0 for no snapshot. Unlike `log.base`, it is never inferred. */
   readonly snapshot: LogIndex | null
   /**
    * The voters in this server's configuration, as indexes into `ParsedTrace.names`. A voter that never appears in the
-   * trace has a negative number. A joint configuration counts as unknown.
+   * trace has no such index, and gets a negative number that is unique within the list. A joint configuration
+   * counts as unknown.
    */
   readonly members: readonly number[] | null
 }

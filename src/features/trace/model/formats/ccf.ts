@@ -23,6 +23,10 @@ export class CcfTraceReader implements TraceLineReader {
   /** A line gives only the log's last index, so the entries' terms are inferred. */
   private readonly logs = new LogReconstructor()
 
+  /**
+   * Parses a line that is a JSON object. Returns `null` to skip a line with another tag, and `{ why }` with an error
+   * message for a line that cannot be read.
+   */
   readonly json = (object: object): LineParseResult => {
     const line = new JsonFieldReader(object)
     const tag = line.text('tag')
@@ -35,14 +39,22 @@ export class CcfTraceReader implements TraceLineReader {
     const packet = event.nested('packet')
     const [term, lastIndex] = [state.number('currentview'), state.number('lastidx')]
     const functionName = event.text('function') ?? ''
+    // A server that gets a configuration while it has no term and no entries has just been created.
     const isNewServer = functionName === 'add_configuration' && term === 0 && lastIndex === 0
     const kind = isNewServer ? 'start' : eventKindOf(functionName)
     const commit = state.number('commitidx')
     const role = state.text('leadershipstate')?.replace(/^(None|Retired)$/, 'Follower')
     const sendsAcknowledgment = kind === 'send' && packet?.text('success') === 'OK'
     const acknowledgedIndex = sendsAcknowledgment ? (packet.number('lastlogidx') ?? 0) : 0
-    const matchIndex = Math.max(commit ?? 0, acknowledgedIndex)
-    const log = this.logs.update({ node, term, lastIndex, isLeader: role === 'Leader', matchIndex })
+    // Entries that the server has committed or acknowledges are the same as its leader's, which reveals their terms.
+    const lastIndexMatchingLeader = Math.max(commit ?? 0, acknowledgedIndex)
+    const log = this.logs.update({
+      node,
+      term,
+      lastIndex,
+      isLeader: role === 'Leader',
+      matchIndex: lastIndexMatchingLeader,
+    })
     // CCF's elections compare logs only up to the last "committable" entry, which is a signature. If the log extends
     // beyond that entry, a RequestVote's last entry is left unknown, so that the paper's comparison is not applied.
     const endsWithSignature = event.number('committableindices') === lastIndex
@@ -51,6 +63,7 @@ export class CcfTraceReader implements TraceLineReader {
       event: kind,
       at: line.number('hts') ?? null,
       state: { term, role, commit, log, members: votersOf(event) },
+      // CCF writes the line first, so `state` does not include the effects of this line's message.
       isLoggedBeforeHandling: true,
       peer: event.text('tonodeid', 'fromnodeid') ?? null,
       message: packet === undefined ? null : this.readMessage(packet, endsWithSignature),
@@ -93,6 +106,7 @@ export class CcfTraceReader implements TraceLineReader {
         }
       }
       default:
+        // `isKnown` marks this as an extension of Raft, rather than a message that could not be understood.
         return { kind: 'Other', name, term, isKnown: true }
     }
   }
@@ -104,8 +118,8 @@ const readEntryId = (packet: JsonFieldReader, indexKey: string, termKey: string)
 })
 
 /**
- * Returns the voters if exactly one configuration is active, and otherwise `null` for unknown. Returns `undefined`,
- * for unchanged, if the line has no list of configurations.
+ * Returns the voters of the active configuration. As for other fields of the state, `undefined` means unchanged and
+ * `null` means unknown. The voters are unchanged if the line lists no configurations, and unknown during a change.
  */
 function votersOf(event: JsonFieldReader): string[] | null | undefined {
   const active = event.get('configurations')

@@ -1,4 +1,4 @@
-// Reads the text output of etcd/raft as a trace. An ordinary log has only lines such as the first one below. The
+// Reads the text output of etcd/raft as a trace. Ordinary output has only lines such as the first one below. The
 // library's tests also print headings, and under them each server's messages and its Ready structs. A Ready is a batch
 // of state, entries and messages that the library hands to the application to store and send.
 //
@@ -11,6 +11,9 @@
 //     1->2 MsgVote Term:2 Log:1/3
 //
 // An entry is written as term/index. Each kind of line has a pattern and a method that reads the pattern's groups.
+//
+// In the state that a method reports, an absent or `undefined` field is unchanged, and `null` is unknown. The exception
+// is `vote`, where `null` means that the server has not voted.
 
 import type {
   LineParseResult,
@@ -77,7 +80,7 @@ interface ServerMemory {
   followsGap: boolean
 }
 
-/** Parses the lines of one etcd/raft log, which it must be given in order. */
+/** Parses the lines of one etcd/raft trace, which it must be given in order. */
 export class EtcdLogReader implements TraceLineReader {
   private readonly servers = new Map<string, ServerMemory>()
   /** The server named in the current heading. */
@@ -86,7 +89,7 @@ export class EtcdLogReader implements TraceLineReader {
   private isReceiving = false
   /** The current list within a Ready, such as `Entries:`. */
   private list = ''
-  /** Whether this is the output of a test. An ordinary log has no headings, and does not show appended entries. */
+  /** Whether this is the output of a test. Ordinary output has no headings, and does not show appended entries. */
   private hasHeadings = false
   /**
    * A commit index that is not reported yet. A Ready prints its commit index before the entries that the index covers.
@@ -94,12 +97,13 @@ export class EtcdLogReader implements TraceLineReader {
    */
   private deferredCommit: { readonly node: string; readonly commit: number } | null = null
 
-  /** Structured loggers wrap the same text in a JSON `msg` field. */
+  /** Parses a line that is a JSON object. Structured loggers wrap the usual text in its `msg` field. */
   readonly json = (object: object): LineParseResult => {
     const message = coerceToString((object as { readonly msg?: unknown }).msg)
     return message === undefined ? null : this.text(message.trim())
   }
 
+  /** Parses a line of plain text. Returns `null` if there is nothing to report. */
   readonly text = (line: string): LineParseResult => {
     if (/^\w+:$/.test(line)) this.list = line
     if (line === 'log-level none') this.forgetServerStates()
@@ -107,7 +111,9 @@ export class EtcdLogReader implements TraceLineReader {
       const groups = pattern.exec(line)?.groups
       if (groups !== undefined) return read(groups)
     }
-    return this.list === 'Entries:' ? null : this.reportDeferredCommit()
+    // The line matches no pattern. If it is outside a list of entries, a commit index no longer has to wait for them.
+    const isListingEntries = this.list === 'Entries:'
+    return isListingEntries ? null : this.reportDeferredCommit()
   }
 
   private readonly patterns: readonly (readonly [RegExp, (groups: Groups) => LineParseResult])[] = [
@@ -144,10 +150,10 @@ export class EtcdLogReader implements TraceLineReader {
     return this.reportDeferredCommit()
   }
 
-  private readMessage({ from = '', to = '', type = '', tail = '', ...numbers }: Groups): LineParseResult {
+  private readMessage({ from = '', to = '', type = '', tail = '', ...groups }: Groups): LineParseResult {
     // Skip local messages: those for storage threads, and self-addressed write acknowledgments.
     if (from === to || from.endsWith('Thread') || to.endsWith('Thread')) return null
-    const term = Number(numbers['term'])
+    const term = Number(groups['term'])
     const entries = [...tail.matchAll(/\b(\d+)\/\d+ Entry/g)].map(([, entryTerm]) => ({
       term: Number(entryTerm),
       command: null,
@@ -155,8 +161,8 @@ export class EtcdLogReader implements TraceLineReader {
     const message = convertEtcdMessage({
       type,
       term,
-      logTerm: Number(numbers['logTerm']),
-      index: Number(numbers['index']),
+      logTerm: Number(groups['logTerm']),
+      index: Number(groups['index']),
       commit: Number(/ Commit:(\d+)/.exec(tail)?.[1] ?? 0),
       reject: tail.includes(' Rejected'),
       // Recent versions print long lists of entries on the following lines.
@@ -165,15 +171,16 @@ export class EtcdLogReader implements TraceLineReader {
     if (this.isReceiving) return { ...this.createLine(to, 'recv', {}), peer: from, message }
     // A sent message shows the sender's term only if that term is higher than the known one, because a message can be
     // sent after its term has ended. A PreVote never does, because it names a term that has not begun.
-    const isNewTerm = term > this.server(from).term && !type.startsWith('MsgPreVote')
+    const isNewTerm = term > this.memoryOf(from).term && !type.startsWith('MsgPreVote')
     const role = message.kind === 'AppendEntries' ? 'leader' : undefined
     return { ...this.createLine(from, 'send', isNewTerm ? { term, role } : {}), peer: to, message }
   }
 
   private readEntry({ term: termText, index: indexText, command }: Groups): LineParseResult {
     if (this.headingNode === null || this.list !== 'Entries:') return null
-    const server = this.server(this.headingNode)
+    const server = this.memoryOf(this.headingNode)
     const [index, term] = [Number(indexText), Number(termText)]
+    // Report the log from `index` on, which is this one entry.
     const suffix = { from: index, entries: [{ term, command: command || null }], length: 1 }
     const { log } = server
     const continuesKnownLog = log !== null && index > log.base && index <= log.last + 1
@@ -187,7 +194,7 @@ export class EtcdLogReader implements TraceLineReader {
   private readHardState({ term, vote, commit }: Groups): LineParseResult {
     if (this.headingNode === null) return null
     const state = { term: Number(term), vote: vote ?? null, commit: Number(commit) }
-    if (state.commit <= this.server(this.headingNode).commit)
+    if (state.commit <= this.memoryOf(this.headingNode).commit)
       return this.createLine(this.headingNode, 'state', state)
     this.deferredCommit = { node: this.headingNode, commit: state.commit }
     return this.createLine(this.headingNode, 'state', { ...state, commit: undefined })
@@ -201,18 +208,19 @@ export class EtcdLogReader implements TraceLineReader {
 
   private readSnapshot(node: string, groups: Groups): LineParseResult {
     const snapshot = { index: Number(groups['index']), term: Number(groups['logTerm']) }
-    this.server(node).log = { base: snapshot.index, last: snapshot.index, lastTerm: snapshot.term }
-    const log = { from: null, entries: [], length: 0 }
-    return this.createLine(node, 'state', { snapshot, log, commit: snapshot.index })
+    this.memoryOf(node).log = { base: snapshot.index, last: snapshot.index, lastTerm: snapshot.term }
+    // `from: null` replaces the whole log instead of a suffix.
+    const emptyLog = { from: null, entries: [], length: 0 }
+    return this.createLine(node, 'state', { snapshot, log: emptyLog, commit: snapshot.index })
   }
 
   private readRoleChange({ node = '', role, term }: Groups): LineParseResult {
     // A new server prints this before its `newRaft` line.
     if (role === 'follower' && term === '0') return null
-    const server = this.server(node)
+    const server = this.memoryOf(node)
     if (role === 'candidate')
       return this.createLine(node, 'timeout', { term: Number(term), role, vote: node })
-    // A follower or leader can append entries, which an ordinary log does not show.
+    // A follower or leader can append entries, which ordinary output does not show.
     if (!this.hasHeadings) server.log = null
     const entersNewTerm = server.term > 0 && Number(term) > server.term
     return this.createLine(node, 'state', {
@@ -223,14 +231,14 @@ export class EtcdLogReader implements TraceLineReader {
   }
 
   private readStatus({ node = '', role, term }: Groups): LineParseResult {
-    return Number(term) > this.server(node).term
+    return Number(term) > this.memoryOf(node).term
       ? this.createLine(node, 'state', { term: Number(term), role })
       : null
   }
 
-  private readStart({ node = '', term, commit, ...last }: Groups): LineParseResult {
-    this.server(node).log = null
-    const log = this.readLastEntry(node, last)
+  private readStart({ node = '', term, commit, ...groups }: Groups): LineParseResult {
+    this.memoryOf(node).log = null
+    const log = this.readLastEntry(node, groups)
     return this.createLine(node, 'start', {
       term: Number(term),
       role: 'follower',
@@ -239,19 +247,19 @@ export class EtcdLogReader implements TraceLineReader {
     })
   }
 
-  private readVoteRequest({ node = '', peer = '', term, ...last }: Groups): LineParseResult {
+  private readVoteRequest({ node = '', peer = '', term, ...groups }: Groups): LineParseResult {
     // A test also prints the message itself, which `readMessage` reads.
     if (this.hasHeadings) return null
-    const entryId = { index: Number(last['index']), term: Number(last['logTerm']) }
+    const entryId = { index: Number(groups['index']), term: Number(groups['logTerm']) }
     const message = { kind: 'RequestVote', term: Number(term), last: entryId } as const
-    return { ...this.createLine(node, 'send', { log: this.readLastEntry(node, last) }), peer, message }
+    return { ...this.createLine(node, 'send', { log: this.readLastEntry(node, groups) }), peer, message }
   }
 
-  private readVote({ node = '', peer = '', verb, vote, ...numbers }: Groups): LineParseResult {
-    const [term, granted] = [Number(numbers['term']), verb === 'cast']
-    const last = { index: Number(numbers['peerIndex']), term: Number(numbers['peerTerm']) }
+  private readVote({ node = '', peer = '', verb, vote, ...groups }: Groups): LineParseResult {
+    const [term, granted] = [Number(groups['term']), verb === 'cast']
+    const last = { index: Number(groups['peerIndex']), term: Number(groups['peerTerm']) }
     // A test's output shows each appended entry, so a log that is already known needs no update.
-    const log = this.hasHeadings && this.server(node).log ? undefined : this.readLastEntry(node, numbers)
+    const log = this.hasHeadings && this.memoryOf(node).log ? undefined : this.readLastEntry(node, groups)
     const earlierVote = vote === NO_SERVER_ID ? null : vote
     return {
       ...this.createLine(node, 'recv', { term, log, vote: granted ? peer : earlierVote }),
@@ -276,7 +284,7 @@ export class EtcdLogReader implements TraceLineReader {
   private readConfiguration({ node = '', ids = '', joint }: Groups): null {
     // IDs are decimal here and hexadecimal everywhere else.
     const voters = (ids.match(/\d+/g) ?? []).map((id) => BigInt(id).toString(16))
-    this.server(node).members = joint === undefined ? voters : null
+    this.memoryOf(node).members = joint === undefined ? voters : null
     return null
   }
 
@@ -285,14 +293,14 @@ export class EtcdLogReader implements TraceLineReader {
    * known log already ends with that entry.
    */
   private readLastEntry(node: string, { index, logTerm }: Groups): RecordedLog | undefined {
-    const server = this.server(node)
+    const server = this.memoryOf(node)
     const [last, lastTerm] = [Number(index), Number(logTerm)]
     if (server.log?.last === last && server.log.lastTerm === lastTerm) return undefined
     server.log = { base: last, last, lastTerm }
     return { from: last + 1, previousTerm: lastTerm, entries: [], length: 0 }
   }
 
-  private server(node: string): ServerMemory {
+  private memoryOf(node: string): ServerMemory {
     const server = this.servers.get(node) ?? {
       term: 0,
       commit: 0,
@@ -309,7 +317,7 @@ export class EtcdLogReader implements TraceLineReader {
    * unknown, the line reports the commit index as unknown too.
    */
   private createLine(node: string, event: TraceEventKind, given: RecordedServerState): ParsedTraceLine {
-    const server = this.server(node)
+    const server = this.memoryOf(node)
     const { members, followsGap } = server
     Object.assign(server, {
       term: given.term ?? server.term,
@@ -326,6 +334,7 @@ export class EtcdLogReader implements TraceLineReader {
       index: null,
       command: null,
     }
+    // etcd prints a message before handling it, so its effects show only on later lines.
     return { ...emptyFields, node, event, state, followsGap, isLoggedBeforeHandling: true }
   }
 }

@@ -17,10 +17,16 @@ interface LogSummary {
   readonly matchIndex: number
 }
 
-/** A log without its entries. */
-interface TermRanges {
-  /** The first index of each term, in ascending order. Entries before the first range have an unknown term. */
-  readonly ranges: readonly { readonly from: number; readonly term: number }[]
+/** A stretch of entries with the same term. It begins at index `from`, and ends where the next range begins. */
+interface TermRange {
+  readonly from: number
+  readonly term: number
+}
+
+/** The terms of a log's entries. */
+interface LogTerms {
+  /** In ascending order. Entries before the first range have an unknown term. */
+  readonly ranges: readonly TermRange[]
   readonly lastIndex: number
 }
 
@@ -31,11 +37,16 @@ const MAX_LISTED_ENTRIES = 2000
 
 /** Tracks the log of every server of one trace, whose lines it must be given in order. */
 export class LogReconstructor {
-  private readonly logs = new Map<string, TermRanges>()
+  private readonly logs = new Map<string, LogTerms>()
   /** The leader's log for each term. */
-  private readonly leaderLogs = new Map<number, TermRanges>()
+  private readonly leaderLogs = new Map<number, LogTerms>()
 
-  /** Updates a server's log and returns the changed suffix, `undefined` for no change, or `null` if it is unknown. */
+  /**
+   * Updates a server's log, and returns the `log` field of the line's state:
+   * - the suffix that has changed,
+   * - `undefined` if the log is unchanged, or
+   * - `null` if the log is unknown, because the line lacks the last index or the term.
+   */
   update({ node, lastIndex, term, isLeader, matchIndex }: LogSummary): RecordedLog | null | undefined {
     if (lastIndex === undefined || term === undefined) {
       this.logs.delete(node)
@@ -58,15 +69,17 @@ export class LogReconstructor {
 
   /** Returns the ranges of a server's log after a line. Returns `old.ranges` itself if nothing suggests a change. */
   private inferRanges(
-    old: TermRanges | undefined,
+    old: LogTerms | undefined,
     { lastIndex, term, isLeader, matchIndex }: LogSummary & { lastIndex: number; term: number },
-  ): TermRanges['ranges'] {
+  ): readonly TermRange[] {
     const leaderLog = this.leaderLogs.get(term)
     const hasGrown = old !== undefined && lastIndex > old.lastIndex
     if (hasGrown) {
       // Without a leader, the first entries come from bootstrapping the cluster.
       const isBootstrap = leaderLog === undefined && old.lastIndex === 0 && term <= 1
-      return isLeader || isBootstrap ? extendWithTerm(old, term) : (leaderLog?.ranges ?? [])
+      if (isLeader || isBootstrap) return extendWithTerm(old, term)
+      // A follower has copied its leader's log. If that has not been seen, there are no ranges: every term is unknown.
+      return leaderLog?.ranges ?? []
     }
     const ranges = old?.ranges ?? []
     if (isLeader || leaderLog === undefined) return ranges
@@ -78,7 +91,7 @@ export class LogReconstructor {
 }
 
 /** Returns the ranges of a log after entries of `term` are appended to it. */
-function extendWithTerm({ ranges, lastIndex }: TermRanges, term: number): TermRanges['ranges'] {
+function extendWithTerm({ ranges, lastIndex }: LogTerms, term: number): readonly TermRange[] {
   const kept = ranges.filter(({ from }) => from <= lastIndex)
   return kept.at(-1)?.term === term ? kept : [...kept, { from: lastIndex + 1, term }]
 }
@@ -87,22 +100,24 @@ function extendWithTerm({ ranges, lastIndex }: TermRanges, term: number): TermRa
  * Lists the entries in which a log differs from `old`. If there is no `old`, or the log has grown by too many entries
  * to list, returns a log of which only the last index and term are known.
  */
-function findChangedSuffix(old: TermRanges | undefined, { ranges, lastIndex }: TermRanges): RecordedLog {
-  const onlyLastEntry = {
+function findChangedSuffix(old: LogTerms | undefined, { ranges, lastIndex }: LogTerms): RecordedLog {
+  // An empty suffix. Giving `previousTerm` marks the entries before it as unknown, except for the last one's term.
+  const logWithUnknownEntries = {
     from: lastIndex + 1,
     previousTerm: termAt(ranges, lastIndex),
     entries: [],
     length: 0,
   }
-  if (old === undefined) return onlyLastEntry
+  if (old === undefined) return logWithUnknownEntries
   const searchLimit = Math.max(0, lastIndex - MAX_LISTED_ENTRIES)
+  const hasGrownTooMuch = old.lastIndex < searchLimit
+  if (hasGrownTooMuch) return logWithUnknownEntries
   let lastCommonIndex = Math.min(old.lastIndex, lastIndex)
   while (
     lastCommonIndex > searchLimit &&
     termAt(old.ranges, lastCommonIndex) !== termAt(ranges, lastCommonIndex)
   )
     lastCommonIndex--
-  if (lastCommonIndex < searchLimit) return onlyLastEntry
   return {
     from: lastCommonIndex + 1,
     entries: listEntries(ranges, lastCommonIndex, lastIndex - lastCommonIndex),
@@ -110,8 +125,8 @@ function findChangedSuffix(old: TermRanges | undefined, { ranges, lastIndex }: T
   }
 }
 
-const termAt = (ranges: TermRanges['ranges'], index: number): number =>
+const termAt = (ranges: readonly TermRange[], index: number): number =>
   ranges.findLast(({ from }) => from <= index)?.term ?? UNKNOWN_TERM
 
-const listEntries = (ranges: TermRanges['ranges'], prev: number, length: number): RecordedLogEntry[] =>
+const listEntries = (ranges: readonly TermRange[], prev: number, length: number): RecordedLogEntry[] =>
   Array.from({ length }, (_, i) => ({ term: termAt(ranges, prev + 1 + i), command: null }))

@@ -45,6 +45,7 @@ export class NativeTraceReader implements TraceLineReader {
   /** One shared object for each distinct entry, by command and then by term. */
   private readonly entries = new Map<string | null, Map<number, RecordedLogEntry>>()
 
+  /** Parses a line that is a JSON object. Returns `{ why }`, with an error message, if the line cannot be read. */
   readonly json = (object: object): LineParseResult => {
     const fields = new JsonFieldReader(object)
     const node = fields.text('node')
@@ -86,7 +87,10 @@ export class NativeTraceReader implements TraceLineReader {
 
   /**
    * Reads the server's state. A field that is absent gives `undefined`, for unchanged. A term, role, commit or log that
-   * cannot be read gives `null`, for unknown. A `null` in the line counts as absent, except in `vote` and `members`.
+   * cannot be read gives `null`, for unknown.
+   *
+   * A `null` in the line counts as absent, with two exceptions. `"vote":null` means that the server has not voted, and
+   * `"members":null` that the members are unknown.
    */
   private readState(node: string, fields: JsonFieldReader): RecordedServerState {
     const read = <Value>(value: unknown, convert: (value: unknown) => Value | undefined) =>
@@ -106,8 +110,10 @@ export class NativeTraceReader implements TraceLineReader {
   }
 
   /**
-   * Reads the entries from index `from` on, or the whole log if there is no `from`. A whole log reuses the array of the
-   * server's previous one if the two agree wherever they overlap.
+   * Reads the entries from index `from` on, or the whole log if there is no `from`, which gives `from: null`.
+   *
+   * A whole log shares the array of the server's previous one if the two agree wherever they overlap. Later lines may
+   * append to that array, so the result's `length` says how many of its entries belong to this line.
    */
   private readLog(node: string, items: readonly unknown[], from: number | undefined): RecordedLog {
     const entries = items.map(this.readEntry)
@@ -124,8 +130,8 @@ export class NativeTraceReader implements TraceLineReader {
   }
 
   /**
-   * Reads an entry given as a term (`2`), an object (`{"term":2,"command":"x=3"}`) or a tuple (`[2,"x=3"]`). If a tuple
-   * does not start with a number, its term is its only number.
+   * Reads an entry given as a term (`2`), an object (`{"term":2,"command":"x=3"}`) or a tuple (`[2,"x=3"]`). A tuple
+   * such as `["x=3",2]` is also accepted: if it has exactly one number, that is the term, and the command is ignored.
    */
   private readonly readEntry = (item: unknown): RecordedLogEntry => {
     if (isJsonObject(item)) {
@@ -152,17 +158,13 @@ export class NativeTraceReader implements TraceLineReader {
 
   private readMessage(type: string, body: unknown): RawTraceMessage {
     const fields = {}
-    this.addFields(fields, typeof body === 'object' && body !== null ? body : { value: body }, '', 1)
+    const object = typeof body === 'object' && body !== null ? body : { value: body }
+    this.addFields(fields, object)
     return { kind: 'Raw', type: type.slice(0, MAX_NAME_LENGTH), fields }
   }
 
   /** Flattens `object` into `fields`, so that `{ prev: { index: 5 } }` adds the key `prev.index`. */
-  private addFields(
-    fields: Record<string, RawFieldValue>,
-    object: object,
-    prefix: string,
-    depth: number,
-  ): void {
+  private addFields(fields: Record<string, RawFieldValue>, object: object, prefix = '', depth = 1): void {
     for (const key of Object.keys(object).slice(0, MAX_OBJECT_FIELDS)) {
       const [name, value] = [prefix + key, (object as Record<string, unknown>)[key]]
       if (name.length > MAX_NAME_LENGTH || name === '__proto__') continue

@@ -13,12 +13,16 @@ import type { TraceTransition } from './transition.ts'
 
 /** What a run shows about the order of different servers' transitions. */
 export class ServerClocks {
-  /** Whether the servers' lines are interleaved in the order in which they were written. */
-  readonly isInOrder: boolean
-  /** Whether the file or its timestamps order the lines of different servers. */
+  /** Whether the file mixes the servers' lines in the order in which they were written, so that its order holds. */
+  readonly isInterleaved: boolean
+  /** Whether anything orders all of the lines: interleaving, timestamps, or there being only one server. */
   readonly hasOrder: boolean
+  /** Whether the lines' times are not all the same, as they are in a trace without timestamps. */
   readonly hasTimestamps: boolean
-  /** Whether some message seems to arrive before it is sent, or some follower's clock cannot be checked that way. */
+  /**
+   * Whether the clocks may disagree. Either some message seems to arrive before it is sent, or some follower has no
+   * message whose sending and arrival can be compared.
+   */
   private readonly mayBeSkewed: boolean
   /** For each pair of servers, an upper bound in µs on how far the first one's clock is ahead of the second's. */
   private readonly maxLeadMicros = new Map<string, number>()
@@ -32,8 +36,9 @@ export class ServerClocks {
     // If the servers' files were merely concatenated, the trace switches servers fewer times than there are servers.
     const serverSwitches = events.filter(({ node }, i) => i > 0 && node !== events[i - 1]?.node).length
     this.hasTimestamps = events.some(({ at }) => at !== events[0]?.at)
-    this.isInOrder = pairing.isInOrder && serverSwitches >= servers.length
-    this.hasOrder = this.isInOrder || servers.length === 1 || this.hasTimestamps
+    const looksChronological = pairing.isInOrder
+    this.isInterleaved = looksChronological && serverSwitches >= servers.length
+    this.hasOrder = this.isInterleaved || servers.length === 1 || this.hasTimestamps
 
     const delays = measureRequestDelays(events, pairing, transitions, terms)
     // A request's apparent delay is its true delay plus how far the receiver's clock is ahead of the sender's. No true
@@ -44,7 +49,7 @@ export class ServerClocks {
     }
     this.mayBeSkewed =
       delays.some(({ micros }) => micros < 0) ||
-      hasReceiptBeforeSend(events, pairing, this.isInOrder) ||
+      hasReceiptBeforeSend(events, pairing, this.isInterleaved) ||
       hasFollowerWithUncheckedClock(events, pairing, transitions)
   }
 
@@ -52,8 +57,11 @@ export class ServerClocks {
   mayPrecede(first: TraceTransition, second: TraceTransition): boolean {
     if (first.causalPosition <= second.causalPosition) return true
     if (first.node === second.node) return false
-    // Without skew, trust the order of the lines if they are interleaved, and otherwise the timestamps.
-    if (!this.mayBeSkewed) return !this.isInOrder && first.event.at <= second.event.at
+    if (!this.mayBeSkewed) {
+      // The order of an interleaved file can be trusted, so the comparison of positions above is final.
+      if (this.isInterleaved) return false
+      return first.event.at <= second.event.at
+    }
     // Allow for the first server's clock being ahead, by any amount if no request gives a bound.
     const leadMicros = this.maxLeadMicros.get(pairKey(first.node, second.node)) ?? Number.POSITIVE_INFINITY
     return first.event.at - leadMicros <= second.event.at
@@ -64,16 +72,20 @@ const pairKey = (ahead: number, behind: number | null): string => `${ahead} ${be
 
 /**
  * Whether some message seems to be received before it is first sent. This compares positions in the file if the file is
- * in order, and otherwise timestamps.
+ * interleaved, and otherwise timestamps.
  */
 function hasReceiptBeforeSend(
   events: readonly TraceEvent[],
   { equals: identicalMessages }: SendReceivePairing,
-  isInOrder: boolean,
+  isInterleaved: boolean,
 ): boolean {
-  return identicalMessages.some(({ sent: [send], received: [receipt] }) => {
-    if (send === undefined || receipt === undefined) return false
-    return isInOrder ? send > receipt : (events[send] as TraceEvent).at > (events[receipt] as TraceEvent).at
+  // Each group of identical messages lists the positions in `events` at which they were `sent` and `received`.
+  return identicalMessages.some(({ sent, received }) => {
+    const firstSend = sent[0]
+    const firstReceipt = received[0]
+    if (firstSend === undefined || firstReceipt === undefined) return false
+    if (isInterleaved) return firstSend > firstReceipt
+    return (events[firstSend] as TraceEvent).at > (events[firstReceipt] as TraceEvent).at
   })
 }
 
@@ -111,22 +123,29 @@ function measureRequestDelays(
     ]),
   )
   const proposals = transitions.filter(({ event }) => event.kind === 'propose')
-  const proposalTimes = new Map(proposals.map(({ term, log, event }) => [`${term} ${log?.length}`, event.at]))
+  // A `propose` line appends a client's command, so the new entry is the last one in the leader's log.
+  const proposalTimes = new Map(
+    proposals.map(({ term, log, event }) => [entryKey(term, log?.length), event.at]),
+  )
   const requests = transitions.filter(
     ({ received }) => received?.kind === 'RequestVote' || isLeaderRequest(received),
   )
   return requests.map((transition) => {
-    const { peer, messageTerm, coveredIndex, event } = transition
+    const { peer, messageTerm, coveredIndex: lastAcceptedIndex, event } = transition
     // A request cannot be sent before its sender is in the term, or before its last entry has been proposed.
     const termStartTime = findEarliestTimeInTerm(terms.get(peer, messageTerm).transitions)
-    const proposalTime = proposalTimes.get(`${messageTerm} ${coveredIndex}`)
+    const proposalTime = proposalTimes.get(entryKey(messageTerm, lastAcceptedIndex))
     const lowerBounds = [termStartTime, proposalTime, sendTimes.get(event)].filter(
       (time) => time !== undefined,
     )
+    if (lowerBounds.length === 0) return { transition, micros: Number.POSITIVE_INFINITY }
     const earliestSendTime = Math.max(...lowerBounds)
     return { transition, micros: event.at - earliestSendTime }
   })
 }
+
+/** Identifies a log entry. */
+const entryKey = (term: number | null, index: number | undefined): string => `${term} ${index}`
 
 /** Returns the event at the first of some positions in `events`, or `undefined` if there are no positions. */
 function firstEventAmong(

@@ -3,7 +3,8 @@
 // entries) for the trace checker.
 //
 // A transition is one line of the trace, with the server's state before and after. Each transition inherits the
-// commitments of the server's previous one, plus any that the previous one made.
+// commitments of the server's previous one, plus any that the previous one made. A term or log that the trace does not
+// show is `null`.
 
 import { isLeaderRequest, type RecordedEntryId } from '../events/parsed-line.ts'
 import { listNamedEntries, outcomeOf } from './logs.ts'
@@ -13,13 +14,13 @@ import type { TraceTransition } from './transition.ts'
  * Fills in, for each transition, what its server had announced, acknowledged and heard from a leader before it.
  * Requests and replies must already be paired.
  */
-export function recordCommitments(transitions: readonly TraceTransition[]): void {
+export function recordServerCommitments(transitions: readonly TraceTransition[]): void {
   for (const transition of transitions) {
     const { next } = transition
     if (next === null) continue
     next.announcedTerm = announcedTermAfter(transition)
-    next.lastLeaderContact =
-      transition.event.starts || hearsFromLeader(transition) ? transition : transition.lastLeaderContact
+    next.lastLeaderContact = lastLeaderContactAfter(transition)
+    // Forget the entry at a gap, which is a place where lines of the server may be missing.
     next.acceptedEntry = next.followsGap ? null : acceptedEntryAfter(transition)
     next.acknowledged = acknowledgedAfter(transition)
   }
@@ -28,9 +29,15 @@ export function recordCommitments(transitions: readonly TraceTransition[]): void
 /** Returns the highest term that the server has sent. PreVote messages do not count, since they do not start a term. */
 function announcedTermAfter({ announcedTerm, term, sent }: TraceTransition): number {
   // If the server has gone back to a lower term, continue from that term, so that the loss is reported only once.
-  const earlier = Math.min(announcedTerm, term ?? announcedTerm)
+  const earlier = term === null ? announcedTerm : Math.min(announcedTerm, term)
   const revealsTerm = sent !== null && !sent.kind.startsWith('PreVote') && sent.kind !== 'Other'
   return revealsTerm ? Math.max(earlier, sent.term ?? 0) : earlier
+}
+
+/** Returns the latest transition at which the server booted or heard from a current leader. */
+function lastLeaderContactAfter(transition: TraceTransition): TraceTransition | null {
+  const isBoot = transition.event.starts
+  return isBoot || hearsFromLeader(transition) ? transition : transition.lastLeaderContact
 }
 
 /** Whether a transition receives a leader's request that is not known to be from an earlier term. */
@@ -39,16 +46,17 @@ function hearsFromLeader({ received, messageTerm, term }: TraceTransition): bool
 }
 
 /**
- * Returns the last entry of the latest AppendEntries or InstallSnapshot that the server has accepted. Returns `null` if
- * there is none, or that entry is unknown or not needed.
+ * Returns the last entry of the latest AppendEntries or InstallSnapshot that the server has accepted, or `null` if
+ * there is none or it is unknown. In a trace that omits logs, this entry shows how up-to-date the log must at least be.
  */
 function acceptedEntryAfter(transition: TraceTransition): RecordedEntryId | null {
   const request = findAcceptedRequest(transition)
   if (request === null || !isLeaderRequest(request.received)) return transition.acceptedEntry
-  // The entry only stands in for an unknown log, so it is not needed if the trace shows the log.
+  // If the trace shows the log itself, the entry is not needed.
   if (transition.log !== null) return null
   const index = knownCoveredIndex(request)
-  return listNamedEntries(request.received).find((entry) => entry.index === index) ?? null
+  const entriesInRequest = listNamedEntries(request.received)
+  return entriesInRequest.find((entry) => entry.index === index) ?? null
 }
 
 /** Returns the highest index that the server has acknowledged and still stores, with the term in which it did so. */
@@ -65,10 +73,10 @@ function acknowledgedAfter(transition: TraceTransition): TraceTransition['acknow
 function keepAcknowledged({
   acknowledged,
   followsGap,
-  unchangedLength,
+  unchangedLength: keptEntryCount,
 }: TraceTransition): TraceTransition['acknowledged'] {
   if (followsGap || acknowledged === null) return null
-  return acknowledged.index > unchangedLength ? { ...acknowledged, index: unchangedLength } : acknowledged
+  return acknowledged.index > keptEntryCount ? { ...acknowledged, index: keptEntryCount } : acknowledged
 }
 
 /**
@@ -76,12 +84,16 @@ function keepAcknowledged({
  * no such reply, or if the server is known to be in another term than the request.
  */
 function findAcceptedRequest(transition: TraceTransition): TraceTransition | null {
-  if (outcomeOf(transition.sent) !== true) return null
+  // The outcome is `false` for a refusal, and `null` if no reply is sent or the trace omits its result.
+  const sendsAcceptance = outcomeOf(transition.sent) === true
+  if (!sendsAcceptance) return null
+  // If the reply could not be paired with a request, use the reply's own line in its place.
   const request = transition.requestTransition ?? transition
   return transition.term === null || transition.term === request.messageTerm ? request : null
 }
 
 /** Returns the index up to which the server acknowledged a request, or 0 if the trace does not show how far. */
 function knownCoveredIndex({ coveredIndex }: TraceTransition): number {
+  // `coveredIndex` is an upper bound, which is `Infinity` if the trace omits the request's indexes.
   return Number.isFinite(coveredIndex) ? coveredIndex : 0
 }

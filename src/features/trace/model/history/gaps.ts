@@ -3,7 +3,7 @@
 // sender never logs as sent. A proof casts doubt on the sender's lines in the message's term. Many proofs cast doubt
 // on every line of the run.
 
-import type { TraceEvent } from '../events/event.ts'
+import { NO_PEER, type TraceEvent } from '../events/event.ts'
 import type { TraceMessage } from '../events/parsed-line.ts'
 import type { SendReceivePairing } from '../order/message-pairing.ts'
 
@@ -13,12 +13,13 @@ const MIN_PROOFS_OF_LOSS = 3
 const MESSAGES_PER_PROOF_OF_LOSS = 500
 
 /** Returns a test for whether lines of an event's server may be missing directly before the event. */
-export function findGaps(
+export function createGapTest(
   events: readonly TraceEvent[],
   pairing: SendReceivePairing,
 ): (event: TraceEvent) => boolean {
   const proofs = findProofsOfLoss(events, pairing)
-  const distinctMessageCount = pairing.equals.length
+  const { equals: groupsOfIdenticalMessages } = pairing
+  const distinctMessageCount = groupsOfIdenticalMessages.length
   const isLossyThroughout =
     proofs.length >= Math.max(MIN_PROOFS_OF_LOSS, distinctMessageCount / MESSAGES_PER_PROOF_OF_LOSS)
   if (isLossyThroughout) return () => true
@@ -40,14 +41,16 @@ function findProofsOfLoss(
 ): TraceEvent[] {
   const loggedSends = listLoggedSends(events)
   const lastLineTimes = new Map(events.map(({ node, at }) => [node, at]))
-  return identicalMessages
-    .filter(({ sent }) => sent.length === 0)
-    .map(({ received }) => events[received[0] ?? 0] as TraceEvent)
-    .filter(({ peer, message, isLoggedBeforeHandling, at }) => {
-      if (isLoggedBeforeHandling || !message?.term || message.kind === 'Other') return false
-      const wasSenderStillLogging = at <= (lastLineTimes.get(peer) ?? 0)
-      return loggedSends.has(sendClassOf(peer, message)) && wasSenderStillLogging
-    })
+  // Each group of identical messages lists the positions in `events` at which they were `sent` and `received`.
+  const neverSent = identicalMessages.filter(({ sent }) => sent.length === 0)
+  const firstReceipts = neverSent.map(({ received }) => events[received[0] as number] as TraceEvent)
+  return firstReceipts.filter(({ peer, message, isLoggedBeforeHandling, at }) => {
+    if (isLoggedBeforeHandling) return false
+    // Only a recognized message that names a term counts as a proof.
+    if (!message?.term || message.kind === 'Other') return false
+    const wasSenderStillLogging = at <= (lastLineTimes.get(peer) ?? 0)
+    return loggedSends.has(sendClassOf(peer, message)) && wasSenderStillLogging
+  })
 }
 
 /**
@@ -56,7 +59,7 @@ function findProofsOfLoss(
  */
 function listLoggedSends(events: readonly TraceEvent[]): Set<string> {
   const classes = new Set<string>()
-  const repliesToUnknownPeer = events.some(({ peer, reply }) => reply !== null && peer < 0)
+  const repliesToUnknownPeer = events.some(({ peer, reply }) => reply !== null && peer === NO_PEER)
   if (repliesToUnknownPeer) return classes
   for (const { kind, node, message, reply } of events) {
     const sent = kind === 'send' ? message : reply

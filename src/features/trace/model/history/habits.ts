@@ -2,7 +2,8 @@
 // a leader. This file infers a traced program's choices, its "habits", from a whole run, so that the checker can tell a
 // legitimate variant from a bug.
 //
-// A transition is one line of the trace, with the server's state before and after.
+// A transition is one line of the trace, with the server's state before and after. A value that the trace
+// does not show is `null`. A transition `followsGap` if lines of its server may be missing directly before it.
 
 import { max, median, min } from 'd3-array'
 import type { TraceMessage } from '../events/parsed-line.ts'
@@ -24,15 +25,18 @@ export interface ProgramHabits {
   readonly repliesAtOnce: boolean
   /** Whether the lines of a server show the replies that it sends. */
   readonly logsReplies: boolean
-  /** Whether a crash can lose state that the trace shows, because the server had not yet saved or revealed it. */
+  /**
+   * Whether a line may show state that is not on disk yet, and that a crash can therefore lose. This is assumed unless
+   * servers reply at once. It is never assumed for a trace of several servers that shows no messages.
+   */
   readonly savesInBackground: boolean
   /** Whether servers ignore RequestVote while they believe that there is a leader (Thesis §4.2.3). */
   readonly ignoresCandidates: 'yes' | 'no' | 'maybe'
   /**
-   * The kinds of replies in which some server ignored a higher term although it was waiting for the reply. Other
-   * ignored replies may answer a request from an earlier term, and dropping those is a common and safe choice.
+   * The kinds of replies whose higher term the program ignores, as when a leader of term 2 gets a reply with term 3 and
+   * stays in term 2. Only replies to requests of the current term count, since dropping older ones is common and safe.
    */
-  readonly ignoredReplyKinds: ReadonlySet<string | undefined>
+  readonly ignoredReplyKinds: ReadonlySet<string>
   /** The median time between heartbeats in µs, or `null` without enough heartbeats or without timestamps. */
   readonly heartbeatMicros: number | null
   /** The longest time in µs that a server with committed entries to apply took to apply the next one. */
@@ -53,7 +57,7 @@ export function inferHabits(transitions: readonly TraceTransition[]): ProgramHab
     repliesAtOnce,
     logsReplies: transitions.some(({ sent }) => sent?.kind.endsWith('Reply')),
     savesInBackground: !repliesAtOnce && (logsMessages || showsOneServer),
-    ignoresCandidates: inferIgnoresCandidates(transitions, heartbeatMicros ?? 0),
+    ignoresCandidates: inferIgnoresCandidates(transitions, heartbeatMicros),
     ignoredReplyKinds: findIgnoredReplyKinds(transitions),
     heartbeatMicros,
     longestApplyMicros: measureLongestApply(transitions),
@@ -90,14 +94,17 @@ function hasExactReplyTerm({ sent, received, term, requestTransition }: TraceTra
     received?.term === 0 && outcomeOf(received) === true && received.kind !== 'PreVoteReply'
   if (receivesSuccessWithoutTerm) return false
   if (!sent?.kind.endsWith('Reply') || sent.kind === 'PreVoteReply') return true
+  if (sent.term === null) return false
   // A reply is outdated if its term is below both the request's and the server's.
-  const lowestExactTerm = Math.min(requestTransition?.messageTerm ?? 0, term ?? Number.POSITIVE_INFINITY)
-  return sent.term !== null && sent.term >= lowestExactTerm
+  const requestTerm = requestTransition?.messageTerm ?? 0
+  const hasRequestTerm = sent.term >= requestTerm
+  const hasServerTerm = term !== null && sent.term >= term
+  return hasRequestTerm || hasServerTerm
 }
 
 /**
  * Returns the median time in µs between heartbeats, or `null` if there are too few. A leader sends new entries at once,
- * so only the pauses before requests that are empty or not accepted are measured.
+ * so the pause before a request that delivers entries is not measured.
  */
 function measureHeartbeats(appends: readonly TraceTransition[]): number | null {
   const latestByServer: TraceTransition[] = []
@@ -105,16 +112,19 @@ function measureHeartbeats(appends: readonly TraceTransition[]): number | null {
   for (const transition of appends) {
     const last = latestByServer[transition.node]
     latestByServer[transition.node] = transition
-    const isHeartbeat = !transition.entries?.length || !transition.accepted
-    if (!isHeartbeat || last === undefined || last.messageTerm !== transition.messageTerm) continue
+    const deliversEntries = (transition.entries?.length ?? 0) > 0 && transition.accepted === true
+    if (deliversEntries || last === undefined || last.messageTerm !== transition.messageTerm) continue
     const pause = transition.event.at - last.event.at
     if (pause > 0) pauses.push(pause)
   }
   return pauses.length < MIN_HEARTBEAT_SAMPLES ? null : (median(pauses) ?? null)
 }
 
+/** Whether a line applies an entry. On other lines, `appliedIndex` is 0. */
+const appliesEntry = ({ appliedIndex }: TraceTransition): boolean => appliedIndex > 0
+
 function measureLongestApply(transitions: readonly TraceTransition[]): number {
-  const applies = transitions.filter(({ appliedIndex }) => appliedIndex > 0)
+  const applies = transitions.filter(appliesEntry)
   return max(applies, measureApplyDelay) ?? 0
 }
 
@@ -124,12 +134,15 @@ function measureLongestApply(transitions: readonly TraceTransition[]): number {
  */
 function measureApplyDelay(apply: TraceTransition): number {
   let dueSince = apply
-  while (dueSince.previous?.appliedIndex === 0 && (dueSince.previous.commit ?? 0) >= apply.appliedIndex)
-    dueSince = dueSince.previous
+  for (let line = apply.previous; line !== null; line = line.previous) {
+    const showsEntryCommitted = (line.commit ?? 0) >= apply.appliedIndex
+    if (appliesEntry(line) || !showsEntryCommitted) break
+    dueSince = line
+  }
   return apply.event.at - dueSince.event.at
 }
 
-/** Whether a transition's server leads, or has reason to believe that another one does. */
+/** Whether a server leads, or has reason to believe that another one does. Missing lines may hide such a reason. */
 export const mayKnowLeader = ({ followsGap, role, lastLeaderContact }: TraceTransition): boolean =>
   followsGap || role === 'leader' || (role !== 'candidate' && lastLeaderContact !== null)
 
@@ -142,7 +155,7 @@ export const mayKnowLeader = ({ followsGap, role, lastLeaderContact }: TraceTran
  */
 function inferIgnoresCandidates(
   transitions: readonly TraceTransition[],
-  heartbeatMicros: number,
+  heartbeatMicros: number | null,
 ): ProgramHabits['ignoresCandidates'] {
   const requests = transitions.filter(({ received }) => received?.kind === 'RequestVote')
   const ignoredRequests = requests.filter(({ ignoresTerm }) => ignoresTerm)
@@ -153,7 +166,9 @@ function inferIgnoresCandidates(
   if (transitions.some(receivesLeadershipTransfer)) return 'maybe'
   const shortestSilence = min(requests, measureDeposedLeaderSilence)
   if (shortestSilence === undefined) return 'maybe'
-  return shortestSilence > LIVE_LEADER_HEARTBEATS * heartbeatMicros ? 'maybe' : 'no'
+  // Without a known heartbeat interval, a leader counts as alive only if no time has passed since it was heard from.
+  const liveLeaderMicros = heartbeatMicros === null ? 0 : LIVE_LEADER_HEARTBEATS * heartbeatMicros
+  return shortestSilence > liveLeaderMicros ? 'maybe' : 'no'
 }
 
 /** Whether a server withholds its vote from a candidate whose log is at least as up-to-date as its own. */
@@ -179,16 +194,19 @@ function measureDeposedLeaderSilence(transition: TraceTransition): number | unde
 
 /**
  * Returns the kinds of replies in which a server ignored a higher term while it was waiting for them. It was waiting
- * if it still had the role that sends such requests, and every request that got this reply was from its current term.
+ * if it still had the role that sends such requests, and had sent the request in its current term.
+ *
+ * Identical replies cannot be told apart. If S2 answers S1's requests of terms 1 and 2 with the same reply, either copy
+ * may answer the older request. So a reply counts as answering the lowest term for which it was sent.
  */
-function findIgnoredReplyKinds(transitions: readonly TraceTransition[]): Set<string | undefined> {
+function findIgnoredReplyKinds(transitions: readonly TraceTransition[]): Set<string> {
   const lowestRequestTerms = findLowestRequestTerms(transitions)
   const isAwaited = ({ node, peer, role, term, received }: TraceTransition) => {
     const requestingRole = received?.kind === 'RequestVoteReply' ? 'candidate' : 'leader'
     return role === requestingRole && lowestRequestTerms.get(replyKey(peer, node, received)) === term
   }
   const ignoredReplies = transitions.filter((transition) => transition.ignoresTerm && isAwaited(transition))
-  return new Set(ignoredReplies.map(({ received }) => received?.kind))
+  return new Set(ignoredReplies.flatMap(({ received }) => (received === null ? [] : [received.kind])))
 }
 
 /** Maps each `replyKey` to the lowest term among the requests that got such a reply. An unknown term counts as 0. */
@@ -203,6 +221,7 @@ function findLowestRequestTerms(transitions: readonly TraceTransition[]): Map<st
   return lowestTerms
 }
 
+/** Returns a key that is the same for all replies with the same sender, recipient, kind and term. */
 function replyKey(sender: number | null, recipient: number | null, reply: TraceMessage | null): string {
   return `${sender} ${recipient} ${reply?.kind} ${reply?.term}`
 }

@@ -7,8 +7,8 @@ import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
 import { pairSendsWithReceives, type SendReceivePairing } from '../order/message-pairing.ts'
 import { ServerClocks } from './clocks.ts'
-import { recordCommitments } from './commitments.ts'
-import { findGaps } from './gaps.ts'
+import { recordServerCommitments } from './commitments.ts'
+import { createGapTest } from './gaps.ts'
 import { inferHabits, type ProgramHabits } from './habits.ts'
 import { BEYOND_LOG, findTerm, UNKNOWN_ENTRY_TERM } from './logs.ts'
 import { findLateServers, membershipSeemsToChange } from './membership.ts'
@@ -33,13 +33,13 @@ export class TraceHistory {
   readonly appliedIndexes = new Set<number>()
   /** The servers that first start after a commit. They are assumed to be voters, but may have joined only then. */
   readonly lateServers: ReadonlySet<number>
-  /** Whether the file or its timestamps order the lines of different servers. */
+  /** Whether different servers' lines can be ordered at all, by their places in the file or by their timestamps. */
   readonly hasOrder: boolean
   readonly hasTimestamps: boolean
   /** Whether some message was received more often than it was sent. */
   readonly hasDuplicates: boolean
   /** Whether some message shows as received before it shows as sent, because its sender wrote the line late. */
-  readonly hasLateLines: boolean
+  readonly hasDelayedSendLines: boolean
   private readonly clocks: ServerClocks
   private readonly terms: TermRecords
   /** All servers, if the run records no configurations and its membership seems not to change. Otherwise `null`. */
@@ -49,7 +49,8 @@ export class TraceHistory {
     const pairing = pairSendsWithReceives(events)
     const transitions = createTransitions(events, pairing)
     pairRequestsWithReplies(transitions)
-    recordCommitments(transitions)
+    // Note on each transition which term its server had announced, and which entries it had acknowledged.
+    recordServerCommitments(transitions)
     this.transitions = transitions
     this.servers = servers
     this.habits = inferHabits(transitions)
@@ -69,8 +70,10 @@ export class TraceHistory {
     this.hasOrder = this.clocks.hasOrder
     this.hasTimestamps = this.clocks.hasTimestamps
     this.hasDuplicates = hasDuplicatedMessage(pairing)
-    this.hasLateLines = this.clocks.isInOrder && !this.hasDuplicates && logsReceiptBeforeSend(pairing)
-    this.recordHeardMatches(findSendingTransitions(events, pairing, transitions))
+    // Look for delayed lines only if the file is in the order of writing, and no message was duplicated.
+    const canCompareLineOrder = this.clocks.isInterleaved && !this.hasDuplicates
+    this.hasDelayedSendLines = canCompareLineOrder && logsReceiptBeforeSend(pairing)
+    this.recordAcknowledgedIndexes(findSendingTransitions(events, pairing, transitions))
   }
 
   /** Returns what a server did in a term. The record is empty if the trace shows nothing. */
@@ -108,6 +111,7 @@ export class TraceHistory {
   /**
    * Returns the term of the entry at `index` in the log that `leader` had while it led `term`. Returns
    * `UNKNOWN_ENTRY_TERM` if the trace does not show the entry, and `BEYOND_LOG` if the leader's final log is shorter.
+   * Both are below 1, so neither can be mistaken for a real term.
    */
   findLeaderTerm(leader: number | null, term: number | null, index: number): number {
     const logs = this.inTerm(leader, term).leaderLogs
@@ -115,19 +119,21 @@ export class TraceHistory {
     const usableCount = countLeadingMatches(logs, ({ base }) => base <= index)
     const log = logs[usableCount - 1]
     if (log === undefined) return UNKNOWN_ENTRY_TERM
-    return index > log.length && log === logs.at(-1) ? BEYOND_LOG : findTerm(log, index)
+    const isFinalLog = log === logs.at(-1)
+    if (isFinalLog && index > log.length) return BEYOND_LOG
+    return findTerm(log, index)
   }
 
   /**
-   * Returns the index up to which a server's log can have matched the log of the leader of `term`, by the time of the
-   * given transition. It is 0 if nothing shows a match.
+   * Returns how far the log of `node` matched the log of the leader of `term` at the time of `transition`, or 0 if
+   * nothing shows a match. This is an upper bound: each line of `node` counts that may have come before `transition`.
    */
   findMatch(node: number, term: number, transition: TraceTransition): number {
-    const { matches } = this.inTerm(node, term)
-    const earlierMatches = countLeadingMatches(matches, (match) =>
-      this.mayPrecede(match.transition, transition),
+    const { matchIncreases } = this.inTerm(node, term)
+    const earlierCount = countLeadingMatches(matchIncreases, (increase) =>
+      this.mayPrecede(increase.transition, transition),
     )
-    return matches[earlierMatches - 1]?.index ?? 0
+    return matchIncreases[earlierCount - 1]?.index ?? 0
   }
 
   /** Whether `first` can have happened before `second`, given what is known about the servers' clocks. */
@@ -148,29 +154,35 @@ export class TraceHistory {
 
   /** Records the entries that a transition is the first to show as committed. */
   private recordCommittedEntries(transition: TraceTransition): void {
-    const { log, commit, before, after } = transition
-    if (log === null || before === after) return
-    const lowest = Math.max(1, log.base)
-    const highest = Math.min(commit ?? 0, log.length)
-    for (let index = highest; index >= lowest && !this.committed.has(index); index--)
+    const { log, commit } = transition
+    // A line that changes nothing keeps the same state object.
+    const isStateUnchanged = transition.before === transition.after
+    if (log === null || isStateUnchanged) return
+    // `base` is the last compacted index. The log keeps that entry's term, but none before it.
+    const lowestIndex = Math.max(1, log.base)
+    const highestIndex = Math.min(commit ?? 0, log.length)
+    // Go down from commitIndex until reaching the entries that an earlier line showed as committed.
+    for (let index = highestIndex; index >= lowestIndex; index--) {
+      if (this.committed.has(index)) break
       this.committed.set(index, { term: findTerm(log, index), transition })
+    }
   }
 
   /**
    * Records, for each reply that a leader received, the highest index that the follower can have acknowledged to it so
    * far. This is a separate pass because it needs the clocks, which are derived from the finished term records.
    */
-  private recordHeardMatches(sendingTransitions: ReadonlyMap<TraceEvent, TraceTransition>): void {
-    for (const [term, { replies, heardMatches }] of this.terms.list())
+  private recordAcknowledgedIndexes(sendingTransitions: ReadonlyMap<TraceEvent, TraceTransition>): void {
+    for (const [term, { replies, acknowledgedIndexes }] of this.terms.list())
       for (const [follower, receipts] of replies) {
         let highest = 0
-        const matches = receipts.map((receipt) => {
-          // If it is unknown which line sent the reply, its arrival is the latest that it can have been sent.
+        const indexes = receipts.map((receipt) => {
+          // If the line that sent the reply is unknown, use the arrival instead: the reply was sent no later than that.
           const latestSend = sendingTransitions.get(receipt.event) ?? receipt
           highest = Math.max(highest, this.findAcknowledgedIndex(receipt, term, latestSend))
           return highest
         })
-        heardMatches.set(follower, matches)
+        acknowledgedIndexes.set(follower, indexes)
       }
   }
 
@@ -191,7 +203,7 @@ export class TraceHistory {
 
 /** Returns a transition for each event, in causal order and linked to the same server's neighboring transitions. */
 function createTransitions(events: readonly TraceEvent[], pairing: SendReceivePairing): TraceTransition[] {
-  const followsGap = findGaps(events, pairing)
+  const followsGap = createGapTest(events, pairing)
   const transitions: TraceTransition[] = []
   const latest: (TraceTransition | undefined)[] = []
   for (const position of computeCausalOrder(events, pairing)) {
@@ -223,13 +235,19 @@ function findSendingTransitions(
   const sendingTransitions = new Map<TraceEvent, TraceTransition>()
   for (const [position, event] of events.entries()) {
     if (event.id === null) continue
-    const send = transitionsWithId.get(events[senders[position] as number] as TraceEvent)
+    const sendPosition = senders[position] as number
+    const sendEvent = events[sendPosition]
+    if (sendEvent === undefined) continue
+    const send = transitionsWithId.get(sendEvent)
     if (send !== undefined) sendingTransitions.set(event, send)
   }
   return sendingTransitions
 }
 
-/** Whether some message was received more often than it was sent. */
+/**
+ * Whether some message was received more often than it was sent. The pairing groups identical messages, and lists for
+ * each group the positions in the file at which they were `sent` and `received`.
+ */
 function hasDuplicatedMessage({ equals: identicalMessages }: SendReceivePairing): boolean {
   return identicalMessages.some(({ sent, received }) => {
     // Allow one extra receipt of a repeated message: its sender may have been killed before it logged the last copy.
@@ -241,6 +259,9 @@ function hasDuplicatedMessage({ equals: identicalMessages }: SendReceivePairing)
 /** Whether the file shows the nth receipt of some message on an earlier line than its nth send. */
 function logsReceiptBeforeSend({ equals: identicalMessages }: SendReceivePairing): boolean {
   return identicalMessages.some(({ sent, received }) =>
-    received.some((position, i) => position < (sent[i] ?? 0)),
+    received.some((receiptPosition, n) => {
+      const sendPosition = sent[n]
+      return sendPosition !== undefined && receiptPosition < sendPosition
+    }),
   )
 }

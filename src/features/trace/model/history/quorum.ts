@@ -1,8 +1,12 @@
 // Counts the voters who backed a leader's decision in a traced run: those who voted for it when it took office, or
 // those who stored an entry when it committed the entry. The checker's rules then decide whether that was a majority.
 //
-// A trace can be incomplete, so a voter's support may be unknown. The evidence is in transitions (lines of the trace,
-// each with the server's state before and after): the voter's own, and those at which the leader received its replies.
+// A trace can be incomplete, so a voter's support may be unknown. The evidence is the voter's own lines of the trace,
+// and the lines at which the leader received its replies. A `TraceTransition` is one such line, with the server's state
+// before and after. "Log" always means the Raft log here.
+//
+// `causalPosition` numbers all servers' lines so that each send comes before its receipt. Beyond that, the order is a
+// guess, so `history.mayPrecede(a, b)` also accepts an `a` that is numbered later if the clocks allow it to be earlier.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { TraceHistory } from './history.ts'
@@ -37,8 +41,8 @@ export const isMajorityOf = (count: number, voters: readonly number[]): boolean 
 
 /** Whether a transition's server gets replies in its term that name no sender, so that they cannot be counted. */
 export function hasRepliesFromUnknownPeer(history: TraceHistory, { node, term }: TraceTransition): boolean {
-  const { grants, replies } = history.inTerm(node, term)
-  return grants.has(null) || replies.has(null)
+  const { grants: voteRepliesBySender, replies: followerRepliesBySender } = history.inTerm(node, term)
+  return voteRepliesBySender.has(null) || followerRepliesBySender.has(null)
 }
 
 /** Counts the `voters` who had voted for the server that becomes leader of `term` at `transition`. */
@@ -68,10 +72,12 @@ function tally(
   voters: readonly number[],
   supportOf: (voter: number) => Support,
 ): SupportTally {
-  // A server that started late may not have been a member yet. Leave it out if it did not back the decision.
+  // A server that first started after the run's first commit may not have been a member yet. Leave it out if it did
+  // not back the decision.
+  const { lateServers: possibleNewcomers } = history
   const counted = voters
     .map((voter) => ({ voter, support: supportOf(voter) }))
-    .filter(({ voter, support }) => !history.lateServers.has(voter) || support !== 'none')
+    .filter(({ voter, support }) => !possibleNewcomers.has(voter) || support !== 'none')
   const votersWith = (...levels: Support[]) =>
     counted.filter(({ support }) => levels.includes(support)).map(({ voter }) => voter)
   return {
@@ -96,13 +102,15 @@ function findVoteSupport(query: SupportQuery): Support {
   const { history, transition, term, voter } = query
   const candidate = transition.node
   if (voter === candidate) return 'heard'
-  const arrival = history.inTerm(candidate, term).grants.get(voter)
-  const hasArrived = arrival !== undefined && arrival.causalPosition <= transition.causalPosition
-  const vote = history.inTerm(voter, term).votes.get(candidate)
-  // If the program's replies can carry an outdated term, this one may be from another election. It then counts only if
-  // the voter's own lines confirm the vote.
-  if (hasArrived && (history.habits.hasExactReplyTerms || vote !== undefined)) return 'heard'
-  if (vote !== undefined && history.mayPrecede(vote, transition)) return 'unheard'
+  const replyArrival = history.inTerm(candidate, term).grants.get(voter)
+  const hasReplyArrived =
+    replyArrival !== undefined && replyArrival.causalPosition <= transition.causalPosition
+  const votingLine = history.inTerm(voter, term).votes.get(candidate)
+  // Some programs put an outdated term in their replies, so the reply may be from another election. In such a program,
+  // it counts only if the voter's own lines confirm the vote.
+  const isReplyForThisTerm = history.habits.hasExactReplyTerms || votingLine !== undefined
+  if (hasReplyArrived && isReplyForThisTerm) return 'heard'
+  if (votingLine !== undefined && history.mayPrecede(votingLine, transition)) return 'unheard'
   return mayHaveVotedUnseen(query) ? 'unknown' : 'none'
 }
 
@@ -113,14 +121,20 @@ function findVoteSupport(query: SupportQuery): Support {
 function mayHaveVotedUnseen({ history, transition, term, voter }: SupportQuery): boolean {
   const { recordedKinds } = history
   if (history.inTerm(voter, term).hasGap) return true
-  const lastTransition = history.lastTransitions[voter]
-  const wouldShowVote =
-    lastTransition !== undefined &&
-    lastTransition.causalPosition > transition.causalPosition &&
-    (lastTransition.vote !== null || recordedKinds.has('send RequestVoteReply'))
-  const mayHaveReplied =
-    history.inTerm(transition.node, term).grants.has(voter) || !recordedKinds.has('recv RequestVoteReply')
-  return mayHaveReplied && !wouldShowVote
+
+  // The voter's lines would show a vote if they go on past the election, and include votedFor or the replies it sends.
+  const votersLastLine = history.lastTransitions[voter]
+  const continuesPastElection =
+    votersLastLine !== undefined && votersLastLine.causalPosition > transition.causalPosition
+  if (continuesPastElection) {
+    const showsVotedFor = votersLastLine.vote !== null
+    if (showsVotedFor || recordedKinds.has('send RequestVoteReply')) return false
+  }
+
+  // If the trace shows the replies that candidates receive, this candidate must have received the vote at some point.
+  const showsReceivedVotes = recordedKinds.has('recv RequestVoteReply')
+  if (showsReceivedVotes) return history.inTerm(transition.node, term).grants.has(voter)
+  return true
 }
 
 /** Says whether the voter stored entry `index` when the leader committed it, and whether the leader had heard so. */
@@ -129,9 +143,11 @@ function findCommitSupport(query: SupportQuery, index: number): Support {
   if (voter === transition.node) return mayStoreEntry(transition, index) ? 'heard' : 'none'
   const replies = findArrivedReplies(query)
   if (replies.acknowledgedIndex >= index) return 'heard'
-  const hasEntry = history.findMatch(voter, term, transition) >= index
+  const followerMatchIndex = history.findMatch(voter, term, transition)
+  const hasEntry = followerMatchIndex >= index
+  // The leader gets the benefit of the doubt: if the follower had the entry and may have said so, that counts as heard.
   const mayHaveAcknowledged =
-    mayLackFollowerLines(query, replies) || mayHaveRepliedBeforeLogging(query, replies, index)
+    mayLackFollowerLines(query, replies) || mayHaveRepliedBeforeWritingLine(query, replies, index)
   if (mayHaveAcknowledged) return hasEntry ? 'heard' : 'unknown'
   if (hasEntry) return 'unheard'
   return mayHaveReplicatedUnseen(query) ? 'unknown' : 'none'
@@ -150,26 +166,28 @@ interface ArrivedReplies {
 }
 
 function findArrivedReplies({ history, transition, term, voter }: SupportQuery): ArrivedReplies {
-  const { replies, heardMatches } = history.inTerm(transition.node, term)
-  const arrivals = replies.get(voter) ?? []
+  const leaderRecord = history.inTerm(transition.node, term)
+  const arrivals = leaderRecord.replies.get(voter) ?? []
   const count = countLeadingMatches(
     arrivals,
     ({ causalPosition }) => causalPosition <= transition.causalPosition,
   )
-  return { count, latest: arrivals[count - 1], acknowledgedIndex: heardMatches.get(voter)?.[count - 1] ?? 0 }
+  const acknowledgedIndex = leaderRecord.acknowledgedIndexes.get(voter)?.[count - 1] ?? 0
+  return { count, latest: arrivals[count - 1], acknowledgedIndex }
 }
 
 /**
  * Whether some of the follower's lines may be missing. Either they have a known gap, or the leader has received more
- * replies than the follower has logged, and the follower's lines omit replication or end early.
+ * replies than the follower's lines show, and those lines omit replication or end early.
  */
 function mayLackFollowerLines(query: SupportQuery, replies: ArrivedReplies): boolean {
   const { history, transition, term, voter } = query
-  const { matchAtReplies: loggedReplies, hasGap } = history.inTerm(voter, term)
-  if (hasGap) return true
+  const followerRecord = history.inTerm(voter, term)
+  if (followerRecord.hasGap) return true
+  const sentReplyCount = followerRecord.matchAtReplies.length
   const lastTransition = history.lastTransitions[voter]
   const endsEarly = lastTransition !== undefined && lastTransition.causalPosition < transition.causalPosition
-  return replies.count > loggedReplies.length && (isReplicationUntraced(query) || endsEarly)
+  return replies.count > sentReplyCount && (isReplicationUntraced(query) || endsEarly)
 }
 
 /** Whether the follower's lines show neither its log nor the requests that it receives. */
@@ -182,38 +200,47 @@ function isReplicationUntraced({ history, voter }: SupportQuery): boolean {
 }
 
 /** A handler that replies first and writes its line afterward is assumed to write it within this time. */
-const MAX_LOGGING_DELAY_MICROS = 20_000
+const MAX_LINE_DELAY_MICROS = 20_000
 
 /**
  * Whether the latest reply may acknowledge entry `index`, although the follower's line that stores the entry comes
  * after it. That happens if a handler sends its reply first and writes its line afterward.
  */
-function mayHaveRepliedBeforeLogging(query: SupportQuery, replies: ArrivedReplies, index: number): boolean {
+function mayHaveRepliedBeforeWritingLine(
+  query: SupportQuery,
+  replies: ArrivedReplies,
+  index: number,
+): boolean {
   const { history, term, voter } = query
-  const { latest: reply, count } = replies
-  const { matches, matchAtReplies } = history.inTerm(voter, term)
-  const matchesWithoutEntry = countLeadingMatches(matches, (match) => match.index < index)
-  const storingLine = matches[matchesWithoutEntry]?.transition
-  if (reply === undefined || storingLine === undefined) return false
+  const { latest: replyArrival, count: arrivalCount } = replies
+  // How far the follower's log matched the leader's: each time that this index rose, and at each reply that it sent.
+  const { matchIncreases, matchAtReplies } = history.inTerm(voter, term)
+  const increasesBelowEntry = countLeadingMatches(matchIncreases, (match) => match.index < index)
+  const storingLine = matchIncreases[increasesBelowEntry]?.transition
+  if (replyArrival === undefined || storingLine === undefined) return false
 
-  // Without duplicates, the nth reply to arrive can be the nth that the follower logs, even if that line comes later.
-  const matchAtSameReply = matchAtReplies[count - 1] ?? 0
-  const isLoggedLaterWithEntry =
-    !history.hasDuplicates && storingLine.causalPosition > reply.causalPosition && matchAtSameReply >= index
-  if (isLoggedLaterWithEntry) return true
+  // Unless the network duplicates messages, replies can be paired by counting. If the leader has received three, and
+  // the follower's third reply covers the entry, that may be the one that arrived, even though its line comes later.
+  const matchAtSameReply = matchAtReplies[arrivalCount - 1] ?? 0
+  const isStoredAfterArrival = storingLine.causalPosition > replyArrival.causalPosition
+  if (!history.hasDuplicates && isStoredAfterArrival && matchAtSameReply >= index) return true
 
-  // In a run that is known to write lines late, it is enough that the follower's next line stores the entry soon after.
-  const isFollowersNextLine = (storingLine.previous?.causalPosition ?? 0) < reply.causalPosition
-  const loggingDelayMicros = storingLine.event.at - reply.event.at
-  return history.hasLateLines && isFollowersNextLine && loggingDelayMicros < MAX_LOGGING_DELAY_MICROS
+  // If the program is known to write some lines after their message has arrived, less is enough: the follower stores
+  // the entry soon after the arrival, and writes no other line in between.
+  if (!history.hasDelayedSendLines) return false
+  const positionOfPreviousLine = storingLine.previous?.causalPosition ?? 0
+  const hasNoLineInBetween = positionOfPreviousLine < replyArrival.causalPosition
+  const delayMicros = storingLine.event.at - replyArrival.event.at
+  return hasNoLineInBetween && delayMicros < MAX_LINE_DELAY_MICROS
 }
 
 /**
- * Whether the entry may have reached the voter without the trace showing it. That takes a trace in which leaders log no
- * replies, and either a follower that does not log replication or messages that were not recognized.
+ * Whether the entry may have reached the voter without the trace showing it. That takes a trace that omits the replies
+ * to leaders, and that either omits the follower's replication too or has messages of unrecognized kinds.
  */
 function mayHaveReplicatedUnseen(query: SupportQuery): boolean {
   const { recordedKinds } = query.history
   if (recordedKinds.has('recv AppendEntriesReply')) return false
-  return isReplicationUntraced(query) || recordedKinds.has('recv Other')
+  const hasUnrecognizedMessages = recordedKinds.has('recv Other')
+  return isReplicationUntraced(query) || hasUnrecognizedMessages
 }

@@ -21,17 +21,29 @@ export class TermHistory {
   highestCommit = 0
   /** Whether it deleted entries while it led, so that `leaderLogs` may differ from the logs that it had earlier. */
   hasRewrittenLog = false
-  /** The first transition that shows its vote for each candidate. An empty votedFor is filed under `NO_VOTE`. */
+  /**
+   * The first transition that shows its vote for each candidate. A votedFor that is known to be empty has the key
+   * `NO_VOTE` (see event.ts). A votedFor that the trace does not show is not recorded.
+   */
   readonly votes = new Map<number, TraceTransition>()
+
+  // What it received as a candidate or leader, by sender.
+
   /** The first transition at which it received each server's vote, or a reply that may be one. */
   readonly grants = new Map<number | null, TraceTransition>()
   /** The transitions at which it received each follower's replies. */
   readonly replies = new Map<number | null, TraceTransition[]>()
-  /** Parallel to `replies`: the highest index that the follower can have acknowledged by each of those replies. */
-  readonly heardMatches = new Map<number | null, number[]>()
-  /** The index up to which its log may have matched the leader's, at each transition that raised that index. */
-  readonly matches: { readonly transition: TraceTransition; readonly index: number }[] = []
-  /** The index up to which its log may have matched the leader's, at each of its replies to the leader. */
+  /**
+   * For each of those `replies`, an upper bound on the index that the follower had acknowledged by then. `TraceHistory`
+   * fills this in later, once it has compared the servers' clocks.
+   */
+  readonly acknowledgedIndexes = new Map<number | null, number[]>()
+
+  // What it did as a follower. Its "match" is an upper bound on the index up to which its log matched the leader's.
+
+  /** Each transition that raised its match, with the new match. */
+  readonly matchIncreases: { readonly transition: TraceTransition; readonly index: number }[] = []
+  /** Its match at each reply that it sent to the leader. */
   readonly matchAtReplies: number[] = []
 }
 
@@ -44,11 +56,12 @@ const MAX_TERMS_IN_GAP = 100
 /** The history of every server in every term of a run. */
 export class TermRecords {
   private readonly byServer: Map<number, TermHistory>[] = []
-  private readonly habits: ProgramHabits
+  /** Whether the traced program always puts an up-to-date term in its replies. */
+  private readonly hasExactReplyTerms: boolean
 
   /** `transitions` are in causal order, with their requests and replies paired. */
   constructor(transitions: readonly TraceTransition[], habits: ProgramHabits) {
-    this.habits = habits
+    this.hasExactReplyTerms = habits.hasExactReplyTerms
     for (const transition of transitions) {
       if (transition.followsGap) this.recordGap(transition)
       this.recordState(transition)
@@ -86,7 +99,7 @@ export class TermRecords {
   }
 
   private recordState(transition: TraceTransition): void {
-    const { term, vote, role, log, commit } = transition
+    const { term, vote, role, log, commit } = transition // Each is `null` if the trace does not show it.
     if (term === null) return
     const history = this.getOrCreate(transition, term)
     history.transitions.push(transition)
@@ -96,10 +109,12 @@ export class TermRecords {
 
     history.hasLed = true
     if (log === null) return
+    // `base` is the last compacted index, so an equal `base` means that there was no compaction in between.
     const supersedesLastVersion = history.leaderLogs.at(-1)?.base === log.base
     if (supersedesLastVersion) history.leaderLogs.pop()
     history.leaderLogs.push(log)
-    const deletesEntries = transition.unchangedLength < (transition.oldLog?.length ?? 0)
+    const { oldLog, unchangedLength: keptEntryCount } = transition
+    const deletesEntries = keptEntryCount < (oldLog?.length ?? 0)
     if (transition.oldRole === 'leader' && deletesEntries) history.hasRewrittenLog = true
   }
 
@@ -108,8 +123,10 @@ export class TermRecords {
    * log that ends with an entry of some term is a prefix of the log of that term's leader.
    */
   private recordMatchShownByLog(transition: TraceTransition): void {
-    const { log, before, after } = transition
-    if (log !== null && before !== after) this.recordMatch(transition, lastEntryOf(log).term, log.length)
+    const { log } = transition
+    // A line that changes nothing keeps the same state object.
+    const changesState = transition.before !== transition.after
+    if (log !== null && changesState) this.recordMatch(transition, lastEntryOf(log).term, log.length)
   }
 
   private recordReceived(transition: TraceTransition, message: TraceMessage): void {
@@ -117,6 +134,7 @@ export class TermRecords {
     const term = this.termOfReceived(transition, message)
     const { grants, replies } = this.getOrCreate(transition, term)
     if (message.kind === 'RequestVote' && mayGrantVote(transition)) this.recordVote(transition, term, peer)
+    // Accepting a leader's request makes the logs match up to `coveredIndex`, which is 0 if the server refuses.
     if (isLeaderRequest(message)) this.recordMatch(transition, term, transition.coveredIndex)
     if (mayBeGrant(message) && !grants.has(peer)) grants.set(peer, transition)
     if (isFollowerReply(message)) {
@@ -131,17 +149,17 @@ export class TermRecords {
    * replies can carry an outdated term. Such a reply is filed under the receiver's term.
    */
   private termOfReceived(transition: TraceTransition, message: TraceMessage): number {
-    const hasExactTerm = this.habits.hasExactReplyTerms || !isReplyMessage(message)
+    const hasExactTerm = this.hasExactReplyTerms || !isReplyMessage(message)
     const messageTerm = hasExactTerm ? message.term : null
     return messageTerm ?? transition.term ?? UNKNOWN_TERM
   }
 
   /** Records a vote or a follower's reply that the server sends, under the term of the request that it answers. */
   private recordSent(transition: TraceTransition, message: TraceMessage): void {
-    const term = (transition.requestTransition ?? transition).messageTerm ?? transition.term ?? UNKNOWN_TERM
-    const { matches, matchAtReplies } = this.getOrCreate(transition, term)
+    const term = termOfSent(transition)
+    const { matchIncreases, matchAtReplies } = this.getOrCreate(transition, term)
     if (mayBeGrant(message)) this.recordVote(transition, term, transition.peer)
-    if (isFollowerReply(message)) matchAtReplies.push(matches.at(-1)?.index ?? 0)
+    if (isFollowerReply(message)) matchAtReplies.push(matchIncreases.at(-1)?.index ?? 0)
   }
 
   private recordVote(transition: TraceTransition, term: number, candidate: number | null): void {
@@ -150,9 +168,16 @@ export class TermRecords {
   }
 
   private recordMatch(transition: TraceTransition, term: number, index: number): void {
-    const { matches } = this.getOrCreate(transition, term)
-    if (index > (matches.at(-1)?.index ?? 0)) matches.push({ transition, index })
+    const { matchIncreases } = this.getOrCreate(transition, term)
+    if (index > (matchIncreases.at(-1)?.index ?? 0)) matchIncreases.push({ transition, index })
   }
+}
+
+/** Returns the term to file a sent message under: that of the request it answers, or else its own, or the sender's. */
+function termOfSent(transition: TraceTransition): number {
+  const { messageTerm } = transition.requestTransition ?? transition
+  if (messageTerm !== null) return messageTerm
+  return transition.term ?? UNKNOWN_TERM
 }
 
 /** Whether the server granted a RequestVote, or may have because the trace shows neither the outcome nor votedFor. */

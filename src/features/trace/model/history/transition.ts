@@ -48,11 +48,14 @@ export class TraceTransition {
   requestTransition: TraceTransition | null = null
   /** The highest term that the server had sent in a message before this line. */
   announcedTerm = 0
-  /** Before this line, the highest index that the server had acknowledged and still stored, and the leader's term. */
+  /**
+   * How much of its log the server had acknowledged before this line. `index` is the highest acknowledged entry that it
+   * still stored, and `term` is the term of the request that it acknowledged.
+   */
   acknowledged: { readonly index: number; readonly term: number | null } | null = null
   /**
-   * The last entry of the latest leader's request that the server had accepted before this line. It stands in for a log
-   * that the trace does not show, because the log is at least that up-to-date.
+   * The last entry of the most recent AppendEntries or InstallSnapshot that the server had accepted before this line.
+   * In a trace that omits logs, it shows how up-to-date the server's log must at least be.
    */
   acceptedEntry: RecordedEntryId | null = null
   /** The latest earlier transition at which the server started or heard from a current leader. */
@@ -164,8 +167,8 @@ export class TraceTransition {
   }
 
   /**
-   * `true` if the line shows the state after its event was handled. Otherwise it is `null` rather than `false`, so that
-   * a rule can require it like any other evidence.
+   * `true` if the line shows the state after its event was handled, and otherwise `null`. A rule lists the getters that
+   * it `needs`, and is skipped where one of them is `null`. Returning `null` lets a rule list this getter too.
    */
   get isAfterHandling(): true | null {
     return this.event.isLoggedBeforeHandling ? null : true
@@ -192,9 +195,13 @@ export class TraceTransition {
    */
   get decidingTransition(): TraceTransition {
     const { event, before, after, replyTransition } = this
-    const stateChangesLater = before === after && replyTransition?.after !== after
+    if (replyTransition === null) return this
+    // A line that changes nothing keeps the same state object.
+    const changesState = before !== after
+    const replyShowsNewState = replyTransition.after !== after
+    const stateChangesLater = !changesState && replyShowsNewState
     const showsNoOutcome = event.isLoggedBeforeHandling || after.term === null || stateChangesLater
-    return showsNoOutcome ? (replyTransition ?? this) : this
+    return showsNoOutcome ? replyTransition : this
   }
 
   /**
@@ -208,8 +215,9 @@ export class TraceTransition {
   }
 
   /**
-   * The log index up to which the server acknowledges the leader's request received here. It is 0 if the server refuses
-   * or there is no such request, and `Infinity` if the trace omits the fields that would bound it.
+   * An upper bound on the log index that the server acknowledges for the leader's request received here. Accepting two
+   * entries after prevLogIndex 5 gives 7. Refusing, or receiving no such request, gives 0. If the trace omits the
+   * indexes, there is no bound, which gives `Infinity`.
    */
   get coveredIndex(): number {
     const reply = this.replyTransition?.sent
@@ -227,8 +235,9 @@ export class TraceTransition {
     let transition: TraceTransition = this
     for (let lines = 0; lines < MAX_HANDLER_LINES; lines++) {
       const { next } = transition
-      if (next === null || next.followsGap || next.event.starts) break
-      const { kind, isLoggedBeforeHandling } = next.event
+      if (next === null || next.followsGap) break
+      const { kind, isLoggedBeforeHandling, starts: isServerRestart } = next.event
+      if (isServerRestart) break
       // A line that is written before the next message is handled shows what this handler left behind.
       if (kind === 'recv' && isLoggedBeforeHandling) return next.after
       const mayBeFromSameHandler = kind === 'state' || kind === 'send' || kind === 'apply'
@@ -247,10 +256,9 @@ export class TraceTransition {
     if (!isLoggedBeforeHandling && kind === 'recv') return isLeaderRequest(this.received) ? [this] : []
     // A handler can write a `state` line before its own `recv` line, so the cause may also be the next message. In a
     // format that logs messages before handling them, the cause always comes earlier, but may be any of a batch.
-    const neighbors = [
-      ...this.findReceipts('previous', isLoggedBeforeHandling ? MAX_BATCH_SIZE : 1),
-      ...this.findReceipts('next', isLoggedBeforeHandling ? 0 : 1),
-    ]
+    const neighbors = isLoggedBeforeHandling
+      ? this.findReceipts('previous', MAX_BATCH_SIZE)
+      : [...this.findReceipts('previous', 1), ...this.findReceipts('next', 1)]
     const receipts = kind === 'recv' ? [this, ...neighbors] : neighbors
     return receipts.filter(({ received }) => isLeaderRequest(received))
   }
@@ -284,6 +292,8 @@ function stateShowsAcceptance({ before, after, received, peer, unchangedLength }
     const changesSnapshot = before.snapshot !== null && before.snapshot !== after.snapshot
     return changesSnapshot && after.snapshot === received.last?.index
   }
-  const hasNewEntries = after.log !== null && Math.max(unchangedLength, after.log.base) < after.log.length
-  return before.role === 'follower' && hasNewEntries
+  if (before.role !== 'follower' || after.log === null) return false
+  // An entry is new if it comes after both the unchanged entries and the compacted ones, which end at `base`.
+  const lastOldIndex = Math.max(unchangedLength, after.log.base)
+  return after.log.length > lastOldIndex
 }

@@ -19,15 +19,15 @@ export interface TraceRule<Needs extends TransitionEvidence, Details> {
   readonly severity: 'problem' | 'consequence' | 'warning'
   /** Selects the transitions to which the rule applies. They are checked in causal order. */
   readonly when: (transition: TraceTransition) => boolean
-  /** The values of a transition that `check` relies on. Where one is unknown, the rule is listed as not checked. */
+  /** The evidence that `check` relies on, such as `term`. Where some is unknown, the rule is listed as not checked. */
   readonly needs: readonly Needs[]
   /** Checks a transition that `when` has selected. */
   check(transition: TransitionWith<Needs>, history: TraceHistory): RuleResult<Details>
 }
 
 /**
- * A message handler may log a change on a `state` line before it writes the `recv` line for the message. The two lines
- * are assumed to be at most this far apart.
+ * How long a message handler is assumed to run at most. A handler may write one line about a change of state, and only
+ * then a line about the message that caused it. Rules use this limit to decide whether two such lines belong together.
  */
 export const MAX_HANDLER_MICROS = 1000
 
@@ -51,8 +51,12 @@ export function oncePerRun<Value>(
 }
 
 /**
- * Creates a function that records a value under a key, separately for each run. That function returns the distinct
- * values that were recorded under the key before the call.
+ * Creates a function with which a rule remembers values by key, separately for each run. Each call records a value, and
+ * returns the distinct values that the key had before. For example, to notice two leaders in one term:
+ *
+ *     const recordLeader = createRunMemory()
+ *     recordLeader(history, 'term 2', 1) // []
+ *     recordLeader(history, 'term 2', 3) // [1]
  */
 export function createRunMemory(): (history: TraceHistory, key: string, value: number) => readonly number[] {
   const valuesByKey = oncePerRun(() => new Map<string, readonly number[]>())
@@ -80,13 +84,15 @@ export function changes(
   field: keyof TraceTransition['after'],
 ): boolean {
   if (previous === null || event.starts || event.kind === 'crash' || event.kind === 'apply') return false
-  return after[field] === null || after[field] !== before[field]
+  // Selecting a transition with an unknown field lets the rule be reported as not checked there.
+  const isUnknown = after[field] === null
+  return isUnknown || after[field] !== before[field]
 }
 
 /** Whether a server starts again at a transition. */
 export const restarts = ({ event, previous }: TraceTransition): boolean => event.starts && previous !== null
 
-/** Whether a server becomes leader at a transition, or may do so. */
+/** Whether a server becomes leader at a transition. As with `changes`, an unknown role or term counts as a match. */
 export const becomesLeader = (transition: TraceTransition): boolean =>
   (transition.role === null || transition.role === 'leader') &&
   (changes(transition, 'role') || changes(transition, 'term'))

@@ -1,9 +1,12 @@
 // Checks a trace against the five properties that Raft guarantees at all times (Figure 3 of the Raft paper).
 //
 // Each rule sees the run's transitions in order: lines of the trace, each with the server's state before and after.
-// Most rules remember what earlier transitions showed, in tables that `oncePerRun` and `createRunMemory` keep for each
-// run, and compare the current one with that. A violation with the severity `consequence` may stem from another
-// server's bug. In a violation's details, `other` is the server that this one conflicts with.
+// Most rules compare the current transition with what earlier ones showed. `oncePerRun` gives them a table per run to
+// remember that in. A rule's `needs` are the values that the trace must show. A rule with no `needs` tests for them
+// itself, and returns `unchecked` with the missing one.
+//
+// A violation with the severity `consequence` may stem from another server's bug. In a violation's details, `other` is
+// the server that this one conflicts with.
 
 import { extent } from 'd3-array'
 import type { Log } from '#core/raft/model/log.ts'
@@ -21,20 +24,29 @@ import type { TransitionWith } from './evidence.ts'
 import { becomesLeader, changes, comesBefore, createRunMemory, defineRule, oncePerRun } from './rule.ts'
 import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
+/** Records that a server leads a term, and returns the servers that were seen leading it before. */
+const recordLeader = createRunMemory()
+
 /** At most one leader can be elected in a given term. Sending AppendEntries counts as leading. */
 const electionSafety = defineRule({
   section: 'Fig. 3',
   severity: 'consequence',
-  when: ({ before, after, event }) => before !== after || event.message?.kind === 'AppendEntries',
+  when: ({ before, after, event }) => {
+    // A line that changes nothing keeps the same state object.
+    const changesState = before !== after
+    return changesState || event.message?.kind === 'AppendEntries'
+  },
   needs: [],
   check(transition, history) {
     const { recordedKinds } = history
-    const requestsShowLeaders =
+    const showsAppendEntries =
       recordedKinds.has('recv AppendEntries') || recordedKinds.has('send AppendEntries')
-    if (!requestsShowLeaders && transition.role === null) return unchecked('role')
     const leadership = findLeadership(transition)
-    const showsTerm = transition.term !== null || leadership !== null
-    if (!requestsShowLeaders && !showsTerm) return unchecked('term')
+    if (!showsAppendEntries) {
+      // In such a trace, only a server's own role and term can show that it leads.
+      if (transition.role === null) return unchecked('role')
+      if (transition.term === null && leadership === null) return unchecked('term')
+    }
     if (leadership === null) return holds()
     const { leader, term } = leadership
     const earlierLeaders = recordLeader(history, `${term}`, leader)
@@ -63,9 +75,6 @@ function findLeadership({
   return role === 'leader' && term !== null ? { leader: node, term } : null
 }
 
-/** Records that a server leads a term, and returns the servers that were seen leading it before. */
-const recordLeader = createRunMemory()
-
 /** A leader never overwrites or deletes entries in its log. */
 const leaderAppendOnly = defineRule({
   section: 'Fig. 3',
@@ -86,9 +95,10 @@ const leaderAppendOnly = defineRule({
  * and win a new term between two lines, and lose the entries that it had not committed.
  */
 function mayHaveRestartedUnseen(transition: TraceTransition, history: TraceHistory): boolean {
-  const keepsCommittedEntries =
-    transition.oldCommit !== null && transition.unchangedLength >= transition.oldCommit
-  return history.electsItself(transition) && keepsCommittedEntries
+  const { oldCommit, unchangedLength: keptLength } = transition
+  const keepsCommittedEntries = oldCommit !== null && keptLength >= oldCommit
+  const winsNewTermAsOnlyVoter = history.electsItself(transition)
+  return winsNewTermAsOnlyVoter && keepsCommittedEntries
 }
 
 /**
@@ -148,6 +158,9 @@ function commandsDiffer(a: Log, b: Log, index: number): boolean {
   return areBothShown && inA !== inB
 }
 
+/** Records that a server has won a term, and returns the servers that were seen winning it before. */
+const recordWinner = createRunMemory()
+
 /** A committed entry is present in the logs of the leaders for all higher-numbered terms. */
 const leaderCompleteness = defineRule({
   section: 'Fig. 3',
@@ -158,13 +171,12 @@ const leaderCompleteness = defineRule({
     const { node, term, log } = transition
     const isAlreadyChecked = recordWinner(history, `${term}`, node).includes(node)
     if (isAlreadyChecked) return holds()
-    const lacking = [...history.committed].filter(
-      ([index, { transition: commitTransition, term: entryTerm }]) => {
-        const isFromEarlierTerm = commitTransition.term !== null && commitTransition.term < term
-        const wasCommittedBefore = isFromEarlierTerm && comesBefore(commitTransition, transition)
-        return wasCommittedBefore && lacksEntry(log, { index, term: entryTerm })
-      },
-    )
+    const lacking = [...history.committed].filter(([index, entry]) => {
+      const commitTerm = entry.transition.term
+      const isFromEarlierTerm = commitTerm !== null && commitTerm < term
+      const wasCommittedBefore = isFromEarlierTerm && comesBefore(entry.transition, transition)
+      return wasCommittedBefore && lacksEntry(log, { index, term: entry.term })
+    })
     const [example] = lacking
     if (example === undefined) return holds()
     // Report one of the missing entries, the server that committed it, and the range of all of them.
@@ -174,18 +186,18 @@ const leaderCompleteness = defineRule({
   },
 })
 
-/** Records that a server has won a term, and returns the servers that were seen winning it before. */
-const recordWinner = createRunMemory()
+/** Whether a line applies an entry. On other lines, `appliedIndex` is 0. */
+const appliesEntry = ({ appliedIndex }: TraceTransition): boolean => appliedIndex > 0
 
 /** No two servers commit or apply different entries at the same index. */
 const stateMachineSafety = defineRule({
   section: 'Fig. 3',
   severity: 'consequence',
   when: (transition) =>
-    transition.appliedIndex > 0 || changes(transition, 'commit') || changes(transition, 'log'),
+    appliesEntry(transition) || changes(transition, 'commit') || changes(transition, 'log'),
   needs: [],
   check: (transition, history) =>
-    transition.appliedIndex > 0
+    appliesEntry(transition)
       ? checkAppliedCommand(transition, history)
       : checkCommittedEntries(transition, history),
 })
@@ -225,7 +237,9 @@ function checkCommittedEntries(transition: TraceTransition, history: TraceHistor
   const comparedLength = Math.min(comparedLengths(history).get(node) ?? 0, unchangedLength)
   const committedLength = Math.min(commit, log.length)
   comparedLengths(history).set(node, committedLength)
-  for (let index = Math.max(log.base, comparedLength + 1); index <= committedLength; index++) {
+  // The entry at `base` is compacted, but the log keeps its term, which is all that this comparison needs.
+  const firstIndex = Math.max(log.base, comparedLength + 1)
+  for (let index = firstIndex; index <= committedLength; index++) {
     const term = findTerm(log, index)
     const first = history.committed.get(index)
     if (first !== undefined && termsDiffer(term, first.term))

@@ -2,9 +2,12 @@
 // "State", and the rule about terms in "Rules for Servers: All Servers").
 //
 // Each rule judges a transition: one line of the trace, with the server's state before (`oldTerm`) and after (`term`).
-// A crash may lose state that the server had not yet revealed in a message, so the rules ask what it had sent: its
-// `announcedTerm`, its votes and its acknowledgments. They also allow for `habits`, the choices that this program was
-// seen to make, such as saving in the background. `isSafeVariant` makes a violation only a warning.
+// `when` selects the transitions, and `needs` lists what the trace must show there. If something is missing, the rule
+// is reported as not checked. `unchecked(x)` reports the same, where `x` names what is missing.
+//
+// A crash may lose state that the server had not yet sent to anyone, so the rules ask what it had sent. They also allow
+// for `habits`, the choices that this program was seen to make. For example, it `repliesAtOnce` if it answers requests
+// at the timestamp at which they arrive, which leaves no time to save in the background.
 
 import { NO_VOTE } from '../../events/event.ts'
 import { mayKnowLeader } from '../../history/habits.ts'
@@ -12,9 +15,12 @@ import type { TraceHistory } from '../../history/history.ts'
 import type { TraceTransition } from '../../history/transition.ts'
 import type { TransitionWith } from './evidence.ts'
 import { changes, comesBefore, defineRule, oncePerRun, receives, restarts } from './rule.ts'
-import { holds, unchecked, violates } from './rule-result.ts'
+import { holds, type RuleResult, unchecked, violates } from './rule-result.ts'
 
-/** currentTerm increases monotonically and is persistent. A crash may lose a term that nobody has seen. */
+/**
+ * currentTerm increases monotonically and is persistent. A crash may lose a term that the server had neither sent nor
+ * saved. If the term was not sent but seems to have been saved, losing it is only a warning (`isSafeVariant`).
+ */
 const termIncreases = defineRule({
   section: '§5.1',
   severity: 'problem',
@@ -25,11 +31,11 @@ const termIncreases = defineRule({
     const oldTerm = transition.oldTerm ?? 0
     const details = { term, oldTerm: Math.max(announcedTerm, oldTerm), isRestart: event.starts }
     if (fallsBelowAnnouncedTerm(transition)) return violates(details)
-    if (mayHaveLostUnsavedTerm(transition, history)) return holds()
+    const isAllowedToFall = mayHaveLostUnsavedTerm(transition, history)
+    if (isAllowedToFall) return holds()
     if (fallsAcrossMissingLines(transition)) return unchecked('previousLine')
-    if (term >= oldTerm) return holds()
-    const losesUnseenTermInRestart = event.starts
-    return violates(details, { isSafeVariant: losesUnseenTermInRestart })
+    const falls = term < oldTerm
+    return falls ? violates(details, { isSafeVariant: event.starts }) : holds()
   },
 })
 
@@ -74,20 +80,28 @@ const voteIsKept = defineRule({
   section: '§5.2',
   severity: 'problem',
   when: (transition) => restarts(transition) || changes(transition, 'vote'),
+  // `isAfterHandling` requires a line that was written after its event was handled, so that it shows the effects.
   needs: ['vote', 'term', 'oldTerm', 'isAfterHandling'],
   check(transition, history) {
     const { term, oldTerm, vote, event } = transition
     const candidate = transition.before.vote ?? NO_VOTE
     const clearsVoteWithinTerm = term === oldTerm && candidate !== NO_VOTE && vote === NO_VOTE
     if (!clearsVoteWithinTerm) return holds()
-    if (!mustHaveSavedVote(transition, candidate, history))
-      return history.habits.logsReplies ? holds() : unchecked('accepted')
+    if (!mustHaveSavedVote(transition, candidate, history)) return allowLossOfUnsentState(history)
     return violates(
       { term, candidate, isRestart: event.starts },
       { isSafeVariant: canDoWithoutVote(transition, candidate, history) },
     )
   },
 })
+
+/**
+ * Judges the loss of a vote or of entries that no reply in the trace had promised. The loss is fine if the trace shows
+ * replies. Otherwise, it is unknown which requests the server had accepted.
+ */
+function allowLossOfUnsentState({ habits }: TraceHistory): RuleResult<never> {
+  return habits.logsReplies ? holds() : unchecked('accepted')
+}
 
 /**
  * Whether the vote for `candidate` had to be on disk before this transition. A vote is saved before it is sent. A
@@ -138,8 +152,10 @@ function keepsVoteIntoNewTerm(transition: TraceTransition): boolean {
   const adoptsTerm = received !== null && term !== null && oldTerm !== null && term > oldTerm
   if (!adoptsTerm || vote === null || vote === NO_VOTE) return false
   // The same value can be a new vote: for itself if the server campaigns, or for the sender of the message.
-  const mayBeNewVote = vote === node ? role !== 'follower' : vote === peer
-  return vote === before.vote && vote === transition.stateAfterHandler.vote && !mayBeNewVote
+  const mayHaveVotedForItself = vote === node && role !== 'follower'
+  const mayHaveVotedForSender = vote !== node && vote === peer
+  if (mayHaveVotedForItself || mayHaveVotedForSender) return false
+  return vote === before.vote && vote === transition.stateAfterHandler.vote
 }
 
 /**
@@ -157,8 +173,8 @@ const disregardsOldVotes = oncePerRun((history) =>
 
 /**
  * The log is persistent: a server saves entries before it acknowledges them. A crash may lose unacknowledged entries if
- * the program saves in the background. A program that replies at once seems to save at once too, so in such a program
- * the loss of those entries is a warning.
+ * the program saves in the background. A program that `repliesAtOnce` does not seem to, so there the loss of
+ * unacknowledged entries is a warning.
  */
 const logIsKept = defineRule({
   section: 'Fig. 2',
@@ -169,13 +185,13 @@ const logIsKept = defineRule({
     const { unchangedLength: keptLength, oldLog } = transition
     if (keptLength === oldLog.length) return holds()
     const mustHaveSaved = losesAcknowledgedEntry(transition) || history.habits.repliesAtOnce
-    if (!mustHaveSaved) return history.habits.logsReplies ? holds() : unchecked('accepted')
+    if (!mustHaveSaved) return allowLossOfUnsentState(history)
+    const mayHaveCountedTowardMajority = losesCountedEntry(transition)
+    const isSafeVariant =
+      !mayHaveCountedTowardMajority || mayHaveStoppedWhileSaving(transition, 'log', history)
     return violates(
-      { first: keptLength + 1, last: oldLog.length, isCounted: losesCountedEntry(transition) },
-      {
-        isSafeVariant:
-          !losesCountedEntry(transition) || mayHaveStoppedWhileSaving(transition, 'log', history),
-      },
+      { first: keptLength + 1, last: oldLog.length, isCounted: mayHaveCountedTowardMajority },
+      { isSafeVariant },
     )
   },
 })
@@ -204,8 +220,10 @@ function mayHaveStoppedWhileSaving(
   if (lastLine === null || lastLine.sent === null) return false
   const wouldShowArrival = history.recordedKinds.has(`recv ${lastLine.sent.kind}`)
   const changedVote = lastLine.before.vote !== lastLine.vote
-  const wroteLostEntries =
-    lastLine.log !== lastLine.oldLog && lastLine.unchangedLength <= restart.unchangedLength
+  // If the last line appended entries 4 and 5, the restart may lose those, but must keep entries 1 to 3.
+  const changedLog = lastLine.log !== lastLine.oldLog
+  const keepsOlderEntries = restart.unchangedLength >= lastLine.unchangedLength
+  const wroteLostEntries = changedLog && keepsOlderEntries
   const wroteWhatWasLost = lost === 'vote' ? changedVote : wroteLostEntries
   return wouldShowArrival && wroteWhatWasLost && !mayHaveArrived(lastLine, history)
 }
@@ -258,7 +276,7 @@ const adoptsHigherTerm = defineRule({
     if (mayDropOutdatedReply(transition, history) || mayIgnoreCandidate(transition, history)) return holds()
     return violates(
       { peer, kind: received?.kind, term, messageTerm },
-      { isSafeVariant: isAsIfLost(transition) },
+      { isSafeVariant: ignoresMessageEntirely(transition) },
     )
   },
 })
@@ -279,14 +297,15 @@ function mayDropOutdatedReply(
 /** Whether the server may be ignoring a RequestVote because it believes that there is a leader (Thesis §4.2.3). */
 function mayIgnoreCandidate(transition: TraceTransition, { habits }: TraceHistory): boolean {
   const withholdsVote = receives(transition, 'RequestVote') && !transition.accepted
-  return withholdsVote && habits.ignoresCandidates !== 'no' && mayKnowLeader(transition)
+  const programMayDoSo = habits.ignoresCandidates === 'yes' || habits.ignoresCandidates === 'maybe'
+  return withholdsVote && programMayDoSo && mayKnowLeader(transition)
 }
 
 /**
  * Whether the server neither accepts a message nor changes its vote. Ignoring a message is as safe as losing it.
  * Acting on it in the old term is not.
  */
-function isAsIfLost({ accepted, before, vote }: TraceTransition): boolean {
+function ignoresMessageEntirely({ accepted, before, vote }: TraceTransition): boolean {
   const changesVote = before.vote !== null && before.vote !== vote
   return !accepted && !changesVote
 }
@@ -312,8 +331,8 @@ function lowestTermOnArrival({ term, oldTerm, announcedTerm, event }: TraceTrans
 }
 
 /**
- * Results: term is currentTerm, for the sender to update itself. A sender in the same term has nothing to learn,
- * so a reply to it may leave the field at 0.
+ * A reply carries the server's currentTerm, so that a sender in an earlier term can catch up. A sender in the same
+ * term has nothing to learn, so a reply to it may leave the field at 0.
  */
 const repliesWithCurrentTerm = defineRule({
   section: '§5.1',
