@@ -68,7 +68,7 @@ const pairKey = (ahead: number, behind: number | null): string => `${ahead} ${be
  */
 function hasReceiptBeforeSend(
   events: readonly TraceEvent[],
-  { equals: identicalMessages }: SendReceivePairing,
+  { identicalMessages }: SendReceivePairing,
   isInOrder: boolean,
 ): boolean {
   return identicalMessages.some(({ sent: [send], received: [receipt] }) => {
@@ -83,7 +83,7 @@ function hasReceiptBeforeSend(
  */
 function hasFollowerWithUncheckedClock(
   events: readonly TraceEvent[],
-  { equals: identicalMessages }: SendReceivePairing,
+  { identicalMessages }: SendReceivePairing,
   transitions: readonly TraceTransition[],
 ): boolean {
   const delivered = identicalMessages.filter(({ received }) => received.length > 0)
@@ -100,7 +100,7 @@ function hasFollowerWithUncheckedClock(
  */
 function measureRequestDelays(
   events: readonly TraceEvent[],
-  { equals: identicalMessages }: SendReceivePairing,
+  { identicalMessages }: SendReceivePairing,
   transitions: readonly TraceTransition[],
   terms: TermRecords,
 ): { readonly transition: TraceTransition; readonly micros: number }[] {

@@ -18,7 +18,7 @@ export function findGaps(
   pairing: SendReceivePairing,
 ): (event: TraceEvent) => boolean {
   const proofs = findProofsOfLoss(events, pairing)
-  const distinctMessageCount = pairing.equals.length
+  const distinctMessageCount = pairing.identicalMessages.length
   const isLossyThroughout =
     proofs.length >= Math.max(MIN_PROOFS_OF_LOSS, distinctMessageCount / MESSAGES_PER_PROOF_OF_LOSS)
   if (isLossyThroughout) return () => true
@@ -36,7 +36,7 @@ export function findGaps(
  */
 function findProofsOfLoss(
   events: readonly TraceEvent[],
-  { equals: identicalMessages }: SendReceivePairing,
+  { identicalMessages }: SendReceivePairing,
 ): TraceEvent[] {
   const loggedSends = listLoggedSends(events)
   const lastLineTimes = new Map(events.map(({ node, at }) => [node, at]))

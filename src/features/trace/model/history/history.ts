@@ -230,7 +230,7 @@ function findSendingTransitions(
 }
 
 /** Whether some message was received more often than it was sent. */
-function hasDuplicatedMessage({ equals: identicalMessages }: SendReceivePairing): boolean {
+function hasDuplicatedMessage({ identicalMessages }: SendReceivePairing): boolean {
   return identicalMessages.some(({ sent, received }) => {
     // Allow one extra receipt of a repeated message: its sender may have been killed before it logged the last copy.
     const unloggedSends = sent.length > 1 ? 1 : 0
@@ -239,7 +239,7 @@ function hasDuplicatedMessage({ equals: identicalMessages }: SendReceivePairing)
 }
 
 /** Whether the file shows the nth receipt of some message on an earlier line than its nth send. */
-function logsReceiptBeforeSend({ equals: identicalMessages }: SendReceivePairing): boolean {
+function logsReceiptBeforeSend({ identicalMessages }: SendReceivePairing): boolean {
   return identicalMessages.some(({ sent, received }) =>
     received.some((position, i) => position < (sent[i] ?? 0)),
   )

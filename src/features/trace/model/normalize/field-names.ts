@@ -17,7 +17,7 @@ export interface MessageSchema {
   readonly kind: RpcKind | null
   /** The program's name for them. */
   readonly type: string
-  /** For each field name, its first value that is not `null`, if there is one. */
+  /** For each field name, its first value that is not `null`, or `null` if it never has another. */
   readonly samples: Map<string, RawFieldValue | undefined>
   /** The field that was found for each meaning. */
   readonly names: Partial<Record<FieldMeaning, string>>
@@ -94,6 +94,7 @@ export function identifyFields(
   const { kind, samples, names, examples } = schema
   if (kind === null || kind === 'ignore') return []
   const wanted = Object.entries(FIELD_PATTERNS[kind]) as [FieldMeaning, readonly RegExp[]][]
+  // The fields that are still open to guessing: the user has not mapped them, and no meaning has taken them yet.
   const unused = new Set([...samples.keys()].filter((name) => !lookUpName(mapping.fields, name)))
   for (const [meaning, patterns] of wanted) {
     const name = findMappedField(meaning, samples, mapping) ?? guessField(meaning, patterns, samples, unused)
@@ -103,15 +104,19 @@ export function identifyFields(
     if (!meaningByName.get(name)) meaningByName.set(name, meaning)
   }
   const missing = wanted.map(([meaning]) => meaning).filter((meaning) => isMissing(meaning, names))
-  if (missing.length > 0) for (const name of unused) meaningByName.set(name, meaningByName.get(name) ?? null)
+  if (missing.length === 0) return []
+  for (const name of unused) {
+    if (!meaningByName.has(name)) meaningByName.set(name, null)
+  }
   return missing.map((meaning) => ({ meaning, candidates: suggestFields(meaning, [...unused], examples) }))
 }
 
 function isMissing(meaning: FieldMeaning, names: MessageSchema['names']): boolean {
   const isOptional = meaning === 'rejected' || meaning === 'matchIndex'
   if (isOptional || names[meaning]) return false
-  // A reply's `rejected` field takes the place of `success` or `voteGranted`.
-  return meaning === 'term' || !names.rejected
+  if (meaning === 'term') return true
+  // Besides its term, a reply requires only `success` or `voteGranted`, and a `rejected` field can replace either.
+  return !names.rejected
 }
 
 const equivalentsOf = (meaning: FieldMeaning): readonly FieldMeaning[] =>
@@ -124,9 +129,10 @@ function findMappedField(
   mapping: TraceMapping,
 ): string | undefined {
   const equivalents = equivalentsOf(meaning)
-  return [...samples.keys()].find((name) =>
-    equivalents.includes(lookUpName(mapping.fields, name) ?? 'ignore'),
-  )
+  return [...samples.keys()].find((name) => {
+    const mappedMeaning = lookUpName(mapping.fields, name)
+    return equivalents.some((equivalent) => equivalent === mappedMeaning)
+  })
 }
 
 /** Returns the unused field whose name, or else whose type of value, suggests this meaning. */

@@ -14,9 +14,10 @@ import type {
 } from '../events/parsed-line.ts'
 import type { TraceConventions } from './conventions.ts'
 import { TraceLogBuilder } from './log-builder.ts'
-import { findFirstItemIndex, normalizeSnapshot } from './numbering.ts'
+import { findFirstItemIndex, isWholeLog, normalizeSnapshot } from './numbering.ts'
 import { renumberCommit, renumberEntry } from './renumber.ts'
 
+/** A server's log and the last index in its snapshot (0 for no snapshot). Each is `null` if it is unknown. */
 type LogState = Pick<TraceServerState, 'log' | 'snapshot'>
 
 const UNKNOWN_LOG: LogState = { log: null, snapshot: null }
@@ -26,22 +27,16 @@ export class LogConverter {
   readonly logs = new TraceLogBuilder()
   private readonly conventions: TraceConventions
   /** Whether `snap` accompanies every whole log, so that a log without it starts at the first entry. */
-  private repeatsSnapshots = false
+  private readonly repeatsSnapshots: boolean
   /** Whether any line has a `snap` field. */
-  private hasSnapshots = false
+  private readonly hasSnapshots: boolean
   /** The servers of the current run that seem to have restarted since they last stated their snapshot. */
   private readonly mayHaveLostSnapshot = new Set<string>()
 
   constructor(lines: readonly NumberedTraceLine[], conventions: TraceConventions) {
     this.conventions = conventions
-    const snapshotIndexByServer = new Map<string, number>()
-    for (const { node, event, state } of lines) {
-      if (state.snapshot === undefined) continue
-      this.hasSnapshots = true
-      if (event !== 'start' && snapshotIndexByServer.get(node) === state.snapshot.index)
-        this.repeatsSnapshots = true
-      snapshotIndexByServer.set(node, state.snapshot.index)
-    }
+    this.hasSnapshots = lines.some(({ state }) => state.snapshot !== undefined)
+    this.repeatsSnapshots = hasRepeatedSnapshot(lines)
   }
 
   /** Call this before the first line of each run, that is, of each separate cluster in the trace. */
@@ -55,21 +50,23 @@ export class LogConverter {
     before: TraceServerState,
     previousLine: NumberedTraceLine | undefined,
   ): LogState {
-    const { log: recorded } = line.state
+    const recordedLog = line.state.log
     this.trackLostSnapshot(line, before)
-    if (recorded === null || this.mayHaveLostSnapshot.has(line.node)) return UNKNOWN_LOG
+    // On a line, a `null` log is unknown, whereas an omitted (`undefined`) one is unchanged.
+    if (recordedLog === null || this.mayHaveLostSnapshot.has(line.node)) return UNKNOWN_LOG
     if (leavesLogUnchanged(line, previousLine)) return before
-    const isWhole = recorded?.from === null
+    const isWhole = isWholeLog(recordedLog)
     if (isWhole && this.mayFollowUnseenSnapshot(line, before)) return UNKNOWN_LOG
 
-    const base = this.findBase(line, before)
-    const snapshot = base === null ? before.snapshot : logIndex(base.index)
-    const staysUnknown = before.log === null && !isWhole
-    const log = base === null || staysUnknown ? before.log : this.logs.rebase(before.log, base)
-    if (recorded === undefined) return { log, snapshot }
-    const isFirstIndexUnknown = isWhole && Boolean(snapshot) && this.conventions.snapshotLayout === 'unlogged'
+    const { log, snapshot } = this.applySnapshot(line, before)
+    if (recordedLog === undefined) return { log, snapshot }
+
+    // The layout `unlogged` means that the trace does not show at which index a compacted log starts.
+    const snapshotIndex = snapshot ?? 0
+    const isFirstIndexUnknown =
+      isWhole && snapshotIndex !== 0 && this.conventions.snapshotLayout === 'unlogged'
     if (isFirstIndexUnknown) return { log: null, snapshot }
-    return { log: this.writeEntries(log, recorded, snapshot ?? 0), snapshot }
+    return { log: this.writeEntries(log, recordedLog, snapshotIndex), snapshot }
   }
 
   /**
@@ -78,9 +75,11 @@ export class LogConverter {
    * not saved yet. The log's first index is then unknown until the server states its snapshot or starts again.
    */
   private trackLostSnapshot({ node, event, state }: NumberedTraceLine, before: TraceServerState): void {
-    const seemsRestarted =
-      typeof state.commit === 'number' &&
-      renumberCommit(state.commit, this.conventions) < Math.min(before.commit ?? 0, before.snapshot ?? 0)
+    const oldCommit = before.commit ?? 0
+    const oldSnapshotIndex = before.snapshot ?? 0
+    const commit =
+      typeof state.commit === 'number' ? renumberCommit(state.commit, this.conventions) : oldCommit
+    const seemsRestarted = commit < oldCommit && commit < oldSnapshotIndex
     if (event === 'start' || state.snapshot !== undefined) this.mayHaveLostSnapshot.delete(node)
     else if (seemsRestarted && !this.repeatsSnapshots) this.mayHaveLostSnapshot.add(node)
   }
@@ -95,25 +94,63 @@ export class LogConverter {
     return omitsSnapshots && isSnapshotUnknown && event !== 'start' && state.commit !== 0
   }
 
-  /** Returns the last entry of the snapshot that a line states or implies, or `null` if it keeps the earlier one. */
-  private findBase({ event, state }: NumberedTraceLine, before: TraceServerState): RecordedEntryId | null {
-    if (state.snapshot !== undefined) return normalizeSnapshot(state.snapshot, this.conventions)
-    const isWhole = state.log?.from === null
-    const startsOver = isWhole && (event === 'start' || this.repeatsSnapshots || before.snapshot === null)
-    return startsOver ? { index: 0, term: 0 } : null
+  /** Returns the state after the snapshot that a line states or implies, but before the line's entries are added. */
+  private applySnapshot(line: NumberedTraceLine, before: TraceServerState): LogState {
+    const lastIncluded = this.findLastIncluded(line, before)
+    if (lastIncluded === 'unchanged') return before
+    const snapshot = logIndex(lastIncluded.index)
+    const staysUnknown = before.log === null && !isWholeLog(line.state.log)
+    if (staysUnknown) return { log: null, snapshot }
+    // `rebase` makes the log begin just after the given entry.
+    return { log: this.logs.rebase(before.log, lastIncluded), snapshot }
   }
 
-  /** Returns a log that ends with the recorded entries. It keeps the earlier entries of `log` if no gap results. */
+  /** Returns the last entry of the snapshot that a line states or implies. Index 0 means that there is no snapshot. */
+  private findLastIncluded(
+    { event, state }: NumberedTraceLine,
+    before: TraceServerState,
+  ): RecordedEntryId | 'unchanged' {
+    if (state.snapshot !== undefined) return normalizeSnapshot(state.snapshot, this.conventions)
+    if (!isWholeLog(state.log)) return 'unchanged'
+    const impliesNoSnapshot = event === 'start' || this.repeatsSnapshots || before.snapshot === null
+    return impliesNoSnapshot ? { index: 0, term: 0 } : 'unchanged'
+  }
+
+  /** Returns a log that ends with the recorded entries. */
   private writeEntries(log: Log | null, recorded: RecordedLog, snapshotIndex: number): Log {
     const first = findFirstItemIndex(recorded, snapshotIndex, this.conventions)
-    const continuesLog = log !== null && first <= log.length + 1 && recorded.previousTerm === undefined
-    const earlier = continuesLog
-      ? log
-      : this.logs.rebase(null, { index: Math.max(0, first - 1), term: recorded.previousTerm ?? 0 })
+    // Later lines append to the same `entries` array, so only its first `recorded.length` items belong to this line.
+    const last = first + recorded.length - 1
     const entryAt = (index: number) =>
       renumberEntry(recorded.entries[index - first] as RecordedLogEntry, this.conventions)
-    return this.logs.replaceSuffix(earlier, first, first + recorded.length - 1, entryAt)
+    return this.logs.replaceSuffix(this.findLogToExtend(log, first, recorded), first, last, entryAt)
   }
+
+  /**
+   * Returns `log` if the recorded entries, which begin at index `first`, continue it without a gap. Otherwise the
+   * earlier entries are unknown, and the result is an empty log that begins at `first`.
+   */
+  private findLogToExtend(log: Log | null, first: number, { previousTerm }: RecordedLog): Log {
+    // By giving `previousTerm`, the term of the entry before `first`, a line declares the earlier entries unknown.
+    const keepsEarlierEntries = previousTerm === undefined
+    if (keepsEarlierEntries && log !== null && first <= log.length + 1) return log
+    const previousEntry = { index: Math.max(0, first - 1), term: previousTerm ?? 0 }
+    return this.logs.rebase(null, previousEntry)
+  }
+}
+
+/**
+ * Whether some server states the same snapshot twice in a row, other than on a `start` line. A program that writes
+ * `snap` only when it changes would not do that.
+ */
+function hasRepeatedSnapshot(lines: readonly NumberedTraceLine[]): boolean {
+  const snapshotIndexByServer = new Map<string, number>()
+  for (const { node, event, state } of lines) {
+    if (state.snapshot === undefined) continue
+    if (event !== 'start' && snapshotIndexByServer.get(node) === state.snapshot.index) return true
+    snapshotIndexByServer.set(node, state.snapshot.index)
+  }
+  return false
 }
 
 /** Whether a line gives neither log nor snapshot, or repeats those of the server's last line without a restart. */

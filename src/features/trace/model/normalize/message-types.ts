@@ -17,7 +17,7 @@ const TYPE_PATTERNS: readonly (readonly [RegExp, RpcKind])[] = [
     'ignore',
   ],
   [/prevote|preelect/, 'PreVote'],
-  // `RequestVoteArgs`, or the initials in `RVReply`
+  // `RequestVoteArgs`, or the initials in `RVReply` when no vowel follows them
   [/vote|^rv(?![aeiou])/, 'RequestVote'],
   [/snap/, 'InstallSnapshot'],
   // `AppendEntriesArgs`, `LogRequest`, or the initials in `AEReply`
@@ -32,6 +32,7 @@ const TYPE_FIELD = /(^|msg|message|rpc|body)(type|kind)$/
 const TYPICAL_FIELDS: readonly (readonly [RegExp, RpcKind])[] = [
   [/grant/, 'RequestVoteReply'],
   [/succe/, 'AppendEntriesReply'],
+  // `lastIncludedIndex`
   [/includ/, 'InstallSnapshot'],
   // `prevLogIndex`, but not `preVote`
   [/prev(?!ote)|entries/, 'AppendEntries'],
@@ -42,6 +43,7 @@ const TYPICAL_FIELDS: readonly (readonly [RegExp, RpcKind])[] = [
  * Decides a message's kind from its type name, or else from a type field inside it, or else from its field names.
  * Returns the type name that was used, and the kind, which is `null` if the message is not understood.
  * @param kindByType What each type name means by itself, or according to the user's `mapping`. New names are added.
+ * The name of an envelope, whose real type is in a field, is removed.
  */
 export function classifyMessage(
   raw: RawTraceMessage,
@@ -58,15 +60,19 @@ export function classifyMessage(
   const typeField =
     kind === null ? fieldNames.find((name) => TYPE_FIELD.test(normalizeName(name))) : undefined
   if (typeField !== undefined) {
+    // The name in the field replaces the outer name, in the table too.
     kindByType.delete(type)
     type = String(raw.fields[typeField])
     kind = classifyType(type)
   }
+  // The user's choice is final: the fields below cannot change it.
   if (lookUpName(mapping.types, type)) return { type, kind }
 
   // Some programs use one type name for a request and its reply, so the fields can turn a request into its reply.
-  const kindByFields = kind?.endsWith('Reply') ? kind : classifyFieldNames(fieldNames)
-  if (kind === null || kindByFields === `${kind}Reply`) kind = kindByFields
+  if (!kind?.endsWith('Reply')) {
+    const kindByFields = classifyFieldNames(fieldNames)
+    if (kind === null || kindByFields === `${kind}Reply`) kind = kindByFields
+  }
 
   // Some programs send a PreVote as a RequestVote with a flag.
   const isPreVote = fieldNames.some(

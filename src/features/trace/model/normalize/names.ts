@@ -8,7 +8,13 @@
 // The user's `mapping` of names to meanings overrides the decisions in steps 1 and 2.
 
 import { group } from 'd3-array'
-import type { NumberedTraceLine, RawTraceMessage, TraceMessage } from '../events/parsed-line.ts'
+import type {
+  NumberedTraceLine,
+  RawFieldValue,
+  RawTraceMessage,
+  RecordedLogEntry,
+  TraceMessage,
+} from '../events/parsed-line.ts'
 import type { TraceMapping } from './conventions.ts'
 import { type FieldMeaning, identifyFields, type MessageSchema } from './field-names.ts'
 import { classifyMessage, type RpcKind, replyTo } from './message-types.ts'
@@ -17,17 +23,24 @@ import type { MessageExample } from './missing-fields.ts'
 /** A raw message still has the program's names. The readers of other formats produce Raft messages directly. */
 type AnyMessage = TraceMessage | RawTraceMessage
 
-/** How many messages of each schema are kept, to suggest fields by their values. */
+/** The RPC that each of the program's type names stands for, or `null` if the name is not understood. */
+type KindByType = Map<string, RpcKind | null>
+
+/** How many messages of each schema are kept. If no name fits a required field, their values suggest candidates. */
 const MAX_EXAMPLES = 1000
+/** How a recorded entry marks a term that the trace does not show. */
+const UNKNOWN_TERM = Number.NaN
 
 /**
- * Replaces the raw messages in `lines`, in place, with Raft messages. Their numbers are unchanged. Also returns what
- * each of the program's names for `types` and `fields` was taken to mean, and which required fields were not found.
+ * Replaces the raw messages in `lines`, in place, with Raft messages. Terms and indexes keep the program's numbering.
+ * Also returns the required fields that were not found, and the tables `types` and `fields`. These give the meaning of
+ * each of the program's names, or `null` if the name is not understood.
  */
 export function interpretMessages(lines: readonly NumberedTraceLine<AnyMessage>[], mapping: TraceMapping) {
-  const { types, schemas, lineSchemas, omitsZeros } = collectSchemas(lines, mapping)
-  listTypesRecognizedByFields(types, new Set(lineSchemas.map(({ message }) => message)))
+  const { kindByType, schemas, lineSchemas, omitsZeros } = collectSchemas(lines, mapping)
+  const types = resolveUnknownTypes(kindByType, new Set(lineSchemas.flatMap(({ message }) => message ?? [])))
 
+  // `identifyFields` fills in each schema's `names`, and adds the names that it has seen to `fields`.
   const fields = new Map<string, FieldMeaning | null>()
   const missingFields = schemas.flatMap((schema) => identifyFields(schema, fields, mapping))
 
@@ -52,7 +65,7 @@ export function interpretMessages(lines: readonly NumberedTraceLine<AnyMessage>[
  * is true if no field is ever 0 or `false`, which suggests an encoder that leaves out default values.
  */
 function collectSchemas(lines: readonly NumberedTraceLine<AnyMessage>[], mapping: TraceMapping) {
-  const types = new Map<string, RpcKind | null>()
+  const kindByType: KindByType = new Map()
   const schemas = new Map<string, MessageSchema>()
   let omitsZeros = true
   const addToSchema = (
@@ -61,10 +74,10 @@ function collectSchemas(lines: readonly NumberedTraceLine<AnyMessage>[], mapping
     request?: MessageSchema,
   ) => {
     if (message?.kind !== 'Raw') return undefined
-    // A reply on its request's line has no type name of its own.
+    // A `recv` line can hold both a request and the handler's reply. Such a reply has no type name of its own.
     const { type, kind } = request
       ? { type: request.type, kind: replyTo(request.kind) }
-      : classifyMessage(message, types, mapping)
+      : classifyMessage(message, kindByType, mapping)
     const key = `${kind} ${type}`
     const schema: MessageSchema = schemas.get(key) ?? {
       kind,
@@ -82,53 +95,64 @@ function collectSchemas(lines: readonly NumberedTraceLine<AnyMessage>[], mapping
     const message = addToSchema(line, line.message)
     return { message, reply: message && addToSchema(line, line.reply, message) }
   })
-  return { types, schemas: [...schemas.values()], lineSchemas, omitsZeros }
+  return { kindByType, schemas: [...schemas.values()], lineSchemas, omitsZeros }
 }
 
+/** Keeps a message among the schema's `examples`, and each field's first value other than `null` in its `samples`. */
 function addExample({ examples, samples }: MessageSchema, example: MessageExample): void {
   if (examples.length < MAX_EXAMPLES) examples.push(example)
-  for (const name in example.fields)
-    if ((samples.get(name) ?? null) === null) samples.set(name, example.fields[name])
+  for (const name in example.fields) {
+    const sample = samples.get(name)
+    if (sample === undefined || sample === null) samples.set(name, example.fields[name])
+  }
 }
 
 /**
- * Corrects `types` for the type names that mean nothing by themselves, but whose messages were all recognized by their
- * fields. Such a name is listed with its RPC if it always stands for the same one, and is otherwise left out.
+ * Returns a copy of `kindByType` that takes account of the messages that were recognized by their fields. For example,
+ * the name `Ballot` is not understood. If every `Ballot` has the fields of a RequestVote, the name is listed as one.
+ * If some are requests and the others replies, the name has no single meaning and is left out.
  */
-function listTypesRecognizedByFields(
-  types: Map<string, RpcKind | null>,
-  schemas: ReadonlySet<MessageSchema | undefined>,
-): void {
-  for (const [type, schemasOfType] of group(schemas, (schema) => schema?.type ?? '')) {
-    if (types.get(type) !== null || schemasOfType.some((schema) => schema?.kind === null)) continue
-    if (schemasOfType.length === 1 && type !== '') types.set(type, schemasOfType[0]?.kind ?? null)
-    else types.delete(type)
+function resolveUnknownTypes(kindByType: KindByType, schemas: ReadonlySet<MessageSchema>): KindByType {
+  const resolved = new Map(kindByType)
+  for (const [type, schemasOfType] of group(schemas, (schema) => schema.type)) {
+    const kinds = schemasOfType.map(({ kind }) => kind)
+    const isNameUnknown = kindByType.get(type) === null
+    const areAllRecognized = !kinds.includes(null)
+    if (!isNameUnknown || !areAllRecognized) continue
+    const hasName = type !== ''
+    if (hasName && kinds.length === 1) resolved.set(type, kinds[0] ?? null)
+    else resolved.delete(type)
   }
+  return resolved
 }
 
 /** Converts one message. If `omitsZeros`, a field that it leaves out counts as 0, as in protobuf's JSON encoding. */
 function toTraceMessage(
   raw: RawTraceMessage,
-  { kind, type, names }: MessageSchema,
+  { kind, type, names: fieldNameByMeaning }: MessageSchema,
   omitsZeros: boolean,
 ): TraceMessage {
-  // Gives `undefined` if no message of this type has such a field.
-  const read = (meaning: FieldMeaning) => {
-    const name = names[meaning]
-    if (name === undefined) return undefined
-    return raw.fields[name] ?? (omitsZeros ? 0 : null)
+  const valueIfOmitted = omitsZeros ? 0 : null
+  const hasField = (meaning: FieldMeaning) => fieldNameByMeaning[meaning] !== undefined
+  const read = (meaning: FieldMeaning): RawFieldValue => {
+    const name = fieldNameByMeaning[meaning]
+    if (name === undefined) return null
+    return raw.fields[name] ?? valueIfOmitted
   }
   const number = (meaning: FieldMeaning) => {
     const value = read(meaning)
     return typeof value === 'number' && Number.isSafeInteger(value) ? value : null
   }
+  // Whether a reply says yes. That shows in the given field, or else in a `rejected` field, or else in the type name.
   const outcome = (meaning: FieldMeaning) => {
+    const isAccepted = parseFlag(read(meaning))
+    if (isAccepted !== null) return isAccepted
     const isRejected = parseFlag(read('rejected')) ?? isRejectionType(type)
-    return parseFlag(read(meaning)) ?? (isRejected === null ? null : !isRejected)
+    return isRejected === null ? null : !isRejected
   }
   const entryId = (indexField: FieldMeaning, termField: FieldMeaning) => {
     const index = number(indexField)
-    return index === null ? null : { index, term: number(termField) ?? Number.NaN }
+    return index === null ? null : { index, term: number(termField) ?? UNKNOWN_TERM }
   }
   const term = number('term')
   // Programs written for Jepsen's Maelstrom link a reply to its request with these fields.
@@ -141,22 +165,15 @@ function toTraceMessage(
     case 'RequestVoteReply':
     case 'PreVoteReply':
       return { kind, term, rpc, granted: outcome('voteGranted') }
-    case 'AppendEntries': {
-      const list = read('entries')
-      // A request has no entries if it leaves out the list that others of its type have, or if its type is a heartbeat
-      // that never has a list. Without a list, the entries of any other request are unknown.
-      const isEmpty = list === null || list === 0 || (list === undefined && /heartbeat/i.test(type))
-      const entriesIfNoList = isEmpty ? [] : null
-      const entries = Array.isArray(list) ? list : entriesIfNoList
+    case 'AppendEntries':
       return {
         kind,
         term,
         rpc,
-        entries,
+        entries: hasField('entries') ? parseEntries(read('entries')) : inferEntriesFromType(type),
         prev: entryId('prevLogIndex', 'prevLogTerm'),
         leaderCommit: number('leaderCommit'),
       }
-    }
     case 'AppendEntriesReply':
       return {
         kind,
@@ -170,8 +187,21 @@ function toTraceMessage(
     case 'InstallSnapshotReply':
       return { kind, term, rpc }
     default:
+      // `ignore` marks a message that is recognized but that no check needs, such as a client's.
       return { kind: 'Other', name: type, term, isKnown: kind === 'ignore' }
   }
+}
+
+/** Reads a request's entries, or returns `null` if they are unknown. An omitted list reads as `null` or 0. */
+function parseEntries(value: RawFieldValue): readonly RecordedLogEntry[] | null {
+  if (Array.isArray(value)) return value
+  const isOmitted = value === null || value === 0
+  return isOmitted ? [] : null
+}
+
+/** For a type of request that never lists entries: a heartbeat has none, and those of other types are unknown. */
+function inferEntriesFromType(type: string): readonly RecordedLogEntry[] | null {
+  return /heartbeat/i.test(type) ? [] : null
 }
 
 /** Reads a Boolean, which may also be written as 1, 0, "OK" or "FAILED". Returns `null` for anything else. */

@@ -22,6 +22,7 @@ import {
   isLeaderRequest,
   type NumberedTraceLine,
   type RawTraceMessage,
+  type RecordedLog,
   type TraceMessage,
 } from '../events/parsed-line.ts'
 import { DEFAULT_TRACE_CONVENTIONS, type TraceConventions, type TraceMapping } from './conventions.ts'
@@ -29,7 +30,7 @@ import type { TraceLogBuilder } from './log-builder.ts'
 import { LogConverter } from './log-converter.ts'
 import type { MissingField } from './missing-fields.ts'
 import { interpretMessages } from './names.ts'
-import { compactsWithoutSnap, inferNumbering } from './numbering.ts'
+import { compactsWithoutSnap, inferNumbering, isWholeLog } from './numbering.ts'
 import { renumberCommit, renumberMessage, renumberTerm } from './renumber.ts'
 import { inferRoles } from './roles.ts'
 import { splitIntoRuns } from './runs.ts'
@@ -49,13 +50,15 @@ export interface NormalizedTrace {
 /** Limits each table of names in the conventions, because a garbled trace can have a new name on every line. */
 const MAX_LISTED_NAMES = 100
 const MICROS_PER_UNIT = { ns: 0.001, us: 1, ms: 1000, s: 1_000_000 } as const
-/** A voter that is not among the trace's servers gets this ID, minus its position in the list of voters. */
+/** Voters that never appear in the trace are numbered downward from here, below `NO_PEER` and `NO_VOTE` (-1). */
 const FIRST_UNSEEN_MEMBER = -2
+/** Stands in for a message's unknown term. It is lower than any `firstTerm`. */
+const TERM_BEFORE_ANY_ELECTION = -1
 const STATE_FIELDS = Object.keys(UNKNOWN_SERVER_STATE) as (keyof TraceServerState)[]
 
 /**
  * Infers a program's conventions from its whole trace and converts the lines to events. `mapping` overrides
- * the inference. Numbering is inferred only if the trace `isNative`, that is, in Whitewater's own format, since the
+ * the inference. Numbering is inferred only if the trace `isNative`, that is, in this checker's own format, since the
  * other formats have fixed conventions.
  */
 export function normalizeTrace(
@@ -76,11 +79,7 @@ export function normalizeTrace(
   const names = listServers(lines)
   const converter = new LineConverter(lines, names, roles, conventions)
   const runs = splitIntoRuns(lines, conventions).map((run): TraceRun => {
-    const hidesSnapshots =
-      conventions.snapshotLayout === 'unlogged' &&
-      run.every(({ state }) => state.snapshot === undefined) &&
-      (mapping.snapshotLayout !== undefined || compactsWithoutSnap(run, conventions))
-    const events = converter.convertRun(run, hidesSnapshots)
+    const events = converter.convertRun(run, hasHiddenSnapshots(run, conventions, mapping))
     const servers = new Set(events.map(({ node }) => node))
     for (const { peer } of events) if (peer !== NO_PEER) servers.add(peer)
     const recordsMembers = run.some(({ state }) => state.members !== undefined)
@@ -88,6 +87,22 @@ export function normalizeTrace(
   })
   const events = runs.flatMap((run) => run.events).sort((a, b) => a.line - b.line)
   return { names, events, runs, logs: converter.logConverter.logs, conventions, missingFields }
+}
+
+/**
+ * Whether a run's servers compact their logs without writing any snapshot to the trace. The layout `unlogged` says that
+ * the program may do so. Unless the user chose that layout, it was inferred from the whole trace, so this particular
+ * run must also show signs of compaction.
+ */
+function hasHiddenSnapshots(
+  run: readonly NumberedTraceLine[],
+  conventions: TraceConventions,
+  mapping: TraceMapping,
+): boolean {
+  if (conventions.snapshotLayout !== 'unlogged') return false
+  if (run.some(({ state }) => state.snapshot !== undefined)) return false
+  const isChosenByUser = mapping.snapshotLayout !== undefined
+  return isChosenByUser || compactsWithoutSnap(run, conventions)
 }
 
 const listNames = <Meaning>(names: ReadonlyMap<string, Meaning>) =>
@@ -106,12 +121,12 @@ class LineConverter {
   readonly logConverter: LogConverter
   private readonly conventions: TraceConventions
   private readonly roles: ReadonlyMap<string, Role | null>
-  /** Each server's index, by name. */
-  private readonly nodes: ReadonlyMap<string, number>
+  /** A line's `node` and `peer` are names, whereas an event's are indexes into the trace's list of names. */
+  private readonly indexByName: ReadonlyMap<string, number>
   /** The values of `vote` that mean "nobody", unless they name a server. */
   private readonly emptyVotes = new Set(['', '-1', '0'])
-  /** The distinct values of `TraceEvent.stated`, which events share, keyed by a bit mask of their fields. */
-  private readonly statedLists = new Map<number, TraceEvent['stated']>()
+  /** The results of `listStatedFields`, cached so that events with the same fields share one array. */
+  private readonly fieldListByMask = new Map<number, TraceEvent['stated']>()
 
   constructor(
     lines: readonly NumberedTraceLine[],
@@ -121,12 +136,13 @@ class LineConverter {
   ) {
     this.conventions = conventions
     this.roles = roles
-    this.nodes = new Map(names.map((name, node) => [name, node]))
+    this.indexByName = new Map(names.map((name, node) => [name, node]))
     this.logConverter = new LogConverter(lines, conventions)
     // Nobody can have voted before the first term, so a vote shown then is the program's way of writing "nobody".
-    for (const { state } of lines)
-      if (typeof state.vote === 'string' && (state.term ?? 1) < conventions.firstTerm)
-        this.emptyVotes.add(state.vote)
+    for (const { state } of lines) {
+      const isBeforeFirstTerm = typeof state.term === 'number' && state.term < conventions.firstTerm
+      if (isBeforeFirstTerm && typeof state.vote === 'string') this.emptyVotes.add(state.vote)
+    }
   }
 
   /**
@@ -134,26 +150,25 @@ class LineConverter {
    * log then becomes unknown as soon as it may have been compacted.
    */
   convertRun(lines: readonly NumberedTraceLine[], hidesSnapshots: boolean): TraceEvent[] {
-    const { timeUnit, logsBeforeHandling } = this.conventions
+    const { timeUnit, logsBeforeHandling: writesLineBeforeHandling } = this.conventions
     this.logConverter.beginRun()
     const latestByServer: { readonly event: TraceEvent; readonly line: NumberedTraceLine }[] = []
-    // Some programs leave the leader's ID out of its requests. The sender is then taken to be the leader of that term.
     const leaderByTerm = new Map(
       lines
         .filter(({ state }) => this.roles.get(state.role ?? '') === 'leader')
         .map(({ node, state }) => [state.term, node]),
     )
-    const findLeader = ({ event, message }: NumberedTraceLine) =>
-      event === 'recv' && isLeaderRequest(message) ? leaderByTerm.get(message?.term ?? -1) : undefined
     let at = lines.find((line) => line.at !== null)?.at ?? 0
     return lines.map((line) => {
-      const node = this.nodes.get(line.node) as number
+      const node = this.indexByName.get(line.node) as number
       const previous = latestByServer[node]
       const before = previous?.event.after ?? UNKNOWN_SERVER_STATE
       const wasDown = previous?.event.kind === 'crash' && line.event !== 'crash'
       const isLogUnknown = hidesSnapshots && mayHaveCompactedLog(line, previous?.event.after)
       const trustedLine = isLogUnknown ? { ...line, state: { ...line.state, log: null } } : line
       const after = this.convertState(trustedLine, before, previous?.line)
+      // A line that includes the handler's reply can only have been written after the handler ran.
+      const isLoggedBeforeHandling = writesLineBeforeHandling && line.reply === null
       at = line.at ?? at
       const event: TraceEvent = {
         line: line.line,
@@ -163,10 +178,10 @@ class LineConverter {
         at: at * MICROS_PER_UNIT[timeUnit],
         before,
         after,
-        stated: this.listStated(line),
+        stated: this.listStatedFields(line),
         followsGap: this.followsGap(line, before, wasDown),
-        isLoggedBeforeHandling: logsBeforeHandling && line.reply === null,
-        peer: this.nodes.get(line.peer ?? findLeader(line) ?? '') ?? NO_PEER,
+        isLoggedBeforeHandling,
+        peer: this.indexByName.get(findPeerName(line, leaderByTerm) ?? '') ?? NO_PEER,
         message: line.message && renumberMessage(line.message, this.conventions),
         reply: line.reply && renumberMessage(line.reply, this.conventions),
         id: line.id,
@@ -189,7 +204,8 @@ class LineConverter {
   }
 
   private skipsEntries({ state: { log, snapshot } }: NumberedTraceLine, before: TraceServerState): boolean {
-    if (typeof log?.from !== 'number' || log.previousTerm !== undefined) return false
+    // Only a suffix can skip entries. `from` is the index at which it begins.
+    if (typeof log?.from !== 'number' || replacesKnownLog(log)) return false
     const followsSnapshot = snapshot !== undefined && log.from <= snapshot.index + 1
     if (followsSnapshot || before.log === null) return false
     const entriesBeforeSuffix = log.from - this.conventions.firstIndex
@@ -202,14 +218,19 @@ class LineConverter {
     return index + 1 - (event === 'apply' ? firstAppliedIndex : firstIndex)
   }
 
-  /** Lists the state fields that a line gives in full. A whole log also states the snapshot that it follows. */
-  private listStated({ state }: NumberedTraceLine): TraceEvent['stated'] {
-    const hasWholeLog = state.log?.from === null || state.log?.previousTerm !== undefined
-    const isStated = (field: keyof TraceServerState) =>
-      field === 'log' ? hasWholeLog : state[field] !== undefined || (field === 'snapshot' && hasWholeLog)
-    const key = STATE_FIELDS.reduce((mask, field) => 2 * mask + Number(isStated(field)), 0)
-    if (!this.statedLists.has(key)) this.statedLists.set(key, STATE_FIELDS.filter(isStated))
-    return this.statedLists.get(key) ?? []
+  /** Lists the state fields that a line gives in full, as opposed to those that are carried over from earlier lines. */
+  private listStatedFields({ state }: NumberedTraceLine): TraceEvent['stated'] {
+    const statesLog = replacesKnownLog(state.log)
+    const isStated = (field: keyof TraceServerState) => {
+      if (field === 'log') return statesLog
+      // A log that is given in full also states the snapshot that it follows.
+      if (field === 'snapshot' && statesLog) return true
+      return state[field] !== undefined
+    }
+    // The cache key has one bit for each field.
+    const mask = STATE_FIELDS.reduce((bits, field, i) => (isStated(field) ? bits | (1 << i) : bits), 0)
+    if (!this.fieldListByMask.has(mask)) this.fieldListByMask.set(mask, STATE_FIELDS.filter(isStated))
+    return this.fieldListByMask.get(mask) ?? []
   }
 
   /** Returns the server's state after a line, which is `before` itself if the line changes nothing. */
@@ -235,7 +256,7 @@ class LineConverter {
   /** Returns the candidate's index, `NO_VOTE`, or `null` if the vote names no known server. */
   private convertVote(vote: string | null): number | null {
     if (vote === null) return NO_VOTE
-    const candidate = this.nodes.get(vote)
+    const candidate = this.indexByName.get(vote)
     if (candidate !== undefined) return candidate
     return this.emptyVotes.has(vote) || /^(none|null|nil)$/i.test(vote) ? NO_VOTE : null
   }
@@ -266,9 +287,30 @@ class LineConverter {
     before: TraceServerState,
   ): TraceServerState['members'] {
     if (members === null || members.length === 0) return null
-    const voters = members.map((name, i) => this.nodes.get(name) ?? FIRST_UNSEEN_MEMBER - i)
+    const voters = members.map((name, i) => this.indexByName.get(name) ?? FIRST_UNSEEN_MEMBER - i)
     return dequal(voters, before.members) ? before.members : voters
   }
+}
+
+/**
+ * Whether a line's log replaces all that was known of the server's log. A whole log does. So does a suffix that comes
+ * with `previousTerm`, which declares the entries before the suffix unknown.
+ */
+function replacesKnownLog(log: RecordedLog | null | undefined): boolean {
+  return log?.previousTerm !== undefined || isWholeLog(log)
+}
+
+/**
+ * Returns the name of the server at the other end of a line's message, if it is known. Some programs leave the leader's
+ * ID out of its requests. The sender is then taken to be the leader of the request's term.
+ */
+function findPeerName(
+  { peer, event, message }: NumberedTraceLine,
+  leaderByTerm: ReadonlyMap<number | null | undefined, string>,
+): string | undefined {
+  if (peer !== null) return peer
+  if (event !== 'recv' || !isLeaderRequest(message)) return undefined
+  return leaderByTerm.get(message?.term ?? TERM_BEFORE_ANY_ELECTION)
 }
 
 /**

@@ -4,6 +4,12 @@
 // Where lines can disagree, as about the first index, each piece of evidence counts as a ballot and the most common
 // answer wins, so that a few odd or buggy lines do not shift all the others. "The paper's numbering" counts entries and
 // terms from 1. A dummy is a placeholder that some programs keep in front of the first real entry.
+//
+// Once a line's `snap` field names a snapshot, the "snapshot layout" says what its `log` field holds:
+// - `after`: only the entries after the snapshot.
+// - `dummy`: a dummy, and then those entries.
+// - `whole`: all entries, including those that the snapshot covers.
+// - `unlogged`: entries that begin at an index that the trace does not show.
 
 import { greatest } from 'd3-array'
 import type { NumberedTraceLine, RecordedEntryId, RecordedLog } from '../events/parsed-line.ts'
@@ -30,7 +36,7 @@ export function inferNumbering(lines: readonly NumberedTraceLine[], mapping: Tra
     ...DEFAULT_TRACE_CONVENTIONS,
     ...numbering,
     firstCommitIndex: inferFirstCommitIndex(lines, numbering),
-    firstVoteIndex: inferFirstVoteIndex(lines, numbering),
+    firstVoteIndex: inferFirstIndexInVoteRequests(lines, numbering),
     firstAppliedIndex: inferFirstAppliedIndex(lines, numbering),
     logsBeforeHandling: inferLogsBeforeHandling(lines),
     timeUnit: inferTimeUnit(lines.find(({ at }) => at !== null)?.at ?? 0),
@@ -42,6 +48,13 @@ export function inferNumbering(lines: readonly NumberedTraceLine[], mapping: Tra
 const showsTermMinusOne = ({ state, message }: NumberedTraceLine): boolean =>
   state.term === -1 || (message?.kind === 'RequestVote' && message.term === 0 && message.last?.term === -1)
 
+/** Whether a line gives its server's whole log, rather than nothing or the suffix that begins at index `from`. */
+export function isWholeLog(
+  log: RecordedLog | null | undefined,
+): log is RecordedLog & { readonly from: null } {
+  return log?.from === null
+}
+
 /** Converts a recorded `snap` to the paper's numbering. Placeholders such as `[-1, -1]` give index 0. */
 export function normalizeSnapshot(
   snapshot: RecordedEntryId,
@@ -49,6 +62,7 @@ export function normalizeSnapshot(
 ): RecordedEntryId {
   const index = snapshot.index + 1 - firstIndex
   const term = snapshot.term >= firstTerm ? snapshot.term + 1 - firstTerm : 0
+  // In a 0-based program, the placeholder `[0, 0]` becomes index 1. Only its term tells it from the first entry.
   const coversRealEntry = index > 1 || (index === 1 && term > 0)
   return coversRealEntry ? { index, term } : { index: 0, term: 0 }
 }
@@ -105,7 +119,9 @@ function inferDummyEntry(lines: readonly NumberedTraceLine[], firstTerm: number)
   for (const { node, state } of lines) {
     const { log, snapshot } = state
     const term = state.term ?? firstTerm
-    if (ballots.has(node) || log?.from !== null || (snapshot?.index ?? 0) > 1) continue
+    // This index is in the program's own numbering, in which a dummy can have index 0 or 1.
+    const isCompacted = snapshot !== undefined && snapshot.index > 1
+    if (ballots.has(node) || !isWholeLog(log) || isCompacted) continue
     const firstItemTerm = log.entries[0]?.term ?? 0
     const isDummy = term < firstTerm || firstItemTerm < firstTerm || Number.isNaN(firstItemTerm)
     ballots.set(node, log.length > 0 && isDummy)
@@ -137,7 +153,7 @@ function inferFirstIndex(lines: readonly NumberedTraceLine[], numbering: Numberi
 function* firstIndexesFromAppends(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   for (const { line, before, after } of trackLogs(lines, numbering)) {
     const receivedIndex = lastIndexReceived(line)
-    const isComparable = line.state.log?.from === null && after.snapshot === 0
+    const isComparable = isWholeLog(line.state.log) && after.snapshot === 0
     const hasGrown = before !== undefined && after.last > before.last
     if (receivedIndex !== null && isComparable && hasGrown) yield receivedIndex - after.last + 1
   }
@@ -184,9 +200,9 @@ function inferSnapshotLayout(lines: readonly NumberedTraceLine[], numbering: Num
   }))
   const best = greatest(scores, ({ agreeing }) => agreeing)
   // If logs are mostly too long even for the best layout, the program keeps some of the entries that its snapshot
-  // covers. The index of such a log's first item is unknown, unless a line gives it in `logFrom`.
-  const isUnaligned = best !== undefined && best.tooLong > best.agreeing
-  return best === undefined || isUnaligned ? 'unlogged' : best.layout
+  // covers. A whole log then does not show at which index it starts.
+  if (best === undefined || best.tooLong > best.agreeing) return 'unlogged'
+  return best.layout
 }
 
 /**
@@ -212,7 +228,7 @@ function scoreSnapshotLayout(lines: readonly NumberedTraceLine[], numbering: Num
 /** Whether the first item of a line's log is from a later term than its snapshot, and so cannot be part of it. */
 function startsAfterSnapshot({ line, after }: TrackedLine): boolean {
   const { log, snapshot } = line.state
-  if (after.snapshot === 0 || log?.from !== null || snapshot === undefined) return false
+  if (after.snapshot === 0 || !isWholeLog(log) || snapshot === undefined) return false
   return (log.entries[0]?.term ?? 0) > snapshot.term
 }
 
@@ -223,13 +239,17 @@ function startsAfterSnapshot({ line, after }: TrackedLine): boolean {
 function predictLastIndex({ line, before, after }: TrackedLine, { firstIndex }: Numbering): number | null {
   if (after.last < after.snapshot || after.snapshot === 0 || before === undefined) return null
   const isProposal = line.event === 'propose'
-  // The program's index for the last entry that the line receives or proposes.
-  const lastAdded = lastIndexReceived(line) ?? (isProposal ? line.index : null)
-  const addsEntries = lastAdded !== null && after.last > before.last
-  if (after.snapshot <= before.snapshot && !addsEntries) return null
-  const proposedCount = isProposal ? 1 : 0
-  const end = lastAdded === null ? before.last + proposedCount : lastAdded + 1 - firstIndex
-  return Math.max(before.last, after.snapshot, end)
+  const lastAddedIndex = lastIndexReceived(line) ?? (isProposal ? line.index : null)
+  const hasSnapshotAdvanced = after.snapshot > before.snapshot
+  const addsEntries = lastAddedIndex !== null && after.last > before.last
+  if (!hasSnapshotAdvanced && !addsEntries) return null
+
+  // The log ends no earlier than it did, and no earlier than its snapshot.
+  const lastWithoutNewEntries = Math.max(before.last, after.snapshot)
+  // It also reaches the last entry that the line receives or proposes.
+  if (lastAddedIndex !== null) return Math.max(lastWithoutNewEntries, lastAddedIndex + 1 - firstIndex)
+  // A proposal that does not give its index appends one entry.
+  return isProposal ? Math.max(lastWithoutNewEntries, before.last + 1) : lastWithoutNewEntries
 }
 
 /**
@@ -244,13 +264,14 @@ export function compactsWithoutSnap(lines: readonly NumberedTraceLine[], numberi
     const oldCommit = commits.get(node) ?? 0
     const commit = state.commit ?? oldCommit
     commits.set(node, commit)
-    // A follower's bugs can look like compaction, so only what a leader does counts.
-    const isLeading =
+    // A follower's bugs can look like compaction, so only the kinds of line on which a leader appends or commits
+    // count. That includes `state` lines, which record a change without saying what caused it.
+    const mayBeLeaderAction =
       event === 'propose' || event === 'state' || (event === 'recv' && message?.kind === 'AppendEntriesReply')
     const hasShrunkOrCommitted = before !== undefined && (after.last < before.last || commit > oldCommit)
     // `commit` is in the program's numbering, which is one higher than the paper's if the first index is 2.
     const highestPossibleCommit = after.last + Math.max(0, numbering.firstIndex - 1)
-    if (isLeading && hasShrunkOrCommitted && commit > highestPossibleCommit) return true
+    if (mayBeLeaderAction && hasShrunkOrCommitted && commit > highestPossibleCommit) return true
   }
   return false
 }
@@ -272,6 +293,7 @@ function inferFirstCommitIndex(lines: readonly NumberedTraceLine[], numbering: N
 /** Some 0-based programs add 1 on `apply` lines, so those lines count from 0 only if one of them has index 0. */
 function inferFirstAppliedIndex(lines: readonly NumberedTraceLine[], { firstIndex, dummyEntry }: Numbering) {
   const hasApplies = lines.some(({ event }) => event === 'apply')
+  // A first index of 2 means that a dummy has index 1.
   if (!hasApplies || dummyEntry || firstIndex === 2) return firstIndex
   return lines.some(({ event, index }) => event === 'apply' && index === 0) ? 0 : 1
 }
@@ -280,17 +302,19 @@ function inferFirstAppliedIndex(lines: readonly NumberedTraceLine[], { firstInde
  * Detects a program whose lastLogIndex is numbered differently from its entries, such as one that sends the length of
  * its log. An offset counts as a convention, rather than as a bug, only if all elections share it.
  */
-function inferFirstVoteIndex(lines: readonly NumberedTraceLine[], numbering: Numbering) {
+function inferFirstIndexInVoteRequests(lines: readonly NumberedTraceLine[], numbering: Numbering) {
   const { firstIndex, dummyEntry, snapshotLayout } = numbering
   if (snapshotLayout === 'unlogged') return firstIndex
   const byElection = findFirstIndexesByElection(lines, numbering)
-  const [implied, ...differing] = new Set(byElection.values())
+  const impliedIndexes = new Set(byElection.values())
+  const doAllElectionsAgree = impliedIndexes.size === 1
+  if (!doAllElectionsAgree) return firstIndex
   // The program sends either the last index of its array or the array's length. A dummy adds 1 to both.
   const plausible = dummyEntry ? ([1, 2] as const) : ([0, 1] as const)
-  const looksLikeLength = (implied ?? 0) > firstIndex
-  const isConvention =
-    differing.length === 0 && (byElection.size >= MIN_AGREEING_ELECTIONS || looksLikeLength)
-  return plausible.find((index) => isConvention && index === implied) ?? firstIndex
+  const implied = plausible.find((index) => impliedIndexes.has(index))
+  if (implied === undefined) return firstIndex
+  const looksLikeLength = implied > firstIndex
+  return looksLikeLength || byElection.size >= MIN_AGREEING_ELECTIONS ? implied : firstIndex
 }
 
 /** How many elections must agree on an offset in lastLogIndex, unless the offset looks like the log's length. */
@@ -314,9 +338,9 @@ function findFirstIndexesByElection(lines: readonly NumberedTraceLine[], numberi
 }
 
 /**
- * Infers whether `recv` lines are written before the message is handled, from the messages that have a higher term than
- * their recipient. They are if that term shows only on the server's next line. They are not if it shows on the `recv`
- * line itself, or if that line includes the reply.
+ * Infers whether `recv` lines are written before the message is handled. Suppose that S1, in term 2, receives a message
+ * of term 3. If term 3 first shows on S1's next line, the `recv` line was written before. If the `recv` line already
+ * shows term 3, or includes the reply, it was written after.
  */
 function inferLogsBeforeHandling(lines: readonly NumberedTraceLine[]): boolean {
   // `pendingTerm` is a higher term that the server received on its latest line, without showing it there.

@@ -11,7 +11,7 @@ export function renumberTerm(term: number, { firstTerm }: TraceConventions): num
   return Number.isNaN(term) ? 0 : Math.max(0, term + 1 - firstTerm)
 }
 
-/** Returns a commitIndex as the number of committed entries. */
+/** Returns a commitIndex as the number of committed entries. `firstCommitIndex` is its value for one such entry. */
 export function renumberCommit(commit: number, { firstCommitIndex }: TraceConventions): number {
   return Math.max(0, commit + 1 - firstCommitIndex)
 }
@@ -47,18 +47,20 @@ function renumberEntryId(id: RecordedEntryId, conventions: TraceConventions): Re
 }
 
 /**
- * Converts a RequestVote's lastLogIndex and lastLogTerm. For an empty log, many programs send index 0 whatever their
- * convention, so in a 0-based program only the term tells an empty log from one with a single entry. Returns `null` if
- * that term is unknown. The term is kept even for index 0, because voters still compare it.
+ * Converts a RequestVote's lastLogIndex and lastLogTerm, or returns `null` if they are ambiguous. `firstVoteIndex` is
+ * the lastLogIndex that the program sends for a log with one entry.
  */
 function renumberCandidateEntry(
   last: RecordedEntryId,
   conventions: TraceConventions,
 ): RecordedEntryId | null {
-  const mayBeEmptyOrFirst = last.index === 0 && conventions.firstVoteIndex === 0 && Number.isNaN(last.term)
-  if (mayBeEmptyOrFirst) return null
+  // Many programs send index 0 for an empty log. If one entry also gives index 0, only the term tells the two apart.
+  const mayHaveZeroOrOneEntry =
+    last.index === 0 && conventions.firstVoteIndex === 0 && Number.isNaN(last.term)
+  if (mayHaveZeroOrOneEntry) return null
   const term = renumberTerm(last.term, conventions)
   const isEmpty = last.index === 0 && term === 0
+  // Unlike `renumberEntryId`, this keeps a term that comes with index 0, because voters still compare it.
   return { index: isEmpty ? 0 : Math.max(0, last.index + 1 - conventions.firstVoteIndex), term }
 }
 
@@ -68,7 +70,8 @@ function renumberAppendEntries(
 ) {
   const { firstIndex, dummyEntry } = conventions
   // prevLogIndex is `firstIndex - 1` when a request starts with the first entry. A lower one means that the request
-  // carries the dummy entry too, or that it is a heartbeat that refers to no entry.
+  // carries the dummy entry too, or that it is a heartbeat that refers to no entry. For example, with a dummy at
+  // index 0, prevLogIndex -1 and the entries [dummy, x] become prevLogIndex 0 and the entries [x].
   const slotsBeforeFirstEntry = request.prev === null ? 0 : Math.max(0, firstIndex - 1 - request.prev.index)
   const realEntries = request.entries?.slice(dummyEntry ? slotsBeforeFirstEntry : 0)
   const entries = realEntries?.map((entry) => renumberEntry(entry, conventions)) ?? null

@@ -58,7 +58,7 @@ function splitAtFreshStarts(
   lines: readonly NumberedTraceLine[],
   { dummyEntry }: TraceConventions,
 ): NumberedTraceLine[][] {
-  // The term in which this program's new servers start.
+  // The term in which this program's new servers start, before any election: the lowest in the trace, but at most 1.
   const initialTerm = Math.min(1, min(lines, ({ state }) => state.term) ?? 0)
   const emptyLogLength = dummyEntry ? 1 : 0
   const hasEmptyLog = ({ state }: NumberedTraceLine) => (state.log?.length ?? 0) <= emptyLogLength
@@ -69,13 +69,11 @@ function splitAtFreshStarts(
   const segments = findSegments(lines, isFreshStart)
   const runs: { readonly segments: Segment[]; readonly current: Map<string, Segment> }[] = []
   segments.forEach((segment, i) => {
-    const [first] = segment.lines
-    // A server's later segments all begin with a fresh start. Its first segment is fresh if it begins with a `start`
-    // line in the initial term, even if that line shows a log.
-    const isFresh =
-      segment.ordinal > 0 || (first?.event === 'start' && (first.state.term ?? 0) <= initialTerm)
     let run = runs.at(-1)
-    if (run === undefined || (isFresh && beginsRun(segment, run.current, segments[i + 1]))) {
+    if (
+      run === undefined ||
+      (beginsAsNewServer(segment, initialTerm) && beginsRun(segment, run.current, segments[i + 1]))
+    ) {
       run = { segments: [], current: new Map() }
       runs.push(run)
     }
@@ -87,30 +85,50 @@ function splitAtFreshStarts(
 }
 
 /**
- * A new server can handle requests before it writes its `start` line, so its fresh start comes earlier than that line.
- * Returns those earlier starts: `recv` lines with an empty log at which the term drops, and from which only more such
- * `recv` lines lead to a `start` line that keeps the term.
+ * Whether a segment begins with a new server. A server's later segments always do, since each begins at a fresh start.
+ * Its first segment does if it begins with a `start` line in the initial term, even if that line shows a log.
+ */
+function beginsAsNewServer({ ordinal, lines: [first] }: Segment, initialTerm: number): boolean {
+  if (ordinal > 0) return true
+  return first?.event === 'start' && (first.state.term ?? 0) <= initialTerm
+}
+
+/**
+ * Finds the fresh starts that come before their `start` line, because a new server can handle requests before it
+ * writes that line. For example, here are four lines of one server:
+ *
+ *     send   term 7               the old cluster's last line
+ *     recv   term 1, empty log    the term drops, so this is the fresh start
+ *     recv   term 1, empty log    any number of these may follow, but no other line
+ *     start  term 1               keeps the term of the line before
  */
 function findLinesBeforeStart(
   lines: readonly NumberedTraceLine[],
   hasEmptyLog: (line: NumberedTraceLine) => boolean,
 ): Set<NumberedTraceLine> {
   const earlyLines = new Set<NumberedTraceLine>()
-  const servers = new Map<string, { readonly term: number; readonly dropLine: NumberedTraceLine | null }>()
+  const termByServer = new Map<string, number>()
+  // Each server's line at which its term dropped, for as long as a `start` line could still confirm it.
+  const unconfirmedDrops = new Map<string, NumberedTraceLine>()
   for (const line of lines) {
-    const { term: oldTerm = 0, dropLine = null } = servers.get(line.node) ?? {}
+    const { node, event } = line
+    const oldTerm = termByServer.get(node) ?? 0
     const term = line.state.term ?? oldTerm
-    if (line.event === 'start' && dropLine !== null && term === oldTerm) earlyLines.add(dropLine)
-    const mayBeEarly = line.event === 'recv' && hasEmptyLog(line)
-    const latestDropLine = term < oldTerm ? line : dropLine
-    servers.set(line.node, { term, dropLine: mayBeEarly ? latestDropLine : null })
+    termByServer.set(node, term)
+    if (event === 'recv' && hasEmptyLog(line)) {
+      if (term < oldTerm) unconfirmedDrops.set(node, line)
+      continue
+    }
+    const drop = unconfirmedDrops.get(node)
+    if (drop !== undefined && event === 'start' && term === oldTerm) earlyLines.add(drop)
+    unconfirmedDrops.delete(node)
   }
   return earlyLines
 }
 
 /**
- * Splits a trace that has no `start` lines. A run begins where the term falls back to `firstTerm` after a pause that is
- * longer than any other in the current run.
+ * Splits a trace that has no `start` lines. A run begins where the term falls back to `firstTerm`, the term of the
+ * first election, after a pause that is longer than any other in the current run.
  */
 function splitAtPauses(lines: readonly NumberedTraceLine[], firstTerm: number): NumberedTraceLine[][] {
   const runs: NumberedTraceLine[][] = []
@@ -163,11 +181,13 @@ function beginsRun(
   )
   if (!isRestart && !hasRunBegun) return false
 
-  // The current run goes on if one of its segments outlasts the first message that this server receives, or if this
-  // server exchanges messages with one that never makes another fresh start.
-  const peers = new Set(segment.lines.map(({ peer }) => peer))
+  // The old cluster is still alive if another of its servers writes a line after this one first receives a message.
   const contact = segment.firstContact ?? segment.end
-  if (others.some(({ node, end, hasNext }) => end > contact || (!hasNext && peers.has(node)))) return false
+  if (others.some(({ end }) => end > contact)) return false
+
+  // It is also alive if this server exchanges messages with one of its servers that never starts afresh again.
+  const peers = new Set(segment.lines.map(({ peer }) => peer))
+  if (others.some(({ node, hasNext }) => peers.has(node) && !hasNext)) return false
 
   // A new cluster needs a second server, so another segment must follow. The exception is a cluster of one: a server
   // that starts afresh and then goes on without receiving any message.
@@ -197,15 +217,17 @@ function findSegments(
     const owner = findOwner(line, segment, hasSteadyClocks)
     owner.lines.push(line)
     owner.term = line.state.term ?? owner.term
+    // A left-over line gets no position, so it does not move the end of the old segment past the start of the new one.
     if (owner === segment) placed.push({ line, segment })
   }
   // If the file lists one server's lines after another's, interleave them by time. Without usable timestamps, assume
   // that the nth segments of all servers belong together.
   const serverChanges = lines.filter((line, i) => i > 0 && line.node !== lines[i - 1]?.node).length
-  const isMostlyGrouped = serverChanges < INTERLEAVED_CHANGES_PER_SEGMENT * segments.length
-  const hasOneGroupPerServer = serverChanges < latest.size
-  if (hasSteadyClocks && isMostlyGrouped) placed.sort((a, b) => (a.line.at ?? 0) - (b.line.at ?? 0))
-  else if (hasOneGroupPerServer) placed.sort((a, b) => a.segment.ordinal - b.segment.ordinal)
+  const isInterleaved = serverChanges >= INTERLEAVED_CHANGES_PER_SEGMENT * segments.length
+  // With all of S1's lines, then all of S2's and then all of S3's, there are three servers and only two changes.
+  const isListedServerByServer = serverChanges < latest.size
+  if (hasSteadyClocks && !isInterleaved) placed.sort((a, b) => (a.line.at ?? 0) - (b.line.at ?? 0))
+  else if (isListedServerByServer) placed.sort((a, b) => a.segment.ordinal - b.segment.ordinal)
   recordPositions(placed)
   return segments.sort((a, b) => a.start - b.start)
 }
@@ -236,11 +258,7 @@ function recordPositions(placed: readonly PlacedLine[]): void {
   }
 }
 
-/**
- * Whether a line is left over: a thread of the previous cluster wrote it after its server had started again. Such a
- * line is in the previous segment's last term or a later one. Either its timestamp is older than the start, or it is a
- * timeout that continues from that old term and would skip terms in the new segment.
- */
+/** Whether a line is left over: a thread of the previous cluster wrote it after its server had started again. */
 function isLeftOver(
   { at, event, state }: NumberedTraceLine,
   segment: Segment,
@@ -249,8 +267,11 @@ function isLeftOver(
   const [start] = segment.lines
   const term = state.term ?? 0
   const oldTerm = segment.previous?.term ?? 0
-  if (start?.event !== 'start' || event === 'start' || term < Math.max(1, oldTerm)) return false
+  if (start?.event !== 'start' || event === 'start') return false
+  const fitsOldCluster = term >= 1 && term >= oldTerm
+  if (!fitsOldCluster) return false
   const isOlderThanStart = hasSteadyClocks && (at ?? 0) < (start.at ?? 0)
+  // If the old segment ended in term 7 and the new one is in term 1, a timeout into term 8 belongs to the old one.
   const continuesOldTerm = event === 'timeout' && term === oldTerm + 1 && term > segment.term + 1
   return isOlderThanStart || continuesOldTerm
 }

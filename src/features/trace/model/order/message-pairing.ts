@@ -3,19 +3,19 @@
 // received with the first one sent, and so on.
 
 import type { TraceEvent } from '../events/event.ts'
-import type { TraceMessage } from '../events/parsed-line.ts'
+import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 
-/** The sender of an event that receives no message, or whose message has no matching `send` line. */
+/** Stands in `senders` for an event that receives no message, or whose message has no matching `send` line. */
 export const NO_SENDER = -1
 
 /** Maps each receive event of one cluster to its send event. All numbers are indexes into the list of events. */
 export interface SendReceivePairing {
-  /** For each event, the event that sent its message, or `NO_SENDER`. */
+  /** For each event, the index of the event (not of the server) that sent its message, or `NO_SENDER`. */
   readonly senders: Int32Array
   /** Whether the file is in chronological order, allowing for a few mispaired messages. */
   readonly isInOrder: boolean
   /** All messages, in groups whose members cannot be told apart. */
-  readonly equals: readonly IdenticalMessages[]
+  readonly identicalMessages: readonly IdenticalMessages[]
 }
 
 /** The events that sent and received identical messages on one link, in file order. */
@@ -26,41 +26,58 @@ interface IdenticalMessages {
 
 /** A file that switches between servers at least this many times per server is taken to be in the order of events. */
 const INTERLEAVED_SWITCHES_PER_SERVER = 4
-/** A file still counts as chronological if up to one in this many messages seems to arrive before it is sent. */
-const MESSAGES_PER_TOLERATED_MISPAIRING = 20
+/** A file still counts as chronological if up to this percentage of messages seem to arrive before they are sent. */
+const MAX_REVERSED_PERCENT = 5
 
 /** Pairs sends and receives by `id`, or else by sender, receiver and content. Duplicates can share one send. */
 export function pairSendsWithReceives(events: readonly TraceEvent[]): SendReceivePairing {
-  const equals = groupIdenticalMessages(events)
-  const isInOrder = looksChronological(events) && isCausal(equals)
+  const identicalMessages = groupIdenticalMessages(events)
+  const isInOrder = looksChronological(events) && isCausal(identicalMessages)
   const senders = new Int32Array(events.length).fill(NO_SENDER)
-  for (const { sent, received } of equals) {
-    let nextSend = 0
-    for (const receipt of received) {
-      // If no sends are left, or the next one has not happened yet, the network may have duplicated an earlier one.
-      nextSend = Math.min(nextSend, sent.length - 1)
-      while (isInOrder && nextSend > 0 && (sent[nextSend] as number) > receipt) nextSend--
-      const sender = sent[nextSend]
-      if (sender === undefined || (isInOrder && sender > receipt)) continue
-      senders[receipt] = sender
-      nextSend++
+  for (const { sent, received } of identicalMessages) {
+    let nextUnpaired = 0
+    for (const receiveEvent of received) {
+      const position = chooseSend(sent, nextUnpaired, receiveEvent, isInOrder)
+      if (position === null) continue
+      senders[receiveEvent] = sent[position] as number
+      nextUnpaired = position + 1
     }
   }
-  return { senders, isInOrder, equals }
+  return { senders, isInOrder, identicalMessages }
+}
+
+/**
+ * Returns the position in `sendEvents` of the send to pair with `receiveEvent`, or `null` if none fits. That is
+ * normally `nextUnpaired`. If no sends are left, or that one has not happened yet, an earlier send is used again,
+ * because the network may have duplicated its message.
+ */
+function chooseSend(
+  sendEvents: readonly number[],
+  nextUnpaired: number,
+  receiveEvent: number,
+  isInOrder: boolean,
+): number | null {
+  for (let position = Math.min(nextUnpaired, sendEvents.length - 1); position >= 0; position--) {
+    const isSentTooLate = isInOrder && (sendEvents[position] as number) > receiveEvent
+    if (!isSentTooLate) return position
+  }
+  return null
 }
 
 function groupIdenticalMessages(events: readonly TraceEvent[]): IdenticalMessages[] {
   const groups = new Map<string, IdenticalMessages>()
   const sentIds = new Set(events.map(({ kind, id }) => (kind === 'send' ? id : null)))
-  // Some programs show success only in a reply's type name, which a reply logged on its request's line lacks. Success
-  // is then known at only one end of the message, so it must not be compared.
-  const showsOutcomes = events.every(
+  // A `recv` line can include the handler's reply, but not that reply's type name. If a program shows success only in
+  // names such as `AppendReplyFailed`, then only the reply's recipient records it, so success must not be compared.
+  const canCompareSuccess = events.every(
     ({ reply }) => reply?.kind !== 'AppendEntriesReply' || reply.success !== null,
   )
   const groupOf = (from: number, to: number, message: TraceMessage, id: string | null) => {
     // A reply that was logged on its request's line has no ID at the sending end, so it is matched by content.
-    const hasId = id !== null && (sentIds.has(id) || !message.kind.endsWith('Reply'))
-    const key = `${from} ${to} ${message.kind} ${hasId ? `#${id}` : summarize(message, showsOutcomes)}`
+    const isReplySentWithoutId = isReplyMessage(message) && !sentIds.has(id)
+    const isMatchedByContent = id === null || isReplySentWithoutId
+    const identity = isMatchedByContent ? summarize(message, canCompareSuccess) : `#${id}`
+    const key = `${from} ${to} ${message.kind} ${identity}`
     const group = groups.get(key) ?? { sent: [], received: [] }
     groups.set(key, group)
     return group
@@ -88,19 +105,30 @@ function looksChronological(events: readonly TraceEvent[]): boolean {
 }
 
 /** Whether nearly all sends precede their receives, among the messages that are sent once and received once. */
-function isCausal(equals: readonly IdenticalMessages[]): boolean {
-  const unique = equals.filter(({ sent, received }) => sent.length === 1 && received.length === 1)
+function isCausal(identicalMessages: readonly IdenticalMessages[]): boolean {
+  const unique = identicalMessages.filter(({ sent, received }) => sent.length === 1 && received.length === 1)
   const reversed = unique.filter(({ sent, received }) => (sent[0] ?? 0) > (received[0] ?? 0))
-  return reversed.length <= unique.length / MESSAGES_PER_TOLERATED_MISPAIRING
+  return 100 * reversed.length <= MAX_REVERSED_PERCENT * unique.length
 }
 
 /** Returns a key made of the fields that distinguish messages of one kind. */
-function summarize(message: TraceMessage, showsOutcomes: boolean): string {
+function summarize(message: TraceMessage, canCompareSuccess: boolean): string {
   const { term } = message
-  if ('last' in message) return `${term} ${message.last?.index} ${message.last?.term}`
-  if ('granted' in message) return `${term} ${message.granted}`
-  if ('success' in message && showsOutcomes) return `${term} ${message.success} ${message.match}`
-  if ('prev' in message)
-    return `${term} ${message.prev?.index} ${message.entries?.length} ${message.leaderCommit}`
-  return 'name' in message ? `${term} ${message.name}` : `${term}`
+  switch (message.kind) {
+    case 'RequestVote':
+    case 'PreVote':
+    case 'InstallSnapshot':
+      return `${term} ${message.last?.index} ${message.last?.term}`
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return `${term} ${message.granted}`
+    case 'AppendEntries':
+      return `${term} ${message.prev?.index} ${message.entries?.length} ${message.leaderCommit}`
+    case 'AppendEntriesReply':
+      return canCompareSuccess ? `${term} ${message.success} ${message.match}` : `${term}`
+    case 'InstallSnapshotReply':
+      return `${term}`
+    case 'Other':
+      return `${term} ${message.name}`
+  }
 }

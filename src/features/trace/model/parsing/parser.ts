@@ -63,9 +63,9 @@ export class TraceParser {
   private readonly lines: NumberedTraceLine<TraceMessage | RawTraceMessage>[] = []
   private readonly unreadable: UnreadableLine[] = []
   private readonly files: { name: string; firstLine: number }[] = []
-  private readonly nodes = new Set<string>()
+  private readonly serverNames = new Set<string>()
   /** The servers whose latest line could not be read. */
-  private readonly nodesAfterGap = new Set<string>()
+  private readonly serversAfterGap = new Set<string>()
   /** One reader per format, until the format is detected. */
   private readers: FormatReader[] = Object.entries(TRACE_FORMATS).map(([format, Reader]) => ({
     format: format as ParsedTrace['format'],
@@ -83,24 +83,25 @@ export class TraceParser {
 
   /** Starts the next file of a merged trace. Line numbers continue from the previous file. */
   beginFile(name: string): void {
-    this.takeLastLine()
+    this.finishFile()
     this.files.push({ name, firstLine: this.lineNumber + 1 })
   }
 
   /** Parses the next chunk, which may end in the middle of a line. */
   write(chunk: string): void {
     for (const [i, piece] of chunk.split('\n').entries()) {
-      if (i > 0) this.takePartialLine()
+      if (i > 0) this.finishLine()
       if (this.partialLine.length <= MAX_LINE_LENGTH) this.partialLine += piece
     }
   }
 
   /** Finishes parsing, then infers the conventions and normalizes the trace. */
   end(): ParsedTrace {
-    this.takeLastLine()
+    this.finishFile()
     const { files, unreadable } = this
     const format = this.readers[0]?.format ?? 'native'
-    return { ...normalizeTrace(this.lines, this.mapping, format === 'native'), format, files, unreadable }
+    const isNative = format === 'native'
+    return { ...normalizeTrace(this.lines, this.mapping, isNative), format, files, unreadable }
   }
 
   /** Parses one line, given as text or as a parsed JSON object. */
@@ -109,35 +110,35 @@ export class TraceParser {
     if (typeof line === 'string' && line.length > MAX_LINE_LENGTH)
       return this.skip(
         t('The line is longer than {limit, number} characters.', { limit: MAX_LINE_LENGTH }),
-        findNodeNames(line),
+        findServerNames(line),
       )
     const content = typeof line === 'string' ? (parseJsonObject(line.trim()) ?? line.trim()) : line
     const parsed = content === '' ? null : this.readLine(content)
     if (parsed === null) return
     if ('why' in parsed)
-      return this.skip(parsed.why, typeof content === 'string' ? findNodeNames(content) : [])
+      return this.skip(parsed.why, typeof content === 'string' ? findServerNames(content) : [])
     const { node } = parsed
     if (!hasValidNumbers(parsed))
       return this.skip(t('A term or index on this line is not an integer or is too large.'), [node])
-    if (!this.nodes.has(node) && this.nodes.size === MAX_TRACE_SERVERS)
+    if (!this.serverNames.has(node) && this.serverNames.size === MAX_TRACE_SERVERS)
       return this.skip(
         t(/* id: traceServerLimit */ 'A trace can include at most {limit} servers.', {
           limit: MAX_TRACE_SERVERS,
         }),
         [],
       )
-    const followsGap = this.nodesAfterGap.delete(node) || parsed.followsGap === true
-    this.nodes.add(node)
+    const followsGap = this.serversAfterGap.delete(node) || parsed.followsGap === true
+    this.serverNames.add(node)
     this.lines.push(Object.assign(parsed, { line: this.lineNumber, followsGap }))
   }
 
-  /** Lists the current line as unreadable. `owners` are the servers that may have written it. */
-  private skip(why: string, owners: readonly string[]): void {
+  /** Lists the current line as unreadable. `servers` are those that may have written it. */
+  private skip(why: string, servers: readonly string[]): void {
     this.unreadable.push({ line: this.lineNumber, why })
-    for (const owner of owners) this.nodesAfterGap.add(owner)
+    for (const server of servers) this.serversAfterGap.add(server)
   }
 
-  private takePartialLine(): void {
+  private finishLine(): void {
     this.take(this.partialLine)
     this.partialLine = ''
   }
@@ -146,12 +147,13 @@ export class TraceParser {
    * Parses a file's last line if it has no line break. A program that is killed can leave unfinished JSON there, so
    * such a line counts as empty rather than as an error, provided that an earlier line was understood.
    */
-  private takeLastLine(): void {
-    const { partialLine } = this
+  private finishFile(): void {
+    const lastLine = this.partialLine
+    if (lastLine === '') return
     const isUnfinished =
-      partialLine.startsWith('{') && partialLine.length <= MAX_LINE_LENGTH && !parseJsonObject(partialLine)
+      lastLine.startsWith('{') && lastLine.length <= MAX_LINE_LENGTH && !parseJsonObject(lastLine)
     if (isUnfinished && this.lines.length > 0) this.partialLine = ''
-    if (partialLine !== '') this.takePartialLine()
+    this.finishLine()
   }
 
   /**
@@ -160,17 +162,19 @@ export class TraceParser {
    */
   private readLine(content: string | object): LineParseResult {
     const isFormatKnown = this.readers.length === 1
-    let fallback: LineParseResult = UNKNOWN_FORMAT
+    let firstError: LineParseResult = null
     for (const candidate of this.readers) {
       const parsed = readWith(candidate.reader, content)
       if (parsed === undefined) continue
-      if (parsed !== null && 'node' in parsed) {
+      if (parsed === null) {
+        // This reader sees nothing about Raft in the line. That settles it only if the trace is in its format.
+        if (isFormatKnown) return null
+      } else if ('node' in parsed) {
         this.settleFormat(candidate)
         return parsed
-      }
-      if (fallback === UNKNOWN_FORMAT && (parsed !== null || isFormatKnown)) fallback = parsed
+      } else firstError ??= parsed
     }
-    return fallback
+    return firstError ?? UNKNOWN_FORMAT
   }
 
   /** Keeps only the first reader that understands a line. */
@@ -200,7 +204,7 @@ const hasValidNumbers = ({ state: { term, commit, log, snapshot }, index }: Pars
   )
 
 /** Finds each `"node":3` or `"node": "s3"` in a damaged line. There can be several if two writers mixed their lines. */
-const findNodeNames = (text: string): string[] =>
+const findServerNames = (text: string): string[] =>
   [...text.matchAll(/"node": ?"?([^",}]{1,100})/g)].map(([, name = '']) => name)
 
 function parseJsonObject(text: string): object | null {

@@ -12,13 +12,13 @@ import type { TraceTransition } from '../history/transition.ts'
 import { estimateElectionTimeout } from './waiting.ts'
 
 /**
- * An uncommitted entry counts as stuck only after its leader has had this many contacts. With fewer, there may have
- * been no leader for most of the wait.
+ * An uncommitted entry counts as stuck only after this many contacts. Elapsed time is not enough, because the cluster
+ * may have spent most of that time without a leader, unable to commit anything.
  */
 export const MIN_CONTACTS_TO_COMMIT = 20
 
 /** A transition that shows `leader` in contact with a majority of the voters. */
-export interface QuorumContact {
+export interface MajorityContact {
   readonly transition: TraceTransition
   readonly leader: number
   readonly term: number | null
@@ -26,24 +26,27 @@ export interface QuorumContact {
 
 /** The latest signs of progress in a run. Each is `null` or empty if there was none. */
 export class Milestones {
-  lastQuorum: QuorumContact | null = null
+  lastContact: MajorityContact | null = null
   /** The transitions that raised the highest commitIndex of the cluster, in order. */
   readonly commits: TraceTransition[] = []
   /**
-   * Since when a commit has been due: the first contact after the last commit at which the leader had an uncommitted
-   * entry of its own term.
+   * A commit is due while a leader has an uncommitted entry of its own term. This is the first contact at which the
+   * current wait for a commit was seen. Each commit resets it.
    */
-  pendingSince: TraceTransition | null = null
-  /** How many contacts the leaders have had with such an entry since then. */
-  pendingContacts = 0
+  commitDueSince: TraceTransition | null = null
+  /** How many contacts the leaders have had during that wait while holding such an entry. */
+  contactsWhileCommitDue = 0
   /**
-   * The elections that were won to no effect. The list starts over at each commit, and whenever a leader still has its
-   * majority a whole election timeout into its term.
+   * The elections won since the cluster last made progress, including the newest one. Progress is a commit, or a
+   * leader that still has its majority a whole election timeout into its term.
    */
-  fruitlessWins: TraceTransition[] = []
+  winsSinceProgress: TraceTransition[] = []
   private readonly timeoutMicros: number
-  /** For each leader, the servers that it has reached in its latest term since it last had a majority. */
-  private readonly rounds = new Map<number, { readonly term: number | null; readonly reached: Set<number> }>()
+  /** For each leader, the servers that it has reached in its latest term since its last contact. */
+  private readonly reachedByLeader = new Map<
+    number,
+    { readonly term: number | null; readonly servers: Set<number> }
+  >()
   private readonly latestTransitions = new Map<number, TraceTransition>()
   private readonly history: TraceHistory
 
@@ -53,10 +56,10 @@ export class Milestones {
     for (const transition of history.transitions) {
       this.latestTransitions.set(transition.node, transition)
       if ((transition.commit ?? 0) > this.commitIndex) this.recordCommit(transition)
-      if (winsElection(transition)) this.fruitlessWins.push(transition)
+      if (winsElection(transition)) this.winsSinceProgress.push(transition)
       if (this.leadsWithMajority(transition))
-        this.recordQuorum({ transition, leader: transition.node, term: transition.term })
-      else this.recordExchange(transition)
+        this.recordContact({ transition, leader: transition.node, term: transition.term })
+      else this.recordReachedFollower(transition)
     }
   }
 
@@ -67,13 +70,13 @@ export class Milestones {
 
   private recordCommit(transition: TraceTransition): void {
     this.commits.push(transition)
-    this.fruitlessWins = []
-    this.clearPending()
+    this.winsSinceProgress = []
+    this.clearDueCommit()
   }
 
-  private clearPending(): void {
-    this.pendingSince = null
-    this.pendingContacts = 0
+  private clearDueCommit(): void {
+    this.commitDueSince = null
+    this.contactsWhileCommitDue = 0
   }
 
   /**
@@ -89,45 +92,50 @@ export class Milestones {
     )
   }
 
-  /** If a transition shows a leader reaching a follower, adds the follower to that leader's current round. */
-  private recordExchange(transition: TraceTransition): void {
-    const exchange = findExchange(transition)
-    if (exchange === null) return
-    const { leader, follower } = exchange
+  /** If a transition shows a leader reaching a follower, notes that. Reaching a majority makes a contact. */
+  private recordReachedFollower(transition: TraceTransition): void {
+    const pair = findReachedFollower(transition)
+    if (pair === null) return
+    const { leader, follower } = pair
     const term = transition.term ?? transition.messageTerm
-    const earlier = this.rounds.get(leader)
-    const round = earlier?.term === term ? earlier : { term, reached: new Set([leader]) }
-    this.rounds.set(leader, round)
-    round.reached.add(follower)
+    const earlier = this.reachedByLeader.get(leader)
+    const reached = earlier?.term === term ? earlier : { term, servers: new Set([leader]) }
+    this.reachedByLeader.set(leader, reached)
+    reached.servers.add(follower)
     const voters = this.history.votersAt(transition) ?? this.history.servers
-    const reachedVoters = voters.filter((voter) => round.reached.has(voter))
-    if (isMajorityOf(reachedVoters.length, voters)) this.recordQuorum({ transition, leader, term })
+    const reachedVoters = voters.filter((voter) => reached.servers.has(voter))
+    if (isMajorityOf(reachedVoters.length, voters)) this.recordContact({ transition, leader, term })
   }
 
-  private recordQuorum(contact: QuorumContact): void {
-    const { transition, leader, term } = contact
-    this.rounds.delete(leader)
-    this.lastQuorum = contact
+  private recordContact(contact: MajorityContact): void {
+    const { transition, leader } = contact
+    this.reachedByLeader.delete(leader)
+    this.lastContact = contact
     const isEstablished = this.hasTermLastedOneTimeout(contact)
-    if (isEstablished && !winsElection(transition)) this.fruitlessWins = []
+    if (isEstablished && !winsElection(transition)) this.winsSinceProgress = []
+    this.trackDueCommit(contact, isEstablished)
+  }
 
+  /** Starts, continues or ends the wait for a commit. An established leader's term has lasted an election timeout. */
+  private trackDueCommit({ transition, leader, term }: MajorityContact, isEstablished: boolean): void {
     const { log = null, commit = null } = this.latestTransitions.get(leader) ?? {}
-    if (log === null || commit === null) return
+    const showsCommits = commit !== null
+    if (log === null || !showsCommits) return
     const hasUncommittedEntry = log.length > this.commitIndex
     if (hasUncommittedEntry && lastEntryOf(log).term === term) {
-      this.pendingSince ??= transition
-      this.pendingContacts++
+      this.commitDueSince ??= transition
+      this.contactsWhileCommitDue++
       return
     }
-    // This leader has no uncommitted entry of its own term, so no commit is due (§5.4.2). End the wait once the leader
-    // is established, unless it has inherited an entry that already counts as stuck.
-    const inheritsStuckEntry = hasUncommittedEntry && this.pendingContacts >= MIN_CONTACTS_TO_COMMIT
-    if (isEstablished && !inheritsStuckEntry) this.clearPending()
+    // This leader has no uncommitted entry of its own term, so it need not commit anything (§5.4.2).
+    // But an entry that was already stuck under an earlier leader still counts as stuck.
+    const inheritsStuckEntry = hasUncommittedEntry && this.contactsWhileCommitDue >= MIN_CONTACTS_TO_COMMIT
+    if (isEstablished && !inheritsStuckEntry) this.clearDueCommit()
   }
 
   /** Whether a contact comes at least an election timeout into its term. Without timestamps, that is assumed. */
-  private hasTermLastedOneTimeout({ transition, term }: QuorumContact): boolean {
-    const [firstInTerm = transition] = this.history.inTerm(transition.node, term).transitions
+  private hasTermLastedOneTimeout({ transition, term }: MajorityContact): boolean {
+    const firstInTerm = this.history.inTerm(transition.node, term).transitions[0] ?? transition
     return !this.history.hasTimestamps || transition.event.at - firstInTerm.event.at >= this.timeoutMicros
   }
 }
@@ -139,10 +147,11 @@ const winsElection = ({ role, event }: TraceTransition): boolean =>
  * Returns the two servers if a transition shows a leader reaching a follower in its term. Not every program answers
  * heartbeats, so a request that arrives is enough.
  */
-function findExchange(transition: TraceTransition): { leader: number; follower: number } | null {
-  const { node, peer, received, role, isInOwnTerm } = transition
-  const leavesTermUnset = transition.messageTerm === 0
-  if (peer === null || !(isInOwnTerm || leavesTermUnset)) return null
+function findReachedFollower(transition: TraceTransition): { leader: number; follower: number } | null {
+  const { node, peer, received, role, isInOwnTerm: isMessageOfCurrentTerm } = transition
+  // A message with term 0 is taken to have left its term field unset.
+  const isMessageTermUnset = transition.messageTerm === 0
+  if (peer === null || !(isMessageOfCurrentTerm || isMessageTermUnset)) return null
   if (isLeaderRequest(received)) return { leader: peer, follower: node }
   return received?.kind === 'AppendEntriesReply' && role === 'leader'
     ? { leader: node, follower: peer }

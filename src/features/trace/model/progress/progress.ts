@@ -15,7 +15,7 @@ import type { TraceHistory } from '../history/history.ts'
 import { isMajorityOf } from '../history/quorum.ts'
 import type { TraceTransition } from '../history/transition.ts'
 import { listDepositionStreaks, MIN_DEPOSED_LEADERS } from './depositions.ts'
-import { MIN_CONTACTS_TO_COMMIT, Milestones, type QuorumContact } from './milestones.ts'
+import { type MajorityContact, MIN_CONTACTS_TO_COMMIT, Milestones } from './milestones.ts'
 import { findUnappliedEntry } from './unapplied.ts'
 import { createWaitMeter, LONG_WAIT_TIMEOUTS, listTransitionsSince, type Wait } from './waiting.ts'
 
@@ -27,7 +27,10 @@ export type RunProgress = { readonly lastEvents: readonly TraceEvent[] } & (
       readonly status: 'progressing'
       readonly leader: number
       readonly commitIndex: number
-      /** Whether `crash` lines show when the run ended. Otherwise, it may have gone on with every server blocked. */
+      /**
+       * Whether the trace shows when the test ended, as it does if every voter's last line is a timed `crash`.
+       * Without that, a deadlock that silenced all servers would look just like the end of the trace.
+       */
       readonly showsEnd: boolean
       readonly stragglers: readonly Straggler[]
     }
@@ -53,7 +56,7 @@ export type StallSymptom =
   | 'uncommitted'
   /** A majority keeps running without applying a committed entry. */
   | 'unapplied'
-  /** The last line of each server in a majority applies an entry, although more entries are committed. */
+  /** The last line of each server in a majority applies an entry, and the next committed one is never applied. */
   | 'stoppedApplying'
 
 /** A lack of progress from the transition `since` to the end of the run. */
@@ -87,7 +90,10 @@ const NOTICEABLE_WAIT_TIMEOUTS = 2
 
 /** A stall that looks like a partition is excused for this many election timeouts, since many tests end with one. */
 const LONG_PARTITION_TIMEOUTS = 8
-/** A lagging follower that has had this many requests from a leader counts as a straggler after a shorter wait. */
+/**
+ * A lagging follower normally becomes a straggler after `LONG_WAIT_TIMEOUTS`. If it has received this many requests
+ * from a leader meanwhile, `NOTICEABLE_WAIT_TIMEOUTS` is enough.
+ */
 const MIN_REQUESTS_TO_CATCH_UP = 10
 /** How many elections in a row must be won to no effect, if the trace does not show who deposed the winners. */
 const MIN_FRUITLESS_WINS = 2 * MIN_DEPOSED_LEADERS
@@ -95,6 +101,7 @@ const MIN_FRUITLESS_WINS = 2 * MIN_DEPOSED_LEADERS
 /** The evidence about the end of a run. */
 interface RunEnd {
   readonly history: TraceHistory
+  /** The last commits and "contacts". A contact is a transition that shows a leader in touch with a majority. */
   readonly milestones: Milestones
   /** The run's first transition. */
   readonly first: TraceTransition
@@ -111,18 +118,18 @@ export function assessProgress(history: TraceHistory): RunProgress {
   )
   const end = gatherEvidence(history)
   if (end === null) return { status: 'unknown', lastEvents }
-  const { lastQuorum, commitIndex } = end.milestones
-  const hasLeader = lastQuorum !== null && isStillLeading(lastQuorum, end)
+  const { lastContact, commitIndex } = end.milestones
+  const hasLeader = lastContact !== null && isStillLeading(lastContact, end)
   const stall =
     findUnstableLeadership(end) ??
     findFruitlessWins(end) ??
-    (hasLeader ? findStuckEntry(end) : describeLackOfLeader(end))
+    (hasLeader ? findStuckEntry(end) : createLeaderlessStall(end))
   if (stall !== null) return { status: 'stalled', stall, lastEvents }
-  if (lastQuorum === null) return { status: 'unknown', lastEvents }
-  const stragglers = end.lastTransitions.flatMap((last) => findStraggler(last, lastQuorum, end) ?? [])
+  if (lastContact === null) return { status: 'unknown', lastEvents }
+  const stragglers = end.lastTransitions.flatMap((last) => findStraggler(last, lastContact, end) ?? [])
   return {
     status: 'progressing',
-    leader: lastQuorum.leader,
+    leader: lastContact.leader,
     commitIndex,
     showsEnd: history.hasTimestamps && end.lastTransitions.every(hasCrashed),
     stragglers,
@@ -135,7 +142,7 @@ function gatherEvidence(history: TraceHistory): RunEnd | null {
   const [first] = history.transitions
   if (first === undefined || !history.hasOrder || !wouldShowHeartbeats(history)) return null
   const milestones = new Milestones(history)
-  const voters = history.votersAt(milestones.lastQuorum?.transition ?? first)
+  const voters = history.votersAt(milestones.lastContact?.transition ?? first)
   if (voters === null) return null
   const lastTransitions = voters.flatMap((voter) => history.lastTransitions[voter] ?? [])
   if (!isMajorityOf(lastTransitions.length, voters)) return null
@@ -151,9 +158,11 @@ function wouldShowHeartbeats({ transitions, recordedKinds, servers }: TraceHisto
   const hadNoHeartbeatsToSend = ({ role }: TraceTransition) =>
     role !== null && (role !== 'leader' || servers.length === 1)
   if (transitions.every(hadNoHeartbeatsToSend)) return true
-  const isUnderstood = ({ received, peer, isAfterHandling }: TraceTransition) =>
-    received === null || (received.kind !== 'Other' && peer !== null && isAfterHandling !== null)
-  return recordedKinds.has('recv') && transitions.every(isUnderstood)
+  // The record is complete if each received message has a known type and sender, and was logged after it was handled.
+  const isFullyRecorded = ({ received, peer, event }: TraceTransition) =>
+    received === null || (received.kind !== 'Other' && peer !== null && !event.isLoggedBeforeHandling)
+  const hasRecvLines = recordedKinds.has('recv')
+  return hasRecvLines && transitions.every(isFullyRecorded)
 }
 
 /** Returns the last thing that a server did itself, given its last transition. A final `crash` line is skipped. */
@@ -163,7 +172,7 @@ const findLastAction = (last: TraceTransition): TraceTransition =>
 const hasCrashed = ({ event }: TraceTransition): boolean => event.kind === 'crash'
 
 /** Whether the run went on after a transition for longer than work in flight would explain. */
-const isLongAgo = (transition: TraceTransition, { waitSince }: RunEnd): boolean =>
+const isNoticeablyOld = (transition: TraceTransition, { waitSince }: RunEnd): boolean =>
   waitSince(transition).timeouts >= NOTICEABLE_WAIT_TIMEOUTS
 
 /** Whether so many voters meet a condition at their last transition that the other voters are no majority. */
@@ -176,8 +185,8 @@ const blocksMajority = (
  * Whether the leader that last reached a majority still leads at the end of the run. Its crash does not count if all
  * voters crash, because that is how a test ends.
  */
-function isStillLeading({ transition, leader, term }: QuorumContact, end: RunEnd): boolean {
-  if (isLongAgo(transition, end)) return false
+function isStillLeading({ transition, leader, term }: MajorityContact, end: RunEnd): boolean {
+  if (isNoticeablyOld(transition, end)) return false
   const isInLaterTerm = (last: TraceTransition) => term !== null && last.term !== null && last.term > term
   if (blocksMajority(end, isInLaterTerm)) return false
   const last = end.history.lastTransitions[leader]
@@ -202,8 +211,8 @@ function findUnstableLeadership(end: RunEnd): Stall | null {
     .filter(({ causalPosition }) => causalPosition > lastCommitPosition)
   const [first, last] = [timeouts[0], timeouts.at(-1)]
   if (first === undefined || last === undefined || timeouts.length < MIN_DEPOSED_LEADERS) return null
-  const hasSettled = isLongAgo(last, end)
-  return hasSettled ? null : { ...createStall('leadersDeposed', first, end), isLasting: true }
+  const haveDepositionsStopped = isNoticeablyOld(last, end)
+  return haveDepositionsStopped ? null : { ...createStall('leadersDeposed', first, end), isLasting: true }
 }
 
 /**
@@ -211,24 +220,24 @@ function findUnstableLeadership(end: RunEnd): Stall | null {
  * `findUnstableLeadership`, this also works if lost messages hide who deposed each leader.
  */
 function findFruitlessWins(end: RunEnd): Stall | null {
-  const wins = end.milestones.fruitlessWins
+  const wins = end.milestones.winsSinceProgress
   const [first, last] = [wins[0], wins.at(-1)]
   if (first === undefined || last === undefined || wins.length < MIN_FRUITLESS_WINS) return null
-  const hasSettled = end.waitSince(last).timeouts >= LONG_WAIT_TIMEOUTS
-  return hasSettled ? null : createStall('leadersDeposed', first, end)
+  const isLastWinLongAgo = end.waitSince(last).timeouts >= LONG_WAIT_TIMEOUTS
+  return isLastWinLongAgo ? null : createStall('leadersDeposed', first, end)
 }
 
-function describeLackOfLeader(end: RunEnd): Stall {
-  const since = end.milestones.lastQuorum?.transition ?? end.first
+function createLeaderlessStall(end: RunEnd): Stall {
+  const since = end.milestones.lastContact?.transition ?? end.first
   const stall = createStall('noLeader', since, end)
-  const isDown = (last: TraceTransition) => hasCrashed(last) && isLongAgo(last, end)
+  const isDown = (last: TraceTransition) => hasCrashed(last) && isNoticeablyOld(last, end)
   if (blocksMajority(end, isDown)) return { ...stall, symptom: 'majorityDown', mayBeIntended: true }
 
   // The stall is not lasting if a server started recently, since the others may have been waiting for that server.
   const lastStart = end.history.transitions.findLast(({ event }) => event.starts) ?? since
   if (!stall.isLasting || end.waitSince(lastStart).timeouts < LONG_WAIT_TIMEOUTS)
     return { ...stall, isLasting: false }
-  const symptom = nameLackOfLeader(since, end)
+  const symptom = diagnoseLackOfLeader(since, end)
   return {
     ...stall,
     symptom,
@@ -237,7 +246,7 @@ function describeLackOfLeader(end: RunEnd): Stall {
 }
 
 /** Says why no leader has reached a majority after the transition `since`. */
-function nameLackOfLeader(since: TraceTransition, end: RunEnd): StallSymptom {
+function diagnoseLackOfLeader(since: TraceTransition, end: RunEnd): StallSymptom {
   const transitions = end.history.transitions.slice(since.causalPosition + 1)
   const elections = transitions.filter(startsElection)
   const middleElection = elections[Math.floor(elections.length / 2)]
@@ -251,11 +260,11 @@ function nameLackOfLeader(since: TraceTransition, end: RunEnd): StallSymptom {
   return blocksMajority(end, ({ node }) => !connected.has(node)) ? 'electionsUnanswered' : 'electionsFail'
 }
 
-const isSilent = (last: TraceTransition, end: RunEnd): boolean => isLongAgo(findLastAction(last), end)
+const isSilent = (last: TraceTransition, end: RunEnd): boolean => isNoticeablyOld(findLastAction(last), end)
 
 /** Whether a cluster that once worked now behaves as if it was partitioned. */
 function mayBePartition(symptom: StallSymptom, end: RunEnd): boolean {
-  if (end.milestones.lastQuorum === null) return false
+  if (end.milestones.lastContact === null) return false
   if (symptom !== 'electionsUnanswered' && symptom !== 'majoritySilent') return false
   return end.lastTransitions.every(
     (last) => isSilentWhenCutOff(findLastAction(last), end.history) || !isSilent(last, end),
@@ -266,8 +275,13 @@ function mayBePartition(symptom: StallSymptom, end: RunEnd): boolean {
  * Whether a partition could explain why a server writes no lines. A leader has no timeouts to record, and neither has a
  * server whose PreVote reaches nobody (Thesis §9.6).
  */
-const isSilentWhenCutOff = ({ role }: TraceTransition, { recordedKinds }: TraceHistory): boolean =>
-  role === null || role === 'leader' || recordedKinds.has('recv PreVote')
+function isSilentWhenCutOff({ role }: TraceTransition, { recordedKinds }: TraceHistory): boolean {
+  const isRoleUnknown = role === null
+  const mayBeLeader = role === 'leader' || isRoleUnknown
+  // `recordedKinds` has a key of the form `recv <kind>` for each kind of message that some server receives.
+  const usesPreVote = recordedKinds.has('recv PreVote')
+  return mayBeLeader || usesPreVote
+}
 
 function startsElection({ event, role, term, oldTerm }: TraceTransition): boolean {
   const asksForVotes = event.message?.kind === 'RequestVote' || event.message?.kind === 'PreVote'
@@ -276,10 +290,12 @@ function startsElection({ event, role, term, oldTerm }: TraceTransition): boolea
 
 /** Finds an entry that the leader does not commit, or that too many servers do not apply. */
 function findStuckEntry(end: RunEnd): Stall | null {
-  const { pendingSince, pendingContacts } = end.milestones
-  if (pendingSince !== null && isLongAgo(pendingSince, end)) {
-    const stall = createStall('uncommitted', pendingSince, end)
-    return { ...stall, isLasting: stall.isLasting && pendingContacts >= MIN_CONTACTS_TO_COMMIT }
+  // A commit is due while the leader has an uncommitted entry of its own term. The stall is lasting only if the
+  // leader has reached a majority many times meanwhile.
+  const { commitDueSince, contactsWhileCommitDue } = end.milestones
+  if (commitDueSince !== null && isNoticeablyOld(commitDueSince, end)) {
+    const stall = createStall('uncommitted', commitDueSince, end)
+    return { ...stall, isLasting: stall.isLasting && contactsWhileCommitDue >= MIN_CONTACTS_TO_COMMIT }
   }
   const interruptedSince = findMajorityOnset(end, (last) => findInterruptedApply(last, end))
   if (interruptedSince !== null)
@@ -304,7 +320,7 @@ function findMajorityOnset(
 /** Returns a server's last action if it applies an entry there and has more to apply, and otherwise `null`. */
 function findInterruptedApply(last: TraceTransition, end: RunEnd): TraceTransition | null {
   // Only a `crash` line can follow a last action. If the run ended soon afterward, the server had no time for more.
-  const isStoppedByTest = last.next !== null && !isLongAgo(last, end)
+  const isStoppedByTest = last.next !== null && !isNoticeablyOld(last, end)
   if (isStoppedByTest) return null
   return last.appliedIndex > 0 && findUnappliedEntry(last, end.history) !== null ? last : null
 }
@@ -312,15 +328,17 @@ function findInterruptedApply(last: TraceTransition, end: RunEnd): TraceTransiti
 /** Returns the transition since which a server has had a committed entry to apply, if that was too long ago. */
 function findOverdueApply(last: TraceTransition, { history }: RunEnd): TraceTransition | null {
   const unapplied = findUnappliedEntry(last, history)
-  if (!unapplied?.isOverdue || unapplied.mayLackLines) return null
-  return unapplied.transitionsWhileDue[0] ?? null
+  if (!unapplied?.isOverdue) return null
+  const { mayLackLines: mayHaveLostApplyLine, transitionsWhileDue: transitionsSinceCommit } = unapplied
+  if (mayHaveLostApplyLine) return null
+  return transitionsSinceCommit[0] ?? null
 }
 
 /**
  * Returns the first symptom that a server has had for too long, or `null` if it has none. A server that crashed at
  * least one election timeout before the end is no straggler.
  */
-function findStraggler(last: TraceTransition, { leader }: QuorumContact, end: RunEnd): Straggler | null {
+function findStraggler(last: TraceTransition, { leader }: MajorityContact, end: RunEnd): Straggler | null {
   if (hasCrashed(last) && end.waitSince(last).timeouts >= 1) return null
   const { node } = last
   const action = findLastAction(last)

@@ -32,10 +32,11 @@ export function deriveReplayFacts(replay: TraceReplay, eventIndex: number): read
   const event = replay.timeline.events[eventIndex]
   if (event === undefined) return []
   const server = nodeIndexToServerId(event.node)
-  const { before, after, kind, starts } = event
-  if (kind === 'crash' || starts) {
+  const { before, after, kind, starts: isStartOrRestart } = event
+  if (kind === 'crash' || isStartOrRestart) {
     if (after.log === null) return []
     const lastIndex = logIndex(after.log.length)
+    // A trace does not show what had yet to reach the disk at a crash, so `unwritten` is `null`.
     if (kind === 'crash') return [{ kind: 'ServerCrashed', server, lastIndex, unwritten: null }]
     const isFirstStart = replay.previousEvent(eventIndex) === undefined
     return isFirstStart ? [] : [{ kind: 'ServerRestarted', server, lastIndex }]
@@ -57,6 +58,7 @@ function observe({
   replay,
   eventIndex,
 }: ReplayedEvent): ObservedTransition {
+  const eventCountAfter = eventIndex + 1
   const isReceived = kind === 'recv' && message !== null && message.kind !== 'Other' && peer !== NO_PEER
   return {
     server,
@@ -69,42 +71,46 @@ function observe({
       voters: replay.votersOf(eventIndex),
       servers: replay.configurationOf(after, eventIndex).length,
     }),
-    listHolders: (log, index) => replay.holdersOf(log, index, eventIndex + 1),
+    listHolders: (log, index) => replay.holdersOf(log, index, eventCountAfter),
   }
 }
 
 /**
- * The rules to mark as broken in a vote that the built-in Raft would refuse, or that the trace shows too little to
- * explain. A caption cites only unbroken rules as reasons for a vote, so marking both keeps it from inventing a reason.
+ * A caption explains a granted vote by the two voting rules: one vote per term, and an up-to-date log. It leaves out a
+ * rule if the fact names the bug that breaks it. Naming both bugs thus gives a caption that offers no reason.
  */
-const WITHOUT_REASON = ['voteTwice', 'voteWithoutComparing'] as const
+const BUGS_THAT_HIDE_VOTE_REASONS = ['voteTwice', 'voteWithoutComparing'] as const
 
 /** Returns the facts about a reply that the event sends: a refusal, a granted vote or an accepted heartbeat. */
-function replyFacts(context: ReplayedEvent): ServerFact[] {
-  const { peer, after, message, kind, server } = context
-  const reply = kind === 'send' ? message : context.reply
-  if (reply === null || peer === NO_PEER) return []
-  const requester = nodeIndexToServerId(peer)
+function replyFacts(event: ReplayedEvent): ServerFact[] {
+  // A reply is either the message of a `send` line, or is attached to the `recv` line of its request.
+  const reply = event.kind === 'send' ? event.message : event.reply
+  if (reply === null || event.peer === NO_PEER) return []
   const isAccepted = outcomeOf(reply)
   if (isAccepted === null) return []
-  if (!isAccepted) return referenceFacts(context, ['VoteRefused', 'PreVoteRefused', 'AppendRefused'])
-  if (reply.kind === 'RequestVoteReply') {
-    const explained = referenceFacts(context, ['VoteGranted'])
-    const term = after.term ?? message?.term ?? null
-    if (explained.length > 0 || term === null) return explained
-    const vote = { server, candidate: requester, term: toTerm(term), again: false }
-    return [{ ...vote, kind: 'VoteGranted', rule: '§5.2', broke: WITHOUT_REASON }]
-  }
-  if (message?.kind !== 'AppendEntries' || message.entries?.length !== 0 || message.prev === null) return []
-  return [
-    {
-      kind: 'HeartbeatAccepted',
-      rule: '§5.2',
-      server,
-      leader: requester,
-      upTo: logIndex(message.prev.index),
-    },
-  ]
+  if (!isAccepted) return referenceFacts(event, ['VoteRefused', 'PreVoteRefused', 'AppendRefused'])
+  return reply.kind === 'RequestVoteReply' ? grantedVoteFacts(event) : acceptedHeartbeatFacts(event)
+}
+
+function grantedVoteFacts(event: ReplayedEvent): ServerFact[] {
+  const explained = referenceFacts(event, ['VoteGranted'])
+  if (explained.length > 0) return explained
+
+  // The built-in Raft would refuse this vote, or the trace shows too little to tell. Report it without a reason.
+  const { server, peer, after, message } = event
+  const term = after.term ?? message?.term ?? null
+  if (term === null) return []
+  const vote = { server, candidate: nodeIndexToServerId(peer), term: toTerm(term), again: false }
+  return [{ ...vote, kind: 'VoteGranted', rule: '§5.2', broke: BUGS_THAT_HIDE_VOTE_REASONS }]
+}
+
+/** Returns a fact if the request that the event accepts is a heartbeat with a known prevLogIndex. */
+function acceptedHeartbeatFacts({ server, peer, message: request }: ReplayedEvent): ServerFact[] {
+  if (request?.kind !== 'AppendEntries' || request.prev === null) return []
+  const isHeartbeat = request.entries?.length === 0
+  if (!isHeartbeat) return []
+  const leader = nodeIndexToServerId(peer)
+  return [{ kind: 'HeartbeatAccepted', rule: '§5.2', server, leader, upTo: logIndex(request.prev.index) }]
 }
 
 /**
@@ -116,9 +122,13 @@ function referenceFacts(event: ReplayedEvent, kinds: readonly Fact['kind'][]): S
   const { term: currentTerm, log } = before
   if (event.kind !== 'recv' || request === null || currentTerm === null || log === null) return []
   const hasUnknownField = Object.values(request).includes(null)
-  const needsUnknownVote = 'last' in request && before.vote === null
-  if (hasUnknownField || needsUnknownVote) return []
-  const message = toPeerMessage(request, null, nodeIndexToServerId(peer), server, replay.recording.logs)
+  // `last` is the last entry of a candidate's log or of a snapshot. A vote of `null` is unknown, rather than empty.
+  const hasLastEntry = 'last' in request
+  const isVoteUnknown = before.vote === null
+  if (hasUnknownField || (hasLastEntry && isVoteUnknown)) return []
+  const answeredRequest = null // Only a reply has one.
+  const sender = nodeIndexToServerId(peer)
+  const message = toPeerMessage(request, answeredRequest, sender, server, replay.recording.logs)
   if (message === null) return []
   const initialState = startServer(server, initialConfiguration(replay.ids), emptyPersistentState())
   const state = {
@@ -131,16 +141,16 @@ function referenceFacts(event: ReplayedEvent, kinds: readonly Fact['kind'][]): S
   return listReferenceFacts(state, message).filter(({ kind }) => kinds.includes(kind))
 }
 
-/** Adds `committedBefore` to a Committed fact if some server had committed any of its entries before. */
+/** If some of a Committed fact's entries were already committed, sets `committedBefore` to the last one's index. */
 function markRepeatedCommit(fact: ServerFact, { after: { log }, replay, eventIndex }: ReplayedEvent): Fact {
   if (fact.kind !== 'Committed' || log === null) return fact
   const { first, last } = fact
-  const highest = replay.findHighestCommit(eventIndex)
-  const committedBefore = logIndex(Math.min(last, highest?.commit ?? 0))
+  const furthestState = replay.findHighestCommit(eventIndex)
+  if (furthestState === undefined || furthestState.log === null) return fact
+  const lastRepeatedIndex = logIndex(Math.min(last, furthestState.commit ?? 0))
   // A faulty program may have committed a different entry at that index.
-  const isRepeated =
-    committedBefore >= first && highest?.log != null && haveSameEntry(highest.log, log, committedBefore)
-  return isRepeated ? { ...fact, committedBefore } : fact
+  const isRepeated = lastRepeatedIndex >= first && haveSameEntry(furthestState.log, log, lastRepeatedIndex)
+  return isRepeated ? { ...fact, committedBefore: lastRepeatedIndex } : fact
 }
 
 /** Whether two logs have an entry of the same term at `index`. A compacted entry counts as the same. */

@@ -15,7 +15,7 @@ export interface ReplayMessage {
   readonly to: number
   /** The message's content. */
   readonly said: TraceMessage
-  /** The request that this message replies to, if both were logged on one line. */
+  /** For a reply that is recorded on the `recv` line of its request: that request. Otherwise `null`. */
   readonly request: TraceMessage | null
   /** The index of the event that sent the message, or `NOT_LOGGED`. */
   readonly sent: number
@@ -37,7 +37,7 @@ const MAX_LATENCY_SAMPLES = 1000
 
 /** Returns the trace's Raft messages in send order. A missing send or receive time is estimated. */
 export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] {
-  const { events, times, senders } = timeline
+  const { events, times, senders: sendEventIndexes } = timeline
   const messages: ReplayMessage[] = []
   const isReceived = new Uint8Array(events.length)
   const receiptsWithoutSend: number[] = []
@@ -46,7 +46,7 @@ export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] 
   events.forEach((event, eventIndex) => {
     const { kind, node, peer, message } = event
     if (kind !== 'recv' || message === null || peer === NO_PEER || !canDraw(message)) return
-    const sent = senders[eventIndex] as number
+    const sent = sendEventIndexes[eventIndex] as number
     if (sent === NO_SENDER) receiptsWithoutSend.push(eventIndex)
     else {
       isReceived[sent] = 1
@@ -57,6 +57,8 @@ export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] 
       messages.push({ from: peer, to: node, said: message, request, ...flight })
     }
   })
+
+  // A message with only one logged end is drawn for half of its path, so it gets half of the typical latency.
   const halfLatency = estimateHalfLatency(messages)
 
   // 2. Messages that only the recipient logged.
@@ -91,6 +93,8 @@ function estimateSending(
   const endsAt = times[eventIndex] as number
   const sentAt = Math.max(0, endsAt - halfLatency)
   const eventCountWhenSent = countLeadingMatches(times, (time) => time <= sentAt)
+  // At time 0, the estimated send can coincide with the receipt. The message must still leave before it arrives.
+  const eventCountBeforeFlight = Math.min(eventIndex, eventCountWhenSent)
   return {
     from,
     to,
@@ -100,7 +104,7 @@ function estimateSending(
     arrived: eventIndex,
     sentAt,
     endsAt,
-    after: Math.min(eventIndex, eventCountWhenSent) - 1,
+    after: eventCountBeforeFlight - 1,
   }
 }
 
@@ -116,7 +120,7 @@ const requestOf = (event: TraceEvent | undefined): TraceMessage | null =>
 
 const canDraw = ({ kind }: TraceMessage): boolean => kind !== 'Other'
 
-/** Returns half the median latency in µs. Messages with only one logged end are drawn for half their path. */
+/** Returns half the median latency in µs. */
 function estimateHalfLatency(messages: readonly ReplayMessage[]): number {
   const stride = Math.ceil(messages.length / MAX_LATENCY_SAMPLES)
   const samples = messages.filter((_, i) => i % stride === 0)

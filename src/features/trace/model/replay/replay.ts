@@ -23,6 +23,7 @@ const MAX_LATENCY_SAMPLES = 5000
 
 /** Indexes a parsed trace for random access to the cluster state after any event. */
 export class TraceReplay {
+  /** The trace that is replayed. */
   readonly recording: ParsedTrace
   readonly timeline: TraceTimeline
   /** All messages, in send order. */
@@ -49,7 +50,9 @@ export class TraceReplay {
     const eventIndexesByNode: number[][] = names.map(() => [])
     this.timeline.events.forEach(({ node, before, after }, eventIndex) => {
       eventIndexesByNode[node]?.push(eventIndex)
-      if (after.role === 'leader' && after.term !== null && after !== before)
+      // A line that changes nothing keeps the same state object.
+      const hasChanged = after !== before
+      if (hasChanged && after.role === 'leader' && after.term !== null)
         this.leaders.set(`${this.runOf(eventIndex)} ${after.term}`, nodeIndexToServerId(node))
     })
     this.eventIndexesByNode = eventIndexesByNode
@@ -87,7 +90,7 @@ export class TraceReplay {
 
   /** Returns the voters in a state's configuration, or all servers of the run if the trace does not name them. */
   configurationOf({ members }: TraceServerState, eventIndex: number): ServerId[] {
-    // A member that never appears in the trace has a negative index.
+    // A member that never appears in the trace has a negative index. The configuration then counts as unknown.
     const nodes = members?.every((node) => node >= 0)
       ? members
       : this.recording.runs[this.runOf(eventIndex)]?.servers
@@ -149,11 +152,12 @@ export class TraceReplay {
 
   /** Returns the servers that are known to store the entry of `log` at `index` after `eventCount` events. */
   holdersOf(log: Log, index: LogIndex, eventCount: number): ServerId[] {
-    const entry = log.buffer[index - 1 - log.base]
+    const entry = findEntry(log, index)
     return this.idsOf((node) => {
       const serverLog = this.serverAt(node, eventCount).state.log
       if (serverLog === null || index > serverLog.length) return false
-      return index <= serverLog.base || serverLog.buffer[index - 1 - serverLog.base]?.term === entry?.term
+      const isCompacted = index <= serverLog.base
+      return isCompacted || findEntry(serverLog, index)?.term === entry?.term
     })
   }
 
@@ -214,14 +218,21 @@ export class TraceReplay {
     }
     // Each run begins with all servers as followers in term 0. The page draws that status without any highlight, so it
     // also suits a server whose state is not known yet.
-    const reset = (event: number) => {
+    const reset = (eventIndex: number) => {
       for (const server of this.ids)
-        record({ event, at: this.timeOf(event), server, role: 'follower', term: 0, state: 'up' })
+        record({
+          event: eventIndex,
+          at: this.timeOf(eventIndex),
+          server,
+          role: 'follower',
+          term: 0,
+          state: 'up',
+        })
     }
     reset(NO_EVENT)
-    const laterStarts = new Set(this.timeline.starts.slice(1))
-    this.timeline.events.forEach(({ kind, node, after, message }, event) => {
-      if (laterStarts.has(event)) reset(event)
+    const laterRunStarts = new Set(this.timeline.starts.slice(1))
+    this.timeline.events.forEach(({ kind, node, after, message }, eventIndex) => {
+      if (laterRunStarts.has(eventIndex)) reset(eventIndex)
       const server = nodeIndexToServerId(node)
       const state = kind === 'crash' ? 'down' : 'up'
       const previous = latest[server]
@@ -229,11 +240,14 @@ export class TraceReplay {
       // If the trace does not record the server's term, use the highest term that its messages have shown.
       const term = after.term ?? Math.max(previous?.term ?? 0, termShownBy(message))
       if (previous?.role === role && previous.term === term && previous.state === state) return
-      record({ event, at: this.timeOf(event), server, role, term, state })
+      record({ event: eventIndex, at: this.timeOf(eventIndex), server, role, term, state })
     })
     return statusChanges
   }
 }
+
+/** Returns a log's entry at `index`, if it has one. Its `buffer` holds only the entries after index `base`. */
+const findEntry = (log: Log, index: LogIndex) => log.buffer[index - 1 - log.base]
 
 /** Returns the term that a message proves to have begun, or 0. A PreVote names a term that has not begun. */
 function termShownBy(message: TraceEvent['message']): number {

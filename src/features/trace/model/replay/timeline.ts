@@ -32,16 +32,16 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
   const senders = new Int32Array(runs.reduce((sum, run) => sum + run.events.length, 0))
   const starts: number[] = []
   let endMicros = 0
-  for (const { events: run } of runs) {
+  for (const { events: runEvents } of runs) {
     const first = events.length
     starts.push(first)
-    const pairs = pairSendsWithReceives(run)
-    const order = computeCausalOrder(run, pairs)
+    const pairs = pairSendsWithReceives(runEvents)
+    const order = computeCausalOrder(runEvents, pairs)
     // `order` and `pairs` refer to events by their index in the run's file order, not by their index in the timeline.
-    const timelineIndexes = new Int32Array(run.length)
+    const timelineIndexes = new Int32Array(runEvents.length)
     order.forEach((fileIndex, i) => {
       timelineIndexes[fileIndex] = first + i
-      events.push(run[fileIndex] as TraceEvent)
+      events.push(runEvents[fileIndex] as TraceEvent)
     })
     const nearest = nearestSenders(pairs)
     order.forEach((fileIndex, i) => {
@@ -62,18 +62,21 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
 }
 
 /**
- * Returns `senders` with identical messages, such as heartbeats, paired again from last to first. Paired from first to
- * last, one lost heartbeat would match every later one with too early a send, and inflate its latency.
+ * Returns `senders` with identical messages paired again, from last to first. Suppose that heartbeats are sent at 0, 50
+ * and 100 ms, and the first is lost. Pairing from the first would make the other two seem to take 50 ms longer.
  */
-function nearestSenders({ senders, equals, isInOrder }: SendReceivePairing): Int32Array {
+function nearestSenders({ senders, identicalMessages, isInOrder }: SendReceivePairing): Int32Array {
+  // This compares positions in the file, which say nothing about time unless the file is chronological.
   if (!isInOrder) return senders
   const nearest = senders.slice()
-  for (const { sent, received } of equals) {
+  for (const { sent, received } of identicalMessages) {
     let nextSend = sent.length - 1
     for (let i = received.length - 1; i >= 0; i--) {
       const receipt = received[i] as number
       while (nextSend >= 0 && (sent[nextSend] as number) >= receipt) nextSend--
-      if (nextSend >= 0) nearest[receipt] = sent[nextSend--] as number
+      if (nextSend < 0) break
+      nearest[receipt] = sent[nextSend] as number
+      nextSend--
     }
   }
   return nearest
@@ -99,9 +102,12 @@ function assignTimes(
     const lag = lagByServer[node] ?? 0
     const serverTime = at - firstTimestamp + beginMicros + lag
     const hasEarlierSend = sender !== NO_SENDER && sender < eventIndex
-    const sentAt = hasEarlierSend ? (times[sender] as number) : serverTime
-    if (sentAt > serverTime) lagByServer[node] = lag + sentAt - serverTime
-    latest = Math.max(latest, serverTime, sentAt)
+    latest = Math.max(latest, serverTime)
+    if (hasEarlierSend) {
+      const sentAt = times[sender] as number
+      if (sentAt > serverTime) lagByServer[node] = lag + sentAt - serverTime
+      latest = Math.max(latest, sentAt)
+    }
     times[eventIndex] = latest
   }
   return latest

@@ -2,8 +2,10 @@
 // compacting the log.
 //
 // Each rule has a `hint` about where to look in the program, and usually a `field` of the trace line to highlight.
+// A message's fields are capitalized (`Success`), and those of the server's state are not (`log`).
 // `describe` returns two texts: what the server did, and the evidence or the consequence. Its `format` writes servers,
-// indexes and terms as the program does. `safeVariant` is added when a violation is only a warning.
+// indexes and terms as the program does. If a safe variant of Raft would do the same, the violation is only a warning,
+// and the sentence `safeVariant` is added to say when it is safe.
 
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
@@ -75,20 +77,21 @@ export const REPLICATION_FINDINGS = {
     ),
     describe: (server, { first, last, trigger, peer, wereUnneeded }, format) => {
       const values = { server, entries: format.entries(first, last), leader: format.server(peer) }
+      const sentenceByTrigger = {
+        appendEntries: t(
+          '{server} deleted {entries}, though {leader}’s request showed no conflict there.',
+          values,
+        ),
+        installSnapshot: t(
+          '{server} deleted {entries} when it installed a snapshot whose last entry was already in its log.',
+          values,
+        ),
+        compaction: t('{server} deleted {entries}, which its new snapshot does not cover.', values),
+        election: t('{server} deleted {entries} when it became leader.', values),
+        other: t('{server} deleted {entries} without a request from a leader.', values),
+      }
       return [
-        {
-          appendEntries: t(
-            '{server} deleted {entries}, though {leader}’s request showed no conflict there.',
-            values,
-          ),
-          installSnapshot: t(
-            '{server} deleted {entries} when it installed a snapshot whose last entry was already in its log.',
-            values,
-          ),
-          compaction: t('{server} deleted {entries}, which its new snapshot does not cover.', values),
-          election: t('{server} deleted {entries} when it became leader.', values),
-          other: t('{server} deleted {entries} without a request from a leader.', values),
-        }[trigger],
+        sentenceByTrigger[trigger],
         wereUnneeded
           ? t(
               'No leader needed those entries in this run, but the same code can delete committed entries when requests are reordered.',
@@ -174,9 +177,7 @@ export const REPLICATION_FINDINGS = {
     name: t('snapshots cover committed entries'),
     field: 'snap',
     hint: t('Check where lastIncludedIndex and lastIncludedTerm are set, and which entries stay in the log.'),
-    // `other` is the value that contradicts the snapshot. It is the server's commitIndex if the snapshot covers
-    // uncommitted entries, and otherwise the term that the entry at `index` has in the log or the leader's request.
-    describe: (server, { fault, index, term, other }, format) => {
+    describe: (server, { fault, index, term, other: conflictingTermOrCommitIndex }, format) => {
       const values = { server, index: format.index(index), term: format.term(term) }
       if (fault === 'wrongTerm')
         return [
@@ -184,7 +185,7 @@ export const REPLICATION_FINDINGS = {
             '{server}’s snapshot records term {term} for entry {index}, but that entry is from term {ownTerm}.',
             {
               ...values,
-              ownTerm: format.term(other),
+              ownTerm: format.term(conflictingTermOrCommitIndex),
             },
           ),
           t('Elections and the consistency check both rely on this term.'),
@@ -195,13 +196,13 @@ export const REPLICATION_FINDINGS = {
           t('The snapshot ends with {entry}, but {server}’s entry there was from term {ownTerm}.', {
             server,
             entry: format.entry({ index, term }),
-            ownTerm: format.term(other),
+            ownTerm: format.term(conflictingTermOrCommitIndex),
           }),
         ]
       return [
         t('{server} took a snapshot through entry {index}, though its commitIndex was {commitIndex}.', {
           ...values,
-          commitIndex: format.commitIndex(other),
+          commitIndex: format.commitIndex(conflictingTermOrCommitIndex),
         }),
         t('A new leader can still replace an entry that is not committed.'),
       ]
@@ -237,32 +238,36 @@ export const REPLICATION_FINDINGS = {
   RequestMatchesLeader: {
     name: t('requests match the leader’s state'),
     hint: t('Build the whole request under the lock, after checking that the server is still the leader.'),
-    // If an entry is wrong, `value` is its term in the request, and `own` is its term in the leader's log, or negative
-    // if the log has no such entry. If leaderCommit is wrong, `index` is leaderCommit, and `own` is the highest
-    // commitIndex that the leader can have had.
-    describe: (server, { fault, peer, index, value, own }, format) => {
-      const follower = format.server(peer)
-      return fault === 'entry'
-        ? [
-            t(
-              '{server}’s request to {follower} refers to {entry}, which was not in {server}’s log while it was leader.',
-              {
-                server,
-                follower,
-                entry: format.entry({ index, term: value }),
-              },
-            ),
-            own < 0
-              ? t('Its log had no entry at that index.')
-              : t('The leader’s entry at that index was from term {term}.', { term: format.term(own) }),
-          ]
-        : [
-            t(
-              '{server} sent {follower} a leaderCommit of {index}, though its own commitIndex was at most {commitIndex}.',
-              { server, follower, index: format.commitIndex(index), commitIndex: format.commitIndex(own) },
-            ),
-            t('{follower} may apply entries that a later leader replaces.', { follower }),
-          ]
+    describe: (server, details, format) => {
+      const follower = format.server(details.peer)
+      if (details.fault === 'entry') {
+        const { index, value: termInRequest, own: termInLeaderLog } = details
+        const isMissingFromLeaderLog = termInLeaderLog < 0
+        return [
+          t(
+            '{server}’s request to {follower} refers to {entry}, which was not in {server}’s log while it was leader.',
+            { server, follower, entry: format.entry({ index, term: termInRequest }) },
+          ),
+          isMissingFromLeaderLog
+            ? t('Its log had no entry at that index.')
+            : t('The leader’s entry at that index was from term {term}.', {
+                term: format.term(termInLeaderLog),
+              }),
+        ]
+      }
+      const { index: leaderCommit, own: highestPossibleCommit } = details
+      return [
+        t(
+          '{server} sent {follower} a leaderCommit of {index}, though its own commitIndex was at most {commitIndex}.',
+          {
+            server,
+            follower,
+            index: format.commitIndex(leaderCommit),
+            commitIndex: format.commitIndex(highestPossibleCommit),
+          },
+        ),
+        t('{follower} may apply entries that a later leader replaces.', { follower }),
+      ]
     },
   },
   CommitsOwnTerm: {
@@ -287,11 +292,11 @@ export const REPLICATION_FINDINGS = {
     hint: t(
       'Set matchIndex from the request that was acknowledged, not from the current log, and check how the majority is computed.',
     ),
-    describe: (server, { index, supporters, servers, isAheadOfReplies }, format) => {
+    describe: (server, { index, supporters, servers: serverCount, isAheadOfReplies }, format) => {
       const values = {
         server,
         index: format.index(index),
-        count: servers,
+        count: serverCount,
         supporters: format.servers(supporters),
       }
       if (isAheadOfReplies)
