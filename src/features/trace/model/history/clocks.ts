@@ -76,7 +76,7 @@ const pairKey = (ahead: number, behind: number | null): string => `${ahead} ${be
  */
 function hasReceiptBeforeSend(
   events: readonly TraceEvent[],
-  { equals: identicalMessages }: SendReceivePairing,
+  { identicalMessages }: SendReceivePairing,
   isInterleaved: boolean,
 ): boolean {
   // Each group of identical messages lists the positions in `events` at which they were `sent` and `received`.
@@ -95,7 +95,7 @@ function hasReceiptBeforeSend(
  */
 function hasFollowerWithUncheckedClock(
   events: readonly TraceEvent[],
-  { equals: identicalMessages }: SendReceivePairing,
+  { identicalMessages }: SendReceivePairing,
   transitions: readonly TraceTransition[],
 ): boolean {
   const delivered = identicalMessages.filter(({ received }) => received.length > 0)
@@ -112,7 +112,7 @@ function hasFollowerWithUncheckedClock(
  */
 function measureRequestDelays(
   events: readonly TraceEvent[],
-  { equals: identicalMessages }: SendReceivePairing,
+  { identicalMessages }: SendReceivePairing,
   transitions: readonly TraceTransition[],
   terms: TermRecords,
 ): { readonly transition: TraceTransition; readonly micros: number }[] {

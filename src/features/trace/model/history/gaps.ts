@@ -18,7 +18,7 @@ export function createGapTest(
   pairing: SendReceivePairing,
 ): (event: TraceEvent) => boolean {
   const proofs = findProofsOfLoss(events, pairing)
-  const { equals: groupsOfIdenticalMessages } = pairing
+  const { identicalMessages: groupsOfIdenticalMessages } = pairing
   const distinctMessageCount = groupsOfIdenticalMessages.length
   const isLossyThroughout =
     proofs.length >= Math.max(MIN_PROOFS_OF_LOSS, distinctMessageCount / MESSAGES_PER_PROOF_OF_LOSS)
@@ -37,7 +37,7 @@ export function createGapTest(
  */
 function findProofsOfLoss(
   events: readonly TraceEvent[],
-  { equals: identicalMessages }: SendReceivePairing,
+  { identicalMessages }: SendReceivePairing,
 ): TraceEvent[] {
   const loggedSends = listLoggedSends(events)
   const lastLineTimes = new Map(events.map(({ node, at }) => [node, at]))
